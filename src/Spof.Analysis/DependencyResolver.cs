@@ -64,15 +64,16 @@ public sealed class DependencyResolver
         foreach (var search in _searches.Value)
         {
             List<int> required = [.. search.FindRequired(start)];
-            foreach (
-                var component in required.Select(number => _index.Components[number]).Where(c => c.Kind != ComponentKind.Route)
-            )
+            var requiredComponents = required.Select(index => _index.Components[index]).Where(c => c.Kind != ComponentKind.Route);
+            foreach (var component in requiredComponents)
             {
                 yield return new(component.Name, component.Id, search.Kind);
             }
 
-            // An unresolved address behind one alternative may lead to what another alternative requires.
-            foreach (var number in search.Kind == DependencyKind.Possible ? search.FindReachable(start) : required)
+            // Calls to unresolved addresses count as dependencies too. Possible dependencies include the calls made by mere
+            // alternatives: if A or B suffices and A requires X, then an unresolved call by B may also lead to X.
+            var callers = search.Kind == DependencyKind.Possible ? search.FindReachable(start) : required;
+            foreach (var number in callers)
             {
                 foreach (var (endpoint, use) in _unresolvedUsesByCaller[number])
                 {
@@ -116,6 +117,7 @@ public sealed class DependencyResolver
         return own < path ? own : path;
     }
 
+    /// <summary>Finds dependencies of one kind by walking the dependency graph that was built for that kind.</summary>
     private sealed record DependencySearch(DependencyKind Kind, FunctionGraph Graph)
     {
         private FailurePropagation? _propagation;
@@ -159,10 +161,10 @@ public sealed class DependencyResolver
                     .AsEnumerable();
                 if (withAlternatives)
                 {
-                    var gates = Graph.GateChildOffsets[Graph.GateOffsets[function]]..Graph.GateChildOffsets[
-                        Graph.GateOffsets[function + 1]
-                    ];
-                    children = children.Concat(Graph.GateChildFunctions[gates]);
+                    var firstGate = Graph.GateOffsets[function];
+                    var endGate = Graph.GateOffsets[function + 1];
+                    var gateChildren = Graph.GateChildOffsets[firstGate]..Graph.GateChildOffsets[endGate];
+                    children = children.Concat(Graph.GateChildFunctions[gateChildren]);
                 }
 
                 functions.AddRange(children.Where(seen.Add));

@@ -13,6 +13,7 @@ namespace Spof.Analysis;
 /// </summary>
 public sealed class FailureSimulationModel
 {
+    /// <summary>Encodes one deployment target, optionally with fixes applied.</summary>
     /// <param name="system">The system.</param>
     /// <param name="target">The deployment target to describe.</param>
     /// <param name="fixIds">The IDs of the fixes to apply to the target first.</param>
@@ -66,7 +67,8 @@ public sealed class FailureSimulationModel
     public string[] Components { get; }
 
     /// <summary>
-    /// For each component, the number of instances that fail when it fails entirely. Excludes those a fix adds.
+    /// For each component, the number of instances that fail when the whole component fails. Instances that a simulated fix adds
+    /// are not counted, so they survive that failure.
     /// </summary>
     public int[] Whole { get; }
 
@@ -80,6 +82,7 @@ public sealed class FailureSimulationModel
     /// <summary>For each entry point, the index of its component, or -1 if it has none.</summary>
     public int[] EntryPoints { get; }
 
+    /// <summary>The components that are hosted by other components, such as a queue in its broker.</summary>
     public HostedComponent[] Held { get; }
 
     /// <inheritdoc cref="DeploymentTarget.Unreached"/>
@@ -96,6 +99,7 @@ public sealed class FailureSimulationModel
     /// <summary>The load models for certain and for possible overloads. Empty when no load is known.</summary>
     public LoadModel[] Loads { get; }
 
+    /// <summary>The calls whose destination is unknown, and the components that each of them may reach.</summary>
     public UnresolvedCallModel Open { get; }
 
     private EncodedFunctionGraph EncodeGraph(FunctionGraph graph) =>
@@ -126,8 +130,9 @@ public sealed class FailureSimulationModel
 }
 
 /// <summary>
-/// A function graph in which each array is replaced by its index in <see cref="FailureSimulationModel.Lists"/>. A function is down,
-/// regardless of its dependencies, once the number of failed instances reaches its threshold.
+/// A <see cref="FunctionGraph"/> in which each array is replaced by its index in <see cref="FailureSimulationModel.Lists"/>.
+/// Each graph node ("function") is a condition such as "the database accepts writes". <c>Threshold</c> holds, for each node,
+/// the number of failed instances that takes it down. <c>NeedStart</c> and <c>NeedChild</c> hold the hard dependencies.
 /// </summary>
 public sealed record EncodedFunctionGraph(
     int ComponentOf,

@@ -57,18 +57,7 @@ public static class FailureSimulator
         // A deployed component presumably has a caller. If none was found, any entry point may depend on it.
         var unreached = failed.Ids.Where(target.Unreached.Contains).Select(index.Services.GetName).FirstOrDefault();
         var hasUnknownCallers = unreached is not null;
-        var outcomes = entryPoints
-            .SelectMany(e =>
-                Modes.All.Select(m => new EntryPointOutcome(
-                    e.Id,
-                    m,
-                    AdjustForUnresolvedCalls(
-                        scenarios[m].GetEntryPointState(e),
-                        hasUnknownCallers || uncertainEntryPointIds.Contains(e.Id)
-                    )
-                ))
-            )
-            .ToImmutableArray();
+        var outcomes = entryPoints.SelectMany(_ => Modes.All, GetOutcome).ToImmutableArray();
         var worstStates = outcomes
             .Where(o => o.Mode != OperationMode.Start)
             .GroupBy(o => o.EntryPointId)
@@ -98,6 +87,13 @@ public static class FailureSimulator
             SurvivingEntryPointIds = [.. worstStates.Where(w => w.State < EntryPointState.Unknown).Select(w => w.Id)],
             UnknownEntryPoints = unresolvedCalls,
         };
+
+        EntryPointOutcome GetOutcome(EntryPoint entryPoint, OperationMode mode)
+        {
+            var simulatedState = scenarios[mode].GetEntryPointState(entryPoint);
+            var mayDependOnFailure = hasUnknownCallers || uncertainEntryPointIds.Contains(entryPoint.Id);
+            return new(entryPoint.Id, mode, AdjustForUnresolvedCalls(simulatedState, mayDependOnFailure));
+        }
     }
 
     private static EntryPointState AdjustForUnresolvedCalls(EntryPointState known, bool mayDependOnFailure) =>
@@ -171,26 +167,20 @@ public static class FailureSimulator
         for (var c = 0; c < index.Components.Length; c++)
         {
             var failures = Modes
-                .Serving.Select(m => (Mode: m, Fall: scenarios[m].GetComponentState(c)))
-                .Where(f => f.Fall.State != EntryPointState.Up)
+                .Serving.Select(mode => (Mode: mode, Outcome: scenarios[mode].GetComponentState(c)))
+                .Where(failure => failure.Outcome.State != EntryPointState.Up)
                 .ToArray();
             if (failures.Length == 0)
             {
                 continue;
             }
 
-            var state = failures.Max(f => f.Fall.State);
-            var worst = failures.Where(f => f.Fall.State == state).ToArray();
-            var first = worst.MinBy(f => f.Fall.Round);
-            steps.Add(
-                new FailurePropagationStep(
-                    first.Fall.Round,
-                    index.Components[c].Id,
-                    state,
-                    [.. worst.Select(f => f.Mode)],
-                    first.Fall.Cause < 0 ? null : index.Components[first.Fall.Cause].Id
-                )
-            );
+            var worstState = failures.Max(failure => failure.Outcome.State);
+            var worstFailures = failures.Where(failure => failure.Outcome.State == worstState).ToArray();
+            var earliest = worstFailures.MinBy(failure => failure.Outcome.Round).Outcome;
+            ImmutableArray<OperationMode> modes = [.. worstFailures.Select(failure => failure.Mode)];
+            var causeId = earliest.Cause < 0 ? null : index.Components[earliest.Cause].Id;
+            steps.Add(new FailurePropagationStep(earliest.Round, index.Components[c].Id, worstState, modes, causeId));
         }
 
         return [.. steps.OrderBy(s => s.Round).ThenByDescending(s => s.State).ThenBy(s => s.ComponentId, StringComparer.Ordinal)];

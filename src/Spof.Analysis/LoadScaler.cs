@@ -8,19 +8,31 @@ public static class LoadScaler
     public static SystemModel ScaleLoads(SystemModel system, decimal factor)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(factor);
-        return factor == 1
-            ? system
-            : system with
+        if (factor == 1)
+        {
+            return system;
+        }
+
+        return system with
+        {
+            Targets = [.. system.Targets.Select(ScaleTarget)],
+        };
+
+        DeploymentTarget ScaleTarget(DeploymentTarget target) =>
+            target with
             {
-                Targets = [.. system.Targets.Select(t => t with { Components = [.. t.Components.Select(ScaleLoad)] })],
+                Components = [.. target.Components.Select(ScaleLoad)],
             };
 
-        Component ScaleLoad(Component component) =>
-            component.Capacity is { } capacity
-                ? component with
-                {
-                    Capacity = capacity with { Load = capacity.Load * factor },
-                }
-                : component;
+        Component ScaleLoad(Component component)
+        {
+            if (component.Capacity is not { } capacity)
+            {
+                return component;
+            }
+
+            var scaledCapacity = capacity with { Load = capacity.Load * factor };
+            return component with { Capacity = scaledCapacity };
+        }
     }
 }

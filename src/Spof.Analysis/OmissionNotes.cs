@@ -12,11 +12,12 @@ internal static class OmissionNotes
     public static IEnumerable<SkippedAnalysis> CreateAvailabilityNotes(AvailabilityAssessment? availability) =>
         from estimate in availability?.EntryPoints ?? []
         where estimate.Percent is null
-        group estimate.EntryPointId by estimate.WhyNotExact into same
-        let count = same.Distinct().Count()
+        group estimate.EntryPointId by estimate.WhyNotExact into idsWithReason
+        let count = idsWithReason.Distinct().Count()
+        let noun = count == 1 ? "entry point" : "entry points"
         select new SkippedAnalysis(
             AnalysisSection.Availability,
-            $"The availability of {FormatNumber(count)} {(count == 1 ? "entry point" : "entry points")} is not estimated: {same.Key}."
+            $"The availability of {FormatNumber(count)} {noun} is not estimated: {idsWithReason.Key}."
         );
 
     /// <summary>Creates the note for a target for which no fix was evaluated.</summary>

@@ -9,7 +9,7 @@ public enum DependencyKind
     /// <summary>Only a new instance of the service requires it.</summary>
     Startup,
 
-    /// <summary>Whether the route requires it depends on an unknown value.</summary>
+    /// <summary>The route may require it; the analysis could not determine a value that decides this.</summary>
     Possible,
 
     /// <summary>The route is down without it.</summary>

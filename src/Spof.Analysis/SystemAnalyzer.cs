@@ -46,11 +46,13 @@ public static class SystemAnalyzer
     /// <param name="settings">The configured severities and minimum coverage.</param>
     /// <param name="risks">The accepted risks. An entry that does not apply produces a remark.</param>
     /// <param name="today">The date of the scan, used to check whether acceptances have expired.</param>
-    public static Assessment ApplySettings(Assessment assessment, SpofSettings settings, AcceptedRisks risks, DateOnly today) =>
-        RiskAcceptance.Apply(ManifestSuppressions.Apply(ConfiguredSeverities.Apply(assessment, settings)), risks, today) with
-        {
-            LeastCoverage = settings.MinimumCoverage,
-        };
+    public static Assessment ApplySettings(Assessment assessment, SpofSettings settings, AcceptedRisks risks, DateOnly today)
+    {
+        var withSeverities = ConfiguredSeverities.Apply(assessment, settings);
+        var withSuppressions = ManifestSuppressions.Apply(withSeverities);
+        var withAcceptances = RiskAcceptance.Apply(withSuppressions, risks, today);
+        return withAcceptances with { LeastCoverage = settings.MinimumCoverage };
+    }
 
     /// <summary>
     /// Applies the severities and accepted risks of each repository to the assessment of a merged system. They apply only to

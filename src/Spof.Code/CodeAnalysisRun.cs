@@ -52,6 +52,7 @@ internal sealed class CodeAnalysisRun
     /// <summary>The state of each loaded project, by full path.</summary>
     public IReadOnlyDictionary<string, ProjectAnalysisState> LoadedProjects => _projects;
 
+    /// <summary>Loads and analyzes the projects, and combines the results into one model.</summary>
     /// <param name="discovery">The discovery that found the projects, with its solutions and gaps.</param>
     /// <param name="discovered">The projects to analyze.</param>
     public async Task<CodeModel> RunAsync(ProjectDiscovery discovery, IReadOnlyList<DiscoveredProject> discovered)
@@ -77,56 +78,46 @@ internal sealed class CodeAnalysisRun
             })
         );
 
+        var projectsByPath = _projects.Values.OrderBy(r => r.File.Path, StringComparer.Ordinal);
+        var codeProjects = _projects
+            .Values.Select(r => CreateCodeProject(r, discovery))
+            .OrderBy(p => p.Path, StringComparer.Ordinal);
         return new CodeModel
         {
-            Projects =
-            [
-                .. _projects.Values.Select(r => CreateCodeProject(r, discovery)).OrderBy(p => p.Path, StringComparer.Ordinal),
-            ],
+            Projects = [.. codeProjects],
             Solutions = [.. discovery.Solutions.Select(_root.GetRelativePath)],
-            PackageCatalogues =
-            [
-                .. _projects
-                    .Values.OrderBy(r => r.File.Path, StringComparer.Ordinal)
-                    .SelectMany(r => r.Catalogs.ManifestCatalogs)
-                    .Distinct(),
-            ],
+            PackageCatalogues = [.. projectsByPath.SelectMany(r => r.Catalogs.ManifestCatalogs).Distinct()],
             InternalDomains = [.. _projects.Values.SelectMany(r => r.InternalDomains).Distinct().Order(StringComparer.Ordinal)],
             Findings = SharedFileFindingMerger.Merge(_projects.Values.SelectMany(r => r.Findings)),
-            OpenFindings =
-            [
-                .. _projects.Values.OrderBy(r => r.File.Path, StringComparer.Ordinal).SelectMany(r => r.OpenFindings),
-            ],
-            Assumptions =
-            [
-                .. new[]
-                {
-                    CompilerSuppressions.CreateSuppressionAssumption(_projects.Values.SelectMany(r => r.SuppressedRuleIds)),
-                }.OfType<Assumption>(),
-            ],
-            Gaps =
-            [
-                .. _gaps
-                    .Concat(discovery.Gaps)
-                    .Concat(order.Gaps)
-                    .Concat(_projects.Values.SelectMany(r => r.GetGaps(_root)))
-                    .Concat(GetUnresolvedCallGaps())
-                    .Concat(GetVendorSdkGaps())
-                    .Distinct()
-                    .OrderBy(g => g.At)
-                    .ThenBy(g => g.Reason, StringComparer.Ordinal),
-            ],
+            OpenFindings = [.. projectsByPath.SelectMany(r => r.OpenFindings)],
+            Assumptions = CreateAssumptions(),
+            Gaps = [.. CollectGaps(discovery, order)],
         };
     }
+
+    private ImmutableArray<Assumption> CreateAssumptions()
+    {
+        var suppressedRuleIds = _projects.Values.SelectMany(r => r.SuppressedRuleIds);
+        return CompilerSuppressions.CreateSuppressionAssumption(suppressedRuleIds) is { } assumption ? [assumption] : [];
+    }
+
+    private IEnumerable<Gap> CollectGaps(ProjectDiscovery discovery, ProjectDependencyOrder order) =>
+        _gaps
+            .Concat(discovery.Gaps)
+            .Concat(order.Gaps)
+            .Concat(_projects.Values.SelectMany(r => r.GetGaps(_root)))
+            .Concat(GetUnresolvedCallGaps())
+            .Concat(GetVendorSdkGaps())
+            .Distinct()
+            .OrderBy(g => g.At)
+            .ThenBy(g => g.Reason, StringComparer.Ordinal);
 
     /// <summary>Finds, evaluates and parses the projects, and creates their compilations without binding them.</summary>
     public async Task LoadAsync()
     {
         var discovery = new ProjectDiscovery(_root, _isExcluded);
-        await LoadAsync(
-            discovery,
-            await discovery.FindAsync(_root.GetTargetPath(_options.TargetPath), _parallelOptions.CancellationToken)
-        );
+        var discovered = await discovery.FindAsync(_root.GetTargetPath(_options.TargetPath), _parallelOptions.CancellationToken);
+        await LoadAsync(discovery, discovered);
     }
 
     private async Task<ProjectDependencyOrder> LoadAsync(ProjectDiscovery discovery, IReadOnlyList<DiscoveredProject> discovered)
@@ -168,12 +159,9 @@ internal sealed class CodeAnalysisRun
             projects = await exact.EvaluateAsync(_parallelOptions.CancellationToken);
         }
 
-        return ProjectDependencyOrder.SortByReferences(
-            _root,
-            TestProjectReclassifier.ReclassifyReferencedTestProjects(
-                PackageToProjectSubstitution.ReplacePackagesWithProjects(projects, _packages, _root)
-            )
-        );
+        var withSubstitutedPackages = PackageToProjectSubstitution.ReplacePackagesWithProjects(projects, _packages, _root);
+        var reclassified = TestProjectReclassifier.ReclassifyReferencedTestProjects(withSubstitutedPackages);
+        return ProjectDependencyOrder.SortByReferences(_root, reclassified);
     }
 
     /// <summary>Returns the non-test projects and their references. Other test projects are not parsed.</summary>
@@ -227,14 +215,11 @@ internal sealed class CodeAnalysisRun
         foreach (var project in projects)
         {
             RunProjectPhase(project, "compiling a project", _ =>
-                _projects[project.Path]
-                    .CreateCompilation(
-                        order
-                            .GetTransitiveReferences(project)
-                            .Select(p => _projects[p.Path].Compilation)
-                            .OfType<CSharpCompilation>()
-                    )
-            );
+            {
+                var state = _projects[project.Path];
+                var referencedCompilations = order.GetTransitiveReferences(project).Select(p => _projects[p.Path].Compilation);
+                state.CreateCompilation(referencedCompilations.OfType<CSharpCompilation>());
+            });
         }
     }
 
@@ -336,11 +321,18 @@ internal sealed class CodeAnalysisRun
     {
         try
         {
-            if (
-                !_projectsOverBudget.ContainsKey(project.Path)
-                && _budget.RunUnit(_root.CreatePosition(project.Path), phase, action, _parallelOptions.CancellationToken)
-                    is { } gap
-            )
+            if (_projectsOverBudget.ContainsKey(project.Path))
+            {
+                return;
+            }
+
+            var overBudgetGap = _budget.RunUnit(
+                _root.CreatePosition(project.Path),
+                phase,
+                action,
+                _parallelOptions.CancellationToken
+            );
+            if (overBudgetGap is { } gap)
             {
                 _projectsOverBudget[project.Path] = true;
                 _gaps.Add(gap);

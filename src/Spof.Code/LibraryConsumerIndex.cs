@@ -17,11 +17,12 @@ internal sealed class LibraryConsumerIndex
         foreach (var project in order.SortedProjects.Where(p => p.Kind is not (ProjectKind.Test or ProjectKind.AppHost)))
         {
             var closure = order.GetTransitiveReferences(project);
-            foreach (var part in closure)
+            foreach (var library in closure)
             {
-                if (!_projectsInSameProcess.TryGetValue(part.Path, out var together))
+                if (!_projectsInSameProcess.TryGetValue(library.Path, out var together))
                 {
-                    _projectsInSameProcess.Add(part.Path, together = new(ScanRoot.PathComparer));
+                    together = new(ScanRoot.PathComparer);
+                    _projectsInSameProcess.Add(library.Path, together);
                 }
 
                 together.Add(project.Path);

@@ -43,6 +43,7 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
 
     public ImmutableArray<CodeFinding> Findings { get; private set; } = [];
 
+    /// <summary>The findings that can be confirmed or dismissed only once the deployment is known.</summary>
     public ImmutableArray<DeferredFinding> OpenFindings { get; private set; } = [];
 
     /// <summary>The rule id of each finding that is suppressed in code or disabled by configuration.</summary>
@@ -136,15 +137,10 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
         var ignored = options
             .IgnoredEnvironments.Where(e => !e.Equals(environment, StringComparison.OrdinalIgnoreCase))
             .ToArray();
-        var context = new FactContext(
-            Compilation,
-            ConfigurationView.FromFiles(Configuration.Texts, ignored),
-            options with
-            {
-                IgnoredEnvironments = ignored,
-            },
-            [.. consumers.Select(u => u.Compilation).OfType<CSharpCompilation>()]
-        )
+        var configuration = ConfigurationView.FromFiles(Configuration.Texts, ignored);
+        var effectiveOptions = options with { IgnoredEnvironments = ignored };
+        var consumerCompilations = consumers.Select(consumer => consumer.Compilation).OfType<CSharpCompilation>();
+        var context = new FactContext(Compilation, configuration, effectiveOptions, [.. consumerCompilations])
         {
             ReferencedPackageIds = References.ReferencedPackageIds,
             RequestedMajorVersions = References.RequestedMajorVersions,
@@ -183,19 +179,18 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
         Findings = [.. mapped.Where(f => !f.Original.DependsOnDeployment).Select(f => f.Finding)];
         OpenFindings = [.. mapped.Select(f => mapper.ToOpenFinding(f.Original, f.Finding)).OfType<DeferredFinding>()];
 
-        CodeFinding MapFinding(RuleFinding finding) =>
-            FindingMapper.ToCodeFinding(finding, File.LogicalName) with
-            {
-                Stated = FindingMapper.ToStatedAcceptance(
-                    AcceptanceInCode.FindCovering(
-                        finding.Rule.Id,
-                        finding.Location,
-                        compilation,
-                        context.GetSemanticModel,
-                        cancellationToken
-                    )
-                ),
-            };
+        CodeFinding MapFinding(RuleFinding finding)
+        {
+            var codeFinding = FindingMapper.ToCodeFinding(finding, File.LogicalName);
+            var acceptance = AcceptanceInCode.FindCovering(
+                finding.Rule.Id,
+                finding.Location,
+                compilation,
+                context.GetSemanticModel,
+                cancellationToken
+            );
+            return codeFinding with { Stated = FindingMapper.ToStatedAcceptance(acceptance) };
+        }
     }
 
     private FactOptions ReadFactOptions(FactOptions defaults) =>

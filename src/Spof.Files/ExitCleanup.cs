@@ -41,7 +41,10 @@ internal sealed class ExitCleanup : IDisposable
             child.WaitForExit(ChildExitTimeout);
         });
 
-    /// <summary>Runs a short step under the cleanup lock. Once the process is exiting, the call never returns.</summary>
+    /// <summary>
+    /// Runs a short step under the cleanup lock, so that exit cleanup cannot start between creating a resource and registering
+    /// its cleanup. If the process is already exiting, the call blocks forever.
+    /// </summary>
     public static T RunBeforeExit<T>(Func<T> step)
     {
         lock (Gate)

@@ -122,7 +122,9 @@ internal sealed class FolderWalker(ScanRoot root, ICollection<Gap> gaps)
     /// <summary>Returns true if a walk from the root would skip the path as output of a build or package manager.</summary>
     private bool IsInToolOutputFolder(string path)
     {
-        var (folder, kind, isToolOutput) = (root.Path, (FolderContentKind?)FolderContentKind.Source, false);
+        var folder = root.Path;
+        FolderContentKind? kind = FolderContentKind.Source;
+        var isToolOutput = false;
         foreach (var name in Path.GetRelativePath(root.Path, path).Split(Path.DirectorySeparatorChar).SkipLast(1))
         {
             folder = Path.Join(folder, name);
@@ -132,11 +134,8 @@ internal sealed class FolderWalker(ScanRoot root, ICollection<Gap> gaps)
             }
 
             var folderKind = ToolFolderClassifier.GetContentKind(kind.Value, name);
-            (isToolOutput, kind) = ToolFolderClassifier.ClassifyFolder(
-                folderKind,
-                name,
-                folderKind == FolderContentKind.Source ? [] : ReadEntries(folder)
-            );
+            List<FileSystemInfo> entries = folderKind == FolderContentKind.Source ? [] : ReadEntries(folder);
+            (isToolOutput, kind) = ToolFolderClassifier.ClassifyFolder(folderKind, name, entries);
         }
 
         return isToolOutput;

@@ -29,10 +29,12 @@ internal static class RegularFile
         var length = (int)file.Length;
         var bytes = ArrayPool<byte>.Shared.Rent(length);
         length = file.ReadAtLeast(bytes.AsSpan(0, length), length, throwOnEndOfStream: false);
-        var text =
-            length > 0 && bytes[0] is 0 or >= 0xEF
-                ? new StreamReader(new MemoryStream(bytes, 0, length)).ReadToEnd()
-                : Encoding.UTF8.GetString(bytes, 0, length);
+
+        // Every byte order mark (UTF-8, UTF-16 or UTF-32) starts with 0x00, 0xEF, 0xFE or 0xFF.
+        var mayHaveByteOrderMark = length > 0 && bytes[0] is 0 or >= 0xEF;
+        var text = mayHaveByteOrderMark
+            ? new StreamReader(new MemoryStream(bytes, 0, length)).ReadToEnd()
+            : Encoding.UTF8.GetString(bytes, 0, length);
         ArrayPool<byte>.Shared.Return(bytes);
         return text;
     }

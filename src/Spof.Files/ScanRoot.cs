@@ -49,7 +49,8 @@ internal sealed class ScanRoot
             return null;
         }
 
-        // The last segment may be an ignored folder such as .git, for example in an Exists condition, unless a link leads to it.
+        // A path inside an ignored folder such as .git is rejected. The folder itself is accepted, for example for the MSBuild
+        // condition Exists('.git'), unless it is reached through a symbolic link.
         var resolved = Rebase(real, _realPath, Path);
         var isLinked = !PathComparer.Equals(resolved, System.IO.Path.TrimEndingDirectorySeparator(fullPath));
         var checkedNames = GetPathSegments(real).SkipLast(isLinked ? 0 : 1);

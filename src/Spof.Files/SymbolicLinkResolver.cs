@@ -81,6 +81,8 @@ internal static class SymbolicLinkResolver
             // Attributes throws for a path that cannot be examined. LinkTarget would report that it is not a link.
             var entry = new FileInfo(path);
             target = entry.Attributes.HasFlag(FileAttributes.ReparsePoint) ? entry.LinkTarget : null;
+
+            // U+FFFD replaces bytes of the target that are not valid UTF-8, so the real target is unknown.
             return target?.Contains('\uFFFD', StringComparison.Ordinal) != true;
         }
         catch (UnauthorizedAccessException)

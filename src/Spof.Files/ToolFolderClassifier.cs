@@ -78,8 +78,9 @@ internal static partial class ToolFolderClassifier
     /// <param name="name">The name of the folder.</param>
     /// <param name="entries">The direct children of the folder.</param>
     /// <returns>
-    /// Whether the files are tool output, and the content kind of the subfolders, or null if they are tool output too. Subfolders
-    /// directly in a folder such as <c>bin</c> are classified separately. A folder with a project file always contains sources.
+    /// Two values. The first is true if the files of the folder are tool output. The second is the content kind that its
+    /// subfolders inherit, or null if they are all tool output too and need not be visited. Subfolders directly in a folder such
+    /// as <c>bin</c> are always classified one by one. A folder with a project file always contains sources.
     /// </returns>
     public static (bool IsFilled, FolderContentKind? Below) ClassifyFolder(
         FolderContentKind kind,
@@ -106,10 +107,13 @@ internal static partial class ToolFolderClassifier
         var isToolOutput =
             kind == FolderContentKind.BuildOutput
                 ? entries.Any(e => IsBuildOutputFileName(e.Name))
-                : !isOutputRoot
-                    && (GetVersionedPackageFolderRegex().IsMatch(name) || entries.Any(e => IsPackageFileName(e.Name)));
-        return (isToolOutput, isToolOutput && !isOutputRoot ? null : kind);
+                : !isOutputRoot && IsRestoredPackageFolder(name, entries);
+        var areSubfoldersToolOutput = isToolOutput && !isOutputRoot;
+        return (isToolOutput, areSubfoldersToolOutput ? null : kind);
     }
+
+    private static bool IsRestoredPackageFolder(string name, IReadOnlyCollection<FileSystemInfo> entries) =>
+        GetVersionedPackageFolderRegex().IsMatch(name) || entries.Any(e => IsPackageFileName(e.Name));
 
     /// <summary>Returns true for a conventional name of a build output or package folder.</summary>
     private static bool IsOutputRootName(string name) =>

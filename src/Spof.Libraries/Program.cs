@@ -1,8 +1,11 @@
 using Mono.Cecil;
 using Spof.Libraries;
 
+// Build-time tool: creates the reference assemblies of well-known libraries that are bundled with spof.
 // Arguments: the path of project.assets.json, a file that lists the project's references, and the output folder.
-var (packages, references, output) = (RestoredLibraryPackage.ReadAll(args[0]), File.ReadAllLines(args[1]), args[2]);
+var packages = RestoredLibraryPackage.ReadAll(args[0]);
+var references = File.ReadAllLines(args[1]);
+var output = args[2];
 if (Directory.Exists(output))
 {
     Directory.Delete(output, recursive: true);
@@ -30,7 +33,8 @@ while (pending.TryDequeue(out var package))
         {
             var path = Path.Combine(output, GetOutputFileName(package, assembly));
             Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-            foreach (var mentioned in ReferenceAssemblyWriter.Write(assembly, resolver, path).Where(byAssembly.ContainsKey))
+            var referencedAssemblyNames = ReferenceAssemblyWriter.Write(assembly, resolver, path);
+            foreach (var mentioned in referencedAssemblyNames.Where(byAssembly.ContainsKey))
             {
                 pending.Enqueue(byAssembly[mentioned]);
             }

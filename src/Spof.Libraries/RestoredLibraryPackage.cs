@@ -80,8 +80,9 @@ internal sealed record RestoredLibraryPackage(string Id, string Version, string 
             var version = download.GetProperty("version").GetString()!.Trim('[', ']').Split(',')[0];
             var folder = GetPackageFolder(id, version);
 
-            // The SDK downloads packages without libraries, too.
-            if (CompatibleFrameworks.Select(f => Path.Combine(folder, "lib", f)).FirstOrDefault(Directory.Exists) is { } library)
+            // The SDK also downloads packages that have no "lib" folder. Those are skipped.
+            var library = CompatibleFrameworks.Select(f => Path.Combine(folder, "lib", f)).FirstOrDefault(Directory.Exists);
+            if (library is not null)
             {
                 packages.Add(
                     new RestoredLibraryPackage(id, version, folder, Directory.GetFiles(library, "*.dll"), IsLibrary: true)

@@ -9,11 +9,12 @@ public sealed record LinkOptions
     public SpofSettings Settings { get; init; } = SpofSettings.Default;
 
     /// <summary>
-    /// The environment from the command line, or null to use each workload's own, which defaults to Production.
+    /// The ASP.NET Core environment name from the command line. If null, each workload uses the environment that it sets itself,
+    /// or Production if it sets none.
     /// </summary>
     public string? Environment { get; init; }
 
-    /// <summary>The ID or name of the only target to analyze, or null to select the targets automatically.</summary>
+    /// <summary>The ID or name of the only deployment to analyze, or null to select the deployments automatically.</summary>
     public string? AnalyzedTarget { get; init; }
 
     /// <summary>Whether the repository is one part of a system, so that other repositories may resolve its addresses.</summary>

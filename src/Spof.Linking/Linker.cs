@@ -1,10 +1,13 @@
 namespace Spof.Linking;
 
-/// <summary>Links the code model and the manifest model into one model of the system.</summary>
+/// <summary>
+/// Combines the model of the code and the model of the deployment manifests into one model of the system. This "linking" matches
+/// projects to the workloads that run them, and addresses in the code to the components that they refer to.
+/// </summary>
 public static class Linker
 {
     /// <summary>Links a repository as a complete system.</summary>
-    /// <exception cref="SettingsException">A statement in <c>spof.yml</c> matches several nodes of one target.</exception>
+    /// <exception cref="SettingsException">A name in <c>spof.yml</c> matches several components of one deployment.</exception>
     public static SystemModel Link(CodeModel code, ManifestModel manifests, LinkOptions options) =>
         LinkTargets(code, manifests, options).System;
 
@@ -112,7 +115,10 @@ public static class Linker
         return target with { Role = isSelected ? TargetRole.Judged : TargetRole.Development };
     }
 
-    /// <summary>Returns true for a target with routes or names but no workloads, which run in other repositories.</summary>
+    /// <summary>
+    /// Returns true for a cluster deployment that declares only routes or service names. The workloads behind them are
+    /// declared in other repositories.
+    /// </summary>
     private static bool IsForwardingOnly(TargetDeclaration target) =>
         target is { Kind.RunsInCluster: true, Workloads.IsEmpty: true, IsVariant: false, OtherEnvironment: null }
         && target
@@ -121,7 +127,8 @@ public static class Linker
             .Any(e => NonProductFolders.GetPurpose(e.At.Path) is FolderPurpose.Product or FolderPurpose.Tool);
 
     /// <summary>
-    /// Creates targets from code alone, for programs that are not services and, if no manifest is analyzed, for undeployed ones.
+    /// Creates the deployments that are derived from code alone: one for each folder of non-production programs and, if no
+    /// manifest is analyzed, one for each group of connected programs that no manifest deploys.
     /// </summary>
     private static IEnumerable<DeploymentTarget> LinkCodeOnlyTargets(CodeModel code, TargetSelection choice, TargetLinker targets)
     {

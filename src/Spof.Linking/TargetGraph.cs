@@ -2,7 +2,10 @@ using Spof.Text;
 
 namespace Spof.Linking;
 
-/// <summary>The graph of one deployment target while it is being linked.</summary>
+/// <summary>
+/// Collects the components and dependencies of one deployment, such as a Compose file or a Kubernetes overlay, while its code
+/// and manifests are being matched. An "unlinked" endpoint is an address that could not be resolved to any component.
+/// </summary>
 internal sealed class TargetGraph(TargetDeclaration declaration)
 {
     private readonly Dictionary<string, Component> _components = new(StringComparer.Ordinal);
@@ -20,7 +23,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
 
     public TargetDeclaration Declaration { get; } = declaration;
 
-    /// <summary>The domains whose hosts are not third parties.</summary>
+    /// <summary>The DNS domains that belong to the scanned system. Hosts in them are not treated as third parties.</summary>
     public OwnDomains OwnDomains { get; init; } = OwnDomains.None;
 
     /// <summary>The connections to other repositories, or null if the repository is treated as the whole system.</summary>
@@ -41,15 +44,12 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
         _dependenciesBySourceId.TryGetValue(id, out var own) ? own : [];
 
     /// <summary>Returns the workloads that match <c>appId</c> or <c>appId.namespace</c>, preferring the caller's scope.</summary>
-    public List<WorkloadDeclaration> FindDaprApps(string appId, string? scope) =>
-        [
-            .. DaprApps
-                .Where(app => app.Dapr!.AppId == appId || $"{app.Dapr.AppId}.{app.Scope}" == appId)
-                .GroupBy(app => app.Scope == scope)
-                .OrderBy(same => same.Key)
-                .TakeLast(1)
-                .SelectMany(same => same),
-        ];
+    public List<WorkloadDeclaration> FindDaprApps(string appId, string? scope)
+    {
+        var matches = DaprApps.FindAll(app => app.Dapr!.AppId == appId || $"{app.Dapr.AppId}.{app.Scope}" == appId);
+        var matchesInScope = matches.FindAll(app => app.Scope == scope);
+        return matchesInScope.Count > 0 ? matchesInScope : matches;
+    }
 
     public void AddComponent(Component component)
     {
@@ -151,13 +151,16 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     }
 
     /// <summary>Adds the endpoint counts of a subgraph that was linked separately.</summary>
-    public void AddEndpointCounts(Coverage coverage) =>
-        (_endpointCount, _resolvedEndpointCount) = (
-            _endpointCount + coverage.Endpoints,
-            _resolvedEndpointCount + coverage.EndpointsResolved
-        );
+    public void AddEndpointCounts(Coverage coverage)
+    {
+        _endpointCount += coverage.Endpoints;
+        _resolvedEndpointCount += coverage.EndpointsResolved;
+    }
 
-    /// <summary>Counts calls that may use an endpoint but could not be bound as unresolved endpoints.</summary>
+    /// <summary>
+    /// Adds calls to the count of unresolved endpoints. These are calls that may be remote, but whose method the compiler could
+    /// not resolve.
+    /// </summary>
     public void CountUnboundCalls(int calls) => _endpointCount += calls;
 
     /// <summary>Returns true if the component uses an endpoint that could not be resolved.</summary>
@@ -255,6 +258,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
 
     private Coverage CalculateCoverage(ImmutableArray<Component> components, int unreached)
     {
+        // Each value that affects the analysis yields one element: null if the value is known, or else the reason it is not.
         UnknownFact?[] values = [.. OutcomeRelevantValues.Enumerate(components, _dependencies)];
         return new Coverage(
             _resolvedEndpointCount,

@@ -1,6 +1,9 @@
 namespace Spof.Linking;
 
-/// <summary>Links one deployment target: workloads to components, code to workloads, addresses to components.</summary>
+/// <summary>
+/// Builds the dependency graph of one deployment: creates a component for each workload, matches projects to workloads, and
+/// resolves the addresses that they use to components.
+/// </summary>
 internal sealed class TargetLinker(
     CodeModel code,
     ProjectMatcher matcher,
@@ -15,11 +18,12 @@ internal sealed class TargetLinker(
 
     private readonly List<RunningProgram> _runningPrograms = [];
 
-    /// <summary>The programs that run in the targets linked so far.</summary>
+    /// <summary>The programs that run in the deployments that this instance has processed so far.</summary>
     public IReadOnlyList<RunningProgram> RunningPrograms => _runningPrograms;
 
     /// <summary>
-    /// The connections to other repositories, by target ID. Empty unless the repository is linked as a fragment.
+    /// The connections to other repositories, by deployment ID. Empty unless the repository is analyzed as one part of a system
+    /// that spans several repositories.
     /// </summary>
     public Dictionary<string, CrossRepositoryNames> ExternalConnectionsByTargetId { get; } = new(StringComparer.Ordinal);
 
@@ -37,7 +41,8 @@ internal sealed class TargetLinker(
         foreach (var workload in declaration.Workloads)
         {
             var projects = deployed[workload.Id].Select(d => d.Project).DistinctBy(p => p.Id).ToImmutableArray();
-            graph.AddComponent(ComponentFactory.Create(GetComponentId(workload, projects, deploymentCounts), workload, projects));
+            var componentId = GetComponentId(workload, projects, deploymentCounts);
+            graph.AddComponent(ComponentFactory.Create(componentId, workload, projects));
             if (workload.Dapr is not null && projects is [var program])
             {
                 // Set the program early, because callers of a Dapr actor may be linked before the actor's workload.
@@ -70,12 +75,14 @@ internal sealed class TargetLinker(
         {
             graph.AddComponent(ComponentFactory.CreateForUndeployedProject(project));
             deploymentCounts[project.Id] = 1;
-            AddEdges(graph, project, "", codeEdges);
+            AddEdges(graph, project, scope: "", codeEdges);
         }
 
-        for (var next = 0; next < namedProjects.AddedProjects.Count; next++)
+        // The list can grow during the loop, because the code of an added project can name further projects as hosts.
+        for (var index = 0; index < namedProjects.AddedProjects.Count; index++)
         {
-            AddEdges(graph, namedProjects.AddedProjects[next].Project, namedProjects.AddedProjects[next].Scope, codeEdges);
+            var added = namedProjects.AddedProjects[index];
+            AddEdges(graph, added.Project, added.Scope, codeEdges);
         }
 
         RedirectAddresses.RemoveRedirectEdges(graph, code);
@@ -90,19 +97,20 @@ internal sealed class TargetLinker(
         return CompleteTarget(graph, role, notDeployed.Where(p => !deploymentCounts.ContainsKey(p.Id)));
     }
 
+    /// <summary>Returns the findings about a queue or topic that the code has not accepted, by the ID of their component.</summary>
     private ILookup<string, CodeFinding> GetUnreplicatedDestinationFindings(TargetGraph graph)
     {
         var byProject = code
             .Findings.Where(f => f.Stated is null && f.Properties.ContainsKey("destination"))
             .ToLookup(f => f.ProjectId, StringComparer.Ordinal);
         return graph
-            .Components.SelectMany(
-                c =>
-                    c.Projects.SelectMany(id => _closure.GetProjectAndReferences(_projectsById[id]))
-                        .SelectMany(p => byProject[p.Id]),
-                (c, f) => (c.Id, Finding: f)
-            )
+            .Components.SelectMany(GetFindings, (component, finding) => (component.Id, Finding: finding))
             .ToLookup(pair => pair.Id, pair => pair.Finding, StringComparer.Ordinal);
+
+        IEnumerable<CodeFinding> GetFindings(Component component) =>
+            component
+                .Projects.SelectMany(id => _closure.GetProjectAndReferences(_projectsById[id]))
+                .SelectMany(p => byProject[p.Id]);
     }
 
     /// <summary>
@@ -119,7 +127,7 @@ internal sealed class TargetLinker(
                         $"{component.Name}'s configuration",
                         unknown.Reason,
                         component.Id,
-                        [],
+                        Candidates: [],
                         [new Evidence(EvidenceLayer.Manifest, at, component.Name)]
                     )
                 );
@@ -138,7 +146,8 @@ internal sealed class TargetLinker(
         ContainerDeclaration container
     )
     {
-        if (workload.Unknowns.FirstOrDefault(u => u.What == UnknownFact.EnvironmentSubject) is not { At: { } at } missing)
+        var missing = workload.Unknowns.FirstOrDefault(u => u.What == UnknownFact.EnvironmentSubject);
+        if (missing is not { At: { } at })
         {
             return;
         }
@@ -187,10 +196,10 @@ internal sealed class TargetLinker(
         var codeEdges = new CodeEdges(graph, linker);
         foreach (var project in programs)
         {
-            AddEdges(graph, project, "", codeEdges);
+            AddEdges(graph, project, scope: "", codeEdges);
         }
 
-        return CompleteTarget(graph, role, []);
+        return CompleteTarget(graph, role, undeployedProjects: []);
     }
 
     private TargetGraph CreateGraph(TargetDeclaration declaration)
@@ -316,15 +325,19 @@ internal sealed class TargetLinker(
         {
             var at = new Evidence(EvidenceLayer.Code, new SourcePosition(project.Path, 1), project.AssemblyName);
             graph.AddUnlinkedEndpoint(
-                new UnlinkedEndpoint(project.AssemblyName, "no workload of this target runs the project", project.Id, [], [at])
+                new UnlinkedEndpoint(
+                    project.AssemblyName,
+                    "no workload of this target runs the project",
+                    project.Id,
+                    Candidates: [],
+                    [at]
+                )
             );
         }
 
         var ownEndpoints = new ProxyOwnEndpoints(graph, _projectsById);
-        var entryPoints = overlay.ApplyEntryPoints(
-            graph,
-            new EntryPointFinder(graph, _projectsById, ownEndpoints).FindEntryPoints()
-        );
+        var discoveredEntryPoints = new EntryPointFinder(graph, _projectsById, ownEndpoints).FindEntryPoints();
+        var entryPoints = overlay.ApplyEntryPoints(graph, discoveredEntryPoints);
         var unreached = new ComponentReachability(graph).FindUnreachedIds(entryPoints);
         if (graph.ExternalConnections is null)
         {
@@ -335,8 +348,9 @@ internal sealed class TargetLinker(
     }
 
     /// <summary>
-    /// Counts each call that may use an endpoint but could not be bound. A few such calls are usually harmless (a health check or
-    /// an unrelated method with the same name). If they are the majority, the dependencies of the component are unknown.
+    /// Counts the calls that may be remote but whose method could not be resolved. A few such calls are usually harmless (a
+    /// health check or an unrelated method with the same name). If they are the majority, the dependencies of the component are
+    /// reported as unknown.
     /// </summary>
     private void CountUnboundCalls(TargetGraph graph)
     {
@@ -357,7 +371,7 @@ internal sealed class TargetLinker(
                         $"{unknown} of {calls} calls",
                         "the called methods could not be resolved or matched by name",
                         component.Id,
-                        [],
+                        Candidates: [],
                         [at]
                     )
                 );
@@ -366,23 +380,23 @@ internal sealed class TargetLinker(
     }
 
     /// <summary>
-    /// Reports an unresolved call for each program that has no dependencies from code. In other programs, such a call only makes
-    /// the dependencies of its route unknown.
+    /// Reports the dependencies of a program as unknown if it has an unresolved call and no dependency was found in its code.
+    /// If some were found, an unresolved call affects only the route that makes it.
     /// </summary>
     private static void AddUnresolvedCalls(TargetGraph graph)
     {
         foreach (var component in graph.Components)
         {
             var unresolved = graph.GetProgram(component)?.Entries.SelectMany(entry => entry.Unknowns).FirstOrDefault();
-            if (
-                unresolved is not null
-                && !graph.GetDependencies(component.Id).Any(dependency => !dependency.CodeDependencyIds.IsEmpty)
-            )
+            if (unresolved is not null && !HasDependencyFromCode(graph, component))
             {
                 graph.AddUnknown(unresolved with { What = $"the dependencies of '{component.Name}'" });
             }
         }
     }
+
+    private static bool HasDependencyFromCode(TargetGraph graph, Component component) =>
+        graph.GetDependencies(component.Id).Any(dependency => !dependency.CodeDependencyIds.IsEmpty);
 
     private static Dictionary<string, CodeProject> IndexProjectsById(ImmutableArray<CodeProject> projects)
     {

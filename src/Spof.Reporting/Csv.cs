@@ -10,7 +10,8 @@ internal static class Csv
     private static string EscapeCell(string? text)
     {
         var safe = SafeText.MakeSafe(text ?? "", 2000);
-        safe = safe.Length > 1 && safe[0] is '=' or '+' or '@' or '-' ? "'" + safe : safe;
+        var startsLikeFormula = safe.Length > 1 && safe[0] is '=' or '+' or '@' or '-';
+        safe = startsLikeFormula ? "'" + safe : safe;
         return safe.AsSpan().IndexOfAny(',', '"', '\'') < 0 ? safe : '"' + safe.Replace("\"", "\"\"") + '"';
     }
 }

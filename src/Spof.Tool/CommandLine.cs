@@ -8,10 +8,8 @@ namespace Spof.Tool;
 /// <summary>Defines the commands of the tool, runs one, and maps its errors to exit codes.</summary>
 internal static class CommandLine
 {
-    public static string Version { get; } =
-        typeof(CommandLine).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion.Split('+')[
-            0
-        ];
+    /// <summary>The version of the tool, without the build metadata that follows '+'.</summary>
+    public static string Version { get; } = GetInformationalVersion().Split('+')[0];
 
     /// <summary>Runs one command and returns an <see cref="ExitCode"/> value, even if the command throws.</summary>
     public static async Task<int> RunAsync(
@@ -39,7 +37,8 @@ internal static class CommandLine
         var misspelled = isCompleting ? null : CommandLineTypos.FindTypoMessage(parsed);
         if (misspelled is not null || parsed.Errors.Count > 0)
         {
-            foreach (var problem in misspelled is null ? parsed.Errors.Select(e => e.Message) : [misspelled])
+            var problems = misspelled is null ? parsed.Errors.Select(e => e.Message) : [misspelled];
+            foreach (var problem in problems)
             {
                 await WriteErrorAsync(error, problem);
             }
@@ -91,18 +90,15 @@ internal static class CommandLine
         }
     }
 
+    private static string GetInformationalVersion() =>
+        typeof(CommandLine).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
+
     // Messages contain paths and values from scanned files, so they are sanitized and joined into one line.
-    private static Task WriteErrorAsync(TextWriter error, string message) =>
-        error.WriteLineAsync(
-            "spof: "
-                + SafeText.MakeSafe(
-                    string.Join(
-                        ' ',
-                        message.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-                    ),
-                    2000
-                )
-        );
+    private static Task WriteErrorAsync(TextWriter error, string message)
+    {
+        var lines = message.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        return error.WriteLineAsync("spof: " + SafeText.MakeSafe(string.Join(' ', lines), 2000));
+    }
 
     internal static RootCommand CreateRootCommand(TextWriter output, TextWriter error)
     {

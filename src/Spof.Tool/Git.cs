@@ -4,7 +4,10 @@ using System.Text;
 
 namespace Spof.Tool;
 
-/// <summary>Runs Git on a local repository, without network access and without running commands that it configures.</summary>
+/// <summary>
+/// Runs Git on a local repository, without network access and without running commands that the repository's own
+/// configuration names.
+/// </summary>
 internal static class Git
 {
     /// <summary>Starts Git in a folder, with redirected standard streams.</summary>

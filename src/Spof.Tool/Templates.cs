@@ -8,18 +8,10 @@ internal static class Templates
     public static string Read(string name)
     {
         var assembly = typeof(Templates).Assembly;
-        using var reader = new StreamReader(
-            assembly.GetManifestResourceStream(
-                assembly.GetManifestResourceNames().Single(known => known.Replace('\\', '/') == name)
-            )!
-        );
-        return reader
-            .ReadToEnd()
-            .ReplaceLineEndings("\n")
-            .Replace(
-                "OWNER/REPOSITORY@VERSION",
-                $"{new Uri(RuleBook.RepositoryUrl).AbsolutePath.Trim('/')}@v{CommandLine.Version}",
-                StringComparison.Ordinal
-            );
+        var resourceName = assembly.GetManifestResourceNames().Single(resource => resource.Replace('\\', '/') == name);
+        using var reader = new StreamReader(assembly.GetManifestResourceStream(resourceName)!);
+        var template = reader.ReadToEnd().ReplaceLineEndings("\n");
+        var repositoryName = new Uri(RuleBook.RepositoryUrl).AbsolutePath.Trim('/');
+        return template.Replace("OWNER/REPOSITORY@VERSION", $"{repositoryName}@v{CommandLine.Version}", StringComparison.Ordinal);
     }
 }

@@ -20,7 +20,7 @@ internal sealed class AddressFixAllProvider : FixAllProvider
             .Where(p => p.Document is not null)
             .ToLookup(p => p.Document!.Project.Id);
 
-        // Without a known equivalence key, apply whichever kind of fix each diagnostic offers.
+        // If the request names neither of the two fixes, apply whichever one each diagnostic offers.
         var equivalenceKey = fixAllContext.CodeActionEquivalenceKey;
         var isKnownKey = equivalenceKey is AddressMovePlanner.MoveToSettingsTitle or AddressMovePlanner.KeepAsDefaultTitle;
         var title = isKnownKey ? equivalenceKey : null;
@@ -62,14 +62,14 @@ internal sealed class AddressFixAllProvider : FixAllProvider
     }
 
     /// <summary>Creates a planner for the project, with no moves planned yet.</summary>
-    public static async Task<AddressMovePlanner> CreatePlannerAsync(Project project, CancellationToken cancellationToken) =>
-        new(
-            AppSettingsEditor.FindSettingsDocument(project) is { } file
-                ? await file.GetTextAsync(cancellationToken).ConfigureAwait(false)
-                : null,
-            AppSettingsEditor.CanChangeSettings(project),
-            await AppSettingsEditor.GetReservedKeysAsync(project, cancellationToken).ConfigureAwait(false)
-        );
+    public static async Task<AddressMovePlanner> CreatePlannerAsync(Project project, CancellationToken cancellationToken)
+    {
+        var settingsFile = AppSettingsEditor.FindSettingsDocument(project);
+        var settingsText = settingsFile is null ? null : await settingsFile.GetTextAsync(cancellationToken).ConfigureAwait(false);
+        var canChangeSettings = AppSettingsEditor.CanChangeSettings(project);
+        var reservedKeys = await AppSettingsEditor.GetReservedKeysAsync(project, cancellationToken).ConfigureAwait(false);
+        return new(settingsText, canChangeSettings, reservedKeys);
+    }
 
     /// <summary>Returns the solution with the moved addresses written to the project's <c>appsettings.json</c>.</summary>
     public static Solution ApplySettingsChanges(Solution solution, Project project, AddressMovePlanner planner)
@@ -95,16 +95,13 @@ internal sealed class AddressFixAllProvider : FixAllProvider
         string? title
     )
     {
-        var planned = diagnostics
-            .OrderBy(diagnostic => diagnostic.Location.SourceSpan.Start)
-            .Select(diagnostic =>
-                planner.PlanMove(
-                    diagnostic,
-                    root.FindNode(diagnostic.Location.SourceSpan, getInnermostNodeForTie: true),
-                    model,
-                    title
-                )
-            );
-        return AddressMove.Apply(root, [.. planned.OfType<AddressMove>()]);
+        var moves = diagnostics.OrderBy(diagnostic => diagnostic.Location.SourceSpan.Start).Select(PlanMove);
+        return AddressMove.Apply(root, [.. moves.OfType<AddressMove>()]);
+
+        AddressMove? PlanMove(Diagnostic diagnostic)
+        {
+            var node = root.FindNode(diagnostic.Location.SourceSpan, getInnermostNodeForTie: true);
+            return planner.PlanMove(diagnostic, node, model, title);
+        }
     }
 }

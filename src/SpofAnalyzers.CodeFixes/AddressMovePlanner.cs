@@ -9,7 +9,9 @@ namespace SpofAnalyzers.CodeFixes;
 /// </summary>
 /// <param name="settings">The text of <c>appsettings.json</c>, or null if the project has none.</param>
 /// <param name="canChangeSettings">True if the file can be modified.</param>
-/// <param name="reservedKeys">Keys that must not be used, because another file or another spelling sets them.</param>
+/// <param name="reservedKeys">
+/// Keys that must not be used, because another settings file sets them, or this file does in the form <c>"Section:Name"</c>.
+/// </param>
 internal sealed class AddressMovePlanner(SourceText? settings, bool canChangeSettings, IEnumerable<string> reservedKeys)
 {
     public const string MoveToSettingsTitle = "Move the address to appsettings.json";
@@ -89,7 +91,8 @@ internal sealed class AddressMovePlanner(SourceText? settings, bool canChangeSet
     }
 
     /// <summary>
-    /// Returns true if the address may contain a key. Any query value or long path segment with a digit can be one.
+    /// Returns true if the address may contain a secret, such as an API key. Any query value or long path segment with a digit can
+    /// be one.
     /// </summary>
     private static bool MayHoldSecret(string address) =>
         Redaction.IsLikelySecret(address)

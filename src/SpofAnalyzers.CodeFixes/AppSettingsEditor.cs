@@ -16,7 +16,10 @@ internal static class AppSettingsEditor
             .OrderBy(d => d.FilePath?.Length ?? 0)
             .FirstOrDefault();
 
-    /// <summary>Returns the keys of the environment files, and the keys that the base file spells with a colon.</summary>
+    /// <summary>
+    /// Returns the keys that a new setting must avoid: all keys of other files, such as <c>appsettings.Production.json</c>, and the
+    /// top-level names in <c>appsettings.json</c>, which can be full keys like <c>"Endpoints:Orders"</c>.
+    /// </summary>
     public static async Task<List<string>> GetReservedKeysAsync(Project project, CancellationToken cancellationToken)
     {
         var keys = new List<string>();
@@ -113,7 +116,7 @@ internal static class AppSettingsEditor
         root.Members.LastOrDefault(m => m.Name.Equals(section, StringComparison.OrdinalIgnoreCase))?.Value;
 
     /// <summary>Returns the first name, numbered if necessary, that is unused or already has this value.</summary>
-    private static (string Name, bool IsThere)? FindAvailableName(
+    private static (string Name, bool AlreadyExists)? FindAvailableName(
         JsonValue? existingSection,
         string section,
         string name,

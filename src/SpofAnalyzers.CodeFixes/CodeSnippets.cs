@@ -14,19 +14,18 @@ internal static class CodeSnippets
         AddCleanupAnnotations(SyntaxFactory.ParseMemberDeclaration(text)!);
 
     /// <summary>Returns the name, with a number appended if a symbol of that name is already in scope at the position.</summary>
-    public static string FindUnusedName(string name, SemanticModel model, int position) =>
-        Enumerable
-            .Range(2, int.MaxValue - 2)
-            .Select(number => name + number)
-            .Prepend(name)
-            .First(candidate => model.LookupSymbols(position, name: candidate).IsEmpty);
+    public static string FindUnusedName(string name, SemanticModel model, int position)
+    {
+        var numberedNames = Enumerable.Range(2, int.MaxValue - 2).Select(number => name + number);
+        return numberedNames.Prepend(name).First(candidate => model.LookupSymbols(position, name: candidate).IsEmpty);
+    }
 
     private static T AddCleanupAnnotations<T>(T node)
-        where T : SyntaxNode =>
-        node.ReplaceNodes(
-                node.DescendantNodesAndSelf()
-                    .Where(n => n is MemberAccessExpressionSyntax or NameSyntax { Parent: not NameSyntax }),
-                (_, name) => name.WithAdditionalAnnotations(Simplifier.Annotation)
-            )
-            .WithAdditionalAnnotations(Formatter.Annotation);
+        where T : SyntaxNode
+    {
+        var names = node.DescendantNodesAndSelf()
+            .Where(n => n is MemberAccessExpressionSyntax or NameSyntax { Parent: not NameSyntax });
+        var annotated = node.ReplaceNodes(names, (_, name) => name.WithAdditionalAnnotations(Simplifier.Annotation));
+        return annotated.WithAdditionalAnnotations(Formatter.Annotation);
+    }
 }

@@ -18,13 +18,11 @@ internal static class ConfigurationAccessGenerator
 
         string? builderConfiguration = null;
         var member = GetEnclosingMember(model.GetEnclosingSymbol(node.SpanStart));
-        foreach (
-            var symbol in model
-                .LookupSymbols(node.SpanStart)
-                .Where(s => IsReadableAt(s, node) && IsUsableFromMember(s, member))
-                .OrderBy(GetScopeDistance)
-                .ThenBy(s => s.Name, StringComparer.Ordinal)
-        )
+        var readableVariables = model
+            .LookupSymbols(node.SpanStart)
+            .Where(s => IsReadableAt(s, node) && IsUsableFromMember(s, member));
+        var nearestFirst = readableVariables.OrderBy(GetScopeDistance).ThenBy(s => s.Name, StringComparer.Ordinal);
+        foreach (var symbol in nearestFirst)
         {
             var type = GetVariableType(symbol);
             if (
@@ -38,15 +36,7 @@ internal static class ConfigurationAccessGenerator
 
             if (
                 builderConfiguration is null
-                && type
-                    is {
-                        Name: "WebApplicationBuilder"
-                            or "HostApplicationBuilder"
-                            or "IHostApplicationBuilder"
-                            or "WebApplication"
-                            or "HostBuilderContext"
-                            or "WebHostBuilderContext"
-                    }
+                && HasConfigurationProperty(type)
                 && HasStringIndexer(symbol.Name + ".Configuration", node, model)
             )
             {
@@ -56,6 +46,15 @@ internal static class ConfigurationAccessGenerator
 
         return builderConfiguration;
     }
+
+    private static bool HasConfigurationProperty(ITypeSymbol? type) =>
+        type?.Name
+            is "WebApplicationBuilder"
+                or "HostApplicationBuilder"
+                or "IHostApplicationBuilder"
+                or "WebApplication"
+                or "HostBuilderContext"
+                or "WebHostBuilderContext";
 
     /// <summary>Returns code that reads a connection string, or null if no configuration is in scope at the node.</summary>
     public static string? FormatConnectionStringRead(string name, SyntaxNode node, SemanticModel model)
@@ -193,15 +192,12 @@ internal static class ConfigurationAccessGenerator
             _ => 2,
         };
 
-    private static bool HasStringIndexer(string expression, SyntaxNode node, SemanticModel model) =>
-        model
-            .GetSpeculativeSymbolInfo(
-                node.SpanStart,
-                SyntaxFactory.ParseExpression(expression + "[\"\"]"),
-                SpeculativeBindingOption.BindAsExpression
-            )
-            .Symbol
-            is IPropertySymbol { IsIndexer: true, Type.SpecialType: SpecialType.System_String };
+    private static bool HasStringIndexer(string expression, SyntaxNode node, SemanticModel model)
+    {
+        var indexerAccess = SyntaxFactory.ParseExpression(expression + "[\"\"]");
+        var binding = model.GetSpeculativeSymbolInfo(node.SpanStart, indexerAccess, SpeculativeBindingOption.BindAsExpression);
+        return binding.Symbol is IPropertySymbol { IsIndexer: true, Type.SpecialType: SpecialType.System_String };
+    }
 
     private static ITypeSymbol? GetVariableType(ISymbol symbol) =>
         symbol switch

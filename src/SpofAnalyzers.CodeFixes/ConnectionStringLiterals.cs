@@ -37,7 +37,7 @@ internal static class ConnectionStringLiterals
     {
         var pieces = new List<string>();
         var start = 0;
-        var quote = '\0';
+        var quote = '\0'; // The quote character that is currently open, or '\0' outside quotes.
         for (var i = 0; i < text.Length; i++)
         {
             if (quote == '\0' && text[i] == separator)

@@ -32,9 +32,8 @@ internal static class ConnectionStringSettingsFix
         {
             var text = await file.GetTextAsync(context.CancellationToken).ConfigureAwait(false);
             var changes = new List<TextChange>();
-            foreach (
-                var span in diagnostic.AdditionalLocations.Where(IsInFile).Select(location => location.SourceSpan).Distinct()
-            )
+            var valueSpans = diagnostic.AdditionalLocations.Where(IsInFile).Select(location => location.SourceSpan).Distinct();
+            foreach (var span in valueSpans)
             {
                 if (
                     JsonReader.Parse(text.ToString(span)).Root is { Kind: JsonKind.String, Text: { } value }

@@ -142,12 +142,9 @@ internal sealed class DistributedCacheRewriter
             0,
             CodeSnippets.ParseStatement(assignment).WithTrailingTrivia(endOfLine)
         );
-        return owner.ReplaceNode(
-            constructor,
-            constructor
-                .WithParameterList(AddParameter(constructor.ParameterList, parameter))
-                .WithBody(constructor.Body.WithStatements(statements))
-        );
+        var parameters = AddParameter(constructor.ParameterList, parameter);
+        var updatedConstructor = constructor.WithParameterList(parameters).WithBody(constructor.Body.WithStatements(statements));
+        return owner.ReplaceNode(constructor, updatedConstructor);
     }
 
     private static ParameterListSyntax AddParameter(ParameterListSyntax list, ParameterSyntax parameter) =>

@@ -18,23 +18,21 @@ internal sealed record HardCodedAddressReferences(IReadOnlyList<ExpressionSyntax
                 )
         )
         {
-            return new([literal], null);
+            return new([literal], Declaration: null);
         }
 
-        var references = model
-            .SyntaxTree.GetRoot()
-            .DescendantNodes()
-            .OfType<IdentifierNameSyntax>()
-            .Where(name =>
-                name.Identifier.ValueText == constant.Name
-                && SymbolEqualityComparer.Default.Equals(model.GetSymbolInfo(name).Symbol, constant)
-            )
-            .Select(name =>
-                name.Parent is MemberAccessExpressionSyntax access && access.Name == name ? access : (ExpressionSyntax)name
-            );
+        var identifiers = model.SyntaxTree.GetRoot().DescendantNodes().OfType<IdentifierNameSyntax>();
+        var references = identifiers.Where(RefersToConstant).Select(IncludeQualifier);
         var isLocal =
             constant is ILocalSymbol or { DeclaredAccessibility: Accessibility.Private, ContainingType.Locations.Length: 1 };
         var declaration = list.Parent!.Parent as GlobalStatementSyntax ?? list.Parent;
         return new([.. references], isLocal && list.Variables.Count == 1 ? declaration : null);
+
+        bool RefersToConstant(IdentifierNameSyntax name) =>
+            name.Identifier.ValueText == constant.Name
+            && SymbolEqualityComparer.Default.Equals(model.GetSymbolInfo(name).Symbol, constant);
+
+        static ExpressionSyntax IncludeQualifier(IdentifierNameSyntax name) =>
+            name.Parent is MemberAccessExpressionSyntax access && access.Name == name ? access : name;
     }
 }

@@ -9,8 +9,8 @@ internal static class JsonRoundTripChecker
     private static readonly string[] ImmutableWrapperTypeNames = ["Nullable", "IReadOnlyList", "ImmutableArray", "ImmutableList"];
 
     /// <summary>
-    /// Returns true for scalars, and for positional records and read-only lists of such values. Changes to other objects would no
-    /// longer reach the stored value, or <c>System.Text.Json</c> would lose their data.
+    /// Returns true for scalars, and for positional records and read-only lists of such values. Other types cannot be copied safely:
+    /// a change to the copy would not reach the stored value, or <c>System.Text.Json</c> would lose some of its data.
     /// </summary>
     public static async Task<bool> CanCopyAsync(ITypeSymbol type, Solution solution, CancellationToken cancellationToken)
     {

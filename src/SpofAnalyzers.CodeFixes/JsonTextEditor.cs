@@ -19,24 +19,18 @@ internal static class JsonTextEditor
         var parentIndent = GetLineIndentation(source, parent.Position.Offset);
         if (parent.Members.Count == 0)
         {
-            var body =
-                newLine
-                + parentIndent
-                + "  "
-                + FormatNestedProperty(value, names, 0, newLine, parentIndent + "  ", "  ")
-                + newLine
-                + parentIndent;
-            return new TextChange(
-                TextSpan.FromBounds(parent.Position.Offset + 1, parent.Position.Offset + parent.Length - 1),
-                body
-            );
+            var propertyIndent = parentIndent + "  ";
+            var property = FormatNestedProperty(value, names, nameIndex: 0, newLine, propertyIndent, indentUnit: "  ");
+            var betweenBraces = TextSpan.FromBounds(parent.Position.Offset + 1, parent.Position.Offset + parent.Length - 1);
+            return new TextChange(betweenBraces, newLine + propertyIndent + property + newLine + parentIndent);
         }
 
         var last = parent.Members[parent.Members.Count - 1];
         var end = new TextSpan(last.Value.Position.Offset + last.Value.Length, 0);
         if (!IsFirstOnLine(source, last.Position.Offset))
         {
-            return new TextChange(end, ", " + FormatNestedProperty(value, names, 0, null, "", ""));
+            var inlineProperty = FormatNestedProperty(value, names, nameIndex: 0, newLine: null, indent: "", indentUnit: "");
+            return new TextChange(end, ", " + inlineProperty);
         }
 
         var indent = GetLineIndentation(source, last.Position.Offset);
@@ -87,7 +81,8 @@ internal static class JsonTextEditor
 
         if (newLine is null)
         {
-            return name + "{ " + FormatNestedProperty(value, names, nameIndex + 1, null, "", "") + " }";
+            var inlineProperty = FormatNestedProperty(value, names, nameIndex + 1, newLine: null, indent: "", indentUnit: "");
+            return name + "{ " + inlineProperty + " }";
         }
 
         var nested = FormatNestedProperty(value, names, nameIndex + 1, newLine, indent + indentUnit, indentUnit);

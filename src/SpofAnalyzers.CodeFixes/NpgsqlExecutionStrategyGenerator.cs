@@ -31,7 +31,10 @@ internal static class NpgsqlExecutionStrategyGenerator
         return providerCall.ReplaceNode(old, replacement.WithTrailingTrivia(old.GetTrailingTrivia()));
     }
 
-    /// <summary>Appends the class to a file, unless a type of that name is visible at a position of the unchanged file.</summary>
+    /// <summary>
+    /// Appends the strategy class to a file, unless a type of that name is already visible at <paramref name="position"/> in the
+    /// original file.
+    /// </summary>
     public static SyntaxNode AddClassDeclaration(SyntaxNode root, SemanticModel model, int position)
     {
         if (!model.LookupNamespacesAndTypes(position, name: ClassName).IsEmpty)

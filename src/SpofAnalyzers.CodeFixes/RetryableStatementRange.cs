@@ -31,11 +31,10 @@ internal sealed record RetryableStatementRange(int StartIndex, int Count, bool I
         var count = first is UsingStatementSyntax && !containsReturn ? 1 : block.Statements.Count - start;
         var last = block.Statements[start + count - 1];
         var nodes = block.Statements.Skip(start).Take(count).SelectMany(GetNodesOutsideNestedFunctions).ToList();
-        if (
-            nodes.Any(n =>
-                n is YieldStatementSyntax or LabeledStatementSyntax or GotoStatementSyntax or LocalFunctionStatementSyntax
-            )
-        )
+        var hasUnmovableStatement = nodes.Any(n =>
+            n is YieldStatementSyntax or LabeledStatementSyntax or GotoStatementSyntax or LocalFunctionStatementSyntax
+        );
+        if (hasUnmovableStatement)
         {
             return null;
         }
@@ -116,17 +115,16 @@ internal sealed record RetryableStatementRange(int StartIndex, int Count, bool I
         );
 
     private static bool CanCaptureAllVariables(DataFlowAnalysis data) =>
-        data
-            .ReadInside.Concat(data.VariablesDeclared)
-            .All(s =>
-                s switch
-                {
-                    IParameterSymbol parameter => parameter.IsThis
-                        || (parameter.RefKind == RefKind.None && !parameter.Type.IsRefLikeType),
-                    ILocalSymbol local => !local.IsRef && !local.Type.IsRefLikeType,
-                    _ => true,
-                }
-            );
+        data.ReadInside.Concat(data.VariablesDeclared).All(CanCapture);
+
+    private static bool CanCapture(ISymbol variable) =>
+        variable switch
+        {
+            IParameterSymbol parameter => parameter.IsThis
+                || (parameter.RefKind == RefKind.None && !parameter.Type.IsRefLikeType),
+            ILocalSymbol local => !local.IsRef && !local.Type.IsRefLikeType,
+            _ => true,
+        };
 
     private static ITypeSymbol? GetResultType(TypeSyntax type, bool isAsync, SemanticModel model) =>
         model.GetTypeInfo(type).Type switch

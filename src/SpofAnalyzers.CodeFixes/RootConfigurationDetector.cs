@@ -1,7 +1,8 @@
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
-/// Detects an <c>IConfiguration</c> in which a full key would not be found, because it is a section or is not set.
+/// Determines whether an <c>IConfiguration</c> variable is safe to read a full key from. It is not if it may be null, or may hold
+/// a section, whose keys are relative.
 /// </summary>
 internal static class RootConfigurationDetector
 {
@@ -30,11 +31,11 @@ internal static class RootConfigurationDetector
             .OfType<AssignmentExpressionSyntax>()
             .Where(a => IsAssignmentTo(a, variable))
             .ToList();
-        return variable
-                is not (
-                    IFieldSymbol { NullableAnnotation: NullableAnnotation.Annotated }
-                    or IPropertySymbol { NullableAnnotation: NullableAnnotation.Annotated }
-                )
+        var isNullable =
+            variable
+            is IFieldSymbol { NullableAnnotation: NullableAnnotation.Annotated }
+                or IPropertySymbol { NullableAnnotation: NullableAnnotation.Annotated };
+        return !isNullable
             && !ContainsGetSectionCall(declaration)
             && !assignments.Exists(assignment => ContainsGetSectionCall(assignment) || IsAssignedAfterMethodCall(assignment));
     }

@@ -37,15 +37,17 @@ internal static class SettingRemover
     {
         if (initializer.Expressions.Count > 1)
         {
-            var rest = initializer.Expressions.Remove(assignment);
-            return root.ReplaceNode(
-                initializer,
-                initializer.WithExpressions(
-                    assignment == initializer.Expressions.Last()
-                        ? rest.Replace(rest.Last(), rest.Last().WithTrailingTrivia(assignment.GetTrailingTrivia()))
-                        : rest
-                )
-            );
+            var remaining = initializer.Expressions.Remove(assignment);
+            if (assignment == initializer.Expressions.Last())
+            {
+                // The new last member takes over the whitespace before the closing brace.
+                remaining = remaining.Replace(
+                    remaining.Last(),
+                    remaining.Last().WithTrailingTrivia(assignment.GetTrailingTrivia())
+                );
+            }
+
+            return root.ReplaceNode(initializer, initializer.WithExpressions(remaining));
         }
 
         return initializer.Parent switch

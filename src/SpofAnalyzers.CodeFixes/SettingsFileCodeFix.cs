@@ -32,14 +32,10 @@ public abstract class SettingsFileCodeFix(string rule, string title) : CodeFixPr
         {
             if (CreateTextChange(source, root, diagnostic) is { } change)
             {
-                context.RegisterCodeFix(
-                    CodeAction.Create(
-                        title,
-                        _ => Task.FromResult(file.Project.Solution.WithAdditionalDocumentText(file.Id, text.WithChanges(change))),
-                        title
-                    ),
-                    diagnostic
-                );
+                Solution ApplyChange() => file.Project.Solution.WithAdditionalDocumentText(file.Id, text.WithChanges(change));
+
+                var action = CodeAction.Create(title, _ => Task.FromResult(ApplyChange()), equivalenceKey: title);
+                context.RegisterCodeFix(action, diagnostic);
             }
         }
     }

@@ -40,13 +40,9 @@ public sealed class Spof1006CodeFix() : SpofCodeFix("SPOF1006")
             )
             .WithLeadingTrivia(last.GetLeadingTrivia())
             .WithTrailingTrivia(last.GetTrailingTrivia());
-        var separator = SyntaxFactory
-            .Token(SyntaxKind.CommaToken)
-            .WithTrailingTrivia(
-                last.GetLeadingTrivia().Count == 0
-                    ? SyntaxFactory.TriviaList(SyntaxFactory.Space)
-                    : SyntaxFactory.TriviaList(SyntaxFactory.ElasticLineFeed)
-            );
+        var isSingleLine = last.GetLeadingTrivia().Count == 0;
+        var triviaAfterComma = isSingleLine ? SyntaxFactory.Space : SyntaxFactory.ElasticLineFeed;
+        var separator = SyntaxFactory.Token(SyntaxKind.CommaToken).WithTrailingTrivia(SyntaxFactory.TriviaList(triviaAfterComma));
         var separators = initializer.Expressions.GetSeparators().ToList();
         if (separators.Count < initializer.Expressions.Count)
         {

@@ -17,10 +17,7 @@ public sealed class Spof2002CodeFix() : SpofCodeFix("SPOF2002")
         {
             if (
                 node is BaseObjectCreationExpressionSyntax { Initializer: { } initializer }
-                && initializer.Expressions.FirstOrDefault(e =>
-                    e is AssignmentExpressionSyntax { Left: IdentifierNameSyntax name } && name.Identifier.ValueText == setting
-                )
-                    is { } conflictingAssignment
+                && FindAssignment(initializer, setting) is { } conflictingAssignment
             )
             {
                 RegisterNodeReplacement(context, diagnostic, $"Remove '{setting}'", root, initializer, () =>
@@ -44,6 +41,11 @@ public sealed class Spof2002CodeFix() : SpofCodeFix("SPOF2002")
                 .ConfigureAwait(false);
         }
     }
+
+    private static ExpressionSyntax? FindAssignment(InitializerExpressionSyntax initializer, string propertyName) =>
+        initializer.Expressions.FirstOrDefault(e =>
+            e is AssignmentExpressionSyntax { Left: IdentifierNameSyntax name } && name.Identifier.ValueText == propertyName
+        );
 
     private static (string Title, string Text)? FixConnectionString(Diagnostic diagnostic, string text)
     {

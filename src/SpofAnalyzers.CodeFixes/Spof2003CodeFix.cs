@@ -237,14 +237,12 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
             or IdentifierNameSyntax
                 when lambda.Body is ExpressionSyntax body
                     && SymbolEqualityComparer.Default.Equals(model.GetTypeInfo(body, cancellationToken).Type, symbol.Type):
+                // "it" is a placeholder for the receiver, which the lambda's existing body replaces.
                 var chained = (InvocationExpressionSyntax)CodeSnippets.ParseExpression("it." + optionsCall);
-                return lambda.WithBody(
-                    chained
-                        .WithExpression(
-                            ((MemberAccessExpressionSyntax)chained.Expression).WithExpression(body.WithoutTrailingTrivia())
-                        )
-                        .WithTrailingTrivia(body.GetTrailingTrivia())
+                var accessOnBody = ((MemberAccessExpressionSyntax)chained.Expression).WithExpression(
+                    body.WithoutTrailingTrivia()
                 );
+                return lambda.WithBody(chained.WithExpression(accessOnBody).WithTrailingTrivia(body.GetTrailingTrivia()));
             default:
                 return null;
         }
@@ -263,7 +261,7 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
 
     private static string CreateLambdaParameterName(string parameter, SemanticModel model, int position)
     {
-        var name = parameter.Substring(0, parameter.Length - "OptionsAction".Length);
+        var name = parameter.Replace("OptionsAction", "");
         return model.LookupSymbols(position, name: name).IsEmpty ? name : name + "Options";
     }
 }

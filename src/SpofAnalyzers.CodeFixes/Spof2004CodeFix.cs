@@ -80,36 +80,8 @@ public sealed class Spof2004CodeFix() : SpofCodeFix("SPOF2004")
             SyntaxFactory.List(statements),
             SyntaxFactory.Token(SyntaxFactory.TriviaList(indent), SyntaxKind.CloseBraceToken, default)
         );
-        var lambda = SyntaxFactory
-            .ParenthesizedLambdaExpression(body)
-            .WithAsyncKeyword(
-                range.IsAsync ? SyntaxFactory.Token(SyntaxKind.AsyncKeyword).WithTrailingTrivia(SyntaxFactory.Space) : default
-            )
-            .WithArrowToken(
-                SyntaxFactory
-                    .Token(SyntaxKind.EqualsGreaterThanToken)
-                    .WithLeadingTrivia(SyntaxFactory.Space)
-                    .WithTrailingTrivia(endOfLine)
-            );
-        var run = SyntaxFactory.InvocationExpression(
-            SyntaxFactory.ParseExpression(
-                database.WithoutTrivia() + ".CreateExecutionStrategy()." + (range.IsAsync ? "ExecuteAsync" : "Execute")
-            ),
-            SyntaxFactory.ArgumentList(SyntaxFactory.SingletonSeparatedList(SyntaxFactory.Argument(lambda)))
-        );
-        ExpressionSyntax value = range.IsAsync
-            ? SyntaxFactory.AwaitExpression(
-                SyntaxFactory.Token(SyntaxKind.AwaitKeyword).WithTrailingTrivia(SyntaxFactory.Space),
-                run
-            )
-            : run;
-        StatementSyntax statement = range.ReturnsValue
-            ? SyntaxFactory.ReturnStatement(
-                SyntaxFactory.Token(SyntaxKind.ReturnKeyword).WithTrailingTrivia(SyntaxFactory.Space),
-                value,
-                SyntaxFactory.Token(SyntaxKind.SemicolonToken)
-            )
-            : SyntaxFactory.ExpressionStatement(value);
+        var lambda = CreateLambda(body, range.IsAsync, endOfLine);
+        var statement = CreateExecuteStatement(database, lambda, range);
         var placed = statement
             .WithLeadingTrivia(leadingTrivia)
             .WithTrailingTrivia(endOfLine)
@@ -122,4 +94,45 @@ public sealed class Spof2004CodeFix() : SpofCodeFix("SPOF2004")
             ])
         );
     }
+
+    private static LambdaExpressionSyntax CreateLambda(BlockSyntax body, bool isAsync, SyntaxTrivia endOfLine)
+    {
+        var asyncKeyword = isAsync ? CreateKeyword(SyntaxKind.AsyncKeyword) : default;
+        var arrow = SyntaxFactory
+            .Token(SyntaxKind.EqualsGreaterThanToken)
+            .WithLeadingTrivia(SyntaxFactory.Space)
+            .WithTrailingTrivia(endOfLine);
+        return SyntaxFactory.ParenthesizedLambdaExpression(body).WithAsyncKeyword(asyncKeyword).WithArrowToken(arrow);
+    }
+
+    /// <summary>Creates a statement such as <c>await db.Database.CreateExecutionStrategy().ExecuteAsync(lambda);</c>.</summary>
+    private static StatementSyntax CreateExecuteStatement(
+        ExpressionSyntax database,
+        LambdaExpressionSyntax lambda,
+        RetryableStatementRange range
+    )
+    {
+        var methodName = range.IsAsync ? "ExecuteAsync" : "Execute";
+        var method = SyntaxFactory.ParseExpression(database.WithoutTrivia() + ".CreateExecutionStrategy()." + methodName);
+        var arguments = SyntaxFactory.ArgumentList(SyntaxFactory.SingletonSeparatedList(SyntaxFactory.Argument(lambda)));
+        ExpressionSyntax result = SyntaxFactory.InvocationExpression(method, arguments);
+        if (range.IsAsync)
+        {
+            result = SyntaxFactory.AwaitExpression(CreateKeyword(SyntaxKind.AwaitKeyword), result);
+        }
+
+        if (!range.ReturnsValue)
+        {
+            return SyntaxFactory.ExpressionStatement(result);
+        }
+
+        return SyntaxFactory.ReturnStatement(
+            CreateKeyword(SyntaxKind.ReturnKeyword),
+            result,
+            SyntaxFactory.Token(SyntaxKind.SemicolonToken)
+        );
+    }
+
+    private static SyntaxToken CreateKeyword(SyntaxKind kind) =>
+        SyntaxFactory.Token(kind).WithTrailingTrivia(SyntaxFactory.Space);
 }

@@ -31,13 +31,15 @@ public sealed class Spof2008CodeFix() : SpofCodeFix("SPOF2008")
         {
             RegisterNodeReplacement(context, diagnostic, Title, root, creation, () => DisableAbortConnectInInitializer(creation));
         }
-        else if (
-            !await ConnectionStringSettingsFix
-                .TryRegisterAsync(context, diagnostic, value => (Title, DisableAbortConnectInString(value)))
-                .ConfigureAwait(false)
-        )
+        else
         {
-            await RegisterCallbackFixAsync(context, diagnostic, root, node).ConfigureAwait(false);
+            var canFixSettingsFile = await ConnectionStringSettingsFix
+                .TryRegisterAsync(context, diagnostic, value => (Title, DisableAbortConnectInString(value)))
+                .ConfigureAwait(false);
+            if (!canFixSettingsFile)
+            {
+                await RegisterCallbackFixAsync(context, diagnostic, root, node).ConfigureAwait(false);
+            }
         }
     }
 
@@ -50,7 +52,8 @@ public sealed class Spof2008CodeFix() : SpofCodeFix("SPOF2008")
         ConnectionStringLiterals.RemoveOption(configuration, ',', "abortConnect").TrimEnd(',', ' ') + ",abortConnect=false";
 
     /// <summary>
-    /// Registers a fix that sets the option in a callback, for a string that comes from the deployment. Needs the overload.
+    /// Registers a fix that sets the option in a callback, for a connection string that the deployment supplies. Registers nothing if
+    /// the installed client library has no overload that takes such a callback.
     /// </summary>
     private static async Task RegisterCallbackFixAsync(
         CodeFixContext context,

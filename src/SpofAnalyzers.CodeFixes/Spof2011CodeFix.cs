@@ -60,7 +60,9 @@ public sealed class Spof2011CodeFix() : SpofCodeFix("SPOF2011")
             _ => null,
         };
 
-    /// <summary>Returns true if the target is a base pool type or <c>var</c>, so that another pool type also compiles.</summary>
+    /// <summary>
+    /// Returns true if the pool is converted to a base type or stored in a <c>var</c> local, so that another pool type also compiles.
+    /// </summary>
     private static bool CanChangePoolType(
         ObjectCreationExpressionSyntax creation,
         SemanticModel model,

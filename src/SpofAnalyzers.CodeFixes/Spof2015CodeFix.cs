@@ -55,6 +55,7 @@ public sealed class Spof2015CodeFix() : SpofCodeFix("SPOF2015")
             return list.ReplaceNode(nullArgument.Expression, CodeSnippets.ParseExpression(QuorumQueueArgumentsCode));
         }
 
+        // 'arguments' follows the first four parameters: queue, durable, exclusive and autoDelete.
         var canAppendArgument =
             list.Arguments.Count >= 4
             && list.Arguments.Skip(4).All(a => a.NameColon is { Name.Identifier.ValueText: not "arguments" });

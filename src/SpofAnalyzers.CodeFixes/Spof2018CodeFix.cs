@@ -50,7 +50,8 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
         var local = variable.Identifier.Text;
         var typeName = type.WithNullableAnnotation(NullableAnnotation.None).ToMinimalDisplayString(model, read.SpanStart);
         var isNullable = type.IsReferenceType && model.GetNullableContext(read.SpanStart).AnnotationsEnabled();
-        var declaration = CodeSnippets.ParseStatement($"{typeName}{(isNullable ? "?" : "")} {local} = default;");
+        var nullableSuffix = isNullable ? "?" : "";
+        var declaration = CodeSnippets.ParseStatement($"{typeName}{nullableSuffix} {local} = default;");
         RegisterFix(context, diagnostic, Title, () =>
         {
             var line = StatementExpander.GetEndOfLine(root);

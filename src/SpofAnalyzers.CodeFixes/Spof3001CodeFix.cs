@@ -82,8 +82,8 @@ public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001", "SPOF3015")
         {
             var split = ServiceDiscoveryChainSplitter.SplitIntoStatements(
                 chain,
-                _ => false,
-                b => ResilienceHandlerGenerator.AddStandardHandler(b, isReadOnlyClient),
+                isResilience: _ => false,
+                addResilience: b => ResilienceHandlerGenerator.AddStandardHandler(b, isReadOnlyClient),
                 model
             );
             if (split is { } statements)

@@ -13,8 +13,9 @@ public sealed class Spof3004CodeFix() : SpofCodeFix("SPOF3004")
         SyntaxNode node
     )
     {
+        // The finding is informational if the outer handler is only assumed, because it is added in code that is not available.
         if (
-            diagnostic.Severity == DiagnosticSeverity.Info // The outer handler is not visible to the analyzer.
+            diagnostic.Severity == DiagnosticSeverity.Info
             || BuilderChainSyntax.GetInvocationForName(node)
                 is not { Expression: MemberAccessExpressionSyntax { Expression: var builder } } handler
             || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model

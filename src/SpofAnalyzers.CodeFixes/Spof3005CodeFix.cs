@@ -70,7 +70,12 @@ public sealed class Spof3005CodeFix() : SpofCodeFix("SPOF3005")
             return null;
         }
 
-        var statements = ServiceDiscoveryChainSplitter.SplitIntoStatements(chain, call => call == handler, null, model);
+        var statements = ServiceDiscoveryChainSplitter.SplitIntoStatements(
+            chain,
+            isResilience: call => call == handler,
+            addResilience: null,
+            model
+        );
         return statements is null ? null : StatementExpander.ReplaceWithStatements(root, chain, statements);
     }
 

@@ -107,19 +107,17 @@ public sealed class Spof3010CodeFix() : SpofCodeFix("SPOF3010")
             .LiteralExpression(SyntaxKind.NumericLiteralExpression, SyntaxFactory.Literal(3))
             .WithTriviaFrom(assignment.Right);
         var limited = initializer.ReplaceNode(assignment, assignment.WithRight(three));
-        var at = initializer.Expressions.IndexOf(assignment) + 1;
-        var tail = limited.Expressions[at - 1].GetTrailingTrivia();
-        var expressions = limited.Expressions.Replace(
-            limited.Expressions[at - 1],
-            limited.Expressions[at - 1].WithoutTrailingTrivia()
-        );
+        var assignmentIndex = initializer.Expressions.IndexOf(assignment);
+        var limitedAssignment = limited.Expressions[assignmentIndex];
+        var trailingTrivia = limitedAssignment.GetTrailingTrivia();
+        var expressions = limited.Expressions.Replace(limitedAssignment, limitedAssignment.WithoutTrailingTrivia());
         for (var i = 0; i < added.Count; i++)
         {
-            expressions = expressions.Insert(at + i, added[i].WithLeadingTrivia(SyntaxFactory.Space));
+            expressions = expressions.Insert(assignmentIndex + 1 + i, added[i].WithLeadingTrivia(SyntaxFactory.Space));
         }
 
-        return limited.WithExpressions(
-            expressions.Replace(expressions[at + added.Count - 1], expressions[at + added.Count - 1].WithTrailingTrivia(tail))
-        );
+        // The whitespace that followed the assignment now follows the last added setting.
+        var lastChanged = expressions[assignmentIndex + added.Count];
+        return limited.WithExpressions(expressions.Replace(lastChanged, lastChanged.WithTrailingTrivia(trailingTrivia)));
     }
 }

@@ -59,10 +59,11 @@ public sealed class Spof4001CodeFix() : SpofCodeFix("SPOF4001")
         }
 
         var accessors = new DistributedCacheRewriter(field, model, declaration.SpanStart);
-        var replacements = owner
-            .DescendantNodes()
-            .OfType<IdentifierNameSyntax>()
-            .Where(name => SymbolEqualityComparer.Default.Equals(model.GetSymbolInfo(name, cancellationToken).Symbol, field))
+        var identifiers = owner.DescendantNodes().OfType<IdentifierNameSyntax>();
+        var fieldReferences = identifiers.Where(name =>
+            SymbolEqualityComparer.Default.Equals(model.GetSymbolInfo(name, cancellationToken).Symbol, field)
+        );
+        var replacements = fieldReferences
             .Select(name => accessors.Rewrite(GetConsumingOperation(name, model, cancellationToken)))
             .ToList();
         if (replacements.Contains(null))
@@ -73,7 +74,8 @@ public sealed class Spof4001CodeFix() : SpofCodeFix("SPOF4001")
         RegisterFix(context, diagnostic, Title, () =>
         {
             var editor = new SyntaxEditor(root, solution.Services);
-            foreach (var (use, rewrite) in replacements.Select(r => r!.Value).OrderBy(r => r.Use.Span.Length))
+            var innermostFirst = replacements.Select(r => r!.Value).OrderBy(r => r.Use.Span.Length);
+            foreach (var (use, rewrite) in innermostFirst)
             {
                 editor.ReplaceNode(use, (current, _) => rewrite(current).WithTriviaFrom(current));
             }

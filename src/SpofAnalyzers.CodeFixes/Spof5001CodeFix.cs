@@ -46,11 +46,10 @@ public sealed class Spof5001CodeFix() : SpofCodeFix("SPOF5001")
         ExpressionStatementSyntax runStatement
     )
     {
-        var registration = root.DescendantNodes()
+        var hasRegistration = root.DescendantNodes()
             .OfType<MemberAccessExpressionSyntax>()
-            .Any(m => m.Name.Identifier.ValueText == "AddHealthChecks")
-            ? null
-            : $"{GetBuilderName(buildStatement, appName)}.Services.AddHealthChecks();";
+            .Any(m => m.Name.Identifier.ValueText == "AddHealthChecks");
+        var registration = hasRegistration ? null : $"{GetBuilderName(buildStatement, appName)}.Services.AddHealthChecks();";
         var fixedRoot = root.TrackNodes(buildStatement, runStatement);
         fixedRoot = InsertStatementBefore(
             fixedRoot,

@@ -88,15 +88,10 @@ public sealed class Spof5002CodeFix() : SpofCodeFix("SPOF5002")
     /// <summary>Returns true if the statements use a local or local function that would be out of scope after the move.</summary>
     private static bool UsesBlockLocals(BlockSyntax block, StatementSyntax[] statements)
     {
-        var locals = block
-            .Statements.OfType<LocalDeclarationStatementSyntax>()
-            .SelectMany(d => d.Declaration.Variables)
-            .Select(v => v.Identifier.ValueText)
-            .Concat(block.Statements.OfType<LocalFunctionStatementSyntax>().Select(f => f.Identifier.ValueText))
-            .ToArray();
-        return locals.Length > 0
-            && statements
-                .SelectMany(s => s.DescendantNodes().OfType<IdentifierNameSyntax>())
-                .Any(n => locals.Contains(n.Identifier.ValueText));
+        var variables = block.Statements.OfType<LocalDeclarationStatementSyntax>().SelectMany(d => d.Declaration.Variables);
+        var functionNames = block.Statements.OfType<LocalFunctionStatementSyntax>().Select(f => f.Identifier.ValueText);
+        var localNames = variables.Select(v => v.Identifier.ValueText).Concat(functionNames).ToArray();
+        var usedIdentifiers = statements.SelectMany(s => s.DescendantNodes().OfType<IdentifierNameSyntax>());
+        return localNames.Length > 0 && usedIdentifiers.Any(n => localNames.Contains(n.Identifier.ValueText));
     }
 }

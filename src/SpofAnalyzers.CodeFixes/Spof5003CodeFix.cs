@@ -24,7 +24,8 @@ public sealed class Spof5003CodeFix() : SpofCodeFix("SPOF5003")
             return Task.CompletedTask;
         }
 
-        if (list.Arguments.Select(a => a.Expression).OfType<BaseObjectCreationExpressionSyntax>().FirstOrDefault() is { } options)
+        var options = list.Arguments.Select(a => a.Expression).OfType<BaseObjectCreationExpressionSyntax>().FirstOrDefault();
+        if (options is not null)
         {
             if (
                 options.Initializer is { Expressions: var set }
@@ -37,11 +38,8 @@ public sealed class Spof5003CodeFix() : SpofCodeFix("SPOF5003")
             }
         }
         else if (
-            list.Arguments.All(a =>
-                a.NameColon is null
-                && a.Expression is LiteralExpressionSyntax or IdentifierNameSyntax or MemberAccessExpressionSyntax
-            )
-            && list.Arguments.Count == 1
+            list.Arguments
+            is [{ NameColon: null, Expression: LiteralExpressionSyntax or IdentifierNameSyntax or MemberAccessExpressionSyntax }]
         )
         {
             RegisterNodeReplacement(context, diagnostic, Title, root, list, () =>
@@ -54,8 +52,8 @@ public sealed class Spof5003CodeFix() : SpofCodeFix("SPOF5003")
 
     private static InitializerExpressionSyntax AddLivenessPredicate(InitializerExpressionSyntax initializer)
     {
-        var predicate = (AssignmentExpressionSyntax)
-            ((ObjectCreationExpressionSyntax)CodeSnippets.ParseExpression(LivenessOptionsCode)).Initializer!.Expressions[0];
+        var livenessOptions = (ObjectCreationExpressionSyntax)CodeSnippets.ParseExpression(LivenessOptionsCode);
+        var predicate = (AssignmentExpressionSyntax)livenessOptions.Initializer!.Expressions[0];
         return initializer
             .WithExpressions(initializer.Expressions.Insert(0, predicate.WithoutTrivia()))
             .WithAdditionalAnnotations(Formatter.Annotation);

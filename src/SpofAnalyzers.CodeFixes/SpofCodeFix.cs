@@ -26,13 +26,8 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
         {
             if (diagnostic.Location.IsInSource)
             {
-                await RegisterFixesForDiagnosticAsync(
-                        context,
-                        diagnostic,
-                        root,
-                        root.FindNode(diagnostic.Location.SourceSpan, getInnermostNodeForTie: true)
-                    )
-                    .ConfigureAwait(false);
+                var node = root.FindNode(diagnostic.Location.SourceSpan, getInnermostNodeForTie: true);
+                await RegisterFixesForDiagnosticAsync(context, diagnostic, root, node).ConfigureAwait(false);
             }
         }
     }

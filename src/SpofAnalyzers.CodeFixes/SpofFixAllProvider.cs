@@ -7,7 +7,7 @@ namespace SpofAnalyzers.CodeFixes;
 /// <summary>
 /// Applies the same fix to all diagnostics that offer it, in one pass over each document. The caller identifies the fix by its
 /// equivalence key. <c>dotnet format</c> takes the key from its first diagnostic and passes none if that one has no fix. In that
-/// case the first repeatable fix is used, so that one unfixable diagnostic does not block the others.
+/// case the first fix that supports Fix All ("repeatable") is used, so that one unfixable diagnostic does not block the others.
 /// </summary>
 internal sealed class SpofFixAllProvider : FixAllProvider
 {
@@ -83,12 +83,9 @@ internal sealed class SpofFixAllProvider : FixAllProvider
         foreach (var action in actions)
         {
             var changed = await GetSolutionAsync(action, cancellationToken).ConfigureAwait(false) ?? original;
-            foreach (
-                var id in changed
-                    .GetChanges(original)
-                    .GetProjectChanges()
-                    .SelectMany(project => project.GetChangedAdditionalDocuments())
-            )
+            var projectChanges = changed.GetChanges(original).GetProjectChanges();
+            var changedFileIds = projectChanges.SelectMany(project => project.GetChangedAdditionalDocuments());
+            foreach (var id in changedFileIds)
             {
                 var file = original.GetAdditionalDocument(id)!;
                 var before = await file.GetTextAsync(cancellationToken).ConfigureAwait(false);
@@ -111,13 +108,16 @@ internal sealed class SpofFixAllProvider : FixAllProvider
         return solution;
     }
 
-    private static async Task<Solution?> GetSolutionAsync(CodeAction? action, CancellationToken cancellationToken) =>
-        action is null
-            ? null
-            : (await action.GetOperationsAsync(cancellationToken).ConfigureAwait(false))
-                .OfType<ApplyChangesOperation>()
-                .FirstOrDefault()
-                ?.ChangedSolution;
+    private static async Task<Solution?> GetSolutionAsync(CodeAction? action, CancellationToken cancellationToken)
+    {
+        if (action is null)
+        {
+            return null;
+        }
+
+        var operations = await action.GetOperationsAsync(cancellationToken).ConfigureAwait(false);
+        return operations.OfType<ApplyChangesOperation>().FirstOrDefault()?.ChangedSolution;
+    }
 
     /// <summary>Returns the diagnostics in the requested Fix All scope.</summary>
     public static async Task<IEnumerable<Diagnostic>> GetDiagnosticsInScopeAsync(FixAllContext context)

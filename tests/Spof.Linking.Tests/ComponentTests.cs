@@ -32,6 +32,17 @@ public sealed class ComponentTests
         );
 
     [Theory]
+    [InlineData("acme/store:1", 5432, ComponentKind.Database)]
+    [InlineData("acme/store:1", 8080, ComponentKind.Workload)]
+    [InlineData("redis:7", 5432, ComponentKind.Cache)]
+    public void The_port_determines_the_kind_only_of_an_unknown_image(string image, int port, ComponentKind kind)
+    {
+        var container = TestModels.CreateContainer("x", image) with { Ports = [port] };
+
+        Assert.Equal(kind, CreateComponent(TestModels.CreateWorkload("x", containers: container)).Kind);
+    }
+
+    [Theory]
     [InlineData(VolumeKind.Claim, true)]
     [InlineData(VolumeKind.Host, true)]
     [InlineData(VolumeKind.Ephemeral, false)]

@@ -110,7 +110,12 @@ public sealed class ContentTests(PackedPackage package)
             .GetFiles(Path.Combine(Checkout.Root, "src", "SpofAnalyzers", "Rules"), "*.cs", SearchOption.AllDirectories)
             .Select(File.ReadAllText);
         var asked = sources
-            .SelectMany(s => System.Text.RegularExpressions.Regex.Matches(s, "ptions\\.(?:BuildProperty|IsTrue)\\(\"(\\w+)\"\\)"))
+            .SelectMany(s =>
+                System.Text.RegularExpressions.Regex.Matches(
+                    s,
+                    "ptions\\.(?:GetBuildProperty|IsBuildPropertyTrue)\\(\"(\\w+)\"\\)"
+                )
+            )
             .Select(m => m.Groups[1].Value)
             .Concat(["RepositoryUrl", "PackageProjectUrl"])
             .ToHashSet(StringComparer.Ordinal);

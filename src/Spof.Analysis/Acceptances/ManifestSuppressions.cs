@@ -5,7 +5,10 @@ namespace Spof.Analysis.Acceptances;
 /// <summary>Applies suppression comments and annotations in manifests to the findings about the annotated resources.</summary>
 internal static class ManifestSuppressions
 {
-    /// <summary>The equivalent checks of other scanners, by graph rule ID. Resource rules list their own equivalents.</summary>
+    /// <summary>
+    /// For each rule about the dependency graph, the checks of other scanners that report the same problem. Rules about a single
+    /// resource are not listed here, because their findings carry this information.
+    /// </summary>
     private static readonly Dictionary<string, string[]> EquivalentChecksByRule = new(StringComparer.Ordinal)
     {
         ["SPOF7001"] = ["kube-linter:minimum-three-replicas", "kube-score:deployment-replicas"],
@@ -51,9 +54,10 @@ internal static class ManifestSuppressions
         Finding ApplySuppressions(Finding finding)
         {
             var suppressions = FindSuppressions(finding);
-            var equivalentChecks = (
-                finding.IsCertainSingleFailure ? redundancyFindings[(finding.TargetId, finding.NodeId)] : [finding]
-            )
+            var relatedFindings = finding.IsCertainSingleFailure
+                ? redundancyFindings[(finding.TargetId, finding.NodeId)]
+                : [finding];
+            var equivalentChecks = relatedFindings
                 .SelectMany(f => f.Properties.GetValueOrDefault(ResourceFindings.OtherScannersProperty, "").Split(' '))
                 .Concat(EquivalentChecksByRule.GetValueOrDefault(finding.RuleId, []));
             var otherScannerSuppression = Array.Find(suppressions, s => s.Stated is null && equivalentChecks.Contains(s.Check));

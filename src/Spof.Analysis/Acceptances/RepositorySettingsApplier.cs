@@ -39,17 +39,9 @@ internal static class RepositorySettingsApplier
                 Location = risk.At,
             },
         ];
-        return RiskAcceptance.Apply(
-            assessment with
-            {
-                Findings = [.. assessment.Findings.Select(ApplyConfiguredSeverity)],
-            },
-            systemWideRisks with
-            {
-                Entries = [.. systemWideRisks.Entries, .. risks],
-            },
-            today
-        );
+        var withSeverities = assessment with { Findings = [.. assessment.Findings.Select(ApplyConfiguredSeverity)] };
+        var allRisks = systemWideRisks with { Entries = [.. systemWideRisks.Entries, .. risks] };
+        return RiskAcceptance.Apply(withSeverities, allRisks, today);
 
         Finding ApplyConfiguredSeverity(Finding finding)
         {

@@ -24,13 +24,16 @@ internal static class RiskAcceptance
         {
             try
             {
-                if (
-                    CreateEntryRemark(entry, ApplyEntry(assessment, findings, entryByFindingIndex, nodes, entry, today))
-                        is { } note
-                    && !(note.IsStale && (risks.IsPartialAnalysis || IsForChangeRule(entry)))
-                )
+                var result = ApplyEntry(assessment, findings, entryByFindingIndex, nodes, entry, today);
+                if (CreateEntryRemark(entry, result) is not { } remark)
                 {
-                    remarks.Add(note);
+                    continue;
+                }
+
+                var mayMatchInAnotherScan = remark.IsStale && (risks.IsPartialAnalysis || IsForChangeRule(entry));
+                if (!mayMatchInAnotherScan)
+                {
+                    remarks.Add(remark);
                 }
             }
             catch (SettingsException problem)
@@ -73,7 +76,7 @@ internal static class RiskAcceptance
     /// The number of matching findings, the affected entry points that the entry does not cover, and an earlier entry that
     /// matches the same finding.
     /// </returns>
-    private static (int Found, ImmutableArray<string> LeftOut, RiskEntry? Other) ApplyEntry(
+    private static (int MatchCount, ImmutableArray<string> UncoveredEntryPoints, RiskEntry? Duplicate) ApplyEntry(
         Assessment assessment,
         Finding[] findings,
         Dictionary<int, RiskEntry> entryByFindingIndex,
@@ -86,14 +89,7 @@ internal static class RiskAcceptance
         var matchingIndexes = new List<int>();
         for (var i = 0; i < findings.Length; i++)
         {
-            if (
-                IsFingerprintAndRuleMatch(findings[i], entry)
-                && (
-                    entry.Node is not { } node
-                    || findings[i].NodeId == node
-                    || ResolveNodeIds(findings[i].TargetId ?? NoTargetKey).Contains(findings[i].NodeId)
-                )
-            )
+            if (IsFingerprintAndRuleMatch(findings[i], entry) && IsNodeMatch(findings[i]))
             {
                 matchingIndexes.Add(i);
             }
@@ -129,6 +125,10 @@ internal static class RiskAcceptance
 
         return (matchingIndexes.Count, uncoveredEntryPoints.ToImmutable(), duplicate);
 
+        bool IsNodeMatch(Finding finding) =>
+            entry.Node is not { } node
+            || finding.NodeId == node
+            || ResolveNodeIds(finding.TargetId ?? NoTargetKey).Contains(finding.NodeId);
         ImmutableArray<string> ResolveNodeIds(string target)
         {
             var ids = nodeIdsByTarget.GetOrAdd(target, _ => NodeNameResolver.Find(nodes[target], entry.Node!));
@@ -146,10 +146,10 @@ internal static class RiskAcceptance
 
     private static SettingRemark? CreateEntryRemark(
         RiskEntry entry,
-        (int Found, ImmutableArray<string> LeftOut, RiskEntry? Other) accepted
+        (int MatchCount, ImmutableArray<string> UncoveredEntryPoints, RiskEntry? Duplicate) result
     )
     {
-        if (accepted.Found == 0)
+        if (result.MatchCount == 0)
         {
             return new SettingRemark(
                 entry.Location,
@@ -161,16 +161,17 @@ internal static class RiskAcceptance
             };
         }
 
-        if (accepted.LeftOut.Length > 0)
+        if (result.UncoveredEntryPoints.Length > 0)
         {
+            var uncoveredNames = string.Join(", ", result.UncoveredEntryPoints.Distinct());
             return new SettingRemark(
                 entry.Location,
-                $"the acceptance of {entry.FindingDescription} does not cover {string.Join(", ", accepted.LeftOut.Distinct())}; the finding stays open",
+                $"the acceptance of {entry.FindingDescription} does not cover {uncoveredNames}; the finding stays open",
                 IsError: false
             );
         }
 
-        if (accepted.Other is { } other)
+        if (result.Duplicate is { } other)
         {
             return new SettingRemark(
                 entry.Location,

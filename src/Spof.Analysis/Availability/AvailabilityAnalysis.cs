@@ -50,14 +50,10 @@ internal sealed class AvailabilityAnalysis
         var write = index.AreReadAndWriteEquivalent
             ? [.. read.Select(e => e with { Mode = OperationMode.Write })]
             : analysis.EstimateMode(OperationMode.Write);
+        var entryPointIndexes = Enumerable.Range(0, index.Target.EntryPoints.Length);
         return new AvailabilityAssessment
         {
-            EntryPoints =
-            [
-                .. Enumerable
-                    .Range(0, index.Target.EntryPoints.Length)
-                    .SelectMany(e => (EntryPointAvailability[])[read[e], write[e]]),
-            ],
+            EntryPoints = [.. entryPointIndexes.SelectMany(e => new[] { read[e], write[e] })],
             Figures = analysis._usedFigures.GetUsedFigures(),
         };
     }
@@ -93,7 +89,8 @@ internal sealed class AvailabilityAnalysis
                             continue;
                         }
 
-                        known.Add(top, solved = analysis.SolveEntryPoint(system, e));
+                        solved = analysis.SolveEntryPoint(system, e);
+                        known.Add(top, solved);
                     }
 
                     estimates[(index.Target.EntryPoints[e].Id, mode)] = solved;
@@ -119,7 +116,7 @@ internal sealed class AvailabilityAnalysis
                 _figures
             );
 
-            // The estimate counts a dependency of unknown strength, so that knowing less never lowers the downtime.
+            // The expected case treats a dependency of unknown strength as hard, so missing information never lowers the downtime.
             var expected = _index.Target.Dependencies.Any(d => d.Strength == DependencyStrength.Unknown)
                 ? new QuantifiedSystemTree(
                     FunctionGraphBuilder.Build(_index, mode, AnalysisCase.BestCase, includeUnknown: true),

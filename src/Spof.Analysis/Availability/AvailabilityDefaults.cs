@@ -52,6 +52,7 @@ internal sealed class AvailabilityDefaults
     private readonly Dictionary<(SelfHealingPolicy, RelocationPolicy), InstanceUnavailability> _instanceDefaults = [];
     private readonly List<(string Host, DefaultAvailability Figure)> _defaultsByHostPattern = [];
 
+    /// <summary>Reads the defaults from the contents of <c>availability-defaults.json</c>.</summary>
     /// <param name="json">
     /// An array of rows. The "for" property is a host pattern with '*', or a category such as "zone". A row contains an
     /// availability in percent, a number of failures per year, or a recovery time in seconds.
@@ -90,6 +91,7 @@ internal sealed class AvailabilityDefaults
                 grade,
                 ReadText("source")
             );
+            // Only host patterns contain a dot; categories such as "zone" do not.
             if (key.Contains('.', StringComparison.Ordinal))
             {
                 _defaultsByHostPattern.Add((key, figure));

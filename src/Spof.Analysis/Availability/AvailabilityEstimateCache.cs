@@ -70,9 +70,10 @@ internal sealed class AvailabilityEstimateCache
         }
 
         var probabilities = Modes.Serving.ToDictionary(m => m, _ => new Dictionary<string, double>(StringComparer.Ordinal));
-        foreach (
-            var (before, after) in _target.Components.Zip(changed.Components).Where(c => !ReferenceEquals(c.First, c.Second))
-        )
+        var changedComponents = _target
+            .Components.Zip(changed.Components)
+            .Where(pair => !ReferenceEquals(pair.First, pair.Second));
+        foreach (var (before, after) in changedComponents)
         {
             if (before.Id != after.Id || !HasIndependentFailures(before) || !HasIndependentFailures(after))
             {

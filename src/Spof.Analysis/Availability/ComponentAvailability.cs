@@ -18,33 +18,32 @@ internal sealed record ComponentAvailability(
 {
     public static ComponentAvailability FromComponent(Component component, AvailabilityDefaults defaults)
     {
-        if (component.Availability is { } stated)
+        if (component.Availability is { } configured)
         {
-            var source = $"{stated.At}{(stated.IsSla ? ", a service level agreement" : "")}";
-            return new(
-                stated.IsSla
-                    ? UnavailabilityRange.FromAvailabilityPercent(stated.Percent, stated.Percent, stated.Percent)
-                    : UnavailabilityRange.FromMeasuredAvailability(stated.Percent),
-                stated.IsOfOneInstance,
-                true,
-                new AvailabilityFigure(
-                    component.Name,
-                    stated.Percent,
-                    stated.Percent,
-                    stated.Percent,
-                    FigureGrade.Stated,
-                    source,
-                    []
-                )
+            var percent = configured.Percent;
+            var sourceSuffix = configured.IsSla ? ", a service level agreement" : "";
+            var source = $"{configured.At}{sourceSuffix}";
+            var unavailability = configured.IsSla
+                ? UnavailabilityRange.FromAvailabilityPercent(percent, percent, percent)
+                : UnavailabilityRange.FromMeasuredAvailability(percent);
+            var figure = new AvailabilityFigure(
+                component.Name,
+                percent,
+                percent,
+                percent,
+                FigureGrade.Stated,
+                source,
+                NodeIds: []
             );
+            return new(unavailability, IsPerInstance: configured.IsOfOneInstance, IsComponentSpecific: true, figure);
         }
 
         if (component.Cloud is { HostPattern: { } pattern } cloud && defaults.FindHostDefault(pattern) is { } published)
         {
             return new(
                 published.Unavailability,
-                !cloud.IsManaged && !component.Instances.IsUnknown,
-                true,
+                IsPerInstance: !cloud.IsManaged && !component.Instances.IsUnknown,
+                IsComponentSpecific: true,
                 published.ReportedFigure
             );
         }
@@ -58,7 +57,7 @@ internal sealed record ComponentAvailability(
         var isPerInstance = isThirdParty || (hostDefault is null && !component.Instances.IsUnknown);
         var parts = isPerInstance && !isThirdParty ? defaults.GetInstanceDefault(component.Repair, component.Relocation) : null;
         var row = hostDefault ?? parts?.Combined ?? (isThirdParty ? defaults.ThirdPartyDefault : defaults.ExternalServiceDefault);
-        return new(row.Unavailability, isPerInstance, hostDefault is not null, row.ReportedFigure, parts);
+        return new(row.Unavailability, isPerInstance, IsComponentSpecific: hostDefault is not null, row.ReportedFigure, parts);
     }
 
     private const string HostPrefix = "host:";

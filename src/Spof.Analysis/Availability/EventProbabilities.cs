@@ -22,17 +22,21 @@ internal sealed class EventProbabilities
         _domains = new UnavailabilityRange[index.Domains.Count];
         for (var d = 0; d < _domains.Length; d++)
         {
-            // There is no data on outages of a whole provider. Their effect is still reported, with probability zero.
-            _domains[d] =
-                index.Domains.GetKind(d) == FailureDomainKind.Provider
-                    ? UnavailabilityRange.Zero
-                    : index
-                        .GetComponentsInDomain(d)
-                        .Aggregate(
-                            defaults.GetDomainDefault(index.Domains.GetKind(d)).Unavailability,
-                            CapAtInstanceUnavailability
-                        );
+            _domains[d] = ComputeDomainUnavailability(d);
         }
+    }
+
+    private UnavailabilityRange ComputeDomainUnavailability(int domain)
+    {
+        var kind = _index.Domains.GetKind(domain);
+        if (kind == FailureDomainKind.Provider)
+        {
+            // There is no data on outages of a whole provider. Their effect is still reported, with probability zero.
+            return UnavailabilityRange.Zero;
+        }
+
+        var defaultUnavailability = _defaults.GetDomainDefault(kind).Unavailability;
+        return _index.GetComponentsInDomain(domain).Aggregate(defaultUnavailability, CapAtInstanceUnavailability);
     }
 
     /// <summary>Returns the probability of an event.</summary>

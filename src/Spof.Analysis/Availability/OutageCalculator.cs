@@ -94,7 +94,7 @@ internal sealed class OutageCalculator(IReadOnlyDictionary<string, ReliabilitySt
                 GetDowntimeFraction(failureRate.Expected, recoveryTime.Expected),
                 GetDowntimeFraction(failureRate.Lowest, recoveryTime.Lowest),
                 GetDowntimeFraction(failureRate.Highest, measures[worstCaseRecoveryKey ?? recoveryKey].Highest),
-                0
+                Measured: 0
             )
         );
     }

@@ -19,6 +19,7 @@ internal sealed class ProbabilityBounds(FaultTree tree)
             ?? [],
     ];
 
+    /// <summary>Computes a lower and an upper bound on the probability of the top event.</summary>
     /// <param name="events">The probability of each basic event.</param>
     public (double Lower, double Upper) ComputeBounds(double[] events) =>
         (1 - _singleEventCutSets.Aggregate(1.0, (up, e) => up * (1 - events[e])), ComputeUpperBound(events));

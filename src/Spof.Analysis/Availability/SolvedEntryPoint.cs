@@ -13,6 +13,7 @@ internal sealed class SolvedEntryPoint
     private readonly ProbabilityBounds? _bounds;
     private ImmutableArray<AvailabilityShare>? _shares;
 
+    /// <summary>Solves the fault tree of an entry point.</summary>
     /// <param name="tree">The fault tree of the entry point.</param>
     /// <param name="figures">The probability of each event, in the order of the tree's events.</param>
     /// <param name="isStated">True when the user configured all of the probabilities.</param>
@@ -109,6 +110,7 @@ internal sealed class SolvedEntryPoint
 
         AvailabilityShare CreateShare(FailureClass failureClass, string node, int[] eventIndexes)
         {
+            // The probability that the entry point is down when this node has certainly failed, and when it never fails.
             var (with, without) = eventIndexes is [var e]
                 ? (top + ((1 - events[e]) * derivatives[e]), top - (events[e] * derivatives[e]))
                 : (ComputeTopProbability(eventIndexes, 1), ComputeTopProbability(eventIndexes, 0));

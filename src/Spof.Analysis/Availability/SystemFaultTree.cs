@@ -64,6 +64,7 @@ public static class SystemFaultTree
         }
     }
 
+    /// <summary>Creates the named gate of an entry point. A gate without children fails always (threshold 0) or never (1).</summary>
     private static FaultTreeGate CreateTopGate(string name, int node, Dictionary<int, int> numberOf) =>
         node switch
         {

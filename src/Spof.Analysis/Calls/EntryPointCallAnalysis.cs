@@ -36,22 +36,12 @@ internal sealed class EntryPointCallAnalysis
             .Calls.Where(h => h.ClientResilience is not null || _graph.Index.Components[h.From].Kind != ComponentKind.Route)
             .ToArray();
         var retriedCalls = hops.Where(h => h.HasRetries).ToArray();
+        var timeoutInversions = TimeoutConflicts.Select(ToTimeoutInversion).OrderBy(c => c.ComponentId, StringComparer.Ordinal);
         return new RequestAssessment
         {
             EntryPointId = EntryPoint.Id,
             Most = retriedCalls.Length == 0 ? null : FindLargestAmplification(paths, worst),
-            Late =
-            [
-                .. TimeoutConflicts
-                    .Select(c => new TimeoutInversion(
-                        GetComponentId(c.OuterCall.To),
-                        GetComponentId(c.OuterCall.From),
-                        c.OuterTimeoutSeconds,
-                        GetComponentId(c.InnerCalls[0].To),
-                        c.InnerCalls[0].ClientResilience!.TotalSeconds
-                    ))
-                    .OrderBy(c => c.ComponentId, StringComparer.Ordinal),
-            ],
+            Late = [.. timeoutInversions],
             Unlimited =
             [
                 .. CallsWithoutTimeout.Select(h => new CallHop(GetComponentId(h.From), GetComponentId(h.To), h.Attempts)),
@@ -62,6 +52,15 @@ internal sealed class EntryPointCallAnalysis
             HopsBroken = retriedCalls.Count(h => h.ClientResilience?.HasCircuitBreaker == true),
         };
     }
+
+    private TimeoutInversion ToTimeoutInversion(TimeoutConflictFinder.TimeoutConflict conflict) =>
+        new(
+            GetComponentId(conflict.OuterCall.To),
+            GetComponentId(conflict.OuterCall.From),
+            conflict.OuterTimeoutSeconds,
+            GetComponentId(conflict.InnerCalls[0].To),
+            conflict.InnerCalls[0].ClientResilience!.TotalSeconds
+        );
 
     private RetryAmplification FindLargestAmplification(RequestPaths paths, WorstRetryPaths worst)
     {

@@ -17,9 +17,8 @@ internal sealed class RetryCallCounts
         foreach (var hop in paths.Calls)
         {
             callsWhenHealthy[hop.To] = callsWhenHealthy.GetValueOrDefault(hop.To) + callsWhenHealthy[hop.From];
-            _callsWhenFailing[hop.To] =
-                _callsWhenFailing.GetValueOrDefault(hop.To)
-                + (hop.Attempts * (hop.IsFailurePropagated ? _callsWhenFailing : callsWhenHealthy)[hop.From]);
+            var callsToCaller = hop.IsFailurePropagated ? _callsWhenFailing[hop.From] : callsWhenHealthy[hop.From];
+            _callsWhenFailing[hop.To] = _callsWhenFailing.GetValueOrDefault(hop.To) + (hop.Attempts * callsToCaller);
         }
     }
 

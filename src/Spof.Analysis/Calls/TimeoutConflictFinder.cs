@@ -6,6 +6,7 @@ namespace Spof.Analysis.Calls;
 /// </summary>
 internal static class TimeoutConflictFinder
 {
+    /// <summary>A component whose caller times out while the component may still be waiting for its own dependencies.</summary>
     /// <param name="OuterCall">The incoming call that times out first.</param>
     /// <param name="OuterTimeoutSeconds">The per-attempt timeout of the incoming call.</param>
     /// <param name="InnerCalls">The outgoing calls that may take longer, the longest first.</param>

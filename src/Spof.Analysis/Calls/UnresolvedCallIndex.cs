@@ -64,21 +64,13 @@ internal sealed class UnresolvedCallIndex
     public UnresolvedCallModel ToSimulationModel()
     {
         var kinds = _calls.Select(GetClientKind).Distinct().ToList();
-        int[][] ends =
-        [
-            .. kinds.Select(kind =>
-                Enumerable
-                    .Range(0, _index.Components.Length)
-                    .Where(c => CanReach(kind, _index.Components[GetServingComponent(c)]))
-                    .ToArray()
-            ),
-        ];
-        return new(
-            _callers,
-            Array.ConvertAll(_calls, call => kinds.IndexOf(GetClientKind(call))),
-            ends,
-            [.. Enumerable.Range(0, _index.Components.Length).Select(GetProgram)]
-        );
+        var allComponents = Enumerable.Range(0, _index.Components.Length);
+        int[][] reachableComponentsByKind = [.. kinds.Select(FindComponentsReachableBy)];
+        var kindByCall = Array.ConvertAll(_calls, call => kinds.IndexOf(GetClientKind(call)));
+        return new(_callers, kindByCall, reachableComponentsByKind, Programs: [.. allComponents.Select(GetProgram)]);
+
+        int[] FindComponentsReachableBy((ComponentKind? Kind, Server? Protocol) client) =>
+            [.. allComponents.Where(c => CanReach(client, _index.Components[GetServingComponent(c)]))];
     }
 
     /// <summary>Returns the unresolved address of a call.</summary>

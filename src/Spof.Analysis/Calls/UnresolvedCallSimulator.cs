@@ -40,7 +40,8 @@ internal sealed class UnresolvedCallSimulator(TargetIndex index)
         );
     }
 
-    /// <param name="getInitialFailures">Returns the functions of a graph that fail initially.</param>
+    /// <summary>Finds the entry points that would be down only if their unresolved calls led to a failed component.</summary>
+    /// <param name="getInitialFailures">Returns the nodes of a dependency graph that fail initially.</param>
     /// <returns>The entry points whose state is unknown, each with the unresolved calls responsible.</returns>
     public ImmutableArray<UnresolvedCallList> FindUnknownEntryPoints(Func<FunctionGraph, IEnumerable<int>> getInitialFailures)
     {
@@ -91,7 +92,7 @@ internal sealed class UnresolvedCallSimulator(TargetIndex index)
             var origins = new Dictionary<int, int>();
             foreach (var function in propagation.DownFunctions.Where(f => !down.Contains(f)))
             {
-                // A function fails after its cause, so the call responsible for the cause is already known.
+                // Graph nodes are listed after the node that caused their failure, so the cause already has its responsible call.
                 var component = graph.ComponentByFunction[function];
                 origins[function] = calls.Contains(component)
                     ? calls[component].Min()
@@ -126,9 +127,8 @@ internal sealed class UnresolvedCallSimulator(TargetIndex index)
             }
 
             suspectCalls.UnionWith(more);
-            propagation.Run(
-                lost.Concat(suspectCalls.SelectMany(c => GetComponentFunctions(graph, UnresolvedCalls.GetCaller(c)))).Distinct()
-            );
+            var callerFunctions = suspectCalls.SelectMany(call => GetComponentFunctions(graph, UnresolvedCalls.GetCaller(call)));
+            propagation.Run(lost.Concat(callerFunctions).Distinct());
         }
     }
 

@@ -11,6 +11,7 @@ internal sealed class WorstRetryPaths
     /// <summary>The path with the largest factor to each component, separately for one retrying call and for several.</summary>
     private readonly Dictionary<(int Component, bool Several), RetryPathStep> _largestSteps = [];
 
+    /// <summary>Computes the worst path to every component that a request reaches.</summary>
     /// <param name="paths">The call paths of a request.</param>
     /// <param name="isSustained">
     /// True to skip calls that may have a circuit breaker, leaving retries that last the whole outage.

@@ -6,15 +6,17 @@ namespace Spof.Analysis.Capacities;
 /// <summary>Determines, for each single failure in a target, whether the surviving instances can handle the load.</summary>
 internal static class CapacityAnalysis
 {
+    /// <summary>Computes the load of each component after single failures, and the overload cascades that follow.</summary>
     /// <param name="index">The target, with its loads already scaled.</param>
     /// <param name="loadFactor">The factor by which the loads were scaled.</param>
     /// <param name="cancellation">A token that cancels the operation.</param>
     /// <returns>The assessment, or null when no load is declared or implied by an autoscaler.</returns>
     public static CapacityAssessment? AnalyzeCapacity(TargetIndex index, decimal loadFactor, CancellationToken cancellation)
     {
-        if (
-            !Array.Exists(index.Components, c => c.Capacity is not null || c.Unknowns.Any(u => u.What == UnknownFact.LoadSubject))
-        )
+        var hasLoadInformation = Array.Exists(index.Components, c =>
+            c.Capacity is not null || c.Unknowns.Any(u => u.What == UnknownFact.LoadSubject)
+        );
+        if (!hasLoadInformation)
         {
             return null;
         }
@@ -39,18 +41,14 @@ internal static class CapacityAnalysis
         var possible = Array.Exists(index.Components, c => c.Capacity?.Source == LoadSource.Autoscaler)
             ? new OverloadCascadeSimulator(index, AnalysisCase.WorstCase)
             : null;
-        foreach (
-            var (loss, lost) in EnumerateSingleFailures(
-                index,
-                [.. certain.CandidateComponents.Concat(possible?.CandidateComponents ?? []).Distinct().Order()]
-            )
-        )
+        int[] candidates = [.. certain.CandidateComponents.Concat(possible?.CandidateComponents ?? []).Distinct().Order()];
+        foreach (var (failure, failedInstances) in EnumerateSingleFailures(index, candidates))
         {
             cancellation.ThrowIfCancellationRequested();
-            var cascade = SimulateCascade(certain, loss, lost, OutageCertainty.Certain);
+            var cascade = SimulateCascade(certain, failure, failedInstances, OutageCertainty.Certain);
             if (cascade is null && possible is not null)
             {
-                cascade = SimulateCascade(possible, loss, lost, OutageCertainty.Possible);
+                cascade = SimulateCascade(possible, failure, failedInstances, OutageCertainty.Possible);
             }
 
             if (cascade is not null)
@@ -60,41 +58,41 @@ internal static class CapacityAnalysis
         }
 
         CascadingFailure? SimulateCascade(
-            OverloadCascadeSimulator walk,
-            FailureEvent loss,
-            IReadOnlyDictionary<int, int> lost,
-            OutageCertainty verdict
+            OverloadCascadeSimulator simulator,
+            FailureEvent failure,
+            IReadOnlyDictionary<int, int> failedInstances,
+            OutageCertainty certainty
         )
         {
-            var (steps, stops, byLoad) = walk.Simulate(lost);
-            if (steps.IsEmpty)
+            var (overloads, allOutages, overloadOutages) = simulator.Simulate(failedInstances);
+            if (overloads.IsEmpty)
             {
                 return null;
             }
 
             var entryPoints = index.Target.EntryPoints;
-            var worst = byLoad
-                .OrderBy(s => entryPoints[s.EntryPoint].Tier)
-                .ThenBy(s => s.EntryPoint)
-                .ThenBy(s => s.Mode)
+            var mostCriticalFirst = overloadOutages
+                .OrderBy(outage => entryPoints[outage.EntryPoint].Tier)
+                .ThenBy(outage => outage.EntryPoint)
+                .ThenBy(outage => outage.Mode)
                 .ToArray();
             return new CascadingFailure(
-                loss,
-                verdict,
-                steps,
-                GetEntryPointIds(stops),
-                GetEntryPointIds(byLoad),
-                [.. byLoad.Select(s => s.Mode).Distinct().Order()],
-                worst.Length == 0 ? [] : walk.GetFailurePath(worst[0].Mode, worst[0].EntryPoint)
+                failure,
+                certainty,
+                overloads,
+                GetEntryPointIds(allOutages),
+                GetEntryPointIds(overloadOutages),
+                [.. overloadOutages.Select(outage => outage.Mode).Distinct().Order()],
+                mostCriticalFirst is [var worst, ..] ? simulator.GetFailurePath(worst.Mode, worst.EntryPoint) : []
             );
 
-            ImmutableArray<string> GetEntryPointIds(ImmutableArray<(OperationMode Mode, int EntryPoint)> stopped) =>
-                [.. stopped.Select(s => s.EntryPoint).Distinct().Order().Select(e => entryPoints[e].Id)];
+            ImmutableArray<string> GetEntryPointIds(ImmutableArray<(OperationMode Mode, int EntryPoint)> outages) =>
+                [.. outages.Select(outage => outage.EntryPoint).Distinct().Order().Select(e => entryPoints[e].Id)];
         }
     }
 
     /// <summary>Enumerates the failure of one instance of each candidate, then of each named host, zone and region.</summary>
-    private static IEnumerable<(FailureEvent Loss, IReadOnlyDictionary<int, int> Lost)> EnumerateSingleFailures(
+    private static IEnumerable<(FailureEvent Failure, IReadOnlyDictionary<int, int> FailedInstances)> EnumerateSingleFailures(
         TargetIndex index,
         int[] candidates
     )

@@ -19,10 +19,9 @@ internal sealed class OverloadCascadeSimulator
     private readonly LoadRedistribution _loadRedistribution;
     private readonly (FunctionGraph Graph, FailurePropagation Propagation)[] _propagationsByMode;
 
+    /// <summary>Prepares the capacities and dependency graphs of a deployment.</summary>
     /// <param name="index">The deployment to analyze.</param>
-    /// <param name="reading">
-    /// The optimistic assumption uses only declared loads; the pessimistic one adds autoscaler targets.
-    /// </param>
+    /// <param name="reading">The best case uses only declared loads. The worst case also uses loads implied by autoscalers.</param>
     public OverloadCascadeSimulator(TargetIndex index, AnalysisCase reading)
     {
         _index = index;
@@ -36,12 +35,11 @@ internal sealed class OverloadCascadeSimulator
         }
 
         // This class checks capacity itself, so the graphs are built without it.
-        var unloaded = new TargetIndex(
-            index.Target with
-            {
-                Components = [.. index.Target.Components.Select(c => c with { Capacity = null })],
-            }
-        );
+        ImmutableArray<Component> componentsWithoutCapacity =
+        [
+            .. index.Target.Components.Select(c => c with { Capacity = null }),
+        ];
+        var unloaded = new TargetIndex(index.Target with { Components = componentsWithoutCapacity });
         _propagationsByMode =
         [
             .. Modes.Serving.Select(mode =>
@@ -141,13 +139,11 @@ internal sealed class OverloadCascadeSimulator
     {
         foreach (var (graph, propagation) in _propagationsByMode)
         {
-            propagation.Run(
-                failedInstances
-                    .SelectMany(l =>
-                        GetComponentFunctions(graph, l.Key).Where(f => l.Value >= LeafCutSets.GetDomainThreshold(graph, f))
-                    )
-                    .Concat(overloaded.SelectMany(c => GetComponentFunctions(graph, c)))
+            var failedFunctions = failedInstances.SelectMany(failure =>
+                GetComponentFunctions(graph, failure.Key).Where(f => failure.Value >= LeafCutSets.GetDomainThreshold(graph, f))
             );
+            var overloadedFunctions = overloaded.SelectMany(component => GetComponentFunctions(graph, component));
+            propagation.Run(failedFunctions.Concat(overloadedFunctions));
         }
     }
 

@@ -165,13 +165,12 @@ internal static class SurvivorLoadCalculator
     private static IEnumerable<InstanceLossRange> EnumerateFailures(TargetIndex index, int componentIndex, int instances)
     {
         yield return new InstanceLossRange(FailureClass.Instance, 1, 1, null);
-        foreach (
-            var (kind, failureClass) in new[]
-            {
-                (FailureDomainKind.Host, FailureClass.Host),
-                (FailureDomainKind.Zone, FailureClass.Zone),
-            }
-        )
+        (FailureDomainKind, FailureClass)[] domainFailures =
+        [
+            (FailureDomainKind.Host, FailureClass.Host),
+            (FailureDomainKind.Zone, FailureClass.Zone),
+        ];
+        foreach (var (kind, failureClass) in domainFailures)
         {
             var named = 0;
             foreach (var layout in index.Distributions[componentIndex].GetLayouts(kind))
@@ -219,6 +218,7 @@ internal static class SurvivorLoadCalculator
         return component.Instances.Reason ?? "no instance runs";
     }
 
+    /// <summary>The range of the number of a component's instances that one failure takes down.</summary>
     /// <param name="Class">The kind of failure.</param>
     /// <param name="MinFailedInstances">The number of instances that certainly fail.</param>
     /// <param name="MaxFailedInstances">The number of instances that may fail.</param>

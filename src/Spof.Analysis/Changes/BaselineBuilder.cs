@@ -10,19 +10,24 @@ public static class BaselineBuilder
     {
         var system = assessment.System;
         TargetState[] targets = [.. system.AnalyzedTargets.Select(t => new TargetState(t))];
+        ImmutableArray<BaselineFinding> findings = [.. GetFindings(assessment)];
+        var entryPoints = system.AnalyzedTargets.SelectMany(
+            t => t.EntryPoints,
+            (t, e) => new BaselineEntryPoint(t.Id, e.Id, e.Name, e.Routes)
+        );
+        var manifestTargets = system.Targets.Where(t => t.Kind.HasManifests).Select(DescribeTarget);
+        var components = targets.SelectMany(t => t.Components).Select(c => c.Facts);
+        var unresolvedAddresses = targets.SelectMany(t => t.UnresolvedAddresses).Select(a => a.Facts);
+        var pathsWithErrors = system.Gaps.Where(g => g.IsError).Select(g => g.At.Path).Distinct();
+        var unreadInputReasons = GetUnreadInputs(system).Select(g => g.Reason).Distinct();
         return new(
-            [.. GetFindings(assessment)],
-            [
-                .. system.AnalyzedTargets.SelectMany(
-                    t => t.EntryPoints,
-                    (t, e) => new BaselineEntryPoint(t.Id, e.Id, e.Name, e.Routes)
-                ),
-            ],
-            [.. system.Targets.Where(t => t.Kind.HasManifests).Select(DescribeTarget)],
-            [.. targets.SelectMany(t => t.Components).Select(c => c.Facts)],
-            [.. targets.SelectMany(t => t.UnresolvedAddresses).Select(a => a.Facts)],
-            [.. system.Gaps.Where(g => g.IsError).Select(g => g.At.Path).Distinct()],
-            [.. GetUnreadInputs(system).Select(g => g.Reason).Distinct()]
+            findings,
+            [.. entryPoints],
+            [.. manifestTargets],
+            [.. components],
+            [.. unresolvedAddresses],
+            [.. pathsWithErrors],
+            [.. unreadInputReasons]
         )
         {
             Source = assessment,

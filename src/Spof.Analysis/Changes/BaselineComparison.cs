@@ -43,7 +43,7 @@ public sealed class BaselineComparison
     /// </returns>
     public static Assessment Compare(Assessment now, Baseline before, Func<Assessment, Assessment>? applySettings = null)
     {
-        // A stored result may come from an earlier comparison.
+        // A stored result may come from an earlier comparison, so remove the findings that the comparison added.
         var plain = now with { Findings = now.Findings.RemoveAll(f => ChangeRuleIds.Contains(f.RuleId)) };
         return new BaselineComparison(plain, before).CompareWithBaseline(applySettings ?? (assessment => assessment));
     }
@@ -72,7 +72,10 @@ public sealed class BaselineComparison
         return compared with { Changes = compared.Changes with { Findings = changes, Hidden = hidden } };
     }
 
-    /// <summary>Returns the ID of an entry point without the '#' suffix that selects some of its routes.</summary>
+    /// <summary>
+    /// Returns the ID of an entry point without the '#' suffix that selects some of its routes. Returns an empty string for an
+    /// entry point that lists routes but has no such suffix.
+    /// </summary>
     private static string GetBaseEntryPointId(string id, ImmutableArray<string> routes)
     {
         if (routes.IsEmpty)
@@ -123,45 +126,27 @@ public sealed class BaselineComparison
         ImmutableArray<Gap> broken = [.. _current.System.Gaps.Where(g => g.IsError).ExceptBy(_baseline.Broken, g => g.At.Path)];
 
         // Components declared in an unreadable file would wrongly appear to be removed.
-        var changeAssessment = applySettings(
-            _current with
-            {
-                Findings = broken.IsEmpty ? ChangeFindings.Find(_current.System, _baseline, changes) : [],
-            }
-        );
-        changes.InsertRange(0, changeAssessment.AnalyzedFindings.Select(f => DescribeFindingChange(f, null)!));
-        changes.AddRange(
-            _baseline
-                .Findings.ExceptBy(baselineByFingerprint.Values.Select(f => f.Fingerprint), f => f.Fingerprint)
-                .OrderByDescending(f => f.Level)
-                .Select(f => new FindingChange(FindingChangeKind.Gone, null, f, []))
-        );
+        var findingsAboutChange = broken.IsEmpty ? ChangeFindings.Find(_current.System, _baseline, changes) : [];
+        var changeAssessment = applySettings(_current with { Findings = findingsAboutChange });
+        changes.InsertRange(0, changeAssessment.AnalyzedFindings.Select(f => DescribeFindingChange(f, before: null)!));
 
-        // A finding that disappears behind an outage is not resolved.
-        if (
-            changeAssessment.UnacceptedFindings.Any(f =>
-                f is { RuleId: ChangeRuleIds.Outage or ChangeRuleIds.NewUnknown, Level: >= FindingLevel.Warning }
-            )
-        )
+        var matchedFingerprints = baselineByFingerprint.Values.Select(f => f.Fingerprint);
+        var goneFindings = _baseline.Findings.ExceptBy(matchedFingerprints, f => f.Fingerprint).OrderByDescending(f => f.Level);
+        changes.AddRange(goneFindings.Select(f => new FindingChange(FindingChangeKind.Gone, null, f, [])));
+
+        // If the change may cause an outage, such as by deleting a database, findings that disappear are not improvements.
+        var mayCauseOutage = changeAssessment.UnacceptedFindings.Any(f =>
+            f is { RuleId: ChangeRuleIds.Outage or ChangeRuleIds.NewUnknown, Level: >= FindingLevel.Warning }
+        );
+        if (mayCauseOutage)
         {
             changes.RemoveAll(c => c.Kind is FindingChangeKind.Uncertain or FindingChangeKind.Better or FindingChangeKind.Gone);
         }
 
+        var markedFindings = _current.Findings.Select(f => f with { IsInBaseline = IsCoveredByBaseline(f) });
         return _current with
         {
-            Findings =
-            [
-                .. changeAssessment.Findings,
-                .. _current.Findings.Select(f =>
-                    f with
-                    {
-                        IsInBaseline =
-                            baselineByFingerprint.ContainsKey(f.Fingerprint)
-                            && !newOrWorseFingerprints.Contains(f.Fingerprint)
-                            && (f.Acceptance is null || f.IsAccepted),
-                    }
-                ),
-            ],
+            Findings = [.. changeAssessment.Findings, .. markedFindings],
             Changes = new()
             {
                 Findings = [.. changes.OrderBy(c => c.Kind)],
@@ -171,6 +156,11 @@ public sealed class BaselineComparison
                 KnownBefore = GetBaselineCoverageIfReduced(),
             },
         };
+
+        bool IsCoveredByBaseline(Finding finding) =>
+            baselineByFingerprint.ContainsKey(finding.Fingerprint)
+            && !newOrWorseFingerprints.Contains(finding.Fingerprint)
+            && (finding.Acceptance is null || finding.IsAccepted);
     }
 
     private IEnumerable<DowntimeChange> GetSortedDowntimeChanges()
@@ -209,20 +199,25 @@ public sealed class BaselineComparison
         var unmatchedBaselineFindings = _baseline
             .Findings.Where(f => f.TargetId is not null && !_currentFindingsByFingerprint.ContainsKey(f.Fingerprint))
             .ToLookup(GetFallbackMatchKey);
-        foreach (
-            var same in _currentFindingsByFingerprint
-                .Values.Where(f => f.TargetId is not null && !earlier.ContainsKey(f.Fingerprint))
-                .ToLookup(GetFallbackMatchKey)
-                .Where(same => same.Count() == unmatchedBaselineFindings[same.Key].Count())
-        )
+        var unmatchedCurrentFindings = _currentFindingsByFingerprint
+            .Values.Where(f => f.TargetId is not null && !earlier.ContainsKey(f.Fingerprint))
+            .ToLookup(GetFallbackMatchKey);
+        foreach (var currentGroup in unmatchedCurrentFindings)
         {
-            foreach (
-                var (now, before) in same.OrderBy(f => f.Level)
-                    .Zip(unmatchedBaselineFindings[same.Key].OrderBy(f => f.Level))
-                    .Where(pair => (pair.First.TargetId, pair.First.NodeId) != (pair.Second.TargetId, pair.Second.NodeId))
-            )
+            var baselineGroup = unmatchedBaselineFindings[currentGroup.Key];
+            if (currentGroup.Count() != baselineGroup.Count())
             {
-                earlier.Add(now.Fingerprint, before);
+                continue;
+            }
+
+            var pairs = currentGroup.OrderBy(f => f.Level).Zip(baselineGroup.OrderBy(f => f.Level));
+            foreach (var (current, baseline) in pairs)
+            {
+                var isRenamed = (current.TargetId, current.NodeId) != (baseline.TargetId, baseline.NodeId);
+                if (isRenamed)
+                {
+                    earlier.Add(current.Fingerprint, baseline);
+                }
             }
         }
 

@@ -6,6 +6,7 @@ namespace Spof.Analysis.Changes;
 /// </summary>
 internal static class ChangeFindings
 {
+    /// <summary>Finds the problems that the change from the baseline to the current system causes.</summary>
     /// <param name="system">The system after the change.</param>
     /// <param name="before">The state before the change.</param>
     /// <param name="changes">The changes in the ordinary findings.</param>

@@ -18,12 +18,13 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
             .. changes.Select(FindNewlyUncertainFailure).OfType<ChangeFinding>(),
         ];
 
-        // Any other finding is the likely reason why a store has lost its callers.
+        // A store without callers is reported only if nothing else was found, because another finding probably explains it.
         return found.Count > 0 || hasOutage ? found : [.. FindStoresWithoutCallers()];
     }
 
     /// <summary>
-    /// Drops one item of <paramref name="added"/> for each removed item with the same key, treating the pair as a rename.
+    /// Drops one item of <paramref name="added"/> for each removed item with the same key, treating the pair as a rename. The
+    /// paired items are also taken out of <paramref name="removed"/>.
     /// </summary>
     private static List<T> RemoveRenamed<T, TEarlier, TKey>(
         IEnumerable<T> added,
@@ -193,9 +194,8 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
         var byName = addresses.ToLookup(a => a.FirstHostLabel, StringComparer.OrdinalIgnoreCase);
         var byKind = addresses.ToLookup(a => a.Endpoint.Kind);
         var addedKinds = diff.Components.Where(IsAdded).Select(c => (diff.GetMatchScope(c.Facts), c.Facts.Kind)).ToHashSet();
-        foreach (
-            var earlier in diff.Baseline.Components.Where(c => c is { IsDeployed: true, Usage: not ComponentUsage.Optional })
-        )
+        var previouslyNeeded = diff.Baseline.Components.Where(c => c is { IsDeployed: true, Usage: not ComponentUsage.Optional });
+        foreach (var earlier in previouslyNeeded)
         {
             var current = diff.FindCurrentComponents(earlier).FirstOrDefault()?.Facts;
             var lostNames = GetHostNames(earlier)

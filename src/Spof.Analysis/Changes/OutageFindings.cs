@@ -39,10 +39,13 @@ internal sealed class OutageFindings
             yield break;
         }
 
-        var joined = _diff
+        // Cloud resources that are now part of another target are not lost, although their former target is gone.
+        var mergedTargetIds = _diff
             .Baseline.Components.Where(c => SystemDiff.IsCloudResource(c) && _diff.FindCurrentComponents(c).Any())
             .Select(c => c.TargetId);
-        foreach (var id in _diff.Baseline.Targets.Where(t => t.IsAnalyzed).Select(t => t.Id).Except(analyzed).Except(joined))
+        var previouslyAnalyzedIds = _diff.Baseline.Targets.Where(t => t.IsAnalyzed).Select(t => t.Id);
+        var lostTargetIds = previouslyAnalyzedIds.Except(analyzed).Except(mergedTargetIds);
+        foreach (var id in lostTargetIds)
         {
             if (_diff.System.Targets.Any(t => t.Id == id) || _diff.System.Variants.Any(v => v.Id == id))
             {
@@ -52,9 +55,15 @@ internal sealed class OutageFindings
             else
             {
                 var problem = $"The deployment '{id}' was removed, so none of its services run.";
-                yield return DowngradeUncertainOutages([
-                    new(ChangeRuleIds.Outage, id, id, problem, "Restore its manifests.", []),
-                ])[0];
+                var outage = new ChangeFinding(
+                    ChangeRuleIds.Outage,
+                    id,
+                    id,
+                    problem,
+                    "Restore its manifests.",
+                    EvidenceChain: []
+                );
+                yield return DowngradeUncertainOutages([outage])[0];
             }
         }
     }

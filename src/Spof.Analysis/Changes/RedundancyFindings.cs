@@ -42,7 +42,7 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
         FailureClass[] lost = [.. earlier.Survives.Except(current.Survives)];
         if (hasLostStandby || lost.Contains(FailureClass.Instance))
         {
-            return ("no longer survives the failure of an instance", false);
+            return ("no longer survives the failure of an instance", IsPlacement: false);
         }
 
         if (
@@ -50,16 +50,19 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
             && current.ConfinedTo.Except(earlier.ConfinedTo).ToArray() is [var confined, ..]
         )
         {
-            return ($"now depends on a single {confined.ToString().ToLowerInvariant()}", true);
+            return ($"now depends on a single {confined.ToString().ToLowerInvariant()}", IsPlacement: true);
         }
 
         if (lost is [var domain, ..] && isPlacementKnown)
         {
-            return ($"is no longer guaranteed to survive the failure of a {domain.ToString().ToLowerInvariant()}", true);
+            return (
+                $"is no longer guaranteed to survive the failure of a {domain.ToString().ToLowerInvariant()}",
+                IsPlacement: true
+            );
         }
 
         return warnings.Length > 0 && current.Instances < earlier.Instances
-            ? ("has less spare capacity for a failure", false)
+            ? ("has less spare capacity for a failure", IsPlacement: false)
             : null;
     }
 
@@ -67,7 +70,7 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
     {
         var failures = _failureChangesByComponent[(current.Facts.TargetId, current.Facts.Id)];
 
-        // An error already fails the gate, and an accepted risk is a decision of the user.
+        // Skip the component if another finding about it is already an error, or if the user has accepted its risk.
         if (
             diff.FindBaselineComponent(current) is not { } earlier
             || failures.Any(c => c.Now is { IsAccepted: true } or { Level: FindingLevel.Error })

@@ -77,11 +77,9 @@ internal sealed class SystemDiff
         var matches = Baseline
             .Components.Select(earlier => (Earlier: earlier, Current: FindCurrentComponents(earlier).FirstOrDefault()))
             .ToArray();
-        foreach (
-            var (earlier, current) in matches
-                .Where(m => m.Current is not null)
-                .OrderByDescending(m => m.Earlier.Id == m.Current!.Facts.Id)
-        )
+        // When several baseline components match one current component, the one with the same ID wins.
+        var sameIdFirst = matches.Where(m => m.Current is not null).OrderByDescending(m => m.Earlier.Id == m.Current!.Facts.Id);
+        foreach (var (earlier, current) in sameIdFirst)
         {
             _predecessors.TryAdd(current!, earlier);
         }
@@ -92,9 +90,10 @@ internal sealed class SystemDiff
         var added = Components
             .Where(c => c.Facts.Kind.IsStore() && FindBaselineComponent(c) is null)
             .ToLookup(c => (GetMatchScope(c.Facts), c.Facts.Kind));
-        foreach (var same in added.Where(same => same.Count() == 1 && removed[same.Key].Count() == 1))
+        var replacements = added.Where(stores => stores.Count() == 1 && removed[stores.Key].Count() == 1);
+        foreach (var replacement in replacements)
         {
-            _predecessors.Add(same.First(), removed[same.Key].First());
+            _predecessors.Add(replacement.First(), removed[replacement.Key].First());
         }
     }
 

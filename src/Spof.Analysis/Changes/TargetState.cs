@@ -19,6 +19,7 @@ internal sealed record UnresolvedAddressState(TargetState Target, UnlinkedEndpoi
 /// <summary>Derives the facts that a baseline records from the graph of a deployment target.</summary>
 internal sealed class TargetState
 {
+    /// <summary>The least critical tier of entry points, used for operator tools. Lower numbers are more critical.</summary>
     private const int OperatorTier = 3;
 
     private readonly Dictionary<string, Component> _components;
@@ -142,7 +143,8 @@ internal sealed class TargetState
         var pending = new Stack<string>(reached);
         while (pending.TryPop(out var id))
         {
-            foreach (var next in _dependencies[id].Where(shouldFollow).SelectMany(d => d.Targets).Where(reached.Add))
+            var targetIds = _dependencies[id].Where(shouldFollow).SelectMany(d => d.Targets);
+            foreach (var next in targetIds.Where(reached.Add))
             {
                 pending.Push(next);
             }
@@ -154,14 +156,8 @@ internal sealed class TargetState
     private BaselineComponent CreateBaselineFacts(Component component)
     {
         var objects = component.RequiredObjects ?? [];
-        var redundancy = Redundancy.FromComponent(
-            component with
-            {
-                Capacity = null,
-            },
-            AnalysisCase.WorstCase,
-            OperationMode.Write
-        );
+        var withoutCapacity = component with { Capacity = null };
+        var redundancy = Redundancy.FromComponent(withoutCapacity, AnalysisCase.WorstCase, OperationMode.Write);
         var isRedundant = component.CanFail && redundancy is { Threshold: > 1, IsPrimaryRequired: false };
         return new BaselineComponent
         {

@@ -62,14 +62,14 @@ internal sealed class CommonCauseAnalysis
 
     /// <summary>Analyzes bad deployments of shared images and configurations, which affect all instances at once.</summary>
     private IEnumerable<CommonCauseFailure> AnalyzeSharedArtifacts() =>
-        from part in FindFallibleComponents(_ => true)
-            .SelectMany(c => _index.Components[c].SharedParts, (c, part) => (Component: c, Part: part))
-        group part by part.Part.Id into users
+        from component in FindFallibleComponents(_ => true)
+        from artifact in _index.Components[component].SharedParts
+        group (Component: component, ArtifactName: artifact.Name) by artifact.Id into uses
         select SimulateComponentFailure(
             CommonFailureCause.BadDeployment,
-            users.Key,
-            users.First().Part.Name,
-            [.. users.Select(u => u.Component)]
+            uses.Key,
+            uses.First().ArtifactName,
+            [.. uses.Select(use => use.Component)]
         );
 
     private IEnumerable<CommonCauseFailure> AnalyzeDataLoss() =>
@@ -87,7 +87,13 @@ internal sealed class CommonCauseAnalysis
     {
         if (components is [var only])
         {
-            return (_resultByComponent.TryGetValue(only, out var known) ? known : _resultByComponent[only] = SimulateAll()) with
+            if (!_resultByComponent.TryGetValue(only, out var result))
+            {
+                result = SimulateAll();
+                _resultByComponent[only] = result;
+            }
+
+            return result with
             {
                 Cause = cause,
                 NodeId = id,
@@ -135,14 +141,17 @@ internal sealed class CommonCauseAnalysis
             scenario.Simulate(graph =>
             {
                 int[] down = [.. getFailedFunctions(graph)];
-                failedComponents.UnionWith(
-                    graph.Case == AnalysisCase.BestCase ? down.Select(f => graph.ComponentByFunction[f]) : []
-                );
+                if (graph.Case == AnalysisCase.BestCase)
+                {
+                    failedComponents.UnionWith(down.Select(f => graph.ComponentByFunction[f]));
+                }
+
                 return down;
             });
             foreach (var (entryPoint, state) in scenario.GetAffectedEntryPoints())
             {
-                states[entryPoint] = states.GetValueOrDefault(entryPoint) is var known && known > state ? known : state;
+                var worstSoFar = states.GetValueOrDefault(entryPoint);
+                states[entryPoint] = worstSoFar > state ? worstSoFar : state;
                 if (state == EntryPointState.Down)
                 {
                     stoppedModes.UnionWith(modes);

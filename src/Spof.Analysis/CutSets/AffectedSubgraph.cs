@@ -54,16 +54,11 @@ internal sealed class AffectedSubgraph
         }
 
         var dependencies = FindDifferingIndexes(index.Target.Dependencies, changed.Dependencies);
-        var affected = FindAffectedComponents(
-            before,
-            components
-                .Keys.Concat(dependencies.Where(d => d < index.Target.Dependencies.Length).Select(index.Dependencies.GetSource))
-                .Concat(
-                    dependencies
-                        .Where(d => d < changed.Dependencies.Length)
-                        .Select(d => index.IndexOf(changed.Dependencies[d].From))
-                )
-        );
+        var oldCallers = dependencies.Where(d => d < index.Target.Dependencies.Length).Select(index.Dependencies.GetSource);
+        var newCallers = dependencies
+            .Where(d => d < changed.Dependencies.Length)
+            .Select(d => index.IndexOf(changed.Dependencies[d].From));
+        var affected = FindAffectedComponents(before, components.Keys.Concat(oldCallers).Concat(newCallers));
 
         ImmutableArray<Dependency> affectedDependencies =
         [
@@ -90,11 +85,11 @@ internal sealed class AffectedSubgraph
             },
             index.Domains
         );
-        return new AffectedSubgraph(
-            subgraph,
-            [.. subgraph.Components.Select(c => index.IndexOf(c.Id) is var number && boundary.Contains(number) ? number : -1)],
-            entryPoints
-        );
+        int[] boundaryIndexes =
+        [
+            .. subgraph.Components.Select(c => index.IndexOf(c.Id)).Select(c => boundary.Contains(c) ? c : -1),
+        ];
+        return new AffectedSubgraph(subgraph, boundaryIndexes, entryPoints);
     }
 
     /// <summary>

@@ -14,7 +14,7 @@ internal sealed class CutSetExplainer
     private readonly CutSetUnknownsCache _unknowns;
     private readonly FailurePropagation _propagation;
     private readonly LeafCutSetIndex?[] _leafIndexes;
-    private readonly (List<UnknownFact> Found, HashSet<int> Seen, Stack<int> Open) _searchBuffers = ([], [], []);
+    private readonly (List<UnknownFact> Found, HashSet<int> Seen, Stack<int> Pending) _searchBuffers = ([], [], []);
     private FailureScope _scope;
     private FailureCombination _failure;
 
@@ -77,6 +77,7 @@ internal sealed class CutSetExplainer
                 continue;
             }
 
+            // A negative value is the bitwise complement of a gate index; any other value is the index of a hard edge.
             var need = _propagation.GetCausingEdge(function);
             AddDependencyUnknowns(need >= 0 ? graph.DependencyByHardEdge[need] : graph.DependencyByGate[~need]);
             if (need >= 0)
@@ -111,16 +112,11 @@ internal sealed class CutSetExplainer
         {
             var dependency = graph.Index.Target.Dependencies[dependencyIndex];
             var role = graph.Index.BackgroundRoles[graph.Index.IndexOf(dependency.From)];
-            found.AddRange(
-                _unknowns
-                    .GetDependencyUnknowns(
-                        dependencyIndex,
-                        graph.Mode != OperationMode.Start
-                            && role == BackgroundWork.BackgroundRole.Unknown
-                            && (dependency.Phase & UsagePhases.Request) == 0
-                    )
-                    .AsSpan()
-            );
+            var dependsOnBackgroundWork =
+                graph.Mode != OperationMode.Start
+                && role == BackgroundWork.BackgroundRole.Unknown
+                && (dependency.Phase & UsagePhases.Request) == 0;
+            found.AddRange(_unknowns.GetDependencyUnknowns(dependencyIndex, dependsOnBackgroundWork).AsSpan());
         }
     }
 }

@@ -1,8 +1,9 @@
 namespace Spof.Analysis.CutSets;
 
 /// <summary>
-/// The minimal cut sets of order 1 and 2 of one function. An event is an integer. A pair packs two events into a long, with the
-/// smaller one in the high half. An event paired with itself means that two interchangeable instances fail.
+/// The minimal cut sets of one node ("function") of the dependency graph: the single failures and pairs of failures that take it
+/// down. A failure event is an integer. A pair packs two events into a long, with the smaller one in the high half. An event
+/// paired with itself means that two interchangeable instances fail.
 /// </summary>
 /// <param name="Singles">The cut sets of order 1, in ascending order.</param>
 /// <param name="Pairs">The cut sets of order 2, in ascending order. None contains an event of <paramref name="Singles"/>.</param>

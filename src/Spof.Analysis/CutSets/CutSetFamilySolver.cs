@@ -3,7 +3,10 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.CutSets;
 
-/// <summary>Computes the exact minimal cut sets of order 1 and 2 of the requested functions.</summary>
+/// <summary>
+/// Computes the exact minimal cut sets of order 1 and 2 for nodes of a dependency graph. Each node, called a function, is a
+/// condition such as "the database accepts writes".
+/// </summary>
 /// <remarks>
 /// The cut sets of a function are called its family. Families are computed bottom-up and stored for the requested functions and
 /// the children of gates. Between those, hard dependencies are plain unions that one traversal collects, which also handles
@@ -12,6 +15,7 @@ namespace Spof.Analysis.CutSets;
 internal sealed class CutSetFamilySolver
 {
     private const int NotStored = -1;
+    private const int EmptyFamilyRow = 0;
     private const int MaxSmallFamilySize = 16;
     private readonly MonotoneGraph _graph;
     private readonly EvaluationOrder _order;
@@ -21,7 +25,8 @@ internal sealed class CutSetFamilySolver
     private readonly GateCutSetCombiner<SmallChildSet> _smallGateCombiner;
     private readonly Lazy<GateCutSetCombiner<LargeChildSet>> _largeGateCombiner;
 
-    // The family of each vertex is a row of this table, and row 0 is empty. Functions without a row are traversed instead.
+    // Each vertex (a function or a gate) refers to a row of this table. The cut sets of a function without a row are collected
+    // from its dependencies whenever they are needed.
     private readonly CutSetFamilyTable _families = new();
     private readonly int[] _rowByVertex;
     private readonly int[] _functionVisitStamps;
@@ -122,7 +127,7 @@ internal sealed class CutSetFamilySolver
     /// <summary>Returns the minimal cut sets of a function, or an empty family for -1.</summary>
     public CutSetFamily GetFamily(int function)
     {
-        if (function < 0 || _rowByVertex[function] == 0)
+        if (function < 0 || _rowByVertex[function] == EmptyFamilyRow)
         {
             return CutSetFamily.Empty;
         }
@@ -154,7 +159,7 @@ internal sealed class CutSetFamilySolver
         {
             if (function >= 0)
             {
-                _rowByVertex[function] = 0;
+                _rowByVertex[function] = EmptyFamilyRow;
             }
         }
 
@@ -167,7 +172,7 @@ internal sealed class CutSetFamilySolver
 
             foreach (var child in _graph.GetGateChildren(g))
             {
-                _rowByVertex[child] = 0;
+                _rowByVertex[child] = EmptyFamilyRow;
             }
         }
 
@@ -189,6 +194,7 @@ internal sealed class CutSetFamilySolver
         }
     }
 
+    /// <summary>Recomputes the cut sets of every vertex on a cycle once.</summary>
     /// <returns>True when another round is needed.</returns>
     private bool UpdateFamilies(ReadOnlySpan<int> members, CycleMembership membership)
     {
@@ -201,6 +207,7 @@ internal sealed class CutSetFamilySolver
         return changed;
     }
 
+    /// <summary>Recomputes and stores the cut sets of one function or gate, unless they are not worth storing.</summary>
     /// <returns>True when the family has changed and others on the cycle may change with it.</returns>
     private bool UpdateFamily(int vertex, CycleMembership membership)
     {
@@ -237,7 +244,8 @@ internal sealed class CutSetFamilySolver
             return false;
         }
 
-        _rowByVertex[vertex] = newSingles.IsEmpty && newPairs.IsEmpty ? 0 : _families.AddFamily(newSingles, newPairs);
+        _rowByVertex[vertex] =
+            newSingles.IsEmpty && newPairs.IsEmpty ? EmptyFamilyRow : _families.AddFamily(newSingles, newPairs);
         return isIterated;
     }
 

@@ -19,7 +19,7 @@ internal sealed class CutSetFamilyTable
     public int CountCutSets(int row) =>
         _rowEnds[row + 1].Singles - _rowEnds[row].Singles + _rowEnds[row + 1].Pairs - _rowEnds[row].Pairs;
 
-    /// <returns>The index of the new row.</returns>
+    /// <summary>Appends a family and returns the index of its row.</summary>
     public int AddFamily(ReadOnlySpan<int> singles, ReadOnlySpan<long> pairs)
     {
         var row = Count++;

@@ -76,10 +76,8 @@ internal sealed class CutSetSelector(FailureEventTable[] events, Dictionary<Oper
         foreach (var pair in family.Pairs)
         {
             var loss = FailureCombination.FromPackedPair(pair);
-            if (
-                (implied is null || !implied.IsImplied(events[(int)universe], pair))
-                && (mode != OperationMode.Start || !IsServingCutSet(loss, entryPoint, universe, verdict))
-            )
+            var isImplied = implied is not null && implied.IsImplied(events[(int)universe], pair);
+            if (!isImplied && (mode != OperationMode.Start || !IsServingCutSet(loss, entryPoint, universe, verdict)))
             {
                 yield return loss;
             }

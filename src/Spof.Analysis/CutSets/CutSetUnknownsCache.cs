@@ -7,29 +7,40 @@ namespace Spof.Analysis.CutSets;
 /// </summary>
 internal sealed class CutSetUnknownsCache(TargetIndex index)
 {
-    private readonly Dictionary<(int Component, bool WithPlaces), ImmutableArray<UnknownFact>> _unknownsByComponent = [];
+    private readonly Dictionary<(int Component, bool IncludePlacements), ImmutableArray<UnknownFact>> _unknownsByComponent = [];
     private readonly Dictionary<(int Dependency, bool IsBackground), ImmutableArray<UnknownFact>> _unknownsByDependency = [];
 
+    /// <summary>Returns the unknown values, such as the replica count, that decide whether a component survives a failure.</summary>
     /// <param name="componentIndex">The index of the component.</param>
     /// <param name="universe">The kind of failure. Unknown placements matter only for host, zone and region failures.</param>
     public ImmutableArray<UnknownFact> GetComponentUnknowns(int componentIndex, FailureScope universe)
     {
-        var key = (componentIndex, WithPlaces: universe != FailureScope.Instances);
-        return _unknownsByComponent.TryGetValue(key, out var known)
-            ? known
-            : _unknownsByComponent[key] = [.. FindComponentUnknowns(index.Components[componentIndex], key.WithPlaces)];
+        var key = (componentIndex, IncludePlacements: universe != FailureScope.Instances);
+        if (!_unknownsByComponent.TryGetValue(key, out var unknowns))
+        {
+            unknowns = [.. FindComponentUnknowns(index.Components[componentIndex], key.IncludePlacements)];
+            _unknownsByComponent[key] = unknowns;
+        }
+
+        return unknowns;
     }
 
+    /// <summary>Returns the unknown values that decide whether a failure propagates through a dependency.</summary>
     /// <param name="dependencyIndex">The index of the dependency.</param>
     /// <param name="isBackground">
     /// True if the dependency matters only when the entry point includes the caller's background work.
     /// </param>
-    public ImmutableArray<UnknownFact> GetDependencyUnknowns(int dependencyIndex, bool isBackground) =>
-        _unknownsByDependency.TryGetValue((dependencyIndex, isBackground), out var known)
-            ? known
-            : _unknownsByDependency[(dependencyIndex, isBackground)] = [
-                .. FindDependencyUnknowns(index.Target.Dependencies[dependencyIndex], isBackground),
-            ];
+    public ImmutableArray<UnknownFact> GetDependencyUnknowns(int dependencyIndex, bool isBackground)
+    {
+        var key = (dependencyIndex, isBackground);
+        if (!_unknownsByDependency.TryGetValue(key, out var unknowns))
+        {
+            unknowns = [.. FindDependencyUnknowns(index.Target.Dependencies[dependencyIndex], isBackground)];
+            _unknownsByDependency[key] = unknowns;
+        }
+
+        return unknowns;
+    }
 
     private static IEnumerable<UnknownFact> FindComponentUnknowns(Component component, bool includePlacements)
     {

@@ -28,7 +28,10 @@ internal sealed class FailureEventTable
 
     public int Count => _events.Count;
 
-    /// <summary>The number of named domains. Each event from this index on is an unnamed domain of one component.</summary>
+    /// <summary>
+    /// The number of events for named domains, such as the zone "eu-west-1a". Each later event stands for an unnamed domain: some
+    /// host or zone, not identified in the manifests, that runs instances of one component.
+    /// </summary>
     public int NamedDomainCount { get; private init; }
 
     /// <summary>The kind of domain that fails. Not meaningful for instance failures.</summary>

@@ -73,6 +73,7 @@ internal sealed class GateCutSetCombiner<TSet>(int eventCount, int pairableEvent
         _relevantEvents.Clear();
     }
 
+    /// <summary>Records which children each event fails, and collects the events that fail the gate on their own.</summary>
     /// <returns>The largest number of children that fail from one event that is not itself a cut set of the gate.</returns>
     private int CollectSingleEventCutSets(
         CutSetFamilyTable families,
@@ -195,7 +196,9 @@ internal sealed class GateCutSetCombiner<TSet>(int eventCount, int pairableEvent
                     Array.Resize(ref _childIndexByPair, 2 * count);
                 }
 
-                (_childPairs[count], _childIndexByPair[count++]) = (pair, i);
+                _childPairs[count] = pair;
+                _childIndexByPair[count] = i;
+                count++;
             }
         }
 

@@ -18,17 +18,14 @@ internal sealed class ImpliedDomainPairFilter
         _graph = graph;
         _instanceEvents = instances;
         _instanceCutSets = listed;
-        _partnersByEvent = listed
-            .Pairs.SelectMany(p =>
-                CutSetFamily.GetFirstEvent(p) == CutSetFamily.GetSecondEvent(p)
-                    ? new[] { (CutSetFamily.GetFirstEvent(p), CutSetFamily.GetSecondEvent(p)) }
-                    :
-                    [
-                        (CutSetFamily.GetFirstEvent(p), CutSetFamily.GetSecondEvent(p)),
-                        (CutSetFamily.GetSecondEvent(p), CutSetFamily.GetFirstEvent(p)),
-                    ]
-            )
-            .ToLookup(p => p.Item1, p => p.Item2);
+        _partnersByEvent = listed.Pairs.SelectMany(GetBothDirections).ToLookup(pair => pair.Event, pair => pair.Partner);
+
+        static (int Event, int Partner)[] GetBothDirections(long pair)
+        {
+            var first = CutSetFamily.GetFirstEvent(pair);
+            var second = CutSetFamily.GetSecondEvent(pair);
+            return first == second ? [(first, second)] : [(first, second), (second, first)];
+        }
     }
 
     public bool IsImplied(FailureEventTable domains, long pair)
@@ -44,12 +41,9 @@ internal sealed class ImpliedDomainPairFilter
         {
             foreach (var c in components)
             {
-                var events = _graph.Redundancy[c].HasPrimary ? 2 : 1;
-                for (
-                    var e = _instanceEvents.InstanceEventByComponent[c];
-                    e < _instanceEvents.InstanceEventByComponent[c] + events;
-                    e++
-                )
+                var firstEvent = _instanceEvents.InstanceEventByComponent[c];
+                var eventCount = _graph.Redundancy[c].HasPrimary ? 2 : 1;
+                for (var e = firstEvent; e < firstEvent + eventCount; e++)
                 {
                     if (_instanceCutSets.HasSingle(e) && IsEventTriggered(e, 1))
                     {

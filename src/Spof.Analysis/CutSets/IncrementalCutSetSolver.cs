@@ -13,6 +13,7 @@ internal sealed class IncrementalCutSetSolver
     private readonly FailureEventTable _events;
     private readonly CutSetFamilySolver _solver;
 
+    /// <summary>Solves the unchanged target.</summary>
     /// <param name="graph">The function graph of the target for one mode.</param>
     /// <param name="order">The evaluation order of the whole graph.</param>
     /// <param name="events">The failure events.</param>
@@ -87,20 +88,9 @@ internal sealed class IncrementalCutSetSolver
             }
             else
             {
-                leaves.AddFamily(
-                    [.. subgraphLeaves.GetSingles(f).ToArray().Select(RenumberEvent)],
-                    [
-                        .. subgraphLeaves
-                            .GetPairs(f)
-                            .ToArray()
-                            .Select(p =>
-                                CutSetFamily.PackPair(
-                                    RenumberEvent(CutSetFamily.GetFirstEvent(p)),
-                                    RenumberEvent(CutSetFamily.GetSecondEvent(p))
-                                )
-                            ),
-                    ]
-                );
+                var singles = subgraphLeaves.GetSingles(f).ToArray().Select(RenumberEvent);
+                var pairs = subgraphLeaves.GetPairs(f).ToArray().Select(RenumberPair);
+                leaves.AddFamily([.. singles], [.. pairs]);
             }
         }
 
@@ -108,5 +98,11 @@ internal sealed class IncrementalCutSetSolver
 
         // Named domains keep their original event numbers.
         int RenumberEvent(int e) => e < events.NamedDomainCount ? e : e - events.NamedDomainCount + _events.Count;
+
+        long RenumberPair(long pair) =>
+            CutSetFamily.PackPair(
+                RenumberEvent(CutSetFamily.GetFirstEvent(pair)),
+                RenumberEvent(CutSetFamily.GetSecondEvent(pair))
+            );
     }
 }

@@ -3,12 +3,12 @@ using Spof.Analysis.Graphs;
 namespace Spof.Analysis.CutSets;
 
 /// <summary>
-/// Computes the cut sets that take down a function directly: failures of its component's instances, or of the domains that
-/// contain them.
+/// Computes the cut sets that take down a node ("function") of the dependency graph directly, not through a dependency: failures
+/// of its component's instances, or of the hosts, zones and regions that contain them.
 /// </summary>
 internal static class LeafCutSets
 {
-    /// <returns>One sorted row for each function.</returns>
+    /// <summary>Returns a table with one sorted row of direct cut sets for each graph node.</summary>
     public static CutSetFamilyTable FromGraph(FunctionGraph graph, FailureEventTable events, int maxOrder)
     {
         var leaves = new CutSetFamilyTable();
@@ -83,12 +83,8 @@ internal static class LeafCutSets
         var threshold = GetDomainThreshold(graph, function);
         if (threshold == Redundancy.UnreachableThreshold || graph.Index.Components[component].Placements.IsEmpty)
         {
-            leaves.AddFamily(
-                CanMembersShareDomain(graph, component, events.DomainKind)
-                    ? [events.UnnamedDomainEventByComponent[component]]
-                    : [],
-                []
-            );
+            var canMembersShareDomain = CanMembersShareDomain(graph, component, events.DomainKind);
+            leaves.AddFamily(singles: canMembersShareDomain ? [events.UnnamedDomainEventByComponent[component]] : [], pairs: []);
             return;
         }
 
@@ -117,12 +113,9 @@ internal static class LeafCutSets
                 {
                     if (layout.CountInstancesAt(i, j) >= threshold)
                     {
-                        pairs.Add(
-                            CutSetFamily.PackPair(
-                                events.EventByDomain[layout.Domains[i]],
-                                events.EventByDomain[layout.Domains[j]]
-                            )
-                        );
+                        var firstEvent = events.EventByDomain[layout.Domains[i]];
+                        var secondEvent = events.EventByDomain[layout.Domains[j]];
+                        pairs.Add(CutSetFamily.PackPair(firstEvent, secondEvent));
                     }
                 }
             }

@@ -24,7 +24,7 @@ internal sealed class ModeSolution
 
     public FunctionGraph Graph { get; }
 
-    /// <summary>The function of each entry point, or -1 when its component does not exist.</summary>
+    /// <summary>The graph node of each entry point, or -1 when its component does not exist.</summary>
     public int[] EntryFunctions { get; }
 
     /// <summary>The functions that the entry points depend on, in evaluation order.</summary>
@@ -36,6 +36,7 @@ internal sealed class ModeSolution
     /// <summary>The cut sets, indexed by failure scope and then by entry point.</summary>
     public CutSetFamily[][] Families { get; }
 
+    /// <summary>Computes the cut sets of every entry point in every failure scope.</summary>
     /// <param name="graph">The function graph for one mode and assumption.</param>
     /// <param name="events">One event table per failure scope.</param>
     /// <param name="maxOrder">The largest cut set size: 1 or 2.</param>

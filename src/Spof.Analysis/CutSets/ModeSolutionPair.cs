@@ -8,6 +8,7 @@ namespace Spof.Analysis.CutSets;
 /// </summary>
 internal sealed record ModeSolutionPair(ModeSolution Optimistic, ModeSolution Pessimistic)
 {
+    /// <summary>Solves one mode twice: with the best case and with the worst case for every unknown value.</summary>
     /// <param name="index">The deployment to analyze.</param>
     /// <param name="events">One event table per failure scope.</param>
     /// <param name="mode">The mode to solve.</param>

@@ -52,12 +52,11 @@ internal sealed class TargetAnalysis
         var solutions = new Dictionary<OperationMode, ModeSolutionPair>();
         foreach (var mode in Modes.All)
         {
-            solutions.Add(
-                mode,
-                mode == OperationMode.Write && index.AreReadAndWriteEquivalent
-                    ? solutions[OperationMode.Read]
-                    : ModeSolutionPair.Solve(index, events, mode, Math.Min(options.MaxOrder, 2), existingSolutions, cancellation)
-            );
+            var canReuseReadSolution = mode == OperationMode.Write && index.AreReadAndWriteEquivalent;
+            var solution = canReuseReadSolution
+                ? solutions[OperationMode.Read]
+                : ModeSolutionPair.Solve(index, events, mode, Math.Min(options.MaxOrder, 2), existingSolutions, cancellation);
+            solutions.Add(mode, solution);
         }
 
         var selector = new CutSetSelector(events, solutions);
@@ -136,15 +135,9 @@ internal sealed class TargetAnalysis
             var lost = GetFailureEvents(events[(int)cut.Scope], cut.Failure);
             foreach (var entryPoint in group)
             {
-                explained[entryPoint]
-                    .Add(
-                        new CutSet(
-                            lost,
-                            cut.Verdict,
-                            explainer.GetFailurePath(entryPoint),
-                            isCertain ? [] : explainer.FindDecidingUnknowns(entryPoint)
-                        )
-                    );
+                var path = explainer.GetFailurePath(entryPoint);
+                var decidingUnknowns = isCertain ? [] : explainer.FindDecidingUnknowns(entryPoint);
+                explained[entryPoint].Add(new CutSet(lost, cut.Verdict, path, decidingUnknowns));
             }
         }
 

@@ -19,6 +19,7 @@ public sealed record FaultTreeModel(
 
 public sealed record GateDefinition(string Name, GateFormula Formula, FaultTreeLocation Location = default);
 
+/// <summary>A leaf of the fault tree, such as the failure of one component.</summary>
 /// <param name="Name">The name, which is unique among gates and events.</param>
 /// <param name="Probability">The probability from 0 to 1, or null when unknown.</param>
 /// <param name="Location">The location of the definition.</param>
@@ -47,6 +48,7 @@ public sealed record ReferenceFormula(string Name, FaultTreeLocation Location = 
 
 public sealed record ConstantFormula(bool Value) : GateFormula;
 
+/// <summary>A formula that applies a Boolean operator to other formulas.</summary>
 /// <param name="Operator">The operator that combines the arguments.</param>
 /// <param name="Arguments">The arguments, in source order.</param>
 /// <param name="Minimum">

@@ -46,19 +46,17 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
         var worst = missed.MinBy(e =>
             (isProven ? e.AtMostPercent ?? 100 : GetPercentOrUpperBound(e)) - entryPoint.GetSlo(e.Mode)
         )!;
-        var (percent, wanted) = (
-            (isProven ? worst.AtMostPercent : GetPercentOrUpperBound(worst))!.Value,
-            entryPoint.GetSlo(worst.Mode)!.Value
-        );
+        var percent = (isProven ? worst.AtMostPercent : GetPercentOrUpperBound(worst))!.Value;
+        var sloPercent = entryPoint.GetSlo(worst.Mode)!.Value;
         var mode = missed.Length == 1 ? $" for {worst.Mode.ToString().ToLowerInvariant()}s" : "";
         var verb = isProven ? "misses" : "is estimated to miss";
-        var (down, allowed) = (
-            EntryPointAvailability.GetDowntimeMinutesPerYear(percent),
-            EntryPointAvailability.GetDowntimeMinutesPerYear(wanted)
-        );
+        var downtimeMinutes = EntryPointAvailability.GetDowntimeMinutesPerYear(percent);
+        var allowedMinutes = EntryPointAvailability.GetDowntimeMinutesPerYear(sloPercent);
 
-        // Close to the SLO, rounded values would look equal.
-        var isExact = isProven || worst.IsStated || down < 2 * allowed;
+        // Show the exact downtime when it is close to the allowed downtime, because the rounded values would look equal.
+        var isExact = isProven || worst.IsStated || downtimeMinutes < 2 * allowedMinutes;
+        var downtime = DowntimeFormatter.Format(downtimeMinutes, isExact);
+        var allowed = DowntimeFormatter.FormatExact(allowedMinutes);
         var cause = worst.Shares.IsEmpty ? "" : $" The main cause is '{GetNodeName(worst.Shares[0].NodeId)}'.";
         var level = isProven
             ? SeverityDecision.CreateWarning("measured figures show it")
@@ -71,7 +69,7 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
             RuleId = MissedSloRuleId,
             Level = level,
             Message =
-                $"'{entryPoint.Name}' {verb} its SLO of {FormatPercent(wanted)}{mode}: {DowntimeFormatter.Format(down, isExact)} of downtime a year, {DowntimeFormatter.FormatExact(allowed)} allowed.{cause}",
+                $"'{entryPoint.Name}' {verb} its SLO of {FormatPercent(sloPercent)}{mode}: {downtime} of downtime a year, {allowed} allowed.{cause}",
             NodeId = entryPoint.Id,
             NodeName = entryPoint.Name,
             Modes = [.. missed.Select(e => e.Mode)],

@@ -21,24 +21,26 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChainBui
         var reportedComponents = new HashSet<string>(StringComparer.Ordinal);
         foreach (var cascade in analysis.Assessment.Capacity?.Cascades ?? [])
         {
-            // Instance failures are listed first, so a domain failure is reported only for overloads that no instance failure
-            // causes. The cut sets of a domain already cover the case that it holds too many instances for a declared load.
+            // Instance failures come first in the list. The failure of a host, zone or region is reported only if it overloads a
+            // component that no instance failure overloads. A certain overload without load moved from other components is
+            // skipped too, because the cut sets of that domain already report it.
             var isDomain = cascade.Loss.Class > FailureClass.ThirdParty;
-            var unreportedSteps = cascade
-                .Steps.Where(s =>
-                    !isDomain
-                    || (
-                        !reportedComponents.Contains(s.ComponentId)
-                        && (cascade.Verdict == OutageCertainty.Possible || !s.From.IsEmpty)
-                    )
-                )
-                .ToArray();
-            if (unreportedSteps.Length > 0 && (cascade.StopsByLoad.Length > 0 || !isDomain))
+            var isReportable = isDomain
+                ? cascade.Steps.Any(IsUnreported) && cascade.StopsByLoad.Length > 0
+                : cascade.Steps.Length > 0;
+            if (isReportable)
             {
                 yield return CreateFinding(cascade);
             }
 
-            reportedComponents.UnionWith(isDomain ? [] : cascade.Steps.Select(s => s.ComponentId));
+            if (!isDomain)
+            {
+                reportedComponents.UnionWith(cascade.Steps.Select(s => s.ComponentId));
+            }
+
+            bool IsUnreported(Overload overload) =>
+                !reportedComponents.Contains(overload.ComponentId)
+                && (cascade.Verdict == OutageCertainty.Possible || !overload.From.IsEmpty);
         }
     }
 
@@ -60,18 +62,14 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChainBui
                 .Distinct()
                 .OrderBy(e => e.Layer),
         ];
-        var confidence =
-            entryPoints.Length == 0
-                ? ConfidenceCalculator.GetChainConfidence(chain)
-                : ConfidenceCalculator.GetLower(
-                    ConfidenceCalculator.GetChainConfidence(chain),
-                    evidence.GetConfidence(
-                        cascade.Witness,
-                        cascade.Modes[0],
-                        entryPoints.First(e => evidence.FindComponent(e.ComponentId)?.Id == cascade.Witness[^1]),
-                        []
-                    )
-                );
+        var confidence = ConfidenceCalculator.GetChainConfidence(chain);
+        if (entryPoints.Length > 0)
+        {
+            var mode = cascade.Modes[0];
+            var entryPointOnPath = entryPoints.First(e => evidence.FindComponent(e.ComponentId)?.Id == cascade.Witness[^1]);
+            var pathConfidence = evidence.GetConfidence(cascade.Witness, mode, entryPointOnPath, []);
+            confidence = ConfidenceCalculator.GetLower(confidence, pathConfidence);
+        }
         var isCascading = cascade.Steps.Any(s => !s.From.IsEmpty);
         var details = DescribeDetails(cascade, component);
         var hit = cascade.Stops.ToHashSet(StringComparer.Ordinal);

@@ -45,13 +45,16 @@ internal sealed class ColdStartFindings
     private HashSet<int> FindBlockedComponents()
     {
         var blocked = _startupDependencies.Select(w => w.Key).Where(c => c >= 0).ToHashSet();
-        while (
-            blocked.RemoveWhere(c =>
-                _startupDependencies[c].All(d => d.Targets.Count(t => !blocked.Contains(_analysis.Index.IndexOf(t))) >= d.Needed)
-            ) > 0
-        ) { }
+        while (blocked.RemoveWhere(CanStart) > 0)
+        {
+            // Removing a component may unblock those that wait for it.
+        }
 
         return blocked;
+
+        bool CanStart(int component) => _startupDependencies[component].All(d => d.Targets.Count(IsUnblocked) >= d.Needed);
+
+        bool IsUnblocked(string id) => !blocked.Contains(_analysis.Index.IndexOf(id));
     }
 
     private HashSet<int> FindReachableComponents(int start, HashSet<int> blocked)

@@ -22,7 +22,7 @@ internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceCh
         var domain = _index.Target.Domains.FirstOrDefault(d => d.Id == domainId);
         var name = domain?.Name ?? domainId[(domainId.LastIndexOf('/') + 1)..];
 
-        // A witness starts at the component in the domain whose failure takes down the entry point.
+        // A witness is the path from a failed component to the entry point, so its first element is the component in the domain.
         string[] causeIds = [.. impacts.ReportedImpacts.Select(impact => impact.Cut.Witness[0]).Distinct()];
         var causeNames = causeIds.Select(id => $"'{evidence.FindComponent(id)!.Name}'").ToArray();
         var subject = causeNames is [var first, var second]

@@ -40,20 +40,15 @@ internal sealed class DoubleFailureFindings
             .FindAll(_analysis, order: 1)
             .Where(i => i.Mode != OperationMode.Start && i.Cut.Events[0].Class <= FailureClass.ThirdParty)
             .ToLookup(i => i.Cut.Events[0].NodeId, StringComparer.Ordinal);
-        return serving
-            .Where(i => i.Cut.Verdict == OutageCertainty.Certain && IsPlausible(i.Cut))
-            .GroupBy(GetNodeIds)
-            .Select(own =>
-                CreateFinding(
-                    own.Key.First,
-                    own.Key.Second,
-                    FailureImpacts.Create(
-                        _entryPoints,
-                        [.. own],
-                        [.. pairs[own.Key], .. singles[own.Key.First].Union(singles[own.Key.Second])]
-                    )
-                )
-            );
+        var plausibleImpacts = serving.Where(i => i.Cut.Verdict == OutageCertainty.Certain && IsPlausible(i.Cut));
+        return plausibleImpacts.GroupBy(GetNodeIds).Select(CreateFindingForPair);
+
+        Finding CreateFindingForPair(IGrouping<(string First, string Second), EntryPointImpact> triggeringImpacts)
+        {
+            var (first, second) = triggeringImpacts.Key;
+            EntryPointImpact[] allImpacts = [.. pairs[triggeringImpacts.Key], .. singles[first].Union(singles[second])];
+            return CreateFinding(first, second, FailureImpacts.Create(_entryPoints, [.. triggeringImpacts], allImpacts));
+        }
 
         static (string First, string Second) GetNodeIds(EntryPointImpact impact) =>
             (impact.Cut.Events[0].NodeId, impact.Cut.Events[^1].NodeId);
@@ -108,7 +103,7 @@ internal sealed class DoubleFailureFindings
         return false;
     }
 
-    /// <summary>Returns the functions that the two failures of a cut set take down by themselves.</summary>
+    /// <summary>Returns the dependency graph nodes that the two failures of a cut set take down directly.</summary>
     private IEnumerable<int> GetFailedFunctions(FunctionGraph graph, CutSet cut)
     {
         foreach (var events in cut.Events.GroupBy(e => _index.IndexOf(e.NodeId)))

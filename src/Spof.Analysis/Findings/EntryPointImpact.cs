@@ -10,11 +10,12 @@ internal sealed record EntryPointImpact(int EntryPoint, OperationMode Mode, CutS
 {
     /// <summary>Returns an impact for every listed cut set of the specified order.</summary>
     public static IEnumerable<EntryPointImpact> FindAll(TargetAnalysis analysis, int order) =>
-        from a in Enumerable.Range(0, analysis.Assessment.EntryPoints.Length)
-        let answer = analysis.Assessment.EntryPoints[a]
-        from cut in answer.CutSets
+        from assessmentIndex in Enumerable.Range(0, analysis.Assessment.EntryPoints.Length)
+        let assessment = analysis.Assessment.EntryPoints[assessmentIndex]
+        let entryPointIndex = assessmentIndex / Graphs.Modes.All.Length // Each entry point has one assessment per mode.
+        from cut in assessment.CutSets
         where cut.Order == order
-        select new EntryPointImpact(a / Graphs.Modes.All.Length, answer.Mode, cut);
+        select new EntryPointImpact(entryPointIndex, assessment.Mode, cut);
 }
 
 /// <summary>Summarizes all impacts of one failure for a finding.</summary>
@@ -50,8 +51,8 @@ internal sealed class FailureImpacts
     public ImmutableArray<EntryPointImpact> TriggeringImpacts { get; }
 
     /// <summary>
-    /// <see cref="TriggeringImpacts"/>, followed by impacts on other entry points that are at least as certain. Other findings report those
-    /// too, but they are included so that the list of entry points matches a simulation of the failure.
+    /// <see cref="TriggeringImpacts"/>, followed by impacts on other entry points that are at least as certain. Other findings
+    /// report those too, but they are included so that the list of entry points matches a simulation of the failure.
     /// </summary>
     public ImmutableArray<EntryPointImpact> ReportedImpacts { get; }
 
@@ -70,6 +71,7 @@ internal sealed class FailureImpacts
     /// <summary>The most critical tier among the entry points that are down.</summary>
     public int MostCriticalTier => DownEntryPointIndexes.Min(e => _entryPoints[e].Tier);
 
+    /// <summary>Summarizes the impacts of one failure.</summary>
     /// <param name="entryPoints">The entry points of the target.</param>
     /// <param name="main">The impacts that the finding is created for. Must not be empty.</param>
     /// <param name="all">All impacts of the failure, including <paramref name="main"/>.</param>
@@ -97,14 +99,14 @@ internal sealed class FailureImpacts
         var mostSevere = rated.MinBy(j =>
             (-(int)j.Level.Level, -(int)j.Confidence, j.Impact.Cut.Witness.Length, j.Impact.EntryPoint, (int)j.Impact.Mode)
         );
-        return TriggeringImpacts.All(i => i.EntryPoint == TriggeringImpacts[0].EntryPoint)
-            ? mostSevere
-            : mostSevere with
-            {
-                Level = mostSevere.Level with
-                {
-                    Reason = $"{mostSevere.Level.Reason} (entry point '{_entryPoints[mostSevere.Impact.EntryPoint].Name}')",
-                },
-            };
+        if (TriggeringImpacts.All(i => i.EntryPoint == TriggeringImpacts[0].EntryPoint))
+        {
+            return mostSevere;
+        }
+
+        // Several entry points are affected, so name the one that determines the severity.
+        var entryPointName = _entryPoints[mostSevere.Impact.EntryPoint].Name;
+        var severity = mostSevere.Level with { Reason = $"{mostSevere.Level.Reason} (entry point '{entryPointName}')" };
+        return (mostSevere.Impact, severity, mostSevere.Confidence);
     }
 }

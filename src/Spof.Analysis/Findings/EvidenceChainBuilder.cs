@@ -46,12 +46,8 @@ internal sealed class EvidenceChainBuilder
                 ? FindStrongestDependency(witness[1], witness[0], mode)?.Evidence.AsEnumerable() ?? []
                 : entryPoint.Evidence.DistinctBy(e => e.Layer); // One port of several is enough to show it.
         var own = FindComponent(witness[0])?.Evidence ?? [];
-        return
-        [
-            .. GetCrossRepositoryCalls(witness, mode)
-                .Concat(first.Concat(placementEvidence).Concat(own.Take(1)).OrderBy(e => e.Layer))
-                .Distinct(),
-        ];
+        var sortedEvidence = first.Concat(placementEvidence).Concat(own.Take(1)).OrderBy(e => e.Layer);
+        return [.. GetCrossRepositoryCalls(witness, mode).Concat(sortedEvidence).Distinct()];
     }
 
     /// <summary>Returns the cross-repository calls of a merged system, from the entry point toward the failure.</summary>
@@ -86,17 +82,19 @@ internal sealed class EvidenceChainBuilder
             weakest = ConfidenceCalculator.GetLower(weakest, ConfidenceCalculator.GetChainConfidence(lost.Evidence.Take(1)));
         }
 
-        for (var (i, to) = (1, _index.IndexOf(witness[0])); i < witness.Length; i++)
+        var to = _index.IndexOf(witness[0]);
+        for (var i = 1; i < witness.Length; i++)
         {
             var from = _index.IndexOf(witness[i]);
             if (!_confidenceByHop.TryGetValue((from, to, mode), out var hopConfidence))
             {
-                _confidenceByHop[(from, to, mode)] = hopConfidence = ConfidenceCalculator.GetChainConfidence(
-                    FindStrongestDependency(witness[i], witness[i - 1], mode)?.Evidence ?? []
-                );
+                var dependency = FindStrongestDependency(witness[i], witness[i - 1], mode);
+                hopConfidence = ConfidenceCalculator.GetChainConfidence(dependency?.Evidence ?? []);
+                _confidenceByHop[(from, to, mode)] = hopConfidence;
             }
 
-            (weakest, to) = (ConfidenceCalculator.GetLower(weakest, hopConfidence), from);
+            weakest = ConfidenceCalculator.GetLower(weakest, hopConfidence);
+            to = from;
         }
 
         return weakest;

@@ -57,6 +57,7 @@ internal sealed record FindingDraft
 
     public ImmutableArray<Evidence> Chain { get; init; } = [];
 
+    /// <summary>The IDs of the components on the path from the failure to an entry point.</summary>
     public ImmutableArray<string> Witness { get; init; } = [];
 
     public ImmutableArray<UnknownFact> Unknowns { get; init; } = [];
@@ -76,24 +77,22 @@ internal sealed record FindingDraft
         }
 
         var hit = PossiblyDownEntryPoints.Select(e => target.EntryPoints[e]).ToDictionary(e => e.Id, StringComparer.Ordinal);
-        UnresolvedCallList[] unresolved =
-        [
-            .. analysis
-                .UnresolvedCallSimulator.FindUnknownEntryPoints(Nodes.IsEmpty ? [NodeId] : [.. Nodes.Distinct()])
-                .Where(o => !hit.ContainsKey(o.EntryPointId)),
-        ];
-        EntryPoint[] possible = [.. hit.Values.ExceptBy(EntryPoints.Select(e => e.Id), e => e.Id)];
-        return unresolved.Length + possible.Length == 0
-            ? finding
-            : finding with
-            {
-                Survives = GetFirstSurvivors(target.EntryPoints, PossiblyDownEntryPoints, unresolved),
-                SurvivesCount = finding.SurvivesCount - unresolved.Length,
-                NotKnown =
-                [
-                    .. possible.Select(e => e.Id).Concat(unresolved.Select(o => o.EntryPointId)).Take(MaxListedEntryPoints),
-                ],
-            };
+        string[] failedNodeIds = Nodes.IsEmpty ? [NodeId] : [.. Nodes.Distinct()];
+        var unknownEntryPoints = analysis.UnresolvedCallSimulator.FindUnknownEntryPoints(failedNodeIds);
+        UnresolvedCallList[] unresolved = [.. unknownEntryPoints.Where(calls => !hit.ContainsKey(calls.EntryPointId))];
+        EntryPoint[] onlyPossiblyDown = [.. hit.Values.ExceptBy(EntryPoints.Select(e => e.Id), e => e.Id)];
+        if (unresolved.Length + onlyPossiblyDown.Length == 0)
+        {
+            return finding;
+        }
+
+        var uncertainIds = onlyPossiblyDown.Select(e => e.Id).Concat(unresolved.Select(calls => calls.EntryPointId));
+        return finding with
+        {
+            Survives = GetFirstSurvivors(target.EntryPoints, PossiblyDownEntryPoints, unresolved),
+            SurvivesCount = finding.SurvivesCount - unresolved.Length,
+            NotKnown = [.. uncertainIds.Take(MaxListedEntryPoints)],
+        };
     }
 
     private Finding ToFinding(DeploymentTarget target, ServiceMap services)

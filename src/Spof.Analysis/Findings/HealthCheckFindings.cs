@@ -38,17 +38,7 @@ internal sealed class HealthCheckFindings(TargetAnalysis analysis)
         return new FindingDraft
         {
             RuleId = ruleId,
-            Level = kind switch
-            {
-                WeaknessKind.Liveness => SeverityDecision.CreateWarning(
-                    "a short outage of the dependency becomes a long outage of all routes"
-                ),
-                WeaknessKind.ReadinessOfOptional => SeverityDecision.CreateWarning(
-                    "only the probe makes the dependency a hard one"
-                ),
-                WeaknessKind.ReadinessOfSome => SeverityDecision.CreateNote("some routes require the dependency anyway"),
-                _ => SeverityDecision.CreateNote("the proxy does skip a backend that has exited"),
-            },
+            Level = ChooseSeverity(kind),
             Message = reason,
             NodeId = component.Id,
             NodeName = analysis.Index.Services.GetName(component.Id),
@@ -63,4 +53,15 @@ internal sealed class HealthCheckFindings(TargetAnalysis analysis)
                 : ImmutableSortedDictionary<string, string>.Empty.Add(CheckedDependenciesProperty, $"{count}"),
         }.ToFinding(analysis);
     }
+
+    private static SeverityDecision ChooseSeverity(WeaknessKind kind) =>
+        kind switch
+        {
+            WeaknessKind.Liveness => SeverityDecision.CreateWarning(
+                "a short outage of the dependency becomes a long outage of all routes"
+            ),
+            WeaknessKind.ReadinessOfOptional => SeverityDecision.CreateWarning("only the probe makes the dependency a hard one"),
+            WeaknessKind.ReadinessOfSome => SeverityDecision.CreateNote("some routes require the dependency anyway"),
+            _ => SeverityDecision.CreateNote("the proxy does skip a backend that has exited"),
+        };
 }

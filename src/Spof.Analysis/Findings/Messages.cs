@@ -54,10 +54,10 @@ internal static class Messages
             (ending, consequence) => $"{finding.Message} {consequence}{ending}"
         );
         var withoutConsequence = actions.Select(action => $"{finding.Message} {action}");
-        var rest = finding.Properties.ContainsKey(SingleFailureFindings.CauseProperty)
+        var shorterMessages = finding.Properties.ContainsKey(SingleFailureFindings.CauseProperty)
             ? withoutConsequence
             : withoutAction.Concat(withoutConsequence);
-        foreach (var form in rest)
+        foreach (var form in shorterMessages)
         {
             yield return form;
         }
@@ -75,7 +75,8 @@ internal static class Messages
         if (others.Length == 0)
         {
             var isGateway = finding.Services[0].Backends is not null;
-            yield return $"{condition}, {(isGateway ? "all routes behind it" : "the service")} {DescribeEffect(finding, isGateway)}.";
+            var subject = isGateway ? "all routes behind it" : "the service";
+            yield return $"{condition}, {subject} {DescribeEffect(finding, isPlural: isGateway)}.";
             yield break;
         }
 

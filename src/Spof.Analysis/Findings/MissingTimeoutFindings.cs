@@ -21,7 +21,7 @@ internal sealed class MissingTimeoutFindings(CallFindings findings)
             "SPOF7022",
             hop.IsFailurePropagated ? FindingLevel.Warning : FindingLevel.Note,
             hop.From,
-            "endless/" + findings.GetComponentId(hop.To),
+            discriminator: "endless/" + findings.GetComponentId(hop.To), // "endless" marks a missing timeout in the fingerprint.
             entryPoints,
             $"'{findings.GetServiceName(hop.From)}' calls '{findings.GetServiceName(hop.To)}' without a timeout, and no caller has one. If it hangs, requests to '{findings.GetServiceName(entryPoints[0])}' hang too.",
             Fix,

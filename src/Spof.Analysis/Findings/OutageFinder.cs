@@ -43,7 +43,7 @@ internal sealed class OutageFinder(TargetAnalysis analysis)
     }
 
     /// <summary>Returns the ids of all components that are down after a failure, whether or not they are entry points.</summary>
-    /// <param name="getFailedFunctions">Returns the functions of a graph that fail by themselves.</param>
+    /// <param name="getFailedFunctions">Returns the nodes of a dependency graph that fail directly.</param>
     /// <param name="verdict">Certain for the components that are down, possible for those that may be down.</param>
     /// <param name="modes">The modes of the finding. Startup counts only when it is the only mode.</param>
     public HashSet<string> FindDownComponents(
@@ -53,7 +53,8 @@ internal sealed class OutageFinder(TargetAnalysis analysis)
     )
     {
         var down = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var mode in modes is [OperationMode.Start] ? modes : Modes.Serving.AsEnumerable())
+        IEnumerable<OperationMode> analyzedModes = modes is [OperationMode.Start] ? modes : Modes.Serving.AsEnumerable();
+        foreach (var mode in analyzedModes)
         {
             var solution = analysis.Solutions[mode].GetSolution(verdict);
             var graph = solution.Graph;

@@ -61,7 +61,8 @@ internal sealed class RedundancyFixBuilder(TargetIndex index, CriticalStateFinde
 
         var blockers = state.GetScaleOutBlockers(component);
         var list = blockers.Length > 1 ? $"The first step applies to {Phrases.FormatList(blockers.Select(b => b.Name))}." : null;
-        string?[] cautions = [list, blockers.Any(b => !b.IsTimer) ? CriticalStateFinder.SharedStateCaution : null, fix.Caution];
+        var stateCaution = blockers.Any(b => !b.IsTimer) ? CriticalStateFinder.SharedStateCaution : null;
+        string?[] cautions = [list, stateCaution, fix.Caution];
         var caution = string.Join(' ', cautions.OfType<string>());
         return new(string.Join(' ', GetLaterSteps(component, fix).Prepend(change)), caution.Length > 0 ? caution : null);
     }
@@ -112,6 +113,7 @@ internal sealed class RedundancyFixBuilder(TargetIndex index, CriticalStateFinde
         }
     }
 
+    // The first redundancy rule is about instances; the others are about zones.
     private static bool HasZoneCheck(Component component) =>
         component.Checks.Any(check => ResourceFindings.RedundancyRuleIds.AsSpan(1).Contains(check.RuleId));
 }

@@ -20,7 +20,7 @@ internal sealed record SingleFailureDescription
 
     public required Remedy Fix { get; init; }
 
-    /// <summary>Returns the functions of a graph that fail directly, before the failure propagates.</summary>
+    /// <summary>Returns the nodes of a dependency graph that fail directly, before the failure propagates.</summary>
     public required Func<FunctionGraph, IEnumerable<int>> GetFailedFunctions { get; init; }
 
     /// <summary>Returns the evidence that places the failed component of an impact in the failed domain.</summary>

@@ -40,7 +40,7 @@ internal sealed class SingleFailureFindings
 
     public IEnumerable<Finding> FindAll()
     {
-        // The node id of an unnamed domain is the id of the component whose instances it holds.
+        // An unnamed domain is a host or zone that the manifests do not identify. It has the ID of the component that runs in it.
         var unnamedDomainFailures = new List<ReportableFailure>();
         foreach (var failure in FindReportableFailures())
         {

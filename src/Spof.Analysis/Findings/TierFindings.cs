@@ -10,7 +10,7 @@ namespace Spof.Analysis.Findings;
 /// </summary>
 internal sealed class TierFindings(TargetAnalysis analysis)
 {
-    /// <summary>The highest tier number that counts as critical.</summary>
+    /// <summary>The highest tier number that counts as critical. Tier 0 is the most critical.</summary>
     private const int MaxCriticalTier = 1;
 
     private readonly DeploymentTarget _target = analysis.Index.Target;

@@ -18,19 +18,22 @@ internal sealed class UpdateStrategyFindings(TargetAnalysis analysis)
         {
             var component = analysis.Index.Components[c];
             if (
-                component is { Update: UpdateStyle.AllAtOnce, UpdateAt: { } at, Instances.Min: > 1, CanFail: true }
-                && _outages.FindDownEntryPoints([c], OutageCertainty.Certain, Modes.Serving)
-                    is { EntryPoints.IsEmpty: false } stopped
+                component
+                is not { Update: UpdateStyle.AllAtOnce, UpdateAt: { } strategyEvidence, Instances.Min: > 1, CanFail: true }
             )
             {
-                yield return CreateFinding(
-                    component,
-                    at,
-                    stopped.Modes,
-                    [.. stopped.EntryPoints.Select(e => _target.EntryPoints[e])],
-                    _outages.FindDownEntryPoints([c], OutageCertainty.Possible, Modes.Serving).EntryPoints
-                );
+                continue;
             }
+
+            var (modes, downIndexes) = _outages.FindDownEntryPoints([c], OutageCertainty.Certain, Modes.Serving);
+            if (downIndexes.IsEmpty)
+            {
+                continue;
+            }
+
+            EntryPoint[] down = [.. downIndexes.Select(e => _target.EntryPoints[e])];
+            var possiblyDown = _outages.FindDownEntryPoints([c], OutageCertainty.Possible, Modes.Serving).EntryPoints;
+            yield return CreateFinding(component, strategyEvidence, modes, down, possiblyDown);
         }
     }
 

@@ -1,8 +1,9 @@
 namespace Spof.Analysis.Graphs;
 
 /// <summary>
-/// Propagates a failure through a graph and records which functions go down, in which round, and why. It computes the least fixed
-/// point, so a cycle stays up unless something takes down a member. An instance can be reused for many failures in sequence.
+/// Propagates a failure through a dependency graph and records which nodes ("functions") go down, in which round, and why. It
+/// computes the least fixed point, so a cycle stays up unless something takes down a member. An instance can be reused for many
+/// failures in sequence.
 /// </summary>
 internal sealed class FailurePropagation
 {
@@ -22,6 +23,7 @@ internal sealed class FailurePropagation
     private readonly List<int> _downFunctions = [];
     private int _currentRun;
 
+    /// <summary>Builds the reverse edges along which failures propagate.</summary>
     /// <param name="graph">The graph to propagate failures through.</param>
     /// <param name="scope">Limits propagation to the vertices that its roots depend on; null for the whole graph.</param>
     public FailurePropagation(MonotoneGraph graph, EvaluationOrder? scope = null)
@@ -90,7 +92,7 @@ internal sealed class FailurePropagation
         _downFunctions.Clear();
         foreach (var function in failed)
         {
-            MarkDown(function, 0, -1, -1);
+            MarkDown(function, round: 0, cause: -1, edge: -1);
         }
 
         for (var next = 0; next < _downFunctions.Count; next++)

@@ -1,9 +1,10 @@
 namespace Spof.Analysis.Graphs;
 
 /// <summary>
-/// Represents the dependencies of a target in one mode, for the best or the worst case. A node is a <em>function</em> of a
-/// component: the service that any instance provides or, if the component has a distinct primary, the service that only the
-/// primary provides. A gate is a dependency with alternatives, which fails when too few of them are up.
+/// Represents the dependencies of a deployment for one kind of operation, in the best or the worst case. Each node is a success
+/// condition of a component and is called a <em>function</em>. Every component has the function "some instance works". A
+/// component with a distinct primary also has the function "the primary works". A gate is a dependency with alternatives, which
+/// fails when too few of them are up.
 /// </summary>
 internal sealed class FunctionGraph : MonotoneGraph
 {
@@ -16,7 +17,10 @@ internal sealed class FunctionGraph : MonotoneGraph
     /// <summary>The component index of each function.</summary>
     public required int[] ComponentByFunction { get; init; }
 
-    /// <summary>The primary function of each component, or its general function if it has no distinct primary.</summary>
+    /// <summary>
+    /// For each component, the node for "the primary works". Without a distinct primary, this is the node for "some instance
+    /// works", whose index equals the index of the component.
+    /// </summary>
     public required int[] PrimaryFunctionByComponent { get; init; }
 
     public required Redundancy[] Redundancy { get; init; }

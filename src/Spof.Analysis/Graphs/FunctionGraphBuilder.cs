@@ -60,6 +60,7 @@ internal static class FunctionGraphBuilder
                 children.Add(needsPrimary ? primaryOf[target] : target);
             }
 
+            // The number of targets that must be down. If k of n targets are needed, that is n - k + 1.
             var threshold = dependency.Targets.Length - Math.Clamp(dependency.Needed, 0, dependency.Targets.Length) + 1;
             edges.AddEdge(from, threshold, children, d);
             if (primaryOf[from] != from)

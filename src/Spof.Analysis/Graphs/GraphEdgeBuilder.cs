@@ -23,6 +23,7 @@ internal sealed class GraphEdgeBuilder(int functionCount)
 
     public int[] GateChildFunctions { get; private set; } = [];
 
+    /// <summary>Adds a dependency of one graph node on others, as hard edges or as a gate.</summary>
     /// <param name="from">The dependent function.</param>
     /// <param name="threshold">
     /// The number of children that must be down to take it down. 1 adds a hard edge to each child.

@@ -52,6 +52,7 @@ internal sealed class InstanceDistribution
             return IsComplete && Domains.Length == domains ? AllInstances : instances;
         }
 
+        /// <summary>Returns the number of instances in two failed domains. Pass -1 for no second domain.</summary>
         public int CountFailedInstances(int domain, int otherDomain)
         {
             var (i, j) = (Array.IndexOf(Domains, domain), Array.IndexOf(Domains, otherDomain));
@@ -89,7 +90,10 @@ internal sealed class InstanceDistribution
     /// <summary>Returns one layout for each placement with named domains. All of them describe the same instances.</summary>
     public ReadOnlySpan<InstanceLayout> GetLayouts(FailureDomainKind kind) => _layoutsByKind[(int)kind];
 
-    /// <summary>Returns the most instances that any layout loses with two domains. Pass -1 for no second domain.</summary>
+    /// <summary>
+    /// Returns the number of instances that fail with two domains, using the layout in which it is largest. Pass -1 for no second
+    /// domain.
+    /// </summary>
     public int CountFailedInstances(FailureDomainKind kind, int domain, int otherDomain)
     {
         var most = 0;

@@ -1,19 +1,23 @@
 namespace Spof.Analysis.Graphs;
 
 /// <summary>
-/// Represents how failures propagate, as flat arrays of indexes. A function is down if it fails itself, if the target of one of
-/// its hard edges is down, or if enough children of one of its gates are down. The graph can contain cycles.
+/// Represents how failures propagate, as flat arrays of indexes. A node, called a function, is a condition such as "the database
+/// accepts writes". It is down if it fails itself, if the target of one of its hard edges is down, or if enough children of one
+/// of its gates are down. The graph can contain cycles.
 /// </summary>
 internal class MonotoneGraph
 {
     public required int FunctionCount { get; init; }
 
-    /// <summary>The offsets into <see cref="HardEdgeTargets"/>. The edges of function f range from entry f to entry f + 1.</summary>
+    /// <summary>
+    /// The offsets into <see cref="HardEdgeTargets"/>. The edges of node f start at element f of this array and end before
+    /// element f + 1.
+    /// </summary>
     public required int[] HardEdgeOffsets { get; init; }
 
     public required int[] HardEdgeTargets { get; init; }
 
-    /// <summary>The index of each function's first gate. The gates of function f range from entry f to entry f + 1.</summary>
+    /// <summary>The index of each node's first gate. The gates of node f end before the first gate of node f + 1.</summary>
     public required int[] GateOffsets { get; init; }
 
     /// <summary>The number of children that must be down for each gate to fail.</summary>

@@ -2,7 +2,10 @@ namespace Spof.Analysis.Graphs;
 
 /// <summary>Describes how many instances of a component can fail before it is down, in the best or the worst case.</summary>
 /// <param name="Instances">The number of running instances; <see cref="UnboundedInstances"/> if it has no known bound.</param>
-/// <param name="Threshold">The number of failures that take it down (n − k + 1); <see cref="UnreachableThreshold"/> if no number does.</param>
+/// <param name="Threshold">
+/// The number of failed instances that takes it down, which is n − k + 1 if k of n are required.
+/// <see cref="UnreachableThreshold"/> if no number does.
+/// </param>
 /// <param name="HasPrimary">
 /// True if the primary is modeled separately from its standbys, because failover is not known to be automatic. The value is the
 /// same in the best and the worst case, so that both use the same events.
@@ -20,6 +23,7 @@ internal readonly record struct Redundancy(int Instances, int Threshold, bool Ha
 
     public const int UnreachableThreshold = int.MaxValue;
 
+    /// <summary>Derives the redundancy from the instance count, replication style, failover and load of a component.</summary>
     /// <param name="component">The component.</param>
     /// <param name="analysisCase">Whether to assume the best or the worst case for unknown values.</param>
     /// <param name="mode">The mode to analyze. Writes can require more instances than reads.</param>
@@ -31,12 +35,12 @@ internal readonly record struct Redundancy(int Instances, int Threshold, bool Ha
     {
         if (!component.CanFail)
         {
-            return new(0, UnreachableThreshold, false, false);
+            return new(Instances: 0, UnreachableThreshold, HasPrimary: false, IsPrimaryRequired: false);
         }
 
         if (IsThirdParty(component))
         {
-            return new(1, 1, false, false);
+            return new(Instances: 1, Threshold: 1, HasPrimary: false, IsPrimaryRequired: false);
         }
 
         var isBestCase = analysisCase == AnalysisCase.BestCase;
@@ -57,12 +61,9 @@ internal readonly record struct Redundancy(int Instances, int Threshold, bool Ha
             component.Replication == ReplicationStyle.PrimaryReplica
             && failover is FailoverKind.None or FailoverKind.Manual or FailoverKind.Unknown
             && (component.Instances.Min ?? component.Instances.Max ?? UnboundedInstances) > 1;
-        return new(
-            instances,
-            required == 0 ? UnreachableThreshold : instances - required + 1,
-            hasPrimary,
-            hasPrimary && (failover != FailoverKind.Unknown || !isBestCase)
-        )
+        var threshold = required == 0 ? UnreachableThreshold : instances - required + 1;
+        var isPrimaryRequired = hasPrimary && (failover != FailoverKind.Unknown || !isBestCase);
+        return new(instances, threshold, hasPrimary, isPrimaryRequired)
         {
             IsLimitedByLoad = isLimitedByLoad,
             HasAutomaticFailover =

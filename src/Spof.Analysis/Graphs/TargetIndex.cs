@@ -8,6 +8,7 @@ internal sealed class TargetIndex
     private readonly Lazy<bool> _areReadAndWriteEquivalent;
     private ServiceMap? _services;
 
+    /// <summary>Indexes a deployment. Components that only run scheduled jobs are marked as unable to fail.</summary>
     /// <param name="target">The deployment to analyze.</param>
     /// <param name="domains">An existing index of the target's domains; null to create one.</param>
     public TargetIndex(DeploymentTarget target, DomainIndex? domains = null)

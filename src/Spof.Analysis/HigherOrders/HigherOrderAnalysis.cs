@@ -18,6 +18,7 @@ internal static class HigherOrderAnalysis
     /// <summary>The maximum number of diagram nodes (about 30 bytes each) before the analysis of an entry point stops.</summary>
     private const int NodeLimit = 1 << 21;
 
+    /// <summary>Counts the cut sets of each entry point by size, and lists some of those with three or more failures.</summary>
     /// <param name="solutions">The solved modes of a target.</param>
     /// <param name="maxOrder">The maximum number of failures in a cut set. The result is empty for 2 or less.</param>
     /// <param name="cancellation">Cancels the analysis.</param>
@@ -50,58 +51,54 @@ internal static class HigherOrderAnalysis
             });
         }
 
-        // Entry points with the same top event share their cut sets, but each has its own witnesses.
-        var solved = new Dictionary<int, (FaultTreeSolution Solution, UnitFailureTree Tree)>();
-        var witnesses = new InstanceFailureTracer(solution);
-        return entryPoints.Select(
-            (entryPoint, e) =>
+        // Entry points with the same top event share their cut sets, but each has its own path from the failures.
+        var solvedByTopNode = new Dictionary<int, (FaultTreeSolution Solution, UnitFailureTree Tree)>();
+        var tracer = new InstanceFailureTracer(solution);
+        return entryPoints.Select(AnalyzeEntryPoint);
+
+        HigherOrderCutSets AnalyzeEntryPoint(EntryPoint entryPoint, int entryPointIndex)
+        {
+            var topNode = tree.GetTopNode(entryPointIndex);
+            if (!solvedByTopNode.TryGetValue(topNode, out var solved))
             {
-                if (!solved.TryGetValue(tree.GetTopNode(e), out var answer))
+                var unitTree = UnitFailureTree.FromEntryPoint(tree.GetEntryPointTree(entryPointIndex));
+                var options = new FaultTreeOptions
                 {
-                    var units = UnitFailureTree.FromEntryPoint(tree.GetEntryPointTree(e));
-                    var options = new FaultTreeOptions
-                    {
-                        MaxOrder = maxOrder,
-                        ShouldComputeProbability = false,
-                        NodeLimit = NodeLimit,
-                    };
-                    solved.Add(tree.GetTopNode(e), answer = (FaultTreeSolution.Solve(units.Tree, options, cancellation), units));
-                }
-
-                var result = new HigherOrderCutSets
-                {
-                    EntryPointId = entryPoint.Id,
-                    Mode = mode,
-                    WhyNotComputed = answer.Solution.MissingCutSetsReason,
-                    Counts = [],
-                    CutSets = [],
+                    MaxOrder = maxOrder,
+                    ShouldComputeProbability = false,
+                    NodeLimit = NodeLimit,
                 };
-                if (answer.Solution.CutSets is not { } sets)
-                {
-                    return result;
-                }
-
-                return result with
-                {
-                    Counts = [.. Enumerable.Range(1, maxOrder).Select(o => new CutSetCount(o, CountCutSetsOfOrder(sets, o)))],
-                    CutSets =
-                    [
-                        .. Enumerable
-                            .Range(3, maxOrder - 2)
-                            .SelectMany(sets.EnumerateByOrder)
-                            .Take(MaxListedCutSets)
-                            .Select(s => answer.Tree.ToFailureEvents(s))
-                            .Select(failures => new CutSet(
-                                failures,
-                                OutageCertainty.Certain,
-                                witnesses.FindWitness(failures, e),
-                                []
-                            ))
-                            .Order(CutSetComparer.Instance),
-                    ],
-                };
+                solved = (FaultTreeSolution.Solve(unitTree.Tree, options, cancellation), unitTree);
+                solvedByTopNode.Add(topNode, solved);
             }
-        );
+
+            var result = new HigherOrderCutSets
+            {
+                EntryPointId = entryPoint.Id,
+                Mode = mode,
+                WhyNotComputed = solved.Solution.MissingCutSetsReason,
+                Counts = [],
+                CutSets = [],
+            };
+            if (solved.Solution.CutSets is not { } sets)
+            {
+                return result;
+            }
+
+            var counts = Enumerable.Range(1, maxOrder).Select(order => new CutSetCount(order, CountCutSetsOfOrder(sets, order)));
+            var higherOrders = Enumerable.Range(3, maxOrder - 2);
+            var listedFailures = higherOrders
+                .SelectMany(sets.EnumerateByOrder)
+                .Take(MaxListedCutSets)
+                .Select(solved.Tree.ToFailureEvents);
+            var cutSets = listedFailures.Select(failures => new CutSet(
+                failures,
+                OutageCertainty.Certain,
+                tracer.FindWitness(failures, entryPointIndex),
+                []
+            ));
+            return result with { Counts = [.. counts], CutSets = [.. cutSets.Order(CutSetComparer.Instance)] };
+        }
     }
 
     private static ulong CountCutSetsOfOrder(MinimalCutSets sets, int order) =>

@@ -12,7 +12,8 @@ internal sealed class InstanceFailureTracer(ModeSolution solution)
     public ImmutableArray<string> FindWitness(ImmutableArray<FailureEvent> failures, int entryPoint)
     {
         var graph = solution.Graph;
-        _propagation.Run(failures.GroupBy(e => graph.Index.IndexOf(e.NodeId)).SelectMany(g => GetFailedFunctions(g.Key, [.. g])));
+        var failuresByComponent = failures.GroupBy(failure => graph.Index.IndexOf(failure.NodeId));
+        _propagation.Run(failuresByComponent.SelectMany(group => GetFailedFunctions(group.Key, [.. group])));
         return
         [
             .. _propagation
@@ -24,20 +25,15 @@ internal sealed class InstanceFailureTracer(ModeSolution solution)
     private IEnumerable<int> GetFailedFunctions(int component, FailureEvent[] failures)
     {
         var (graph, redundancy) = (solution.Graph, solution.Graph.Redundancy[component]);
-        if (failures.Sum(e => e.Count) >= redundancy.Threshold)
+        var isComponentDown = failures.Sum(e => e.Count) >= redundancy.Threshold;
+        if (isComponentDown)
         {
             yield return component;
         }
 
-        if (
-            graph.PrimaryFunctionByComponent[component] is var primary
-            && primary != component
-            && (
-                redundancy.IsPrimaryRequired
-                    ? failures.Any(e => e.Role is not null)
-                    : failures.Sum(e => e.Count) >= redundancy.Threshold
-            )
-        )
+        var primary = graph.PrimaryFunctionByComponent[component];
+        var isPrimaryDown = redundancy.IsPrimaryRequired ? failures.Any(e => e.Role is not null) : isComponentDown;
+        if (primary != component && isPrimaryDown)
         {
             yield return primary;
         }

@@ -36,16 +36,11 @@ internal sealed record UnitFailureTree(FaultTree Tree, ImmutableArray<FailureEve
         }
 
         var (name, top) = (entryPoint.Tree.Name, nodeOf[entryPoint.Tree.TopNode]);
-        return new(
-            new FaultTree(
-                name,
-                name,
-                [.. units.Select((u, i) => new BasicEvent(FormattableString.Invariant($"{u.NodeId} {i}"), null))],
-                [.. gates],
-                top
-            ),
-            [.. units]
+        var basicEvents = units.Select(
+            (unit, i) => new BasicEvent(FormattableString.Invariant($"{unit.NodeId} {i}"), Probability: null)
         );
+        var tree = new FaultTree(name, topName: name, [.. basicEvents], [.. gates], top);
+        return new(tree, [.. units]);
 
         int[] GetOrAddUnitEvents(FailureEvent failure)
         {

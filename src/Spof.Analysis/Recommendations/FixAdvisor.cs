@@ -18,6 +18,7 @@ internal sealed class FixAdvisor
     /// <summary>The fixable findings, by node ID.</summary>
     private readonly ILookup<string, Finding> _findingsByNode;
 
+    /// <summary>Collects the candidate fixes for the most urgent findings of one deployment.</summary>
     /// <param name="index">The deployment to analyze.</param>
     /// <param name="projects">All projects.</param>
     /// <param name="findings">All findings, the most urgent first.</param>

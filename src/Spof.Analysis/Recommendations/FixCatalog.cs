@@ -16,6 +16,7 @@ internal sealed class FixCatalog
     private readonly Lazy<ILookup<int, Dependency>> _hardDependencies;
     private readonly ClusterMembers _clusterMembers;
 
+    /// <summary>Creates the catalog for one deployment.</summary>
     /// <param name="index">The deployment to analyze.</param>
     /// <param name="projects">All projects, used to find the state that their code keeps in process.</param>
     public FixCatalog(TargetIndex index, IEnumerable<CodeProject> projects)
@@ -146,11 +147,8 @@ internal sealed class FixCatalog
         {
             if (hasBackup)
             {
-                return TargetTransforms.CompleteRedundancy(
-                    TargetTransforms.ScaleToAtLeast(2, target, component.Id),
-                    component.Id,
-                    domain
-                );
+                var scaled = TargetTransforms.ScaleToAtLeast(2, target, component.Id);
+                return TargetTransforms.CompleteRedundancy(scaled, component.Id, domain);
             }
 
             var changed = TargetTransforms.CorrectSetting(target, component.Id);
@@ -177,13 +175,8 @@ internal sealed class FixCatalog
         )
         {
             var enough = capacity.GetRequiredInstances(capacity.Load) + 1;
-            var remedy = _redundancyFixes.AddSteps(
-                component,
-                Fixes.AddCapacity with
-                {
-                    Change = $"Run {enough} instances instead of {instances}.",
-                }
-            );
+            var addCapacity = Fixes.AddCapacity with { Change = $"Run {enough} instances instead of {instances}." };
+            var remedy = _redundancyFixes.AddSteps(component, addCapacity);
             yield return CreateRedundancyFix(FixKind.Replica, component, remedy, target =>
                 TargetTransforms.ScaleToAtLeast(enough, target, component.Id)
             );
@@ -286,10 +279,9 @@ internal sealed class FixCatalog
     {
         foreach (var single in inside)
         {
-            target = GetFixes(single.Id)
-                .FirstOrDefault(f => f.Kind is FixKind.Replica or FixKind.Standby or FixKind.Quorum or FixKind.AutomaticFailover)
-                ?.Apply(target)
-                ?? target;
+            var redundancyFix = GetFixes(single.Id)
+                .FirstOrDefault(f => f.Kind is FixKind.Replica or FixKind.Standby or FixKind.Quorum or FixKind.AutomaticFailover);
+            target = redundancyFix?.Apply(target) ?? target;
         }
 
         return TargetTransforms.SpreadAcrossDomains(target, kind, inside.Select(c => c.Id).ToHashSet(StringComparer.Ordinal));

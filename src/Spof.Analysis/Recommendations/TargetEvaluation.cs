@@ -43,29 +43,24 @@ internal sealed class TargetEvaluation
             .DistinctBy(n => n.Id)
             .ToDictionary(n => n.Id, n => n.Name, StringComparer.Ordinal);
         var gains = GetAvailabilityGains(baseline);
+        var formerSingleFailures = baseline._weakPoints.SingleFailures;
+        var removedSingleFailures = formerSingleFailures.Except(_weakPoints.SingleFailures).Order(StringComparer.Ordinal);
+
+        // A fix often turns a single point of failure into a double failure, such as that of a primary and its new standby.
+        var remainingPairs = _weakPoints
+            .DoubleFailures.Except(baseline._weakPoints.DoubleFailures)
+            .Where(pair => formerSingleFailures.Contains(pair.First) || formerSingleFailures.Contains(pair.Second))
+            .OrderBy(pair => pair.First, StringComparer.Ordinal)
+            .ThenBy(pair => pair.Second, StringComparer.Ordinal);
         return new ChangeEffect
         {
-            Removes = [.. baseline._weakPoints.SingleFailures.Except(_weakPoints.SingleFailures).Order(StringComparer.Ordinal)],
-            LeavesPairs =
-            [
-                .. _weakPoints
-                    .DoubleFailures.Except(baseline._weakPoints.DoubleFailures)
-                    .Where(p =>
-                        baseline._weakPoints.SingleFailures.Contains(p.First)
-                        || baseline._weakPoints.SingleFailures.Contains(p.Second)
-                    )
-                    .OrderBy(p => p.First, StringComparer.Ordinal)
-                    .ThenBy(p => p.Second, StringComparer.Ordinal)
-                    .Select(p =>
-                        ImmutableArray.Create(
-                            names.GetValueOrDefault(p.First, p.First),
-                            names.GetValueOrDefault(p.Second, p.Second)
-                        )
-                    ),
-            ],
+            Removes = [.. removedSingleFailures],
+            LeavesPairs = [.. remainingPairs.Select(pair => ImmutableArray.Create(GetName(pair.First), GetName(pair.Second)))],
             Gains = gains,
             Worth = Math.Round(baseline.ComputeWeightedBenefit(gains), 1),
         };
+
+        string GetName(string nodeId) => names.GetValueOrDefault(nodeId, nodeId);
     }
 
     private ImmutableArray<AvailabilityGain> GetAvailabilityGains(TargetEvaluation baseline) =>
@@ -96,6 +91,9 @@ internal sealed class TargetEvaluation
         return gains
             .Select(gain => (EntryPoint: entryPoints[gain.EntryPointId], gain.MinutesPerYear))
             .GroupBy(gain => services.GetBackendId(gain.EntryPoint))
-            .Sum(service => service.Max(gain => gain.MinutesPerYear * (4 - Math.Clamp(gain.EntryPoint.Tier, 0, 3))));
+            .Sum(service => service.Max(gain => gain.MinutesPerYear * GetTierWeight(gain.EntryPoint.Tier)));
+
+        // From 4 for the most critical tier (0) down to 1 for the least critical tier (3).
+        static int GetTierWeight(int tier) => 4 - Math.Clamp(tier, 0, 3);
     }
 }

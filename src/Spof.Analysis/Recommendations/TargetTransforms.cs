@@ -46,11 +46,18 @@ internal static class TargetTransforms
         );
 
     /// <summary>Turns a component into a primary and one standby with automatic failover.</summary>
-    public static DeploymentTarget AddStandby(DeploymentTarget target, string id) =>
-        ChangeComponent(target, id, c => WithInstances(target, c, 2) with {
-                // A third party fails as a whole, so a store with a standby must not keep that kind.
-                Kind = c.StoreBehind
-                    ?? c.Kind, Required = Count.FromExact(1), Replication = ReplicationStyle.PrimaryReplica, Failover = Failover.Automatic });
+    public static DeploymentTarget AddStandby(DeploymentTarget target, string id) => ChangeComponent(target, id, component =>
+        {
+            // A third party fails as a whole, so a store with a standby must not keep that kind.
+            var kind = component.StoreBehind ?? component.Kind;
+            return WithInstances(target, component, 2) with
+            {
+                Kind = kind,
+                Required = Count.FromExact(1),
+                Replication = ReplicationStyle.PrimaryReplica,
+                Failover = Failover.Automatic,
+            };
+        });
 
     public static DeploymentTarget ConvertToQuorumCluster(DeploymentTarget target, string id) =>
         ChangeComponent(target, id, c =>
@@ -68,27 +75,13 @@ internal static class TargetTransforms
 
     /// <summary>Makes every dependency that has this component as its only target soft.</summary>
     public static DeploymentTarget AddFallback(DeploymentTarget target, string id) =>
-        target with
-        {
-            Dependencies =
-            [
-                .. target.Dependencies.Select(d =>
-                    IsOnlyTarget(target, d, id) ? d with { Strength = DependencyStrength.Soft } : d
-                ),
-            ],
-        };
+        ChangeDependencies(target, d => IsOnlyTarget(target, d, id) ? d with { Strength = DependencyStrength.Soft } : d);
 
     /// <summary>Removes the startup dependencies on a component. Requests and background work still require it.</summary>
     public static DeploymentTarget RemoveStartupDependencies(DeploymentTarget target, string id) =>
-        target with
-        {
-            Dependencies =
-            [
-                .. target.Dependencies.Select(d =>
-                    IsOnlyTarget(target, d, id) && (d.Phase & UsagePhases.Startup) != 0 ? RemoveStartupPhase(d) : d
-                ),
-            ],
-        };
+        ChangeDependencies(target, d =>
+            IsOnlyTarget(target, d, id) && (d.Phase & UsagePhases.Startup) != 0 ? RemoveStartupPhase(d) : d
+        );
 
     /// <summary>Applies the steps that follow the addition of instances: separate domains, and a rolling update.</summary>
     /// <param name="target">The target with the added instances.</param>
@@ -119,15 +112,9 @@ internal static class TargetTransforms
 
     /// <summary>Redirects every dependency on a single cluster member to the whole cluster.</summary>
     public static DeploymentTarget ConnectToWholeCluster(DeploymentTarget target, string member, string cluster) =>
-        target with
-        {
-            Dependencies =
-            [
-                .. target.Dependencies.Select(d =>
-                    d.From != cluster && IsOnlyTarget(target, d, member) ? d with { Targets = [cluster] } : d
-                ),
-            ],
-        };
+        ChangeDependencies(target, d =>
+            d.From != cluster && IsOnlyTarget(target, d, member) ? d with { Targets = [cluster] } : d
+        );
 
     /// <summary>Adds a second provider that callers use when the first is unavailable.</summary>
     public static DeploymentTarget AddSecondProvider(DeploymentTarget target, string id)
@@ -154,25 +141,21 @@ internal static class TargetTransforms
         DeploymentTarget target,
         FailureDomainKind kind,
         IReadOnlySet<string> components
-    ) =>
-        target with
-        {
-            Domains =
-            [
-                .. target.Domains.UnionBy(
-                    GetNewDomainNames(kind).Select(name => new FailureDomain(CreateDomainId(kind, name), kind, name, null, [])),
-                    d => d.Id
-                ),
-            ],
-            Components = [.. target.Components.Select(c => components.Contains(c.Id) ? SpreadAcrossDomains(c, kind) : c)],
-        };
+    )
+    {
+        var newDomains = GetNewDomainNames(kind)
+            .Select(name => new FailureDomain(CreateDomainId(kind, name), kind, name, null, []));
+        var spreadComponents = target.Components.Select(c => components.Contains(c.Id) ? SpreadAcrossDomains(c, kind) : c);
+        return target with { Domains = [.. target.Domains.UnionBy(newDomains, d => d.Id)], Components = [.. spreadComponents] };
+    }
 
     /// <summary>Moves all instances of a component to a new domain of that kind.</summary>
     public static DeploymentTarget MoveToAnotherDomain(DeploymentTarget target, FailureDomainKind kind, string id)
     {
         var name = GetNewDomainNames(kind).First();
         var domain = new FailureDomain(CreateDomainId(kind, name), kind, name, null, []);
-        return ChangeComponent(target with { Domains = [.. target.Domains.UnionBy([domain], d => d.Id)] }, id, c =>
+        var withNewDomain = target with { Domains = [.. target.Domains.UnionBy([domain], d => d.Id)] };
+        return ChangeComponent(withNewDomain, id, c =>
             ReplacePlacement(c, new() { Kind = kind, Shares = [new(domain.Id, c.Instances.Min ?? 1)] })
         );
     }
@@ -190,16 +173,12 @@ internal static class TargetTransforms
                 .Select(name => CreateDomainId(kind, name)),
         ];
         var instances = component.Instances.Min ?? 1;
-        var placement = new Placement
-        {
-            Kind = kind,
-            Shares =
-            [
-                .. domains
-                    .Select((domain, i) => new DomainShare(domain, (instances + domains.Length - 1 - i) / domains.Length))
-                    .Where(s => s.Instances > 0),
-            ],
-        };
+
+        // Divide the instances evenly. The first domains get the remainder.
+        var shares = domains.Select(
+            (domain, i) => new DomainShare(domain, (instances + domains.Length - 1 - i) / domains.Length)
+        );
+        var placement = new Placement { Kind = kind, Shares = [.. shares.Where(share => share.Instances > 0)] };
         return ReplacePlacement(component, placement);
     }
 
@@ -224,6 +203,12 @@ internal static class TargetTransforms
 
     private static bool IsOnlyTarget(DeploymentTarget target, Dependency dependency, string id) =>
         dependency.Targets is [var only] && (only == id || target.Components.Any(c => c.Id == id && c.Aliases.Contains(only)));
+
+    private static DeploymentTarget ChangeDependencies(DeploymentTarget target, Func<Dependency, Dependency> change) =>
+        target with
+        {
+            Dependencies = [.. target.Dependencies.Select(change)],
+        };
 
     private static DeploymentTarget ChangeComponent(DeploymentTarget target, string id, Func<Component, Component> change) =>
         target with

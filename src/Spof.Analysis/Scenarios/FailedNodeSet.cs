@@ -12,6 +12,7 @@ internal sealed record FailedNodeSet(ImmutableArray<string> Ids, Dictionary<int,
     /// <summary>The components that go down because their remaining instances cannot carry the load.</summary>
     public ResultingOverloads Overloads { get; init; } = ResultingOverloads.None;
 
+    /// <summary>Resolves the IDs of failed components and domains to their indexes.</summary>
     /// <param name="index">The target, with all simulated fixes applied.</param>
     /// <param name="nodes">The components and domains that fail.</param>
     /// <param name="original">The target without fixes; null if there are none. Instances that a fix adds do not fail.</param>
@@ -40,17 +41,9 @@ internal sealed record FailedNodeSet(ImmutableArray<string> Ids, Dictionary<int,
             }
         }
 
-        return new(
-            [
-                .. components
-                    .Keys.Select(c => index.Components[c].Id)
-                    .Concat(domains.Select(index.Domains.GetId))
-                    .Distinct()
-                    .Order(StringComparer.Ordinal),
-            ],
-            components,
-            index.Domains.MarkWithDescendants(domains)
-        );
+        var componentIds = components.Keys.Select(c => index.Components[c].Id);
+        var ids = componentIds.Concat(domains.Select(index.Domains.GetId)).Distinct().Order(StringComparer.Ordinal);
+        return new([.. ids], components, index.Domains.MarkWithDescendants(domains));
     }
 
     public IEnumerable<int> GetFailedFunctions(FunctionGraph graph)
@@ -87,7 +80,10 @@ internal sealed record FailedNodeSet(ImmutableArray<string> Ids, Dictionary<int,
         return graph.Case == AnalysisCase.WorstCase && CanFailWithHostInstance(graph.Index, graph.Index.Components[component]);
     }
 
-    /// <summary>Returns the number of instances that fail with a whole component, excluding those that a fix added.</summary>
+    /// <summary>
+    /// Returns the number of instances that fail with a whole component, excluding those that a fix added. If no fix added any,
+    /// the result is <see cref="Redundancy.UnreachableThreshold"/>, which is larger than any count and so means all instances.
+    /// </summary>
     public static int GetFailedInstanceCount(string id, Component changed, TargetIndex? original)
     {
         if (original?.IndexOf(id) is not (>= 0 and var component))
@@ -100,8 +96,8 @@ internal sealed record FailedNodeSet(ImmutableArray<string> Ids, Dictionary<int,
     }
 
     /// <summary>
-    /// Returns the components of which one instance hosts a pod, queue or topic that a caller requires without an alternative.
-    /// The result is empty for any other component.
+    /// For a pod, queue or topic that a caller requires without an alternative, returns the components that may host it, such as
+    /// the members of its broker cluster. The result is empty for any other component.
     /// </summary>
     public static IEnumerable<int> FindHostingComponents(TargetIndex index, Component hosted)
     {

@@ -16,13 +16,8 @@ internal sealed class ModeSimulation
 
     public ModeSimulation(TargetIndex index, OperationMode mode)
     {
-        _propagations =
-        [
-            .. new[] { EntryPointState.Down, EntryPointState.PossiblyDown, EntryPointState.Degraded }.Zip(
-                BuildGraphs(index, mode),
-                CreatePropagation
-            ),
-        ];
+        EntryPointState[] stateByGraph = [EntryPointState.Down, EntryPointState.PossiblyDown, EntryPointState.Degraded];
+        _propagations = [.. stateByGraph.Zip(BuildGraphs(index, mode), CreatePropagation)];
         var entryPoints = index.Target.EntryPoints;
         _entryPointsByFunction = Enumerable
             .Range(0, entryPoints.Length)
@@ -104,6 +99,6 @@ internal sealed class ModeSimulation
             return new(state, propagation.GetRound(function), cause < 0 ? -1 : graph.ComponentByFunction[cause]);
         }
 
-        return new(EntryPointState.Up, 0, -1);
+        return new(EntryPointState.Up, Round: 0, Cause: -1);
     }
 }

@@ -21,19 +21,17 @@ internal sealed class ResultingOverloads
             return None;
         }
 
-        var instances = Enumerable
-            .Range(0, index.Components.Length)
-            .Select(c =>
-                (
-                    Component: c,
-                    Lost: Math.Max(
-                        failed.Components.GetValueOrDefault(c),
-                        index.Distributions[c].CountFailedInstances(failed.Domains)
-                    )
-                )
-            )
-            .Where(l => l.Lost > 0)
-            .ToDictionary(l => l.Component, l => l.Lost);
+        var instances = new Dictionary<int, int>();
+        for (var component = 0; component < index.Components.Length; component++)
+        {
+            var failedDirectly = failed.Components.GetValueOrDefault(component);
+            var failedWithDomains = index.Distributions[component].CountFailedInstances(failed.Domains);
+            var failedCount = Math.Max(failedDirectly, failedWithDomains);
+            if (failedCount > 0)
+            {
+                instances.Add(component, failedCount);
+            }
+        }
         var certain = new OverloadCascadeSimulator(index, AnalysisCase.BestCase).Simulate(instances).Steps;
         var possible = new OverloadCascadeSimulator(index, AnalysisCase.WorstCase)
             .Simulate(instances)
@@ -48,7 +46,8 @@ internal sealed class ResultingOverloads
         };
         foreach (var (overload, verdict) in after.Steps)
         {
-            (verdict == OutageCertainty.Certain ? after._certain : after._possible).Add(index.IndexOf(overload.ComponentId));
+            var overloadedComponents = verdict == OutageCertainty.Certain ? after._certain : after._possible;
+            overloadedComponents.Add(index.IndexOf(overload.ComponentId));
         }
 
         return after;

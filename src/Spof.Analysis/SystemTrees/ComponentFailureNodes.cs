@@ -40,40 +40,29 @@ internal sealed class ComponentFailureNodes(FunctionGraph graph, GateTable gates
         {
             if (scope.Includes(kind) && LeafCutSets.CanFailWithUnnamedDomain(graph, kind, component))
             {
-                causes.Add(
-                    gates.GetOrAddEvent(
-                        new SystemEvent(
-                            SystemEventKind.UnnamedDomain,
-                            new FailureEvent(DomainFailureNodes.ToFailureClass(kind), graph.Index.Components[component].Id),
-                            component
-                        )
-                    )
-                );
+                var failure = new FailureEvent(DomainFailureNodes.ToFailureClass(kind), graph.Index.Components[component].Id);
+                causes.Add(gates.GetOrAddEvent(new SystemEvent(SystemEventKind.UnnamedDomain, failure, component)));
             }
         }
 
         // With an unbounded instance count, instance failures matter only if every instance is required.
-        if (
-            IsInScope(EventScope.Instances) && (redundancy.Instances < Redundancy.UnboundedInstances || redundancy.Threshold == 1)
-        )
+        var canInstancesFail = redundancy.Instances < Redundancy.UnboundedInstances || redundancy.Threshold == 1;
+        if (IsInScope(EventScope.Instances) && canInstancesFail)
         {
-            causes.AddRange(
-                IsInScope(EventScope.AvailabilityOnly) && redundancy.HasAutomaticFailover
-                    ?
-                    [
-                        .. CreateInstanceFailureNodes(component, withPrimary: true),
-                        gates.GetOrAddAndGate(CreatePrimaryFailureNode(component), GetFailedFailoverEvent(component)),
-                    ]
-                    : CreateInstanceFailureNodes(component, redundancy.HasPrimary)
-            );
+            var canFailoverFail = IsInScope(EventScope.AvailabilityOnly) && redundancy.HasAutomaticFailover;
+            causes.AddRange(CreateInstanceFailureNodes(component, withPrimary: canFailoverFail || redundancy.HasPrimary));
+            if (canFailoverFail)
+            {
+                causes.Add(gates.GetOrAddAndGate(CreatePrimaryFailureNode(component), GetFailedFailoverEvent(component)));
+            }
         }
 
         return gates.GetOrAddOrGate(causes);
     }
 
     /// <summary>
-    /// Returns one node for each number of instances that can fail with domains, in which the remaining instances fail
-    /// individually. If there is a distinct primary, the standbys are assumed to fail with the domains first.
+    /// Returns the ways in which enough instances fail, partly with their hosts or zones and partly on their own. There is one
+    /// node for each possible split. If there is a distinct primary, the standbys are assumed to fail with the domains first.
     /// </summary>
     private List<int> CreateInstanceFailureNodes(int component, bool withPrimary)
     {
@@ -84,28 +73,24 @@ internal sealed class ComponentFailureNodes(FunctionGraph graph, GateTable gates
         foreach (var failedWithDomains in _domains.GetPossibleFailureCounts(component, threshold))
         {
             var domainNode = _domains.GetInstancesDownNode(component, failedWithDomains);
-            if (
-                CreateInstanceEvent(threshold - failedWithDomains, pool - failedWithDomains, false, ref previous) is var one
-                && one != GateTable.NeverFails
-            )
+            var stillToFail = threshold - failedWithDomains;
+            var remainingPool = pool - failedWithDomains;
+            var instancesNode = CreateInstanceEvent(stillToFail, remainingPool, afterPrimary: false, ref previous);
+            if (instancesNode != GateTable.NeverFails)
             {
-                causes.Add(gates.GetOrAddAndGate(domainNode, one));
+                causes.Add(gates.GetOrAddAndGate(domainNode, instancesNode));
             }
 
             if (withPrimary)
             {
-                causes.Add(
-                    gates.GetOrAddAndGate(
-                        domainNode,
-                        GetPrimaryEvent(component),
-                        CreateInstanceEvent(
-                            threshold - failedWithDomains - 1,
-                            pool - failedWithDomains,
-                            true,
-                            ref previousWithPrimary
-                        )
-                    )
+                var primaryNode = GetPrimaryEvent(component);
+                var standbysNode = CreateInstanceEvent(
+                    stillToFail - 1,
+                    remainingPool,
+                    afterPrimary: true,
+                    ref previousWithPrimary
                 );
+                causes.Add(gates.GetOrAddAndGate(domainNode, primaryNode, standbysNode));
             }
         }
 

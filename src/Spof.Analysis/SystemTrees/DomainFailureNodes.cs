@@ -97,15 +97,11 @@ internal sealed class DomainFailureNodes(TargetIndex index, GateTable gates, Eve
         if (_domainDownNodes[domain] == 0)
         {
             // The cache stores the node plus one, so that 0 means "not computed".
-            _domainDownNodes[domain] =
-                1
-                + gates.GetOrAddOrGate(
-                    Kinds
-                        .Where(k => scope.Includes(k))
-                        .Select(k => index.Domains.FindAncestorOrSelf(domain, k))
-                        .Where(d => d >= 0)
-                        .Select(GetDomainEvent)
-                );
+            var enclosingDomains = Kinds
+                .Where(kind => scope.Includes(kind))
+                .Select(kind => index.Domains.FindAncestorOrSelf(domain, kind));
+            var events = enclosingDomains.Where(d => d >= 0).Select(GetDomainEvent);
+            _domainDownNodes[domain] = 1 + gates.GetOrAddOrGate(events);
         }
 
         return _domainDownNodes[domain] - 1;

@@ -41,22 +41,17 @@ internal sealed record EntryPointTree(FaultTree Tree, ImmutableArray<SystemEvent
     {
         if (top <= GateTable.AlwaysFails)
         {
-            return new(new FaultTree(name, name, [], [new FaultTreeGate(name, top == GateTable.AlwaysFails ? 0 : 1, [])], 0), []);
+            // A gate without children always fails with threshold 0, and never fails with threshold 1.
+            var constantGate = new FaultTreeGate(name, Threshold: top == GateTable.AlwaysFails ? 0 : 1, Children: []);
+            return new(new FaultTree(name, topName: name, events: [], gates: [constantGate], top: 0), Events: []);
         }
 
         var (events, tree, _) = gates.RenumberForFaultTree([top]);
 
         // The top event must be a gate, even if it consists of one basic event.
         tree = tree.IsEmpty ? [new FaultTreeGate(name, 1, [0])] : tree.SetItem(tree.Length - 1, tree[^1] with { Name = name });
-        return new(
-            new FaultTree(
-                name,
-                name,
-                ImmutableArray.CreateRange(events, e => new BasicEvent(e.Name, null)),
-                tree,
-                events.Length + tree.Length - 1
-            ),
-            events
-        );
+        var basicEvents = ImmutableArray.CreateRange(events, e => new BasicEvent(e.Name, Probability: null));
+        var topNode = events.Length + tree.Length - 1;
+        return new(new FaultTree(name, topName: name, basicEvents, tree, topNode), events);
     }
 }

@@ -3,8 +3,9 @@ using Spof.Analysis.Graphs;
 namespace Spof.Analysis.SystemTrees;
 
 /// <summary>
-/// Builds the fault tree node for "down" of each function in a graph, as the least fixed point. A cycle of hard edges becomes one
-/// OR gate for all its members. A cycle through gates with alternatives is unrolled until it no longer changes.
+/// Converts each node ("function") of a dependency graph to a fault tree node that is true when that function is down. A fault
+/// tree has no cycles, so a cycle of hard edges becomes one OR gate for all its members, and a cycle through gates with
+/// alternatives is unrolled until it no longer changes.
 /// </summary>
 internal sealed class FunctionFailureNodes
 {
@@ -57,11 +58,9 @@ internal sealed class FunctionFailureNodes
         {
             if (function < _graph.FunctionCount)
             {
-                _gates.SetName(
-                    _nodes[function],
-                    _graph.Index.Components[_graph.ComponentByFunction[function]].Id
-                        + (_graph.IsPrimary(function) ? ": writing" : "")
-                );
+                var componentId = _graph.Index.Components[_graph.ComponentByFunction[function]].Id;
+                var suffix = _graph.IsPrimary(function) ? ": writing" : "";
+                _gates.SetName(_nodes[function], componentId + suffix);
             }
         }
     }

@@ -14,6 +14,7 @@ internal sealed class NegligibleGateFinder
 
     private NegligibleGateFinder(GateTable gates) => _gates = gates;
 
+    /// <summary>Returns the events and gates below the top nodes whose probability is certainly negligible.</summary>
     /// <param name="gates">The tree.</param>
     /// <param name="tops">The top nodes to examine.</param>
     /// <param name="getMaxProbability">Returns an upper bound for the probability of an event. Events must be independent.</param>
@@ -64,7 +65,8 @@ internal sealed class NegligibleGateFinder
         var (independent, rest) = (0.0, 0.0);
         foreach (var child in _gates[node].Children)
         {
-            foreach (var part in _gates[child] is { Event: null, Threshold: 1 } or ? or.Children : [child])
+            var causes = _gates[child] is { Event: null, Threshold: 1 } orGate ? orGate.Children : [child];
+            foreach (var part in causes)
             {
                 if (_gates[part].Event is not null && seen.Add(part))
                 {

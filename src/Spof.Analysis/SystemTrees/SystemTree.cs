@@ -20,6 +20,7 @@ internal sealed class SystemTree
     /// <summary>All basic events of the tree.</summary>
     public IEnumerable<SystemEvent> Events => _gates.Events;
 
+    /// <summary>Converts a dependency graph to a fault tree.</summary>
     /// <param name="graph">The graph of one mode of the target, for the best or the worst case.</param>
     /// <param name="scope">The kinds of event to include.</param>
     /// <param name="canHappen">Returns false for events that are known to be impossible; null to include all.</param>
@@ -68,8 +69,9 @@ internal sealed class SystemTree
         while (FindEventsBelowOrGates(gates, top) is { Count: > 0 } found)
         {
             singleFailures.AddRange(found.Select(n => gates[n].Event!));
-            var rest = new GateTable();
-            (top, gates) = (gates.CopyTo(rest, [top], n => !found.Contains(n))[0], rest);
+            var remainingGates = new GateTable();
+            top = gates.CopyTo(remainingGates, [top], n => !found.Contains(n))[0];
+            gates = remainingGates;
         }
 
         if (singleFailures.Count > 0)

@@ -11,6 +11,7 @@ internal static class CacheEntry
 {
     private const UnixFileMode OwnerOnlyMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
+    /// <summary>Reads a cache file and verifies that it is intact and belongs to the key.</summary>
     /// <returns>The content, or null if the checksum or the permissions of the file are invalid.</returns>
     /// <exception cref="IOException">There is no such file, or it cannot be read.</exception>
     /// <exception cref="UnauthorizedAccessException">Access is denied.</exception>

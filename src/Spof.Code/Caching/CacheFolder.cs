@@ -22,11 +22,9 @@ internal static class CacheFolder
     {
         var oldest = DateTime.UtcNow - RetentionPeriod;
         var folders = new[] { folder, Path.Join(folder, EntryPointAnalysisCache.SubfolderName) }.Where(Directory.Exists);
-        foreach (
-            var file in folders
-                .SelectMany(f => new DirectoryInfo(f).EnumerateFiles("*.json*"))
-                .Where(f => f.LastWriteTimeUtc < oldest)
-        )
+        var files = folders.SelectMany(f => new DirectoryInfo(f).EnumerateFiles("*.json*"));
+        var expiredFiles = files.Where(f => f.LastWriteTimeUtc < oldest);
+        foreach (var file in expiredFiles)
         {
             file.Delete();
         }

@@ -48,7 +48,7 @@ internal sealed class CodeModelCache
         {
             using var stream = CacheEntry.Open(GetEntryPath(_key), _key);
 
-            // The entry replaces the source files, which would have raised the limits for linking and analysis.
+            // The scan's work limits grow with the size of its inputs. No source file is read on a hit, so count the entry instead.
             _options.Budget?.AddInput(GetEntryPath(_key), stream?.Length ?? 0);
             return stream is null ? null : ReloadConfiguration(CodeModelJson.Read<CodeModel>(stream));
         }

@@ -16,6 +16,7 @@ internal static class EntryPointAnalysisCache
     /// <summary>The name of the cache subfolder that holds these entries.</summary>
     public const string SubfolderName = "programs";
 
+    /// <summary>Returns the cached analysis of a program, or runs the analysis and caches its result.</summary>
     /// <param name="cacheFolder">The cache folder; null to disable caching.</param>
     /// <param name="project">The full path of the project file.</param>
     /// <param name="source">The input of the analysis, from which the cache key is computed.</param>
@@ -73,35 +74,43 @@ internal static class EntryPointAnalysisCache
     }
 
     /// <summary>Returns the strings that form the cache key. A record's ToString omits list items, so they are added.</summary>
-    private static IEnumerable<string> GetKeyParts(ProgramSource source) =>
+    private static IEnumerable<string> GetKeyParts(ProgramSource source)
+    {
+        var compilations = source.Compilations.Select(compilation =>
+            $"{compilation.AssemblyName} {compilation.Options.OutputKind} {compilation.SyntaxTrees.Count()}"
+        );
+        var references = source.Compilations.SelectMany(compilation =>
+            compilation.References.OfType<PortableExecutableReference>()
+        );
+        var referencePaths = references.Select(reference => reference.FilePath ?? "").Distinct();
+        var customLibraries = source.Models.Custom.Select(library => library.Definition);
+        var dependencies = source.Dependencies.SelectMany(d =>
+            new[]
+            {
+                d.ToString(),
+                string.Join(' ', d.TypeNames),
+                string.Join(' ', d.Addresses),
+                string.Join(' ', d.Calls),
+                string.Join(' ', d.ExceptionTypeNames),
+            }
+        );
+        return
         [
             InputFingerprint.GetToolBuildId(),
             source.Name,
-            .. source.Compilations.Select(compilation =>
-                $"{compilation.AssemblyName} {compilation.Options.OutputKind} {compilation.SyntaxTrees.Count()}"
-            ),
-            .. source
-                .Compilations.SelectMany(compilation => compilation.References.OfType<PortableExecutableReference>())
-                .Select(reference => reference.FilePath ?? "")
-                .Distinct(),
-            .. source.Models.Custom.Select(library => library.Definition),
-            .. source.Trees.Select(
-                (tree, i) =>
-                    i > 0 && tree.Options == source.Trees[i - 1].Options
-                        ? tree.FilePath
-                        : $"{tree.FilePath}\0{((CSharpParseOptions)tree.Options).LanguageVersion} {string.Join(' ', tree.Options.PreprocessorSymbolNames)}"
-            ),
-            .. source.Dependencies.SelectMany(d =>
-                new[]
-                {
-                    d.ToString(),
-                    string.Join(' ', d.TypeNames),
-                    string.Join(' ', d.Addresses),
-                    string.Join(' ', d.Calls),
-                    string.Join(' ', d.ExceptionTypeNames),
-                }
-            ),
+            .. compilations,
+            .. referencePaths,
+            .. customLibraries,
+            .. source.Trees.Select(DescribeTree),
+            .. dependencies,
         ];
+
+        // The parse options are included only where they differ from those of the previous file.
+        string DescribeTree(SyntaxTree tree, int index) =>
+            index > 0 && tree.Options == source.Trees[index - 1].Options
+                ? tree.FilePath
+                : $"{tree.FilePath}\0{((CSharpParseOptions)tree.Options).LanguageVersion} {string.Join(' ', tree.Options.PreprocessorSymbolNames)}";
+    }
 
     private static string ComputeHash(IEnumerable<string> texts, SyntaxTree[] files)
     {

@@ -69,6 +69,7 @@ internal static class InputFingerprint
         ".mp4",
     };
 
+    /// <summary>Computes the hash, which changes whenever an input of the analysis changes.</summary>
     /// <param name="root">The repository.</param>
     /// <param name="options">The options of the analysis.</param>
     /// <param name="packageFolders">The folders that contain restored packages.</param>
@@ -91,25 +92,24 @@ internal static class InputFingerprint
 
             // The whole root is hashed, because a subfolder is compiled with build files above it and with sibling projects.
             Append(hash, Path.GetRelativePath(root.Path, root.Folder));
-            Append(
-                hash,
-                string.Join(
-                    '\n',
-                    options.Exclude.Concat([
-                        "",
-                        options.TargetPath,
-                        options.Environment,
-                        .. options.InternalDomains,
-                        "",
-                        .. options.ResilienceMethods,
-                    ])
-                )
-            );
-            foreach (
-                var folder in packageFolders.Concat(
-                    SdkLocation.GetDotnetFolders().SelectMany(f => new[] { Path.Join(f, "packs"), Path.Join(f, "shared") })
-                )
-            )
+
+            // The empty strings separate the lists, so that moving a value from one list to another changes the hash.
+            string?[] settings =
+            [
+                .. options.Exclude,
+                "",
+                options.TargetPath,
+                options.Environment,
+                .. options.InternalDomains,
+                "",
+                .. options.ResilienceMethods,
+            ];
+            Append(hash, string.Join('\n', settings));
+
+            var sdkFolders = SdkLocation
+                .GetDotnetFolders()
+                .SelectMany(f => new[] { Path.Join(f, "packs"), Path.Join(f, "shared") });
+            foreach (var folder in packageFolders.Concat(sdkFolders))
             {
                 AppendSubfolders(hash, folder);
             }
@@ -156,12 +156,13 @@ internal static class InputFingerprint
     {
         var files = EnumerateFiles(new DirectoryInfo(root.Path), cacheFolder).ToArray();
         var contents = new ConcurrentDictionary<string, byte[]>(StringComparer.Ordinal);
+
+        // Symbolic links that lead outside the root are skipped, because the analysis does not follow them either.
+        var filesToHash = files
+            .Where(f => includeAllFiles ? IsReadAsText(f) : CodeInputExtensions.Contains(f.Extension))
+            .Where(f => f.LinkTarget is null || root.Contains(f.FullName));
         Parallel.ForEach(
-            // The analysis does not follow links that lead outside the root either.
-            files.Where(f =>
-                (includeAllFiles ? IsReadAsText(f) : CodeInputExtensions.Contains(f.Extension))
-                && (f.LinkTarget is null || root.Contains(f.FullName))
-            ),
+            filesToHash,
             new ParallelOptions { CancellationToken = cancellationToken, MaxDegreeOfParallelism = Environment.ProcessorCount },
             file => contents[file.FullName] = HashFile(file.FullName)
         );
@@ -207,12 +208,11 @@ internal static class InputFingerprint
     /// </summary>
     private static IEnumerable<FileInfo> EnumerateFiles(DirectoryInfo folder, string? cacheFolder)
     {
-        foreach (
-            var entry in folder
-                .EnumerateFileSystemInfos()
-                .Where(e => e.FullName.Length > 0 && e.Name != RepositoryLock.FileName)
-                .OrderBy(e => e.Name, StringComparer.Ordinal)
-        )
+        var entries = folder
+            .EnumerateFileSystemInfos()
+            .Where(e => e.FullName.Length > 0 && e.Name != RepositoryLock.FileName)
+            .OrderBy(e => e.Name, StringComparer.Ordinal);
+        foreach (var entry in entries)
         {
             if (entry is FileInfo file)
             {

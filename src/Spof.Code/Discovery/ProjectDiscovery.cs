@@ -35,6 +35,7 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
     /// <summary>Returns the full paths of all solutions that list a project.</summary>
     public IReadOnlyList<string> GetContainingSolutions(string project) => _solutionsByProject.GetValueOrDefault(project, []);
 
+    /// <summary>Finds the projects to analyze. A path that cannot be used is reported in <see cref="Gaps"/>.</summary>
     /// <param name="target">The full path of a folder, <c>.sln</c>, <c>.slnx</c>, <c>.slnf</c> or <c>.csproj</c>.</param>
     /// <param name="cancellationToken">Cancels the search.</param>
     /// <returns>The projects, sorted by path.</returns>
@@ -73,7 +74,10 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
         return [.. _projects.Select(p => new DiscoveredProject(p.Key, p.Value))];
     }
 
-    /// <summary>Adds every project in the folder, listed in a solution or not, because all its manifests are read too.</summary>
+    /// <summary>
+    /// Adds every project in the folder, even one that no solution lists, because the deployment manifests in the folder may
+    /// refer to it.
+    /// </summary>
     private async Task FindInFolderAsync(string folder, CancellationToken cancellationToken)
     {
         var files = GetFiles(folder).ToArray();
@@ -98,7 +102,9 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
         AddFileBasedApps(folder, files);
     }
 
-    /// <summary>Adds the C# files with directives. A file in the folder of a project belongs to that project.</summary>
+    /// <summary>
+    /// Adds file-based apps: single C# files with <c>#:</c> directives. A file in the folder of a project belongs to that project.
+    /// </summary>
     private void AddFileBasedApps(string folder, string[] files)
     {
         var projectFolders = files.Where(IsProject).Select(f => Path.GetDirectoryName(f)!).ToHashSet(ScanRoot.PathComparer);

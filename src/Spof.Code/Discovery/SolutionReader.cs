@@ -18,6 +18,7 @@ internal static class SolutionReader
         MaxDepth = 16,
     };
 
+    /// <summary>Reads a solution or filter. If that fails, the project list is empty.</summary>
     /// <param name="root">The scanned root.</param>
     /// <param name="path">The full path of the solution or filter.</param>
     /// <param name="gaps">Receives a gap if the file is invalid or cannot be read.</param>
@@ -67,12 +68,9 @@ internal static class SolutionReader
         catch (Exception e)
             when (e is XmlException or JsonException or IOException or UnauthorizedAccessException or InvalidDataException)
         {
+            var line = e is XmlException { LineNumber: > 0 } xmlError ? xmlError.LineNumber : 1;
             gaps.Add(
-                new Gap(
-                    root.CreatePosition(path, e is XmlException { LineNumber: > 0 } x ? x.LineNumber : 1),
-                    $"Solution cannot be read: {FileReadErrors.Describe(e)}.",
-                    GapKind.Error
-                )
+                new Gap(root.CreatePosition(path, line), $"Solution cannot be read: {FileReadErrors.Describe(e)}.", GapKind.Error)
             );
         }
 

@@ -123,12 +123,21 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
             ? access.Expression.GetLastToken().ValueText
             : "";
 
-    private static bool IsDaprClientCall(EvaluatedCall call) =>
-        call.ReceiverType is not { IsSource: true }
-        && $"{call.Name} {call.ReceiverType?.Name} {GetReceiverText(call)} {call.PreviousInChain?.Syntax.GetFirstToken().GetNextToken()}".Contains(
-            "dapr",
-            StringComparison.OrdinalIgnoreCase
-        );
+    /// <summary>
+    /// Returns true for a library call that mentions Dapr in its method, receiver or call chain. The test uses names, so it also
+    /// works when the Dapr packages are not restored.
+    /// </summary>
+    private static bool IsDaprClientCall(EvaluatedCall call)
+    {
+        if (call.ReceiverType is { IsSource: true })
+        {
+            return false;
+        }
+
+        var names =
+            $"{call.Name} {call.ReceiverType?.Name} {GetReceiverText(call)} {call.PreviousInChain?.Syntax.GetFirstToken().GetNextToken()}";
+        return names.Contains("dapr", StringComparison.OrdinalIgnoreCase);
+    }
 
     private static CodeDependency ToCodeDependency(List<DaprReference> uses)
     {
@@ -183,9 +192,10 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
         {
             ExceptionTypeNames = exceptions,
         };
-        _references.Add(
-            new(dependency, technology, name, key, at, at.GetLastToken().ValueText.StartsWith("Add", StringComparison.Ordinal))
-        );
+
+        // Methods such as AddDaprSecretStore are called while the application is configured.
+        var isAtStartup = at.GetLastToken().ValueText.StartsWith("Add", StringComparison.Ordinal);
+        _references.Add(new(dependency, technology, name, key, at, isAtStartup));
         return dependency;
     }
 
@@ -214,21 +224,12 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
             technology == TechnologyIds.DaprApp
                 ? HttpClientIntrinsics.GetRoute(verb ?? "POST", arguments.ElementAtOrDefault(1))
                 : null;
-        AddCalls(
-            technology,
-            name,
-            call.NameSyntax,
-            scope,
-            route,
-            [technology == TechnologyIds.DaprWorkflow ? "Grpc.Core.RpcException" : "Dapr.DaprException"]
-        );
+        var exceptionType = technology == TechnologyIds.DaprWorkflow ? "Grpc.Core.RpcException" : "Dapr.DaprException";
+        AddCalls(technology, name, call.NameSyntax, scope, route, [exceptionType]);
         if (technology == TechnologyIds.DaprPubSub)
         {
-            AddMessage(
-                !call.Name.StartsWith("Subscribe", StringComparison.Ordinal),
-                arguments.ElementAtOrDefault(1),
-                call.NameSyntax
-            );
+            var isSent = !call.Name.StartsWith("Subscribe", StringComparison.Ordinal);
+            AddMessage(isSent, topic: arguments.ElementAtOrDefault(1), call.NameSyntax);
         }
 
         LibraryCalls.InvokeCallbacks(call, scope.WithCallbackMode());
@@ -249,11 +250,8 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
         }
 
         var isGrpc = call.Name == "CreateInvocationInvoker";
-        var client = scope.Allocate(
-            call,
-            app is null || isGrpc ? null : scope.Types.GetByName(typeof(HttpClient).FullName!),
-            isExact: true
-        );
+        var clientType = app is null || isGrpc ? null : scope.Types.GetByName(typeof(HttpClient).FullName!);
+        var client = scope.Allocate(call, clientType, isExact: true);
         client.Origin = call;
         client.IsPinned = true;
         if (app is not null)
@@ -264,11 +262,16 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
         }
         else if (isActorProxy)
         {
-            var type = call.ArgumentValues.Skip(1).FirstOrDefault(value => GetName(value) is not null);
-            _actors[client] = (
-                DeclareDependency(TechnologyIds.DaprActor, type, call.NameSyntax, SidecarServer, []),
-                type is null ? null : RpcEntryPoints.ActorRoutePrefix + GetName(type)
+            var actorType = call.ArgumentValues.Skip(1).FirstOrDefault(value => GetName(value) is not null);
+            var dependency = DeclareDependency(
+                TechnologyIds.DaprActor,
+                actorType,
+                call.NameSyntax,
+                SidecarServer,
+                exceptions: []
             );
+            var route = actorType is null ? null : RpcEntryPoints.ActorRoutePrefix + GetName(actorType);
+            _actors[client] = (dependency, route);
         }
 
         return client;
@@ -282,11 +285,11 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
         }
         else if (method == "RegisterReminder")
         {
-            AddCalls(TechnologyIds.DaprScheduler, null, call.NameSyntax, scope, null, []);
+            AddCalls(TechnologyIds.DaprScheduler, name: null, call.NameSyntax, scope, route: null, exceptions: []);
         }
         else if (method.EndsWith("State", StringComparison.Ordinal) && GetReceiverText(call) == "StateManager")
         {
-            AddCalls(TechnologyIds.DaprActorState, null, call.NameSyntax, scope, null, []);
+            AddCalls(TechnologyIds.DaprActorState, name: null, call.NameSyntax, scope, route: null, exceptions: []);
         }
         else
         {
@@ -353,14 +356,13 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
 
     private void AddSidecarPathCall(Match path, EvaluatedCall call, string? route, string[] exceptions, CallScope scope)
     {
-        var technology =
-            TechnologyIds.DaprPrefix
-            + path.Groups["block"].Value switch
-            {
-                "publish" => "pubsub",
-                "secrets" => "secretstores",
-                var block => block,
-            };
+        var buildingBlock = path.Groups["block"].Value switch
+        {
+            "publish" => "pubsub",
+            "secrets" => "secretstores",
+            var block => block,
+        };
+        var technology = TechnologyIds.DaprPrefix + buildingBlock;
         AddCalls(
             technology,
             new Constant(path.Groups["name"].Value),

@@ -49,16 +49,16 @@ internal sealed class DaprSubscriptions : IIntrinsic
             consumers.UnionWith(AddListedSubscriptions(subscriptionRoute, entries));
         }
 
-        return entries.Select(entry =>
-            consumers.Contains(entry)
-                ? entry with
-                {
-                    Category = EntryCategory.Consumer,
-                    Name = "consume " + entry.Name.Split(' ', 2)[1],
-                }
-                : entry
-        );
+        return entries.Select(entry => consumers.Contains(entry) ? ToConsumer(entry) : entry);
     }
+
+    /// <summary>Turns a route such as "POST /orders" into the message consumer "consume /orders".</summary>
+    private static ProgramEntryPoint ToConsumer(ProgramEntryPoint route) =>
+        route with
+        {
+            Category = EntryCategory.Consumer,
+            Name = "consume " + route.Name.Split(' ', 2)[1],
+        };
 
     private static bool IsRoute(ProgramEntryPoint entry, string path, string method) =>
         entry.Name.Split(' ', 2) is [var verb, var own]
@@ -93,11 +93,10 @@ internal sealed class DaprSubscriptions : IIntrinsic
     /// <summary>Reads <c>[Topic]</c>, <c>WithTopic</c> and <c>[FromState]</c>. Returns true for a subscriber.</summary>
     private bool AddDeclaredCalls(ProgramEntryPoint entry)
     {
-        foreach (
-            var state in entry
-                .Attributes.Where(attribute => attribute.IsOrDerivesFrom("FromState"))
-                .Select(attribute => attribute.ToCall(_graph))
-        )
+        var stateLookups = entry
+            .Attributes.Where(attribute => attribute.IsOrDerivesFrom("FromState"))
+            .Select(attribute => attribute.ToCall(_graph));
+        foreach (var state in stateLookups)
         {
             _dapr.AddCall(
                 DaprIntrinsics.StateStoreTechnology,
@@ -123,12 +122,8 @@ internal sealed class DaprSubscriptions : IIntrinsic
         {
             var options = topic[0] as Instance;
             var component = options is null ? topic.FindArgument("pubsubName", 0) : FindMember(options, PubSubNameMember);
-            Subscribe(
-                entry,
-                component,
-                options is null ? topic.FindArgument("name", 1) : FindMember(options, "Name"),
-                topic.NameSyntax
-            );
+            var topicName = options is null ? topic.FindArgument("name", 1) : FindMember(options, "Name");
+            Subscribe(entry, component, topicName, topic.NameSyntax);
         }
 
         return topics.Count > 0;
@@ -141,7 +136,8 @@ internal sealed class DaprSubscriptions : IIntrinsic
     }
 
     /// <summary>
-    /// Adds the subscriptions that <c>/dapr/subscribe</c> returns. It substitutes for handlers that are not found.
+    /// Adds the subscriptions that the <c>/dapr/subscribe</c> route returns, and returns the routes that handle them. If the
+    /// handler of a subscription is not found, the <c>/dapr/subscribe</c> route itself is treated as its consumer.
     /// </summary>
     private List<ProgramEntryPoint> AddListedSubscriptions(
         ProgramEntryPoint subscriptionRoute,
@@ -166,7 +162,7 @@ internal sealed class DaprSubscriptions : IIntrinsic
 
         if (consumers.Count == 0)
         {
-            Subscribe(subscriptionRoute, null, null, subscriptionRoute.Location);
+            Subscribe(subscriptionRoute, component: null, topic: null, subscriptionRoute.Location);
             consumers.Add(subscriptionRoute);
         }
 

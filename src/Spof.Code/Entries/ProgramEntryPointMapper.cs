@@ -10,6 +10,7 @@ namespace Spof.Code.Entries;
 /// <summary>Analyzes the entry points of a program and maps the result to the code model.</summary>
 internal static class ProgramEntryPointMapper
 {
+    /// <summary>Builds the call graph of a program and finds the dependencies that each entry point uses.</summary>
     /// <param name="source">The source code that the program runs.</param>
     /// <param name="declared">The dependencies of its projects.</param>
     /// <param name="project">The project file of the program.</param>
@@ -74,7 +75,10 @@ internal static class ProgramEntryPointMapper
         };
     }
 
-    /// <summary>Converts a conjunction of setting terms to a linked condition; null if there are no terms.</summary>
+    /// <summary>
+    /// Converts setting tests that must all hold into one condition, chained through <see cref="SettingCondition.And"/>.
+    /// Returns null if there are no tests.
+    /// </summary>
     public static SettingCondition? ToModel(IEnumerable<ConditionTerm> terms) =>
         terms
             .Reverse()

@@ -26,7 +26,8 @@ internal static class RemoteDependencyFinder
 
         foreach (var connection in project.Facts.Connections)
         {
-            // A startup-only dependency, if any, comes first. The last one covers the calls after startup.
+            // A connection maps to an optional startup-only dependency, followed by the dependency for the calls after startup.
+            // Only the last one is needed here.
             foreach (var mapped in ConnectionMapper.ToDependencies(connection, assembly, kind).TakeLast(1))
             {
                 if (FindProjectDependency(mapped, project) is { } dependency)
@@ -43,7 +44,10 @@ internal static class RemoteDependencyFinder
     private static string[] GetAddresses(CodeDependency dependency) =>
         [.. new[] { dependency.Address.Key }.Concat(dependency.Address.Endpoints.Select(e => e.Host)).OfType<string>()];
 
-    /// <summary>Returns the project's matching dependency, whose id differs if it collided with another one.</summary>
+    /// <summary>
+    /// Returns the dependency of the project that matches <paramref name="mapped"/>. Its id can differ, because a duplicate
+    /// id is changed to make it unique.
+    /// </summary>
     private static CodeDependency? FindProjectDependency(CodeDependency mapped, ProjectAnalysisState project) =>
         project.Dependencies.FirstOrDefault(d => d.Id == mapped.Id && IsSameDependency(d, mapped))
         ?? project.Dependencies.FirstOrDefault(d => IsSameDependency(d, mapped));

@@ -10,6 +10,7 @@ internal static class BinaryLogReader
     private const string CompilerTaskName = "Csc";
     private static readonly string[] CompilerNames = ["csc.dll", "csc.exe", "csc"];
 
+    /// <summary>Reads one C# compiler invocation for each project in the log.</summary>
     /// <param name="path">The full path of the log.</param>
     /// <param name="frameworks">The target framework to use for each multi-targeted project, by full project path.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>

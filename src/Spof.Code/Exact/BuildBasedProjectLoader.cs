@@ -64,9 +64,13 @@ internal sealed class BuildBasedProjectLoader(
             );
         }
 
-        return ApplyBuildResult(result.Invocations, "exact", GapKind.Error, path =>
-            $"the SDK cannot evaluate the project{(result.ErrorCodes.TryGetValue(path, out var codes) ? $" ({codes[0]})" : "")}"
-        );
+        return ApplyBuildResult(result.Invocations, "exact", GapKind.Error, DescribeFailure);
+
+        string DescribeFailure(string projectPath)
+        {
+            var errorCodeSuffix = result.ErrorCodes.TryGetValue(projectPath, out var codes) ? $" ({codes[0]})" : "";
+            return $"the SDK cannot evaluate the project{errorCodeSuffix}";
+        }
     }
 
     /// <summary>Tests are not analyzed, and MSBuild cannot load a file-based app.</summary>
@@ -80,6 +84,7 @@ internal sealed class BuildBasedProjectLoader(
         return projects.Values.ToDictionary(p => p.Path, p => p with { SourceFallbackReason = reason }, ScanRoot.PathComparer);
     }
 
+    /// <summary>Updates each project from its compiler invocation, and reports a gap for each project that has none.</summary>
     /// <param name="invocations">The compiler invocations, by project path.</param>
     /// <param name="loader">The command-line option that supplied them: "exact" or "binlog".</param>
     /// <param name="kind">The kind of gap to report for a project without an invocation.</param>

@@ -23,7 +23,8 @@ internal sealed record CompilerInvocation(
     /// </summary>
     public IReadOnlyList<string> RestoreErrors { get; init; } = [];
 
-    /// <param name="lines">The lines that the target of <see cref="DesignTimeBuild"/> wrote for one project.</param>
+    /// <summary>Parses the file that the design-time build wrote for one project.</summary>
+    /// <param name="lines">The lines that the MSBuild target of <see cref="DesignTimeBuild"/> wrote.</param>
     /// <returns>The invocation, or null if the lines name no project.</returns>
     public static CompilerInvocation? Parse(IReadOnlyList<string> lines)
     {

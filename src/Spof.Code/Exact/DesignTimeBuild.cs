@@ -32,6 +32,7 @@ internal sealed class DesignTimeBuild
 
     private DesignTimeBuild(string scratch) => _tempFolder = scratch;
 
+    /// <summary>Runs a design-time build of the projects and passes its result to a callback.</summary>
     /// <param name="projects">The projects to evaluate.</param>
     /// <param name="workingFolder">The working directory. A <c>global.json</c> in or above it selects the SDK.</param>
     /// <param name="processResult">Processes the result before the temporary folder is deleted.</param>

@@ -12,6 +12,7 @@ internal static class PackageRestore
 {
     private const string MessagePrefix = "--restore: ";
 
+    /// <summary>Restores the projects that the options select.</summary>
     /// <param name="root">The scanned root.</param>
     /// <param name="options">The options that select the projects.</param>
     /// <param name="cancellationToken">Terminates the process and its children.</param>
@@ -22,10 +23,9 @@ internal static class PackageRestore
         CancellationToken cancellationToken
     )
     {
-        var discovered = await new ProjectDiscovery(
-            root,
-            new PathGlobSet(options.Exclude).CreateFullPathPredicate(root)
-        ).FindAsync(root.GetTargetPath(options.TargetPath), cancellationToken);
+        var isExcluded = new PathGlobSet(options.Exclude).CreateFullPathPredicate(root);
+        var discovery = new ProjectDiscovery(root, isExcluded);
+        var discovered = await discovery.FindAsync(root.GetTargetPath(options.TargetPath), cancellationToken);
 
         // MSBuild cannot load a file-based app.
         var projects = discovered.Where(p => !Projects.FileBasedApp.IsSourcePath(p.Path)).ToList();
@@ -39,11 +39,8 @@ internal static class PackageRestore
         {
             var file = Path.Join(scratch.Path, "restore.proj");
             await File.WriteAllTextAsync(file, CreateRestoreProject(projects.Select(p => p.Path)), cancellationToken);
-            return CreateGaps(
-                root,
-                projects,
-                await SdkProcess.RunAsync(root.Folder, GetMSBuildArguments(file), cancellationToken)
-            );
+            var output = await SdkProcess.RunAsync(root.Folder, GetMSBuildArguments(file), cancellationToken);
+            return CreateGaps(root, projects, output);
         }
         catch (Win32Exception)
         {

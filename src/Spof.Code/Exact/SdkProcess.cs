@@ -11,7 +11,8 @@ namespace Spof.Code.Exact;
 internal sealed partial record SdkOutput(int ExitCode, string Text)
 {
     /// <summary>
-    /// True if no SDK, or not the one in <c>global.json</c>, is installed. A shell keeps only the low exit byte.
+    /// True if no SDK is installed, or not the one that <c>global.json</c> requires. The <c>dotnet</c> host then exits with
+    /// 0x80008091 or 0x8000809B. Only the low byte is compared, because Unix truncates exit codes to it.
     /// </summary>
     public bool IsSdkMissing => (ExitCode & 0xFF) is 0x91 or 0x9B;
 
@@ -23,13 +24,13 @@ internal sealed partial record SdkOutput(int ExitCode, string Text)
         var errors = new Dictionary<string, List<string>>(ScanRoot.PathComparer);
         foreach (Match line in GetErrorLineRegex().Matches(Text))
         {
-            // If a project cannot be opened, it is reported as the file, and the project is the one that requested it.
-            foreach (
-                var file in new[] { line.Groups["file"].Value, line.Groups["project"].Value }
-                    .Where(Path.IsPathFullyQualified)
-                    .Select(Path.GetFullPath)
-                    .Distinct(ScanRoot.PathComparer)
-            )
+            // If a referenced project cannot be opened, MSBuild prints it as the "file", and the project that references it as
+            // the "project". The error is therefore recorded for both.
+            var affectedFiles = new[] { line.Groups["file"].Value, line.Groups["project"].Value }
+                .Where(Path.IsPathFullyQualified)
+                .Select(Path.GetFullPath)
+                .Distinct(ScanRoot.PathComparer);
+            foreach (var file in affectedFiles)
             {
                 var codes = errors.GetOrAddNew(file);
                 if (!codes.Contains(line.Groups["code"].Value))
@@ -43,8 +44,8 @@ internal sealed partial record SdkOutput(int ExitCode, string Text)
     }
 
     /// <summary>
-    /// Matches "/full/file(1,2): error NETSDK1004: text [/full/path.csproj]". The text is not captured, because the repository
-    /// controls it.
+    /// Matches "/full/file(1,2): error NETSDK1004: text [/full/path.csproj]". The message text is not captured, because the
+    /// scanned repository can control it, so it is untrusted.
     /// </summary>
     [GeneratedRegex(
         @"^[ \t]*(?<file>[^\n]*?)(\(\d[\d,]*\))?\s?: error (?<code>[A-Za-z]+\d+):.*?(\[(?<project>[^\]\n]+?proj)(::[^\]\n]*)?\])?\r?$",
@@ -56,6 +57,7 @@ internal sealed partial record SdkOutput(int ExitCode, string Text)
 /// <summary>Runs the user's <c>dotnet</c> executable as a child process that is terminated when the scan ends.</summary>
 internal static class SdkProcess
 {
+    /// <summary>Runs <c>dotnet</c> and returns its exit code and output.</summary>
     /// <param name="workingFolder">The working directory. A <c>global.json</c> in or above it selects the SDK.</param>
     /// <param name="arguments">The command-line arguments.</param>
     /// <param name="cancellationToken">Terminates the process and its children.</param>

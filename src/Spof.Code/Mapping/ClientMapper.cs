@@ -51,7 +51,7 @@ internal static class ClientMapper
                 baseAddress,
                 calls,
                 kind,
-                GetHostLocations(calls, !client.HasBaseAddress),
+                GetHostLocations(calls, isNamedByCalls: !client.HasBaseAddress),
                 unknownReason
             );
         }
@@ -64,7 +64,7 @@ internal static class ClientMapper
                 group.First().Address,
                 [.. group.Select(c => c.Call)],
                 kind,
-                GetHostLocations([.. group.Select(c => c.Call)], true)
+                GetHostLocations([.. group.Select(c => c.Call)], isNamedByCalls: true)
             );
         }
     }
@@ -88,18 +88,20 @@ internal static class ClientMapper
             var mapped = CreateDependency(client, hostId, address, client.Calls, kind, [location]);
             var isHardWithFallback = mapped.Dependency.Strength == DependencyStrength.Hard && i < hosts.Length - 1;
             var strength = isHardWithFallback ? DependencyStrength.Soft : mapped.Dependency.Strength;
+            var dependency = mapped.Dependency with
+            {
+                Strength = strength,
+                AlternativeTo = previousId is null ? [] : [previousId],
+            };
             yield return mapped with
             {
-                Dependency = mapped.Dependency with
-                {
-                    Strength = strength,
-                    AlternativeTo = previousId is null ? [] : [previousId],
-                },
+                Dependency = dependency,
             };
             previousId = hostId;
         }
     }
 
+    /// <summary>Creates the dependency that represents a client's calls to one address.</summary>
     /// <param name="client">The client.</param>
     /// <param name="id">The id of the dependency.</param>
     /// <param name="address">The address of the dependency.</param>

@@ -21,7 +21,10 @@ internal static class CodeLineRedactor
     /// <summary>The longest word of an exception message that is shown. A longer one may be a generated key.</summary>
     private const int MaxMessageWordLength = 24;
 
-    /// <summary>The longest interpolated string, in characters, that is checked as a whole for each of its pieces.</summary>
+    /// <summary>
+    /// The maximum length of an interpolated string that <see cref="IsSafeAsWhole"/> checks. The check is repeated for each
+    /// text segment of the string, so a longer string would be slow.
+    /// </summary>
     private const int MaxInterpolatedStringLength = 500;
 
     private static readonly SearchValues<char> SentenceCharacters = SearchValues.Create(
@@ -123,8 +126,8 @@ internal static class CodeLineRedactor
     }
 
     /// <summary>
-    /// Applies the text-based redaction as a second check. That check treats every "token" as a secret and masks the line's
-    /// strings, so cancellation tokens are hidden from it.
+    /// Applies the general text redaction as a second check. It masks all strings on a line that contains the word "token",
+    /// so "CancellationToken" is temporarily respelled to keep it from triggering that rule.
     /// </summary>
     private static string RedactLine(string line)
     {
@@ -182,10 +185,8 @@ internal static class CodeLineRedactor
 
             // Identifiers are not secrets, and a route path is already shown as the name of the route.
             hasValues |= !IsRoutePath(token);
-            (shown, copied) = (
-                string.Concat(shown, code.AsSpan(copied, at - copied), RedactToken(token)),
-                at + token.Span.Length
-            );
+            shown = string.Concat(shown, code.AsSpan(copied, at - copied), RedactToken(token));
+            copied = at + token.Span.Length;
         }
 
         shown = copied == 0 ? code : string.Concat(shown, code.AsSpan(copied));
@@ -214,10 +215,7 @@ internal static class CodeLineRedactor
     private static int FindEndOfPlainCode(string code, int at)
     {
         while (
-            at < code.Length
-            && PlainCodeCharacters.Contains(code[at])
-            && !(code[at] == ' ' && code[at - 1] == ' ')
-            && !(char.IsAsciiDigit(code[at]) && (at == 0 || !(char.IsAsciiLetterOrDigit(code[at - 1]) || code[at - 1] == '_')))
+            at < code.Length && PlainCodeCharacters.Contains(code[at]) && !IsRepeatedSpace(code, at) && !IsStartOfNumber(code, at)
         )
         {
             at++;
@@ -225,6 +223,12 @@ internal static class CodeLineRedactor
 
         return at;
     }
+
+    private static bool IsRepeatedSpace(string code, int index) => code[index] == ' ' && code[index - 1] == ' ';
+
+    /// <summary>Returns true for a digit that does not continue an identifier, as the one in <c>utf8</c> does.</summary>
+    private static bool IsStartOfNumber(string code, int index) =>
+        char.IsAsciiDigit(code[index]) && (index == 0 || !(char.IsAsciiLetterOrDigit(code[index - 1]) || code[index - 1] == '_'));
 
     private static string RedactTokens(SyntaxTree tree, TextSpan line)
     {
@@ -319,7 +323,10 @@ internal static class CodeLineRedactor
         return isSentence && text.Split(' ').All(word => word.Length <= MaxMessageWordLength && !IsCredentialRelatedName(word));
     }
 
-    /// <summary>Returns true if an interpolated string would be shown unchanged with a plain word in each of its holes.</summary>
+    /// <summary>
+    /// Returns true if an interpolated string needs no masking. To test this, each <c>{expression}</c> in it is replaced with
+    /// "x", and the result is checked like an ordinary string literal.
+    /// </summary>
     private static bool IsSafeAsWhole(InterpolatedStringExpressionSyntax whole)
     {
         if (whole.Span.Length > MaxInterpolatedStringLength)
@@ -331,7 +338,7 @@ internal static class CodeLineRedactor
             whole.Contents.Select(part => (part as InterpolatedStringTextSyntax)?.TextToken.ValueText ?? "x")
         );
 
-        // A colon after the scheme may start a password whose '@' is in a hole.
+        // A colon after the scheme may start a password, as in "https://user:secret{rest}", where {rest} supplies the '@'.
         var mayHaveUserInfo = !text.StartsWith('/') && text.IndexOf(':', UriEndpointParser.GetSchemePrefixLength(text, 0)) >= 0;
         return IsPlainExceptionMessage(whole, text) || (!mayHaveUserInfo && RedactLiteral(whole, text) == text);
     }
@@ -443,7 +450,8 @@ internal static class CodeLineRedactor
     }
 
     /// <summary>
-    /// Returns true for <c>baseUrl + "/orders"</c>. After another string or a webhook's URL, the path may be a key.
+    /// Returns true for a path that is appended to a variable, as in <c>baseUrl + "/orders"</c>. Returns false if it is
+    /// appended to another string or to a variable such as <c>webhookUrl</c>, because that path may contain a secret key.
     /// </summary>
     private static bool IsPathAfterVariable(BinaryExpressionSyntax sum, SyntaxNode literal) =>
         sum.Right == literal

@@ -21,12 +21,10 @@ internal static class CompilerSuppressions
             return null;
         }
 
-        // A severity that the user configured overrides any default, including Hidden.
+        // The severity is user-configured if it stays the same when the default is changed to Hidden.
         var isConfigured = GetEffectiveDiagnostic(DiagnosticSeverity.Hidden)?.Severity == severity;
-        return (isConfigured ? finding.WithProperty(CodeFinding.ConfiguredSeverityProperty, "true") : finding) with
-        {
-            Severity = severity,
-        };
+        var markedFinding = isConfigured ? finding.WithProperty(CodeFinding.ConfiguredSeverityProperty, "true") : finding;
+        return markedFinding with { Severity = severity };
 
         Diagnostic? GetEffectiveDiagnostic(DiagnosticSeverity defaultSeverity) =>
             CompilationWithAnalyzers

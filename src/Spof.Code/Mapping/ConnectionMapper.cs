@@ -37,11 +37,7 @@ internal static class ConnectionMapper
             Phase = phase,
             IsOfOwnEndpoints = connection.IsUsedOnlyByGatewayEndpoints,
             Sections = connection.ConfigurationSections.Count == 0 ? null : [.. connection.ConfigurationSections],
-            IsDirect = connection
-                .Options.Concat(
-                    EndpointParser.Parse(connection.Address.Text ?? "", connection.Server.ConnectionStringFormat).Options
-                )
-                .Contains(FailoverOptionParser.DirectConnection),
+            IsDirect = HasDirectConnectionOption(connection),
             Evidence = EvidenceMapper.ToEvidence(
                 connection.IsMatchedByName,
                 [connection.Location, connection.ExternalRegistrationLocation]
@@ -70,6 +66,13 @@ internal static class ConnectionMapper
         }
     }
 
+    private static bool HasDirectConnectionOption(ConnectionFact connection)
+    {
+        var parsedAddress = EndpointParser.Parse(connection.Address.Text ?? "", connection.Server.ConnectionStringFormat);
+        return connection.Options.Concat(parsedAddress.Options).Contains(FailoverOptionParser.DirectConnection);
+    }
+
+    /// <summary>Describes a server type that is not built in. Returns null for a built-in server type.</summary>
     private static CustomServer? ToCustomServer(Server server)
     {
         var kind = server.Kind switch

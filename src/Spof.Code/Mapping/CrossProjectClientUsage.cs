@@ -58,7 +58,10 @@ internal static class CrossProjectClientUsage
         other.Facts.RequestedClientNames.MayInclude(client.Name)
         || ClientTypeReferences.IsAnyReferenced(client.TypeNames, other.Sources.AllTrees, cancellationToken);
 
-    /// <summary>Returns the other analyzed projects in every transitive reference closure that contains the project.</summary>
+    /// <summary>
+    /// Returns the other analyzed projects that may be loaded together with a project: those that reference it, directly or
+    /// indirectly, and all projects that it or they reference.
+    /// </summary>
     private static IEnumerable<ProjectAnalysisState> GetProjectsInSameProcess(
         ProjectAnalysisState reading,
         ProjectDependencyOrder order,

@@ -9,7 +9,10 @@ using SpofAnalyzers.Rules;
 
 namespace Spof.Code.Mapping;
 
-/// <summary>Converts the findings whose outcome depends on the deployment, so that the linker can resolve them.</summary>
+/// <summary>
+/// Converts the findings that apply only in some deployments, for example with several replicas. They are decided later, when
+/// the code is matched to its infrastructure.
+/// </summary>
 internal sealed class DeploymentDependentFindingMapper(Compilation compilation, CancellationToken cancellationToken)
 {
     private readonly Lazy<CallGraph> _startupGraph = new(() =>
@@ -70,7 +73,9 @@ internal sealed class DeploymentDependentFindingMapper(Compilation compilation, 
         return alternatives is [var only] ? ProgramEntryPointMapper.ToModel(only) : null;
     }
 
-    /// <summary>Returns the calls that register a hosted service type, or the innermost calls that contain any other node.</summary>
+    /// <summary>
+    /// Returns the calls that register a hosted service type, or the innermost calls that contain any other node.
+    /// </summary>
     private static IEnumerable<EvaluatedCall> FindStartupCalls(CallGraph graph, SyntaxNode node)
     {
         if (node is TypeDeclarationSyntax type)

@@ -11,7 +11,10 @@ internal static class EvidenceMapper
 {
     private const int MaxDisplayLength = 100;
 
-    /// <summary>Far exceeds the display length, so that masking secrets cannot shift the truncated end into view.</summary>
+    /// <summary>
+    /// The number of characters of a line that are scanned for secrets. It is far above the display length, because masking
+    /// shortens a line, and a secret that was cut in half at this limit must not move into the displayed part.
+    /// </summary>
     private const int MaxScannedLineLength = 4_000;
 
     /// <summary>Caches the display text by tree and line number, because many facts refer to the same lines.</summary>
@@ -50,12 +53,8 @@ internal static class EvidenceMapper
         var span = location.GetLineSpan();
         var at = new SourcePosition(span.Path, span.StartLinePosition.Line + 1, span.StartLinePosition.Character + 1);
         var layer = location.IsInSource ? EvidenceLayer.Code : EvidenceLayer.Config;
-        return new Evidence(
-            layer,
-            at,
-            location.SourceTree is { } tree ? GetCachedLineText(tree, span.StartLinePosition.Line) : "",
-            how
-        );
+        var lineText = location.SourceTree is { } tree ? GetCachedLineText(tree, span.StartLinePosition.Line) : "";
+        return new Evidence(layer, at, lineText, how);
     }
 
     /// <summary>Returns the evidence for the start of a syntax node.</summary>
@@ -78,11 +77,8 @@ internal static class EvidenceMapper
     private static string GetDisplayText(SyntaxTree tree, TextLine line, SyntaxNode? nodeInLine)
     {
         // Very long lines, as in generated code, are truncated before they are scanned for secrets.
-        var content = CodeLineRedactor.GetRedactedLine(
-            tree,
-            line.Span.Length <= MaxScannedLineLength ? line.Span : new(line.Start, MaxScannedLineLength),
-            nodeInLine
-        );
+        var scannedSpan = line.Span.Length <= MaxScannedLineLength ? line.Span : new TextSpan(line.Start, MaxScannedLineLength);
+        var content = CodeLineRedactor.GetRedactedLine(tree, scannedSpan, nodeInLine);
         return content.Length <= MaxDisplayLength ? content : string.Concat(content.AsSpan(0, MaxDisplayLength - 1), "…");
     }
 }

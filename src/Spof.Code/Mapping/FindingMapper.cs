@@ -51,7 +51,8 @@ internal static class FindingMapper
             : evidence;
 
     /// <summary>
-    /// Returns the id of the first that is known: the third party, the client, the containing type or the project.
+    /// Returns the id of what the finding is about. It is the first of these that is available: the third-party host, the
+    /// client, the containing type, the project.
     /// </summary>
     private static string GetNodeId(RuleFinding finding, string assembly, ImmutableSortedDictionary<string, string> properties)
     {

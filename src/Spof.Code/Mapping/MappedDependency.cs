@@ -6,8 +6,8 @@ namespace Spof.Code.Mapping;
 internal sealed record MappedDependency(CodeDependency Dependency, IReadOnlyList<ClientCallSite> Calls)
 {
     /// <summary>
-    /// Returns the calls whose failure reaches the caller, or all calls if there are none. Calls with a fallback do not affect
-    /// the access or phase of a hard dependency.
+    /// Returns the calls that determine the access mode and phase of a hard dependency: those whose failure reaches the
+    /// caller. If no call's failure does, returns all calls.
     /// </summary>
     public static IReadOnlyList<ClientCallSite> GetDecisiveCalls(IReadOnlyList<ClientCallSite> calls) =>
         calls.Where(c => c.IsFailurePropagated).ToArray() is { Length: > 0 } failing ? failing : calls;

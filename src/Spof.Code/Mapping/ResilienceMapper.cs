@@ -8,6 +8,7 @@ namespace Spof.Code.Mapping;
 /// <summary>Converts the retries, timeouts and other resilience settings in code to the code model.</summary>
 internal static class ResilienceMapper
 {
+    /// <summary>Returns the worst-case retries and timeouts of a client's calls to one dependency.</summary>
     /// <param name="client">The client.</param>
     /// <param name="calls">The calls that belong to the dependency.</param>
     public static Resilience ToResilience(ClientFact client, IReadOnlyList<ClientCallSite> calls)

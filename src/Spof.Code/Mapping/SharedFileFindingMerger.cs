@@ -8,6 +8,7 @@ internal static class SharedFileFindingMerger
 {
     private const string ProjectsProperty = "projects";
 
+    /// <summary>Merges the findings that differ only in their project.</summary>
     /// <returns>The findings, sorted by rule, location and project. A merged finding lists its projects in a property.</returns>
     public static ImmutableArray<CodeFinding> Merge(IEnumerable<CodeFinding> findings) =>
         [

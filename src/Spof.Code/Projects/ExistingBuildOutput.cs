@@ -62,12 +62,11 @@ internal sealed class ExistingBuildOutput
         if (candidateFolders.FirstOrDefault(f => Directory.Exists(f) && root.Contains(f)) is { } framework)
         {
             // A configuration folder may contain subfolders for other target frameworks, which must be skipped.
-            found.AddRange(
-                new FolderWalker(root, gaps)
-                {
-                    ShouldSkipFolder = f => isExcluded(f) || TargetFrameworks.Parse(Path.GetFileName(f)) is not null,
-                }.EnumerateFiles(framework)
-            );
+            var walker = new FolderWalker(root, gaps)
+            {
+                ShouldSkipFolder = f => isExcluded(f) || TargetFrameworks.Parse(Path.GetFileName(f)) is not null,
+            };
+            found.AddRange(walker.EnumerateFiles(framework));
         }
 
         if (Directory.Exists(folder) && root.Contains(folder))

@@ -206,14 +206,14 @@ internal ref struct MSBuildConditionEvaluator
             if (end < 0)
             {
                 AbortWithSyntaxError();
-                return new ExpandedText("", _text);
+                return new ExpandedText("", UnsupportedExpression: _text);
             }
 
             var quoted = _text[(_position + 1)..end];
             _position = end + 1;
-            return quoted.Contains("@(", StringComparison.Ordinal) || quoted.Contains("%(", StringComparison.Ordinal)
-                ? new ExpandedText("", quoted)
-                : _expansion.Expand(quoted);
+            // Item lists "@(…)" and item metadata "%(…)" are not supported.
+            var usesItems = quoted.Contains("@(", StringComparison.Ordinal) || quoted.Contains("%(", StringComparison.Ordinal);
+            return usesItems ? new ExpandedText("", UnsupportedExpression: quoted) : _expansion.Expand(quoted);
         }
 
         var start = _position;
@@ -245,7 +245,9 @@ internal ref struct MSBuildConditionEvaluator
             _position++;
         }
 
-        return start == _position ? new ExpandedText("", _text) : _expansion.Expand(_text[start.._position]);
+        return start == _position
+            ? new ExpandedText("", UnsupportedExpression: _text)
+            : _expansion.Expand(_text[start.._position]);
     }
 
     /// <summary>Returns the index of the quote that ends a string, or -1. Quotes inside <c>$(…)</c> are skipped.</summary>

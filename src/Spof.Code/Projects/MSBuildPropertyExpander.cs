@@ -21,7 +21,7 @@ internal sealed class MSBuildPropertyExpander(MSBuildPropertyTable properties, S
 
         if (depth > MaxDepth)
         {
-            return new ExpandedText("", text);
+            return new ExpandedText("", UnsupportedExpression: text);
         }
 
         var result = new StringBuilder();
@@ -37,13 +37,13 @@ internal sealed class MSBuildPropertyExpander(MSBuildPropertyTable properties, S
             var end = FindClosingParenthesis(text, i + 1);
             if (end < 0)
             {
-                return new ExpandedText(result.ToString(), text);
+                return new ExpandedText(result.ToString(), UnsupportedExpression: text);
             }
 
             var value = Evaluate(text[(i + 2)..end].Trim(), depth);
             if (result.Length + value.Text.Length > ComposedValueLimits.MaxLength)
             {
-                return new ExpandedText("", text);
+                return new ExpandedText("", UnsupportedExpression: text);
             }
 
             result.Append(value.Text);
@@ -66,7 +66,7 @@ internal sealed class MSBuildPropertyExpander(MSBuildPropertyTable properties, S
         {
             return expression.All(c => char.IsLetterOrDigit(c) || c is '_' or '-')
                 ? properties[expression]
-                : new ExpandedText("", expression);
+                : new ExpandedText("", UnsupportedExpression: expression);
         }
 
         var value = properties[expression[..dot]];
@@ -82,12 +82,12 @@ internal sealed class MSBuildPropertyExpander(MSBuildPropertyTable properties, S
             var close = open < 0 ? -1 : FindClosingParenthesis(expression, open);
             if (close < 0 || expression[dot] != '.' || ParseArguments(expression[(open + 1)..close], depth) is not { } arguments)
             {
-                return new ExpandedText("", expression);
+                return new ExpandedText("", UnsupportedExpression: expression);
             }
 
             if (EvaluateStringMethod(value, expression[(dot + 1)..open].Trim(), arguments) is not { } next)
             {
-                return new ExpandedText("", expression);
+                return new ExpandedText("", UnsupportedExpression: expression);
             }
 
             value = next;
@@ -114,6 +114,7 @@ internal sealed class MSBuildPropertyExpander(MSBuildPropertyTable properties, S
             _ => null,
         };
 
+    /// <summary>Evaluates a call of the form <c>[Type]::Method(arguments)</c>.</summary>
     private ExpandedText EvaluateStaticFunction(string expression, int depth)
     {
         var separatorIndex = expression.IndexOf("]::", StringComparison.Ordinal);
@@ -125,14 +126,13 @@ internal sealed class MSBuildPropertyExpander(MSBuildPropertyTable properties, S
             || ParseArguments(expression[(open + 1)..close], depth) is not { } arguments
         )
         {
-            return new ExpandedText("", expression);
+            return new ExpandedText("", UnsupportedExpression: expression);
         }
 
-        var result = InvokeStaticFunction(
-            expression[1..separatorIndex] + "." + expression[(separatorIndex + 3)..open].Trim(),
-            arguments
-        );
-        return result is null ? new ExpandedText("", expression) : new ExpandedText(result);
+        var typeName = expression[1..separatorIndex];
+        var methodName = expression[(separatorIndex + 3)..open].Trim();
+        var result = InvokeStaticFunction(typeName + "." + methodName, arguments);
+        return result is null ? new ExpandedText("", UnsupportedExpression: expression) : new ExpandedText(result);
     }
 
     private string? InvokeStaticFunction(string function, string[] arguments) =>

@@ -30,7 +30,7 @@ internal static class ProjectClassifier
         bool UsesDesktopUI() =>
             properties.IsTrue("UseWPF") || properties.IsTrue("UseWindowsForms") || HasPackagePrefix("Avalonia");
 
-        if (
+        var isTestOrBenchmark =
             properties.IsTrue("IsTestProject")
             || HasSdk("MSTest.Sdk")
             || HasPackage("Microsoft.NET.Test.Sdk")
@@ -40,8 +40,8 @@ internal static class ProjectClassifier
             || HasPackagePrefix("NUnit3")
             || HasPackagePrefix("MSTest")
             || HasPackage("TUnit")
-            || HasPackage("BenchmarkDotNet")
-        )
+            || HasPackage("BenchmarkDotNet");
+        if (isTestOrBenchmark)
         {
             return ProjectKind.Test;
         }
@@ -64,7 +64,7 @@ internal static class ProjectClassifier
             return ProjectKind.Client;
         }
 
-        // A function host runs the assembly, whatever its output type.
+        // Azure Functions and AWS Lambda run the assembly, whatever its output type.
         if (
             properties.IsSet("AzureFunctionsVersion")
             || properties["AWSProjectType"].Text.Equals("Lambda", StringComparison.OrdinalIgnoreCase)

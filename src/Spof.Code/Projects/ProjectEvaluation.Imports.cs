@@ -24,12 +24,10 @@ internal sealed partial class ProjectEvaluation
     private void ImportNearestFileAbove(string file)
     {
         SetCurrentFile(_projectPath);
-        if (
-            Expansion.Expand($"$([MSBuild]::GetPathOfFileAbove('{file}', '$(MSBuildProjectDirectory)'))") is
-            { Text.Length: > 0 } path
-        )
+        var path = Expansion.Expand($"$([MSBuild]::GetPathOfFileAbove('{file}', '$(MSBuildProjectDirectory)'))");
+        if (path is { Text.Length: > 0 })
         {
-            ImportFile(path.Text, null, _projectPath, [], 0);
+            ImportFile(path.Text, import: null, _projectPath, conditions: [], depth: 0);
         }
     }
 

@@ -107,7 +107,9 @@ internal sealed partial class ProjectEvaluation
     public bool? EvaluateCondition(string? condition) =>
         MSBuildConditionEvaluator.Evaluate(condition, Expansion, _root, _directory);
 
-    /// <summary>Returns false if any condition is false, null if any other is unknown, and true otherwise.</summary>
+    /// <summary>
+    /// Returns false if any condition is false. Otherwise returns null if any is unknown, and true if all are true.
+    /// </summary>
     public bool? EvaluateAllConditions(IReadOnlyList<string> conditions)
     {
         bool? combined = true;
@@ -161,7 +163,7 @@ internal sealed partial class ProjectEvaluation
             ImportNearestFileAbove("Directory.Packages.props");
         }
 
-        Visit(top, _projectPath, [], 0);
+        Visit(top, _projectPath, conditions: [], depth: 0);
         if (_sdks.Count > 0)
         {
             Properties.SetDefault(
@@ -331,18 +333,13 @@ internal sealed partial class ProjectEvaluation
         return conditionResult;
     }
 
-    private void ReportGap(XObject? node, string file, string reason) =>
-        _gaps.Add(
-            new Gap(
-                node is null
-                    ? _root.CreatePosition(file)
-                    : _root.CreatePosition(file, SafeXml.GetLineNumber(node), SafeXml.GetColumnNumber(node)),
-                reason
-            )
-            {
-                Subject = GapSubject.ProjectStatement,
-            }
-        );
+    private void ReportGap(XObject? node, string file, string reason)
+    {
+        var position = node is null
+            ? _root.CreatePosition(file)
+            : _root.CreatePosition(file, SafeXml.GetLineNumber(node), SafeXml.GetColumnNumber(node));
+        _gaps.Add(new Gap(position, reason) { Subject = GapSubject.ProjectStatement });
+    }
 
     /// <summary>Truncates an expression to 80 characters and masks possible secrets, for use in a message.</summary>
     internal static string TruncateAndRedact(string text) =>

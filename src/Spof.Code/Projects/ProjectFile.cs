@@ -11,7 +11,8 @@ namespace Spof.Code.Projects;
 internal sealed record PackageReference(string Id, string? Version, bool IsPrivate)
 {
     /// <summary>
-    /// Whether central package management is enabled but specifies no version, so no local version can be chosen.
+    /// Whether central package management is enabled but lists no version for this package. In that case, none of the
+    /// versions in the NuGet package folder can be chosen.
     /// </summary>
     public bool IsMissingCentralVersion { get; init; }
 }
@@ -56,10 +57,13 @@ internal sealed record ProjectFile
     /// <summary>The frameworks of a multi-targeted project that are not analyzed.</summary>
     public ImmutableArray<UnselectedTargetFramework> UnselectedFrameworks { get; init; } = [];
 
-    /// <summary>The loader that read the project: <c>source</c> or <c>exact</c>.</summary>
+    /// <summary>
+    /// How the project was read: <c>source</c> (by parsing its project file), <c>exact</c> (from a design-time build) or
+    /// <c>binlog</c> (from an MSBuild binary log).
+    /// </summary>
     public string Loader { get; init; } = "source";
 
-    /// <summary>The reason that the source loader was used although a build was requested, or null.</summary>
+    /// <summary>Why the project file was only parsed although build results were requested, or null.</summary>
     public string? SourceFallbackReason { get; init; }
 
     public OutputKind OutputKind { get; init; } = OutputKind.DynamicallyLinkedLibrary;

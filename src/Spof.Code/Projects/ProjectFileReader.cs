@@ -94,13 +94,8 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
     {
         var evaluation = ProjectEvaluation.Evaluate(root, path, document, solution, moniker);
         var framework = TargetFrameworks.Parse(moniker)!;
-        var items = ProjectItems.Evaluate(
-            root,
-            evaluation,
-            [],
-            ExistingBuildOutput.ReadOutput(root, evaluation, isExcluded, []),
-            isExcluded
-        );
+        var buildOutput = ExistingBuildOutput.ReadOutput(root, evaluation, isExcluded, gaps: []);
+        var items = ProjectItems.Evaluate(root, evaluation, usings: [], buildOutput, isExcluded);
         return new UnselectedTargetFramework(
             moniker,
             GetPreprocessorSymbols(evaluation.Properties["DefineConstants"].Text, framework),

@@ -1,5 +1,3 @@
-using System.Xml.Linq;
-
 namespace Spof.Code.Projects;
 
 /// <summary>Reads the attributes and metadata of MSBuild items and expands the property references in them.</summary>
@@ -59,19 +57,9 @@ internal sealed class ProjectItemReader(ScanRoot root, ProjectEvaluation evaluat
             ? value.Text
             : null;
 
-    public void ReportGap(UnevaluatedProjectItem item, string reason, GapKind kind = GapKind.Unread) =>
-        gaps.Add(
-            new Gap(
-                root.CreatePosition(
-                    item.File,
-                    SafeXml.GetLineNumber((XObject)item.Element),
-                    SafeXml.GetColumnNumber(item.Element)
-                ),
-                reason,
-                kind
-            )
-            {
-                Subject = GapSubject.ProjectStatement,
-            }
-        );
+    public void ReportGap(UnevaluatedProjectItem item, string reason, GapKind kind = GapKind.Unread)
+    {
+        var position = root.CreatePosition(item.File, SafeXml.GetLineNumber(item.Element), SafeXml.GetColumnNumber(item.Element));
+        gaps.Add(new Gap(position, reason, kind) { Subject = GapSubject.ProjectStatement });
+    }
 }

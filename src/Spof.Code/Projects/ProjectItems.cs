@@ -89,15 +89,15 @@ internal sealed class ProjectItems
             return package;
         }
 
-        return _centralVersions.TryGetValue(package.Id, out var version)
-            ? package with
-            {
-                Version = version,
-            }
-            : package with
-            {
-                IsMissingCentralVersion = HasCentralVersions && _itemsWithoutVersion.ContainsKey(package.Id),
-            };
+        if (_centralVersions.TryGetValue(package.Id, out var version))
+        {
+            return package with { Version = version };
+        }
+
+        return package with
+        {
+            IsMissingCentralVersion = HasCentralVersions && _itemsWithoutVersion.ContainsKey(package.Id),
+        };
     }
 
     /// <summary>Reports each package that has no centrally managed version, which would fail a real build.</summary>
@@ -167,17 +167,10 @@ internal sealed class ProjectItems
                 ApplyProjectReference(item);
                 break;
             case "PACKAGEREFERENCE" or "GLOBALPACKAGEREFERENCE":
-                ApplyPackageReference(item, kind == "GLOBALPACKAGEREFERENCE");
+                ApplyPackageReference(item, isGlobal: kind == "GLOBALPACKAGEREFERENCE");
                 break;
             case "PACKAGEVERSION":
-                foreach (
-                    var id in _itemReader.ReadListAttribute(item, "Include").Concat(_itemReader.ReadListAttribute(item, "Update"))
-                )
-                {
-                    _centralVersions[id] = _itemReader.GetMetadataValue(item, "Version")
-                        ?? _centralVersions.GetValueOrDefault(id);
-                }
-
+                ApplyPackageVersion(item);
                 break;
             case "FRAMEWORKREFERENCE":
                 _frameworkReferences.UnionWith(_itemReader.ReadListAttribute(item, "Include"));
@@ -198,6 +191,15 @@ internal sealed class ProjectItems
                     GapKind.Note
                 );
                 break;
+        }
+    }
+
+    private void ApplyPackageVersion(UnevaluatedProjectItem item)
+    {
+        var packageIds = _itemReader.ReadListAttribute(item, "Include").Concat(_itemReader.ReadListAttribute(item, "Update"));
+        foreach (var id in packageIds)
+        {
+            _centralVersions[id] = _itemReader.GetMetadataValue(item, "Version") ?? _centralVersions.GetValueOrDefault(id);
         }
     }
 
@@ -258,11 +260,10 @@ internal sealed class ProjectItems
                 var pattern = MSBuildGlob.Parse(_evaluation.Directory, text);
                 if (_root.Contains(pattern.Folder))
                 {
-                    _projectReferences.UnionWith(
-                        new FolderWalker(_root, _gaps) { ShouldSkipFolder = _isExcluded }
-                            .EnumerateFiles(pattern.Folder)
-                            .Where(f => f.EndsWith(".csproj", StringComparison.OrdinalIgnoreCase) && pattern.Matches(f))
-                    );
+                    var projectFiles = new FolderWalker(_root, _gaps) { ShouldSkipFolder = _isExcluded }
+                        .EnumerateFiles(pattern.Folder)
+                        .Where(f => f.EndsWith(".csproj", StringComparison.OrdinalIgnoreCase) && pattern.Matches(f));
+                    _projectReferences.UnionWith(projectFiles);
                 }
             }
             else if (!_root.Contains(path))
@@ -340,9 +341,9 @@ internal sealed class ProjectItems
             return;
         }
 
-        foreach (
-            var package in SafeXml.LoadOrReport(_root, path, _gaps)?.Descendants().Where(e => e.Name.LocalName == "package") ?? []
-        )
+        var document = SafeXml.LoadOrReport(_root, path, _gaps);
+        var packageElements = document?.Descendants().Where(e => e.Name.LocalName == "package") ?? [];
+        foreach (var package in packageElements)
         {
             if (package.GetAttributeValue("id") is { Length: > 0 } id)
             {

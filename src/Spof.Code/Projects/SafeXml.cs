@@ -9,6 +9,7 @@ internal static class SafeXml
     /// <summary>The maximum document size. The largest known project files are less than a tenth of this size.</summary>
     public const int MaxCharacters = 8_000_000;
 
+    /// <summary>Loads an XML file and keeps the line numbers of its elements.</summary>
     /// <exception cref="XmlException">The text is not well-formed, too large, or declares a document type.</exception>
     /// <exception cref="IOException">The file cannot be opened.</exception>
     public static XDocument Load(string path)
@@ -36,12 +37,9 @@ internal static class SafeXml
         }
         catch (Exception e) when (e is XmlException or IOException or UnauthorizedAccessException)
         {
+            var line = e is XmlException { LineNumber: > 0 } xmlError ? xmlError.LineNumber : 1;
             gaps.Add(
-                new Gap(
-                    root.CreatePosition(path, e is XmlException { LineNumber: > 0 } x ? x.LineNumber : 1),
-                    $"File cannot be read: {FileReadErrors.Describe(e)}.",
-                    GapKind.Error
-                )
+                new Gap(root.CreatePosition(path, line), $"File cannot be read: {FileReadErrors.Describe(e)}.", GapKind.Error)
             );
             return null;
         }

@@ -49,17 +49,16 @@ internal sealed class SourceFileCollector(
                     AddSource(file);
                 }
             }
-            else if (
-                (
-                    extension.Equals(".razor", StringComparison.OrdinalIgnoreCase)
-                    || extension.Equals(".cshtml", StringComparison.OrdinalIgnoreCase)
-                ) && !isExcluded(file)
-            )
+            else if (IsRazorExtension(extension) && !isExcluded(file))
             {
                 _razorFilePaths.Add(file);
             }
         }
     }
+
+    private static bool IsRazorExtension(ReadOnlySpan<char> extension) =>
+        extension.Equals(".razor", StringComparison.OrdinalIgnoreCase)
+        || extension.Equals(".cshtml", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Applies the <c>Remove</c>, <c>Include</c> and <c>Exclude</c> attributes of a <c>Compile</c> item.</summary>
     public void ApplyCompileItem(UnevaluatedProjectItem item)
@@ -97,9 +96,8 @@ internal sealed class SourceFileCollector(
             }
             else
             {
-                foreach (
-                    var file in new FolderWalker(root, gaps) { ShouldSkipFolder = isExcluded }.EnumerateFiles(pattern.Folder)
-                )
+                var walker = new FolderWalker(root, gaps) { ShouldSkipFolder = isExcluded };
+                foreach (var file in walker.EnumerateFiles(pattern.Folder))
                 {
                     if (
                         file.EndsWith(".cs", StringComparison.OrdinalIgnoreCase)

@@ -29,14 +29,11 @@ internal static class TestProjectReclassifier
 
         return projects.ToDictionary(
             p => p.Key,
-            p =>
-                p.Value.Kind == ProjectKind.Test && referencedByServers.Contains(p.Key)
-                    ? p.Value with
-                    {
-                        Kind = ProjectKind.Library,
-                    }
-                    : p.Value,
+            p => IsReferencedTestProject(p.Key, p.Value) ? p.Value with { Kind = ProjectKind.Library } : p.Value,
             ScanRoot.PathComparer
         );
+
+        bool IsReferencedTestProject(string path, ProjectFile file) =>
+            file.Kind == ProjectKind.Test && referencedByServers.Contains(path);
     }
 }

@@ -4,7 +4,9 @@ namespace Spof.Code.References;
 
 /// <summary>Represents a package whose reference assemblies are bundled with the tool.</summary>
 /// <param name="Id">The package ID.</param>
-/// <param name="Version">The version, or null if only the dependencies of the package are bundled.</param>
+/// <param name="Version">
+/// The version, or null if the package has no bundled assemblies and is listed only to pull in its dependencies.
+/// </param>
 /// <param name="Assemblies">The full paths of the reference assemblies.</param>
 /// <param name="DependencyIds">The IDs of the packages that this package depends on.</param>
 internal sealed record BundledLibrary(

@@ -24,6 +24,7 @@ internal sealed class FrameworkAssemblyLocator(IReadOnlyList<string> dotnetFolde
     /// <param name="framework">The project's framework.</param>
     public ImmutableArray<string> GetAssemblyPaths(string name, NuGetFramework framework)
     {
+        // For other frameworks, an impossibly high version selects the newest installed .NET.
         var wanted =
             framework.Framework == FrameworkConstants.FrameworkIdentifiers.NetCoreApp
                 ? framework.Version
@@ -36,10 +37,8 @@ internal sealed class FrameworkAssemblyLocator(IReadOnlyList<string> dotnetFolde
         var packs = dotnetFolders
             .Select(f => Path.Join(f, "packs", name + ".Ref"))
             .Concat(packageFolders.Select(f => Path.Join(f, name.ToLowerInvariant() + ".ref")));
-        if (
-            FindNearestVersionFolder(packs.SelectMany(GetVersionFolders), wanted) is { } pack
-            && Directory.Exists(Path.Join(pack, "ref"))
-        )
+        var pack = FindNearestVersionFolder(packs.SelectMany(GetVersionFolders), wanted);
+        if (pack is not null && Directory.Exists(Path.Join(pack, "ref")))
         {
             var folder = Directory.EnumerateDirectories(Path.Join(pack, "ref")).Order(StringComparer.Ordinal).LastOrDefault();
             if (folder is not null && GetAssembliesInFolder(folder) is { IsEmpty: false } assemblies)

@@ -19,9 +19,10 @@ internal static class PackageToProjectSubstitution
             .Values.Where(p => p.Kind is ProjectKind.Library or ProjectKind.Client)
             .ToLookup(p => p.PackageId, StringComparer.OrdinalIgnoreCase);
         var result = new Dictionary<string, ProjectFile>(projects, ScanRoot.PathComparer);
-        foreach (
-            var project in projects.Values.Where(p => p.CompilerReferences is null).OrderBy(p => p.Path, StringComparer.Ordinal)
-        )
+        var projectsWithoutBuildResults = projects
+            .Values.Where(p => p.CompilerReferences is null)
+            .OrderBy(p => p.Path, StringComparer.Ordinal);
+        foreach (var project in projectsWithoutBuildResults)
         {
             foreach (var package in project.Packages)
             {

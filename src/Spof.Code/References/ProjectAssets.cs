@@ -116,12 +116,11 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
             var isComplete = true;
             if (GetPropertyOrNull(library.Value, "compile") is { ValueKind: JsonValueKind.Object } compile)
             {
-                foreach (
-                    var file in compile
-                        .EnumerateObject()
-                        .Select(f => f.Name)
-                        .Where(f => f.EndsWith(".dll", StringComparison.OrdinalIgnoreCase))
-                )
+                var assemblyFiles = compile
+                    .EnumerateObject()
+                    .Select(f => f.Name)
+                    .Where(f => f.EndsWith(".dll", StringComparison.OrdinalIgnoreCase));
+                foreach (var file in assemblyFiles)
                 {
                     var path = roots.Select(r => ResolvePathUnderRoot(r, relative, file)).FirstOrDefault(File.Exists);
                     isComplete &= path is not null;
@@ -134,10 +133,13 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
 
             if (isComplete)
             {
+                var packageFolder = roots
+                    .Select(r => ResolvePathUnderRoot(r, relative, file: ""))
+                    .FirstOrDefault(Directory.Exists);
                 packages[library.Name[..slash]] = new RestoredPackage(
-                    roots.Select(r => ResolvePathUnderRoot(r, relative, "")).FirstOrDefault(Directory.Exists),
+                    packageFolder,
                     assemblies,
-                    library.Name[(slash + 1)..]
+                    Version: library.Name[(slash + 1)..]
                 );
             }
         }

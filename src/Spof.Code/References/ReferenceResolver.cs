@@ -20,7 +20,10 @@ internal sealed record ResolvedReferences
     /// <summary>The IDs of all packages that the project references, directly or through a project reference.</summary>
     public ImmutableArray<string> ReferencedPackageIds { get; init; } = [];
 
-    /// <summary>The requested major version of each missing package, which a bundled library may not match.</summary>
+    /// <summary>
+    /// The requested major version of each package that was not found locally. The bundled library that replaces such a
+    /// package may have a different version.
+    /// </summary>
     public ImmutableArray<(string Id, int Major)> RequestedMajorVersions { get; init; } = [];
 
     /// <summary>The packages that were found locally. Empty if the build supplied the references.</summary>
@@ -35,8 +38,10 @@ internal sealed record ResolvedReferences
     /// <inheritdoc cref="LoadQuality.PackagesLocal"/>
     public ImmutableArray<string> PackagesLocal { get; init; } = [];
 
+    /// <summary>The IDs of the packages that were not found and were replaced by libraries bundled with the tool.</summary>
     public ImmutableArray<string> PackagesStubbed { get; init; } = [];
 
+    /// <summary>The IDs of the referenced packages that were not found and have no bundled replacement.</summary>
     public ImmutableArray<string> PackagesMissing { get; init; } = [];
 
     public ImmutableArray<Gap> Gaps { get; init; } = [];
@@ -128,7 +133,8 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
         var missingIdsByHasFallback = missing.Select(r => r.Id).ToLookup(idsWithFallback.Contains);
         var privateOnly = project.Packages.Where(p => p.IsPrivate).Select(p => p.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);
 
-        // A missing dependency of a local package is not listed. Otherwise, having that package would lower the coverage.
+        // Only packages that a project references itself are listed as missing, not the dependencies of those packages.
+        // Otherwise, installing a package without its dependencies would make the scan report more missing packages.
         var requested = direct.Select(r => r.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);
         var unresolvedIds = missingIdsByHasFallback[false]
             .Where(id => requested.Contains(id) && !privateOnly.Contains(id))
@@ -265,9 +271,10 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
                 if (ProjectAssets.Read(path, project.Framework, folders) is { } assets)
                 {
                     // The file can specify a package folder inside the repository, where a symbolic link can point anywhere.
-                    return assets
-                        .Packages.Where(p => !p.Value.Assemblies.Append(p.Value.Folder).OfType<string>().Any(root.IsEscapingLink))
-                        .ToDictionary(StringComparer.OrdinalIgnoreCase);
+                    var packagesWithoutEscapingLinks = assets.Packages.Where(p =>
+                        !p.Value.Assemblies.Append(p.Value.Folder).OfType<string>().Any(root.IsEscapingLink)
+                    );
+                    return packagesWithoutEscapingLinks.ToDictionary(StringComparer.OrdinalIgnoreCase);
                 }
             }
             catch (Exception e) when (e is JsonException or IOException or UnauthorizedAccessException or InvalidDataException)

@@ -50,15 +50,12 @@ internal static class SdkLocation
         {
             // All SDK versions share one folder. Query from a directory without a global.json: if that file required a missing
             // version, the host would write an error to this process's standard output and corrupt the JSON output.
-            var found = MSBuildLocator
-                .QueryVisualStudioInstances(
-                    new VisualStudioInstanceQueryOptions
-                    {
-                        DiscoveryTypes = DiscoveryType.DotNetSdk,
-                        WorkingDirectory = Path.GetPathRoot(AppContext.BaseDirectory)!,
-                    }
-                )
-                .FirstOrDefault();
+            var queryOptions = new VisualStudioInstanceQueryOptions
+            {
+                DiscoveryTypes = DiscoveryType.DotNetSdk,
+                WorkingDirectory = Path.GetPathRoot(AppContext.BaseDirectory)!,
+            };
+            var found = MSBuildLocator.QueryVisualStudioInstances(queryOptions).FirstOrDefault();
             return found is null ? null : Path.GetFullPath(Path.Join(found.MSBuildPath, "..", ".."));
         }
         catch (Exception e)

@@ -48,7 +48,7 @@ internal sealed class AnalyzerConfigFiles(ScanRoot root, Func<string, bool> isEx
     {
         if (!root.Contains(path))
         {
-            return new AnalyzerConfigReadResult(null, root.CreateLinkGap(path));
+            return new AnalyzerConfigReadResult(Config: null, root.CreateLinkGap(path));
         }
 
         try
@@ -61,7 +61,7 @@ internal sealed class AnalyzerConfigFiles(ScanRoot root, Func<string, bool> isEx
                 if (content.StartsWith("[") && content.Count('*') - content.Count("**") > MaxWildcards)
                 {
                     return new AnalyzerConfigReadResult(
-                        null,
+                        Config: null,
                         new Gap(
                             root.CreatePosition(path, line.LineNumber + 1),
                             $"A section name has more than {MaxWildcards} wildcards; the file is not read."
@@ -70,12 +70,12 @@ internal sealed class AnalyzerConfigFiles(ScanRoot root, Func<string, bool> isEx
                 }
             }
 
-            return new AnalyzerConfigReadResult(AnalyzerConfig.Parse(text, path), null);
+            return new AnalyzerConfigReadResult(AnalyzerConfig.Parse(text, path), Gap: null);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
         {
             return new AnalyzerConfigReadResult(
-                null,
+                Config: null,
                 new Gap(root.CreatePosition(path), $"File cannot be read: {FileReadErrors.Describe(e)}.", GapKind.Error)
             );
         }

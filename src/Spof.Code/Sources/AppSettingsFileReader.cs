@@ -19,7 +19,10 @@ internal sealed record ProjectConfiguration(
 /// </summary>
 internal static class AppSettingsFileReader
 {
-    /// <summary>Standard environment names. Any other suffix is an environment only if a file without it also exists.</summary>
+    /// <summary>
+    /// Suffixes that always denote an environment, as in <c>ocelot.Production.json</c>. Any other suffix denotes one only if
+    /// the file without the suffix (<c>ocelot.json</c>) also exists.
+    /// </summary>
     private static readonly string[] StandardEnvironmentNames = ["Development", "Staging", "Production"];
 
     public static ProjectConfiguration Read(
@@ -33,9 +36,10 @@ internal static class AppSettingsFileReader
         var files = new List<ConfigurationFile>();
         var texts = ImmutableArray.CreateBuilder<(string, SourceText)>();
         var gaps = ImmutableArray.CreateBuilder<Gap>();
-        foreach (
-            var path in EnumerateCandidateFiles(root, directory, added).Where(p => !isExcluded(p)).Order(StringComparer.Ordinal)
-        )
+        var candidatePaths = EnumerateCandidateFiles(root, directory, added)
+            .Where(p => !isExcluded(p))
+            .Order(StringComparer.Ordinal);
+        foreach (var path in candidatePaths)
         {
             var isInProjectFolder = Path.GetDirectoryName(path) == directory;
             var defaultFile = isInProjectFolder
@@ -133,7 +137,7 @@ internal static class AppSettingsFileReader
                 StandardEnvironmentNames.Contains(name[(dot + 1)..], StringComparer.OrdinalIgnoreCase)
                 || File.Exists(Path.Join(Path.GetDirectoryName(path), name[..dot] + ".json"))
             );
-        return (isOverlay ? name[(dot + 1)..] : null, true);
+        return (Environment: isOverlay ? name[(dot + 1)..] : null, IsAppSpecific: true);
     }
 
     private static ImmutableArray<Setting> ReadSettings(JsonValue json, string path)

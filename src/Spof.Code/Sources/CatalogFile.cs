@@ -11,8 +11,8 @@ namespace Spof.Code.Sources;
 internal sealed record CatalogFile(string Path, SourceText? Text, ImmutableArray<Gap> Gaps)
 {
     /// <summary>
-    /// The catalog to pass to the manifest reader. Null unless the file is in a package and models operators or Terraform
-    /// modules.
+    /// The catalog to pass to the reader of deployment manifests. Null unless the file comes from a NuGet package and describes
+    /// Kubernetes operators or Terraform modules.
     /// </summary>
     public ExternalCatalogFile? ManifestCatalog { get; init; }
 

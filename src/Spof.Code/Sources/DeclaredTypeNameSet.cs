@@ -23,11 +23,10 @@ internal sealed class DeclaredTypeNameSet
     public bool TryAdd(SyntaxTree tree)
     {
         var declaredInTree = new Dictionary<string, bool>(StringComparer.Ordinal);
-        foreach (
-            var member in tree.GetRoot()
-                .DescendantNodes(n => n is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax)
-                .OfType<MemberDeclarationSyntax>()
-        )
+        var topLevelMembers = tree.GetRoot()
+            .DescendantNodes(n => n is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax)
+            .OfType<MemberDeclarationSyntax>();
+        foreach (var member in topLevelMembers)
         {
             if (GetQualifiedTypeName(member) is { } name)
             {
@@ -36,7 +35,11 @@ internal sealed class DeclaredTypeNameSet
             }
         }
 
-        if (declaredInTree.Any(o => _isPartialByTypeName.TryGetValue(o.Key, out var isPartial) && !(isPartial && o.Value)))
+        // Two declarations of the same type are allowed only if both are partial.
+        var hasConflict = declaredInTree.Any(declared =>
+            _isPartialByTypeName.TryGetValue(declared.Key, out var isExistingPartial) && !(isExistingPartial && declared.Value)
+        );
+        if (hasConflict)
         {
             return false;
         }

@@ -29,16 +29,14 @@ internal sealed class ProjectCatalogLoader(ScanRoot root, Func<string, bool> isE
     public ProjectCatalogs ReadForProject(ProjectFile project, IEnumerable<PackageFolder> packages)
     {
         string[] repositoryPaths = [.. FindCatalogsAbove(project.Directory)];
-        var files = repositoryPaths
-            .Select(path => GetOrRead(_repositoryFiles, path, Read))
-            // Files that the build specifies are read even outside the scan root, because the build has already read them.
-            .Concat(
-                project
-                    .BuildCatalogPaths.Except(repositoryPaths, ScanRoot.PathComparer)
-                    .Select(path => GetOrRead(_buildSuppliedFiles, path, p => CatalogFile.Read(p, root)))
-            )
-            .Concat(packages.SelectMany(p => _packageCatalogs.GetCatalogs(p)))
-            .ToArray();
+        var repositoryFiles = repositoryPaths.Select(path => GetOrRead(_repositoryFiles, path, Read));
+
+        // Files that the build specifies are read even outside the scan root, because the build has already read them.
+        var buildSuppliedFiles = project
+            .BuildCatalogPaths.Except(repositoryPaths, ScanRoot.PathComparer)
+            .Select(path => GetOrRead(_buildSuppliedFiles, path, p => CatalogFile.Read(p, root)));
+        var packageFiles = packages.SelectMany(p => _packageCatalogs.GetCatalogs(p));
+        var files = repositoryFiles.Concat(buildSuppliedFiles).Concat(packageFiles).ToArray();
         return new ProjectCatalogs(
             ParsedCatalog.ReadInPrecedenceOrder(files.Where(f => f.Text is not null).Select(f => (f.Path, f.Text!))),
             [.. files.SelectMany(f => f.Gaps)]

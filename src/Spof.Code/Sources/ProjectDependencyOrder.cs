@@ -9,6 +9,8 @@ internal sealed class ProjectDependencyOrder
     private readonly ScanRoot _root;
     private readonly List<ProjectFile> _sorted = [];
     private readonly Dictionary<string, List<ProjectFile>> _closures = new(ScanRoot.PathComparer);
+
+    /// <summary>False while the references of a project are being visited, true afterward. Reaching false means a cycle.</summary>
     private readonly Dictionary<string, bool> _isFinishedByPath = new(ScanRoot.PathComparer);
     private readonly List<Gap> _gaps = [];
 

@@ -30,15 +30,14 @@ internal sealed class ProjectSourceParser(ScanRoot root, ScanBudget budget)
 
     public ProjectSources Parse(ProjectFile project, CancellationToken cancellationToken)
     {
+        KeyValuePair<string, string>[] features = FileBasedApp.IsSourcePath(project.Path)
+            ? [.. DisableNullableAnalysisFeatures, new("FileBasedProgram", "true")]
+            : DisableNullableAnalysisFeatures;
         var options = new CSharpParseOptions(
             project.LanguageVersion,
             DocumentationMode.None,
             preprocessorSymbols: project.PreprocessorSymbols
-        ).WithFeatures(
-            FileBasedApp.IsSourcePath(project.Path)
-                ? [.. DisableNullableAnalysisFeatures, new("FileBasedProgram", "true")]
-                : DisableNullableAnalysisFeatures
-        );
+        ).WithFeatures(features);
         var key = $"{project.LanguageVersion}|{options.Features.Count}|{string.Join('|', project.PreprocessorSymbols)}";
         var all = ImmutableArray.CreateBuilder<SyntaxTree>(project.Sources.Length + 1);
         var handwritten = ImmutableArray.CreateBuilder<SyntaxTree>(project.Sources.Length);
@@ -64,7 +63,8 @@ internal sealed class ProjectSourceParser(ScanRoot root, ScanBudget budget)
             }
         }
 
-        foreach (var tree in new RazorFileLoader(root, project, options, gaps, budget).Parse(handwritten))
+        var razorTrees = new RazorFileLoader(root, project, options, gaps, budget).Parse(handwritten);
+        foreach (var tree in razorTrees)
         {
             cancellationToken.ThrowIfCancellationRequested();
             if (CheckDepth(tree) is { } tooDeep)
@@ -134,7 +134,7 @@ internal sealed class ProjectSourceParser(ScanRoot root, ScanBudget budget)
     {
         if (!root.Contains(path))
         {
-            return new ParsedSource(null, false, root.CreateLinkGap(path));
+            return new ParsedSource(Tree: null, IsGenerated: false, root.CreateLinkGap(path));
         }
 
         try
@@ -142,7 +142,7 @@ internal sealed class ProjectSourceParser(ScanRoot root, ScanBudget budget)
             var relative = root.GetRelativePath(path);
             if (SourceFileReader.IsMigration(path, relative))
             {
-                return new ParsedSource(null, true, null);
+                return new ParsedSource(Tree: null, IsGenerated: true, Gap: null);
             }
 
             var text = SourceFileReader.Read(path);
@@ -151,8 +151,8 @@ internal sealed class ProjectSourceParser(ScanRoot root, ScanBudget budget)
             if (NestingDepthGuard.FindExcessiveNesting(text.Length, text.CopyTo) is { } deep)
             {
                 return new ParsedSource(
-                    null,
-                    false,
+                    Tree: null,
+                    IsGenerated: false,
                     new Gap(
                         ToSourcePosition(relative, text.Lines.GetLinePosition(deep)),
                         $"Brackets or operators nest deeper than {NestingDepthGuard.MaxDepth} levels; the file is not read.",
@@ -164,7 +164,7 @@ internal sealed class ProjectSourceParser(ScanRoot root, ScanBudget budget)
             var tree = CSharpSyntaxTree.ParseText(text, options, relative);
             if (CheckDepth(tree) is { } tooDeep)
             {
-                return new ParsedSource(null, false, tooDeep);
+                return new ParsedSource(Tree: null, IsGenerated: false, tooDeep);
             }
 
             return new ParsedSource(tree, SourceFileReader.IsGenerated(relative, text), FindFirstSyntaxError(tree));
@@ -172,8 +172,8 @@ internal sealed class ProjectSourceParser(ScanRoot root, ScanBudget budget)
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
         {
             return new ParsedSource(
-                null,
-                false,
+                Tree: null,
+                IsGenerated: false,
                 new Gap(root.CreatePosition(path), $"File cannot be read: {FileReadErrors.Describe(e)}.", GapKind.Error)
             );
         }
@@ -209,10 +209,8 @@ internal sealed class ProjectSourceParser(ScanRoot root, ScanBudget budget)
     /// </summary>
     private static Gap? FindFirstSyntaxError(SyntaxTree tree)
     {
-        if (
-            tree.GetDiagnostics().FirstOrDefault(d => d is { Severity: DiagnosticSeverity.Error, Id: not "CS1029" })
-            is not { } error
-        )
+        var error = tree.GetDiagnostics().FirstOrDefault(d => d is { Severity: DiagnosticSeverity.Error, Id: not "CS1029" });
+        if (error is null)
         {
             return null;
         }
@@ -233,7 +231,8 @@ internal sealed class ProjectSourceParser(ScanRoot root, ScanBudget budget)
     private static string GenerateUsingsAndAttributes(ProjectFile project)
     {
         var text = new StringBuilder();
-        foreach (var u in project.Usings.Distinct().Where(u => IsSafeName(u.Name) && (u.Alias is null || IsSafeName(u.Alias))))
+        var validUsings = project.Usings.Distinct().Where(u => IsSafeName(u.Name) && (u.Alias is null || IsSafeName(u.Alias)));
+        foreach (var u in validUsings)
         {
             var modifier = u.IsStatic ? "static " : "";
             var aliasPrefix = u.Alias is null ? "" : u.Alias + " = ";

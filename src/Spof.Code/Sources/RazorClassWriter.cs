@@ -99,7 +99,10 @@ internal sealed class RazorClassWriter
         return _output.Append("\n}}\n").ToString();
     }
 
-    /// <summary>Writes the namespace, the using directives and everything imported on the first line.</summary>
+    /// <summary>
+    /// Writes the namespace, the using directives and the directives from import files. All of it goes on the first line, so
+    /// that the line numbers of the Razor file are preserved.
+    /// </summary>
     private void WriteHeader()
     {
         string[] frameworkUsings = _isComponent
@@ -111,7 +114,7 @@ internal sealed class RazorClassWriter
             _output.Append($"using {name}; ");
         }
 
-        // The innermost directive wins.
+        // If several files inject the same name, the file nearest to the document wins.
         foreach (var inject in _importsAndDocument.SelectMany(d => d.Fragments).Where(p => p.Directive == "inject"))
         {
             _injectDirectivesByName[SplitInject(inject.Text).Name] = inject;
@@ -153,7 +156,7 @@ internal sealed class RazorClassWriter
         {
             EnterScope(piece.Kind == RazorCodeFragmentKind.Member ? OutputScope.Class : OutputScope.Method);
 
-            // Copied text keeps its column unless generated text has passed it.
+            // Pad copied text to its column in the Razor file, unless the output line is already longer than that.
             var padding = piece.End > piece.Start ? position.Character - (_output.Length - _startOfLine) : 0;
             _output.Append(' ', Math.Max(0, padding)).Append(piece.Text);
         }
@@ -185,7 +188,8 @@ internal sealed class RazorClassWriter
     }
 
     /// <summary>
-    /// Closes and opens declarations. An attribute that follows a member starts another part of the partial class.
+    /// Closes or opens class and method declarations until the output is in the given scope. An attribute must precede a
+    /// class, so one that follows a member closes the class, which is then reopened as another part of the partial class.
     /// </summary>
     private void EnterScope(OutputScope scope)
     {

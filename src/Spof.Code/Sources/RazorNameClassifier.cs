@@ -5,7 +5,7 @@ namespace Spof.Code.Sources;
 /// <summary>The meaning of an attribute value in Razor markup.</summary>
 internal enum RazorAttributeRole
 {
-    /// <summary>HTML text that can contain transitions.</summary>
+    /// <summary>HTML text that can contain Razor expressions, which start with <c>@</c>.</summary>
     Text,
 
     /// <summary>A component parameter that is probably a string. Only a value that starts with <c>@</c> is C#.</summary>

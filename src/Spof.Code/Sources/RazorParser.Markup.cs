@@ -27,7 +27,8 @@ internal sealed partial class RazorParser
     }
 
     /// <summary>
-    /// Reads a tag, a comment, a transition or one character. Returns the tag if it opens or closes an element.
+    /// Reads a tag, a comment, a construct that starts with <c>@</c>, or one character. Returns the tag if it opens or closes
+    /// an element.
     /// </summary>
     private MarkupTag? ReadMarkupItem()
     {
@@ -51,7 +52,7 @@ internal sealed partial class RazorParser
         }
         else if (_isComponent)
         {
-            SkipPast("-->", 2);
+            SkipPast("-->", lengthOfOpening: 2);
         }
         else
         {
@@ -75,7 +76,7 @@ internal sealed partial class RazorParser
         }
     }
 
-    /// <summary>Reads text that can contain transitions but no tags.</summary>
+    /// <summary>Reads text that can contain <c>@</c> constructs but no tags, up to the terminator.</summary>
     private void ReadText(string terminator)
     {
         while (!IsAtEnd && !StartsWith(terminator))

@@ -3,8 +3,9 @@ using Microsoft.CodeAnalysis.CSharp;
 namespace Spof.Code.Sources;
 
 /// <summary>
-/// Translates the markup and code of a Razor file into fragments of C# in one pass. This part reads C# and transitions.
-/// Microsoft's current Razor compiler ships only inside the SDK, and its last public package predates .NET 7.
+/// Translates the markup and code of a Razor file into fragments of C# in one pass. This part reads C# and transitions, which is
+/// Razor's term for the <c>@</c> that switches from markup to code. Microsoft's Razor compiler is not used, because its current
+/// version ships only inside the SDK, and its last public package predates .NET 7.
 /// </summary>
 internal sealed partial class RazorParser
 {
@@ -43,7 +44,7 @@ internal sealed partial class RazorParser
     /// <summary>Parses a file. Malformed input raises no exception; see <see cref="RazorDocument.IsComplete"/>.</summary>
     /// <param name="path">The full path. Its extension selects the syntax of components or of views.</param>
     /// <param name="text">The content.</param>
-    /// <param name="names">The known components and methods.</param>
+    /// <param name="names">Recognizes the names of the project's components and of this file's methods.</param>
     public static RazorDocument Parse(string path, string text, RazorNameClassifier names)
     {
         var parser = new RazorParser(text, RazorDocument.IsComponent(path), names);
@@ -67,7 +68,7 @@ internal sealed partial class RazorParser
 
         if (Peek(1) == '*')
         {
-            SkipPast("*@", 2);
+            SkipPast("*@", lengthOfOpening: 2);
             return;
         }
 
@@ -320,7 +321,7 @@ internal sealed partial class RazorParser
                 ReadElement();
                 return true;
             case ('@', '*'):
-                SkipPast("*@", 2);
+                SkipPast("*@", lengthOfOpening: 2);
                 return isAtStatement;
             case ('@', ':'):
                 _position += 2;

@@ -1,8 +1,9 @@
 namespace Spof.Files;
 
 /// <summary>
-/// Runs work on a thread whose stack is larger than the base memory limit of a scan. The compiler's recursion depth depends on
-/// the input, and a stack overflow cannot be caught. The stack is only reserved; just the used part counts as memory.
+/// Runs work on a thread with a very large stack. The compiler's recursion depth depends on the input, and a stack overflow
+/// cannot be caught. The stack is larger than the base memory limit of a scan, so runaway recursion hits that limit first.
+/// The stack is only reserved; just the used part counts as memory.
 /// </summary>
 internal static class LargeStackThread
 {

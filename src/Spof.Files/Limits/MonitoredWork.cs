@@ -3,8 +3,8 @@ using Spof.Model;
 namespace Spof.Files;
 
 /// <summary>
-/// Tracks the resource usage of the unit of work that one thread is processing. Only <see cref="ResourceMonitor"/> sets the
-/// properties.
+/// Tracks the CPU time and memory that one thread uses for its current unit of work. A unit is a piece of the input that a scan
+/// can skip, such as one project. Only <see cref="ResourceMonitor"/> sets the properties.
 /// </summary>
 internal sealed class MonitoredWork(ResourceMonitor monitor, bool canStop) : IDisposable
 {

@@ -4,8 +4,8 @@ using Spof.Model;
 namespace Spof.Files;
 
 /// <summary>
-/// Samples the CPU time and memory of the process during a scan. Stops a unit of work that has used more than the scan has
-/// left, and terminates the process if the whole scan exceeds a limit.
+/// Samples the CPU time and memory of the process during a scan. Stops a unit of work, such as one project, once it has used
+/// more than remains of the scan's limit. Terminates the process if the whole scan exceeds a limit.
 /// </summary>
 /// <param name="process">The process; null to measure nothing.</param>
 /// <param name="getLimits">Returns the current limits.</param>
@@ -95,8 +95,10 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
     /// <summary>Stops units that exceed their share. Returns an error message if the scan exceeds a limit, or null.</summary>
     private string? EnforceLimits(ResourceUsage now)
     {
-        var (limits, elapsed) = (getLimits(), now.CpuSeconds - _lastSample.CpuSeconds);
-        (_lastSample, _cpuSeconds) = (now, _cpuSeconds + elapsed);
+        var limits = getLimits();
+        var elapsed = now.CpuSeconds - _lastSample.CpuSeconds;
+        _lastSample = now;
+        _cpuSeconds += elapsed;
 
         // .NET has no portable way to read the CPU time of another thread, so the units share it equally.
         var units = _runningWork.FindAll(work => work.CanStop);

@@ -51,7 +51,9 @@ public sealed class ScanBudget
     /// <summary>The maximum depth of an analyzed C# syntax tree, in nodes. Analysis time is quadratic in the depth.</summary>
     internal double MaxSyntaxDepth => _factor * BaseSyntaxDepth;
 
-    /// <summary>The maximum ratio of the decompressed size of a fragment to its file size.</summary>
+    /// <summary>
+    /// The maximum ratio of the decompressed size of a fragment (the exported model of one repository) to its file size.
+    /// </summary>
     internal double MaxUnpackRatio => _factor * BaseUnpackRatio;
 
     /// <summary>Creates the gap for a unit of input that a limit stopped.</summary>
@@ -82,7 +84,7 @@ public sealed class ScanBudget
     /// Monitors CPU time and memory until the result is disposed. Terminates the process if they exceed a limit.
     /// </summary>
     /// <param name="phase">A description of the work that follows "while" in messages.</param>
-    internal MonitoredWork StartMonitoring(string phase) => _monitor.Start(phase, null, canStop: false);
+    internal MonitoredWork StartMonitoring(string phase) => _monitor.Start(phase, at: null, canStop: false);
 
     /// <summary>Runs monitored work on a <see cref="LargeStackThread"/> and waits for it.</summary>
     /// <inheritdoc cref="StartMonitoring"/>
@@ -103,7 +105,7 @@ public sealed class ScanBudget
     /// <inheritdoc cref="StartMonitoring"/>
     internal T RunUnits<T>(string phase, Func<MonitoredWork, T> work)
     {
-        using var monitored = _monitor.Start(phase, null, canStop: true);
+        using var monitored = _monitor.Start(phase, at: null, canStop: true);
         return LargeStackThread.Start(() => work(monitored)).GetAwaiter().GetResult();
     }
 

@@ -26,19 +26,14 @@ internal static class ClusterComponentBuilder
             var first = graph.FindComponent(members[0])!;
             var name = replication.ClusterName ?? DeriveClusterName([.. members.Select(m => graph.FindComponent(m)!.Name)]);
             var id = CreateUniqueId(graph, $"{graph.Declaration.Id}/cluster/{name}");
-            graph.AddComponent(
-                ComponentFactory.CreateVirtual(
-                    id,
-                    name,
-                    first.Kind,
-                    first.Technology,
-                    [.. replication.Evidence, workload.At]
-                ) with
-                {
-                    Replication = replication.Style,
-                    Failover = replication.Failover,
-                }
+            var cluster = ComponentFactory.CreateVirtual(
+                id,
+                name,
+                first.Kind,
+                first.Technology,
+                [.. replication.Evidence, workload.At]
             );
+            graph.AddComponent(cluster with { Replication = replication.Style, Failover = replication.Failover });
             AddMembers(graph, id, members, replication);
             foreach (var member in members)
             {

@@ -132,7 +132,7 @@ internal static class ComponentFactory
     /// <param name="kind">The kind of the component.</param>
     /// <param name="technology">The display name of the technology or category.</param>
     /// <param name="unknownRedundancyReason">
-    /// The reason that redundancy is unknown, or null for a third party, which counts as one.
+    /// The reason that the host's redundancy is unknown. Null for a third party, which is modeled as a single instance.
     /// </param>
     /// <param name="at">The evidence that mentions the host.</param>
     public static Component CreateExternalHost(
@@ -283,7 +283,10 @@ internal static class ComponentFactory
             : new() { Style = ReplicationStyle.Unknown };
     }
 
-    /// <summary>Returns the number of instances that a write needs (primary plus synchronous standbys), or null.</summary>
+    /// <summary>
+    /// Returns the number of instances that must be up for a write: the primary plus its synchronous standbys. Returns null if
+    /// there are no such standbys.
+    /// </summary>
     private static Count? GetInstancesRequiredToWrite(Count instances, int standbys) =>
         standbys > 0 && instances.Min is > 1 and { } n ? Count.FromExact(Math.Min(n, standbys + 1)) : null;
 

@@ -32,7 +32,7 @@ internal static class FailureDomainCollector
             var placement = workload.Placement;
             foreach (var region in placement.Regions)
             {
-                AddDomain(graph, FailureDomainKind.Region, region, null, placement);
+                AddDomain(graph, FailureDomainKind.Region, region, parent: null, placement);
             }
 
             foreach (var zone in placement.Zones)

@@ -45,11 +45,9 @@ internal static class PlacementCalculator
             };
         }
 
-        if (
-            domainNames.Length == 0
-            && (kind == FailureDomainKind.Host ? declared.SingleHostConstraint : declared.SingleZoneConstraint)
-                is { } singleDomainEvidence
-        )
+        var singleDomainConstraint =
+            kind == FailureDomainKind.Host ? declared.SingleHostConstraint : declared.SingleZoneConstraint;
+        if (domainNames.Length == 0 && singleDomainConstraint is { } singleDomainEvidence)
         {
             return new Placement
             {
@@ -113,8 +111,9 @@ internal static class PlacementCalculator
         declared.Spread.Where(s => s.Kind == kind && s.IsHard).OrderBy(s => s.MaxSkew ?? 0).FirstOrDefault();
 
     /// <summary>
-    /// Returns the maximum number of instances in one domain. It is 1 for anti-affinity, and min(n, ⌊(n+(d−1)·s)/d⌋) for a spread
-    /// with skew s over d domains (the named domains or the declared minimum). It is n if there is no hard rule or d is unknown.
+    /// Returns the maximum number of instances that the scheduler may put in one host, zone or region. It is 1 for an
+    /// anti-affinity rule. For n instances that are spread over d domains with a maximum skew of s, it is
+    /// min(n, ⌊(n+(d−1)·s)/d⌋). Without a mandatory rule, or if the number of domains is unknown, it is n.
     /// </summary>
     private static int GetMaxInstancesPerDomain(SpreadDeclaration? rule, int namedDomains, int n)
     {

@@ -29,26 +29,20 @@ internal static class SharedHostAnalysis
                 .FirstOrDefault(g => g.Count > dependency.Targets.Length - dependency.Needed);
             if (colocated is not null)
             {
-                var reason =
-                    $"no placement rule prevents {string.Join(" and ", colocated.Take(3).Select(w => $"'{w.Name}'"))} from sharing one host";
-                graph.ReplaceComponent(
-                    graph.FindComponent(dependency.From)! with
-                    {
-                        Placements =
-                        [
-                            new()
-                            {
-                                Kind = FailureDomainKind.Host,
-                                IsOfMembers = true,
-                                Together = Count.FromRange(1, colocated.Count, reason),
-                            },
-                        ],
-                    }
-                );
+                var names = string.Join(" and ", colocated.Take(3).Select(w => $"'{w.Name}'"));
+                var reason = $"no placement rule prevents {names} from sharing one host";
+                var placement = new Placement
+                {
+                    Kind = FailureDomainKind.Host,
+                    IsOfMembers = true,
+                    Together = Count.FromRange(1, colocated.Count, reason),
+                };
+                graph.ReplaceComponent(graph.FindComponent(dependency.From)! with { Placements = [placement] });
             }
         }
     }
 
+    /// <summary>Returns true if the component is not pinned to a host, and all its instances may be scheduled on one.</summary>
     private static bool CanRunOnOneUnnamedHost(Component member) =>
         member.Cloud is null
         && member.Placements.Any(p =>

@@ -44,18 +44,16 @@ internal static class WorkloadCapacityCalculator
 
         var resources = SumResources(measured)!;
         var request = resources.CpuRequest!.Value;
-        return (
-            new Capacity
-            {
-                Source = LoadSource.Autoscaler,
-                Unit = "cores",
-                Load = scaling.TargetCores ?? scaling.TargetUtilization!.Value * request,
-                Assured = request,
-                Most = resources.CpuLimit,
-                Evidence = [.. resources.Evidence.Where(e => e.Text.Contains("cpu", StringComparison.Ordinal)), scaling.At],
-            },
-            null
-        );
+        var capacity = new Capacity
+        {
+            Source = LoadSource.Autoscaler,
+            Unit = "cores",
+            Load = scaling.TargetCores ?? scaling.TargetUtilization!.Value * request,
+            Assured = request,
+            Most = resources.CpuLimit,
+            Evidence = [.. resources.Evidence.Where(e => e.Text.Contains("cpu", StringComparison.Ordinal)), scaling.At],
+        };
+        return (capacity, Unknown: null);
     }
 
     private static ContainerDeclaration[] GetNonInitContainers(WorkloadDeclaration workload) =>

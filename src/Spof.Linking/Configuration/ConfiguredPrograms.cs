@@ -29,32 +29,36 @@ public static class ConfiguredPrograms
                     .Select(fallbacks.Apply)
                     .Select(e => ResolveConditionalDependencies(e, configuration)),
             ],
-            Messages =
-            [
-                .. program.Messages.Select(m =>
-                    m.Key is { } key && configuration.Find(key)?.NonSecretValue is { Length: > 0 } name
-                        ? m with
-                        {
-                            Names = [name],
-                        }
-                        : m
-                ),
-            ],
+            Messages = [.. program.Messages.Select(message => ApplyConfiguredDestinationName(message, configuration))],
         };
     }
 
-    private static ProgramEntry ResolveConditionalDependencies(ProgramEntry entry, EffectiveConfiguration configuration) =>
-        entry.Needs.All(n => n.When is null)
-            ? entry
-            : entry with
+    /// <summary>If the name of a message's queue or topic comes from a setting, fills in the value of that setting.</summary>
+    private static MessageUse ApplyConfiguredDestinationName(MessageUse message, EffectiveConfiguration configuration) =>
+        message.Key is { } key && configuration.Find(key)?.NonSecretValue is { Length: > 0 } name
+            ? message with
             {
-                Needs = [.. entry.Needs.Select(n => ApplyConfiguration(n, configuration))],
-            };
+                Names = [name],
+            }
+            : message;
 
-    /// <summary>Returns the programs of a system as the analyzed targets configure them, once for each workload.</summary>
+    private static ProgramEntry ResolveConditionalDependencies(ProgramEntry entry, EffectiveConfiguration configuration)
+    {
+        if (entry.Needs.All(dependency => dependency.When is null))
+        {
+            return entry;
+        }
+
+        return entry with
+        {
+            Needs = [.. entry.Needs.Select(dependency => WeakenUnlessConditionHolds(dependency, configuration))],
+        };
+    }
+
+    /// <summary>Returns the programs of a system as the analyzed deployments configure them, once for each workload.</summary>
     /// <returns>
-    /// Programs that include the dependencies of the projects that they reference. A project that no analyzed target runs uses
-    /// the settings of its configuration files.
+    /// Programs that include the dependencies of the projects that they reference. A project that no analyzed deployment runs
+    /// uses the settings of its configuration files.
     /// </returns>
     public static ImmutableArray<CodeProject> GetAll(SystemModel system)
     {
@@ -73,22 +77,17 @@ public static class ConfiguredPrograms
     /// <param name="environment">The environment whose files apply, or null for Production.</param>
     public static ImmutableArray<CodeProject> ApplyConfigurationFiles(ImmutableArray<CodeProject> projects, string? environment)
     {
-        var closure = new ProjectReferenceGraph(projects);
-        return
-        [
-            .. from project in projects
-            let programProjects = closure.GetProjectAndReferences(project).ToArray()
-            let configuration = new EffectiveConfiguration(
-                programProjects.Reverse().SelectMany(r => r.Configuration),
-                null,
-                environment
-            )
-            select IncludeDependencies(
-                ApplyConfiguration(project, programProjects, configuration),
-                programProjects,
-                configuration
-            ),
-        ];
+        var referenceGraph = new ProjectReferenceGraph(projects);
+        return [.. projects.Select(Configure)];
+
+        CodeProject Configure(CodeProject project)
+        {
+            var programProjects = referenceGraph.GetProjectAndReferences(project).ToArray();
+            var configurationFiles = programProjects.Reverse().SelectMany(r => r.Configuration);
+            var configuration = new EffectiveConfiguration(configurationFiles, container: null, environment);
+            var configuredProject = ApplyConfiguration(project, programProjects, configuration);
+            return IncludeDependencies(configuredProject, programProjects, configuration);
+        }
     }
 
     /// <summary>Adds the dependencies of all of a program's projects, each with the address that is configured for it.</summary>
@@ -96,61 +95,59 @@ public static class ConfiguredPrograms
         CodeProject program,
         IEnumerable<CodeProject> closure,
         EffectiveConfiguration configuration
-    ) =>
-        program with
-        {
-            Dependencies =
-            [
-                .. closure
-                    .SelectMany(project => project.Dependencies)
-                    .Where(dependency => !program.SupersededDependencies.Contains(dependency.Id))
-                    .Select(dependency =>
-                        dependency with
-                        {
-                            Address = configuration.SelectConfiguredAddress(dependency.Address),
-                        }
-                    ),
-            ],
-        };
+    )
+    {
+        var dependencies = closure
+            .SelectMany(project => project.Dependencies)
+            .Where(dependency => !program.SupersededDependencies.Contains(dependency.Id))
+            .Select(dependency => dependency with { Address = configuration.SelectConfiguredAddress(dependency.Address) });
+        return program with { Dependencies = [.. dependencies] };
+    }
 
     private static bool CanAnyConditionHold(
         ImmutableArray<SettingCondition> alternatives,
         EffectiveConfiguration configuration
     ) => alternatives.Any(when => FindUnsatisfiedCondition(when, configuration) is not (_, false));
 
-    private static ProgramEntryDependency ApplyConfiguration(ProgramEntryDependency need, EffectiveConfiguration configuration)
+    /// <summary>
+    /// Evaluates the condition of a dependency and removes it. If the condition is false, the dependency becomes at most soft.
+    /// If it cannot be evaluated, a hard dependency becomes unknown.
+    /// </summary>
+    private static ProgramEntryDependency WeakenUnlessConditionHolds(
+        ProgramEntryDependency dependency,
+        EffectiveConfiguration configuration
+    )
     {
-        if (FindUnsatisfiedCondition(need.When, configuration) is not var (when, holds))
+        if (FindUnsatisfiedCondition(dependency.When, configuration) is not var (when, holds))
         {
-            return need with { When = null };
+            return dependency with { When = null };
         }
 
         var setting = configuration.Find(when.Key);
-        return holds switch
+        if (holds == false)
         {
-            false => need with
+            return dependency with
             {
                 When = null,
-                Level = GetWeakerLevel(need.Level, DependencyImpact.Soft),
+                Level = GetWeakerLevel(dependency.Level, DependencyImpact.Soft),
                 Reason = $"the setting '{when.Key}' selects another branch",
-            },
-            _ => need with
-            {
-                When = null,
-                Level = GetWeakerLevel(need.Level, DependencyImpact.Unknown),
-                Reason =
-                    $"it depends on the setting '{when.Key}', and "
-                    + (
-                        setting is null or { NonSecretValue.Length: 0 }
-                            ? "no file or variable sets it"
-                            : setting.UnknownReason ?? "its value cannot be compared"
-                    ),
-            },
+            };
+        }
+
+        var unknownValueReason = setting is null or { NonSecretValue.Length: 0 }
+            ? "no file or variable sets it"
+            : setting.UnknownReason ?? "its value cannot be compared";
+        return dependency with
+        {
+            When = null,
+            Level = GetWeakerLevel(dependency.Level, DependencyImpact.Unknown),
+            Reason = $"it depends on the setting '{when.Key}', and " + unknownValueReason,
         };
     }
 
     /// <summary>
-    /// Returns the first false part of a condition, else the first unknown part, or null if all parts are true.
+    /// Checks the terms of a condition, which are joined by "and". Returns the first false term, else the first term that
+    /// cannot be evaluated, or null if all terms are true.
     /// </summary>
     private static (SettingCondition Part, bool? Holds)? FindUnsatisfiedCondition(
         SettingCondition? condition,
@@ -199,7 +196,7 @@ public static class ConfiguredPrograms
             return when.Values.Contains(value.ToLowerInvariant(), StringComparer.Ordinal) == when.IsOneOf;
         }
 
-        // The value was not retained, but it is known to be nonempty.
+        // The value may be a secret and was not stored, so only a test for an empty value can be decided.
         return when.Values.All(v => v.Length == 0) ? !when.IsOneOf : null;
     }
 

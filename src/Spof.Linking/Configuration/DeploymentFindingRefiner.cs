@@ -20,14 +20,15 @@ internal sealed record RunningProgram(
 /// </summary>
 internal static class DeploymentFindingRefiner
 {
-    /// <summary>Returns the refined findings. Findings in code that no analyzed target runs are unchanged.</summary>
+    /// <summary>Returns the refined findings. Findings in code that no analyzed deployment runs are unchanged.</summary>
     public static IEnumerable<CodeFinding> RefineFindings(
         CodeModel code,
         IEnumerable<RunningProgram> running,
         IEnumerable<DeploymentTarget> targets
     )
     {
-        // Skip development targets that substitute for production, because their settings do not apply there.
+        // Skip a development deployment that is analyzed only because the production one could not be read. Its settings do
+        // not apply to production.
         var analyzedTargetIds = targets
             .Where(t => t is { Role: TargetRole.Judged, StandsInFor: null })
             .Select(t => t.Id)
@@ -47,10 +48,16 @@ internal static class DeploymentFindingRefiner
                     .Select(run => RefineFinding(o, reportedFindings[GetFindingKey(o.Finding)].FirstOrDefault(), run))
             )
             .OfType<CodeFinding>();
-        return code
+        var findingsFromCodeAlone = code
             .Findings.Where(f => !openFindings.Contains(GetFindingKey(f)) && !IsReplicatedQueue(f, runsByProjectId[f.ProjectId]))
-            .Select(f => MarkIfUnprobed(f, runsByProjectId[f.ProjectId]))
-            .Concat(refined.OrderByDescending(f => f.IsReplicated).ThenByDescending(f => f.Level).DistinctBy(GetFindingKey));
+            .Select(f => MarkIfUnprobed(f, runsByProjectId[f.ProjectId]));
+
+        // A finding is refined once for each deployed program. Keep only its worst result.
+        var worstRefinedFindings = refined
+            .OrderByDescending(f => f.IsReplicated)
+            .ThenByDescending(f => f.Level)
+            .DistinctBy(GetFindingKey);
+        return findingsFromCodeAlone.Concat(worstRefinedFindings);
     }
 
     /// <summary>Returns the target with the <see cref="Component.ScaleOutBlockers"/> of its programs.</summary>
@@ -160,7 +167,8 @@ internal static class DeploymentFindingRefiner
         int minInstances = 0
     )
     {
-        if (EvaluateConditionChain(open.When, run) is var isActive and not true)
+        var isActive = EvaluateConditionChain(open.When, run);
+        if (isActive != true)
         {
             return isActive is null ? reportedFinding : null;
         }
@@ -246,13 +254,19 @@ internal static class DeploymentFindingRefiner
     }
 
     /// <summary>Returns true if a volume that all peer instances share may contain the path.</summary>
-    private static bool CanShareVolume(string path, Component[] peers, RunningProgram run) =>
-        run
-            .Graph.Declaration.Workloads.Where(w => peers.Any(peer => peer.Id == run.Graph.FindComponent(w.Id)?.Id))
-            .Aggregate(FindSharedVolumeNames(path, run.Workload), (common, peer) =>
-                common.Intersect(FindSharedVolumeNames(path, peer))
-            )
-            .Any();
+    private static bool CanShareVolume(string path, Component[] peers, RunningProgram run)
+    {
+        var peerWorkloads = run.Graph.Declaration.Workloads.Where(w =>
+            peers.Any(peer => peer.Id == run.Graph.FindComponent(w.Id)?.Id)
+        );
+        var commonVolumeNames = FindSharedVolumeNames(path, run.Workload);
+        foreach (var peerWorkload in peerWorkloads)
+        {
+            commonVolumeNames = commonVolumeNames.Intersect(FindSharedVolumeNames(path, peerWorkload));
+        }
+
+        return commonVolumeNames.Any();
+    }
 
     /// <summary>
     /// Returns the names of the volumes that all instances of a workload share and that may contain the path. <c>~</c> expands to
@@ -275,23 +289,19 @@ internal static class DeploymentFindingRefiner
     /// Returns the component and those that run the same program behind the same proxy or name. For timers (SPOF4009), which
     /// run without a request, identically configured workloads are included too.
     /// </summary>
-    private static Component[] GetPeerComponents(Component component, RunningProgram run, CodeFinding finding) =>
-        [
-            .. run
-                .Graph.Dependencies.Where(d => d.Targets.Contains(component.Id))
-                .SelectMany(d => d.Targets)
-                .Concat(
-                    run.Graph.Declaration.Workloads.Where(w =>
-                            finding.RuleId == "SPOF4009" && AreIdenticallyConfigured(w, run.Workload)
-                        )
-                        .Select(w => w.Id)
-                )
-                .Append(component.Id)
-                .Select(run.Graph.FindComponent)
-                .OfType<Component>()
-                .Where(c => c.Projects.SequenceEqual(component.Projects))
-                .DistinctBy(c => c.Id),
-        ];
+    private static Component[] GetPeerComponents(Component component, RunningProgram run, CodeFinding finding)
+    {
+        var alternativeIds = run.Graph.Dependencies.Where(d => d.Targets.Contains(component.Id)).SelectMany(d => d.Targets);
+        var identicalWorkloadIds = run
+            .Graph.Declaration.Workloads.Where(w => finding.RuleId == "SPOF4009" && AreIdenticallyConfigured(w, run.Workload))
+            .Select(w => w.Id);
+        var candidates = alternativeIds
+            .Concat(identicalWorkloadIds)
+            .Append(component.Id)
+            .Select(run.Graph.FindComponent)
+            .OfType<Component>();
+        return [.. candidates.Where(c => c.Projects.SequenceEqual(component.Projects)).DistinctBy(c => c.Id)];
+    }
 
     /// <summary>
     /// Returns true if two workloads have the same arguments and variables. Any difference or unknown value may indicate a
@@ -323,8 +333,9 @@ internal static class DeploymentFindingRefiner
         (variable.Key, variable.RawConnectionString ?? variable.Display);
 
     /// <summary>
-    /// Returns true for a value that the rule could not see: one from the deployment or, for a finding in a library, a non-local
-    /// one from the program that references it.
+    /// Returns true if the code rule could not see the value of a setting when it analyzed the project. That is the case if the
+    /// deployment supplies the value. It is also the case for a finding in a library, if the program that references the library
+    /// configures a host other than localhost or a placeholder.
     /// </summary>
     private static bool IsSettingUnseenByRule(CodeFinding finding, Setting setting, RunningProgram run) =>
         run.Configuration.IsDeployed(setting)
@@ -333,8 +344,8 @@ internal static class DeploymentFindingRefiner
         );
 
     /// <summary>
-    /// Evaluates all parts of a condition. Returns null if the result is unknown. An empty value counts as empty if the whole
-    /// environment of the container is known.
+    /// Evaluates all terms of a condition. Returns null if the result is unknown. An empty setting is usually a placeholder for
+    /// a value that is supplied later, so it is trusted to stay empty only if all variables of the container could be read.
     /// </summary>
     private static bool? EvaluateConditionChain(SettingCondition? when, RunningProgram run) =>
         when is null ? true : EvaluateSingleCondition(when, run) & EvaluateConditionChain(when.And, run);

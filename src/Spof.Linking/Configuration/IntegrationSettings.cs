@@ -62,19 +62,20 @@ internal sealed class IntegrationSettings(EffectiveConfiguration configuration)
     public CodeProject WithoutDisabledChecks(CodeProject program, IEnumerable<CodeDependency> dependencies)
     {
         var disabled = dependencies.Where(d => IsFlagSet(d, "DisableHealthChecks")).Select(d => d.Id).ToHashSet();
-        return disabled.Count == 0
-            ? program
-            : program with
+        if (disabled.Count == 0)
+        {
+            return program;
+        }
+
+        return program with
+        {
+            Entries = [.. program.Entries.Select(RemoveDisabledDependencies)],
+        };
+
+        ProgramEntry RemoveDisabledDependencies(ProgramEntry entry) =>
+            entry with
             {
-                Entries =
-                [
-                    .. program.Entries.Select(e =>
-                        e with
-                        {
-                            Needs = e.Needs.RemoveAll(n => n.IsOfIntegration && disabled.Contains(n.Dependency)),
-                        }
-                    ),
-                ],
+                Needs = entry.Needs.RemoveAll(n => n.IsOfIntegration && disabled.Contains(n.Dependency)),
             };
     }
 

@@ -5,7 +5,10 @@ namespace Spof.Linking;
 /// <summary>Represents the components that the hosts of one address resolve to.</summary>
 /// <param name="Targets">The distinct component ids.</param>
 /// <param name="ProvidedAccess">The access (read, write or both) that the address provides to a store with replica roles.</param>
-/// <param name="IsSoft">True if no request needs the targets: they receive telemetry, or are the caller's own primary.</param>
+/// <param name="IsSoft">
+/// True if requests succeed without these components, because they only receive telemetry or belong to the same primary-replica
+/// cluster as the caller.
+/// </param>
 /// <param name="IsMatchedByName">True if at least one host was matched by name alone, without a declaration.</param>
 internal sealed record LinkedAddress(
     ImmutableArray<string> Targets,
@@ -90,10 +93,8 @@ internal sealed class AddressLinker(
         var isSoft = endpoints.Length > 0;
         foreach (var endpoint in endpoints)
         {
-            if (
-                ResolveHost(endpoint, caller with { HasMultipleHosts = endpoints.Length > 1 }, evidence, reportUnresolved)
-                is var (id, matchKind)
-            )
+            var hostCaller = caller with { HasMultipleHosts = endpoints.Length > 1 };
+            if (ResolveHost(endpoint, hostCaller, evidence, reportUnresolved) is var (id, matchKind))
             {
                 id = _pods.ResolvePodOrWorkloadId(id, endpoint.Host, caller);
                 var isMember =
@@ -141,8 +142,9 @@ internal sealed class AddressLinker(
     }
 
     /// <summary>
-    /// Resolves a host to a declared component, then to a project of the same name (for platform-internal names only), then to an
-    /// external host. If the target has no manifests, every name can be an external host.
+    /// Resolves a host name to a component. Tries, in order: a component that a manifest declares; a project of the same name,
+    /// if the host is an internal name such as "orders"; an external host. If the deployment has no manifests, even an internal
+    /// name can be an external host.
     /// </summary>
     private (string Id, HostMatchKind How)? ResolveHost(
         EndpointAddress endpoint,

@@ -46,10 +46,11 @@ internal static class CloudEdges
         );
         foreach (var cluster in workload.MachineGroupIds)
         {
+            var nodePoolIds = GetEligibleNodePoolIds(workload.Placement, cluster, pools[cluster]);
             graph.AddDependency(
                 dependency with
                 {
-                    Targets = GetEligibleNodePoolIds(workload.Placement, cluster, pools[cluster]),
+                    Targets = nodePoolIds,
                     Strength = DependencyStrength.Unknown,
                     Unknowns = [unknown],
                 }
@@ -78,7 +79,8 @@ internal static class CloudEdges
     /// </summary>
     public static WorkloadDeclaration? InferClientStore(TargetGraph graph, Component caller, CodeDependency client)
     {
-        var (target, product) = (graph.Declaration, ComponentClassifier.ClassifyByClientLibrary(client.Technology)?.Technology);
+        var target = graph.Declaration;
+        var product = ComponentClassifier.ClassifyByClientLibrary(client.Technology)?.Technology;
         var stores = target.Workloads.Where(w => w.Cloud is not null && w.Technology == product).ToList();
         if (stores.Count < 2 && !target.Kind.SuppliesAllAddresses)
         {
@@ -91,14 +93,11 @@ internal static class CloudEdges
             .SelectMany(c => c.Environment)
             .SelectMany(s => s.Endpoints, (_, e) => e.Host)
             .ToHashSet();
-        var referencedIds = target
-            .Names.Where(n => hosts.Contains(n.Name))
-            .SelectMany(n => n.WorkloadIds)
-            .Concat(
-                target
-                    .AllowedTraffic.Where(t => graph.FindComponent(t.FromWorkloadId)?.Id == caller.Id)
-                    .Select(t => t.ToWorkloadId)
-            );
+        var idsInSettings = target.Names.Where(n => hosts.Contains(n.Name)).SelectMany(n => n.WorkloadIds);
+        var idsInPermissions = target
+            .AllowedTraffic.Where(t => graph.FindComponent(t.FromWorkloadId)?.Id == caller.Id)
+            .Select(t => t.ToWorkloadId);
+        var referencedIds = idsInSettings.Concat(idsInPermissions);
         var name = NameNormalizer.TrimConnectionSuffixes(
             Spof.Text.ConfigurationKey.GetLeafName(client.Address.Key ?? client.Name)
         );

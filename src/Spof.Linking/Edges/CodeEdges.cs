@@ -6,7 +6,10 @@ namespace Spof.Linking;
 internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
 {
     /// <summary>Adds an edge for each dependency of a deployed project and of the projects that it references.</summary>
-    /// <returns>The keys of the settings that the code reads, so that they are not linked again as plain variables.</returns>
+    /// <returns>
+    /// The keys of the settings that the code reads. The caller skips them when it looks for addresses in the remaining
+    /// environment variables.
+    /// </returns>
     public IReadOnlySet<string> AddCodeEdges(
         Component component,
         string scope,
@@ -27,42 +30,31 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         foreach (var project in closure)
         {
             var linked = new List<LinkedDependency>();
-            foreach (
-                var needed in project
-                    .Dependencies.Where(d => !program.SupersededDependencies.Contains(d.Id))
-                    .Select(needs.Apply)
-                    .Select(integrations.Apply)
-            )
+            var activeDependencies = project
+                .Dependencies.Where(d => !program.SupersededDependencies.Contains(d.Id))
+                .Select(needs.Apply)
+                .Select(integrations.Apply);
+            foreach (var needed in activeDependencies)
             {
                 var dependency = needed with { Address = configuration.SelectConfiguredAddress(needed.Address) };
                 var setting = configuration.FindAddressSetting(dependency.Address);
                 if (DaprEdges.IsDaprCall(dependency))
                 {
                     consumedKeys.UnionWith(setting is null ? [] : [setting.Key]);
-                    CreateDaprEdges(component, scope)
-                        .AddCall(
-                            dependency,
-                            setting is null ? dependency.Address.Endpoints.FirstOrDefault()?.Host : setting.NonSecretValue
-                        );
+                    var daprName = setting is null ? dependency.Address.Endpoints.FirstOrDefault()?.Host : setting.NonSecretValue;
+                    CreateDaprEdges(component, scope).AddCall(dependency, daprName);
                     continue;
                 }
 
-                linked.Add(
-                    new LinkedDependency(
-                        dependency,
-                        Link(component, scope, deployed.Evidence, dependency, setting, configuration, consumedKeys)
-                    )
-                    {
-                        Setting = setting,
-                    }
-                );
+                var resolvedEdge = Link(component, scope, deployed.Evidence, dependency, setting, configuration, consumedKeys);
+                linked.Add(new LinkedDependency(dependency, resolvedEdge) { Setting = setting });
             }
 
-            foreach (
-                var edge in FallbackEdgeMerger
-                    .MergeFallbacks([.. linked.Select(HostListFailover.RequireAllHostsIfRoundRobinWithoutRetry)])
-                    .Concat(linked.SelectMany(HostListFailover.GetEdgesToHostsWithoutFailover))
-            )
+            var mergedEdges = FallbackEdgeMerger.MergeFallbacks([
+                .. linked.Select(HostListFailover.RequireAllHostsIfRoundRobinWithoutRetry),
+            ]);
+            var edgesWithoutFailover = linked.SelectMany(HostListFailover.GetEdgesToHostsWithoutFailover);
+            foreach (var edge in mergedEdges.Concat(edgesWithoutFailover))
             {
                 graph.AddDependency(edge);
             }
@@ -71,10 +63,18 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         return consumedKeys;
     }
 
-    public DaprEdges CreateDaprEdges(Component component, string scope) =>
-        new(graph, component.Id, (call, address) =>
-            Link(component, scope, [], call, address, new([], new() { Name = component.Name, Environment = [address] }, null), [])
-        );
+    public DaprEdges CreateDaprEdges(Component component, string scope)
+    {
+        return new(graph, component.Id, ResolveDaprAddress);
+
+        // The address comes from a Dapr manifest, so it is resolved in a configuration that contains only this address.
+        Dependency? ResolveDaprAddress(CodeDependency call, Setting address)
+        {
+            var container = new ContainerDeclaration { Name = component.Name, Environment = [address] };
+            var configuration = new EffectiveConfiguration(files: [], container, environment: null);
+            return Link(component, scope, deployment: [], call, address, configuration, consumedKeys: []);
+        }
+    }
 
     /// <summary>Resolves a code dependency to an edge. Returns null if its address does not resolve to a component.</summary>
     private Dependency? Link(
@@ -104,15 +104,14 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                 }
 
                 endpoints = GetEndpoints(setting, configuration, consumedKeys);
-                chain = chain.AddRange(
-                    setting.Evidence.Select(e =>
-                        e with
-                        {
-                            Layer = EvidenceLayer.Config,
-                            How = GetLowerCertainty(e.How, EvidenceCertainty.Resolved),
-                        }
-                    )
+                var settingEvidence = setting.Evidence.Select(e =>
+                    e with
+                    {
+                        Layer = EvidenceLayer.Config,
+                        How = GetLowerCertainty(e.How, EvidenceCertainty.Resolved),
+                    }
                 );
+                chain = chain.AddRange(settingEvidence);
             }
         }
         else if (address.Origin == AddressOrigin.ServiceDiscovery && !endpoints.IsEmpty)
@@ -134,10 +133,9 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             && CloudEdges.InferClientStore(graph, component, dependency) is { } store
         )
         {
-            (endpoints, scope) = (
-                [new(graph.Declaration.Names.First(n => n.Scope == store.Scope && n.WorkloadIds.Contains(store.Id)).Name)],
-                store.Scope
-            );
+            var storeName = graph.Declaration.Names.First(n => n.Scope == store.Scope && n.WorkloadIds.Contains(store.Id)).Name;
+            endpoints = [new(storeName)];
+            scope = store.Scope;
             chain = codeEvidence.Add(
                 store.At with
                 {
@@ -153,6 +151,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             return null;
         }
 
+        // No phase is left if the dependency was used only at startup and startup does not require it (see above).
         if (phase == 0)
         {
             return null;
@@ -333,7 +332,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         graph.CountEndpoint(resolved: false);
         graph.AddUnlinkedClient(new(component.Id, dependency.Name, dependency.Technology), dependency);
         graph.AddUnlinkedEndpoint(
-            new UnlinkedEndpoint(dependency.Name, reason, component.Id, [], chain)
+            new UnlinkedEndpoint(dependency.Name, reason, component.Id, Candidates: [], chain)
             {
                 Kind = ComponentClassifier.GetExpectedKind(dependency.Technology),
                 Technology = dependency.Technology,
@@ -356,7 +355,8 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
     }
 
     /// <summary>
-    /// Returns true if no request requires the dependency: it has a fallback, is one, or is used only at startup.
+    /// Returns true if no request requires the dependency. That is the case if it has a fallback, is itself a fallback, or is
+    /// used only at startup.
     /// </summary>
     private static bool IsSoft(CodeDependency dependency) =>
         dependency.Strength == DependencyStrength.Soft

@@ -39,38 +39,48 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
             .Select(c => new DaprSubscription(c.Name, null, c.Name, c.At));
         foreach (var subscription in bindings.Concat(sidecar?.Subscriptions ?? []))
         {
-            var path = "/" + subscription.Path.Trim('/');
-            if (
-                program.Entries.FirstOrDefault(e =>
-                    e.Name.Split(' ', 2) is ["POST" or "ANY", var routePath]
-                    && routePath.Equals(path, StringComparison.OrdinalIgnoreCase)
-                ) is
-                { } route
-            )
-            {
-                var source = CreateDaprDependency($"{program.Id}/subscription {path}", subscription.Component, subscription.At);
-                program = program with
-                {
-                    Dependencies = program.Dependencies.Add(source),
-                    Messages = program.Messages.Add(
-                        new(IsSent: false, subscription.Topic is { } topic ? [topic] : [], subscription.At)
-                    ),
-                    Entries = program.Entries.Replace(
-                        route,
-                        route with
-                        {
-                            Kind = EntryKind.Consumer,
-                            Name = "consume " + path,
-                            Needs = route.Needs.Add(
-                                new(source.Id, DependencyImpact.Hard, AccessModes.Both, null, source.Evidence)
-                            ),
-                        }
-                    ),
-                };
-            }
+            program = ApplySubscription(program, subscription);
         }
 
         return program;
+    }
+
+    /// <summary>
+    /// Turns the route that a subscription delivers to into a consumer that requires the subscription's Dapr component. Returns
+    /// the program unchanged if it has no such route.
+    /// </summary>
+    private static CodeProject ApplySubscription(CodeProject program, DaprSubscription subscription)
+    {
+        var path = "/" + subscription.Path.Trim('/');
+        var route = program.Entries.FirstOrDefault(e =>
+            e.Name.Split(' ', 2) is ["POST" or "ANY", var routePath] && routePath.Equals(path, StringComparison.OrdinalIgnoreCase)
+        );
+        if (route is null)
+        {
+            return program;
+        }
+
+        var source = CreateDaprDependency($"{program.Id}/subscription {path}", subscription.Component, subscription.At);
+        var message = new MessageUse(IsSent: false, subscription.Topic is { } topic ? [topic] : [], subscription.At);
+        var sourceDependency = new ProgramEntryDependency(
+            source.Id,
+            DependencyImpact.Hard,
+            AccessModes.Both,
+            Reason: null,
+            source.Evidence
+        );
+        var consumer = route with
+        {
+            Kind = EntryKind.Consumer,
+            Name = "consume " + path,
+            Needs = route.Needs.Add(sourceDependency),
+        };
+        return program with
+        {
+            Dependencies = program.Dependencies.Add(source),
+            Messages = program.Messages.Add(message),
+            Entries = program.Entries.Replace(route, consumer),
+        };
     }
 
     /// <summary>Adds the edges for one call through Dapr.</summary>
@@ -81,6 +91,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         AddEdgeToTarget(call, _workload?.Dapr!.WorkloadId);
         switch (call.Technology)
         {
+            // An HTTPEndpoint resource is invoked like an app, but is stored as a component with an empty type (default case).
             case TechnologyIds.DaprApp when name is not null && !Components.Any(c => c.Name == name && c.Type == ""):
                 AddAppInvocation(call with { Resilience = FindResiliencePolicy("apps", name) ?? DefaultSidecarResilience }, name);
                 break;
@@ -100,22 +111,16 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
                 AddControlPlaneEdges(call, DaprSidecar.Scheduler);
                 break;
             case var buildingBlock when name is null:
-                var only = Components
+                // The code does not show which Dapr component it calls. If only one has the right type, assume that one.
+                var candidates = Components
                     .Where(c => (TechnologyIds.DaprPrefix + c.Type).StartsWith(buildingBlock, StringComparison.Ordinal))
-                    .ToList()
-                    is [var one]
-                    ? one
-                    : null;
-                AddDaprComponentEdge(
-                    call with
-                    {
-                        Evidence = [call.Evidence[0] with { How = EvidenceCertainty.Inferred }],
-                    },
-                    only,
-                    null
-                );
+                    .ToList();
+                var onlyCandidate = candidates is [var single] ? single : null;
+                var inferredEvidence = call.Evidence[0] with { How = EvidenceCertainty.Inferred };
+                AddDaprComponentEdge(call with { Evidence = [inferredEvidence] }, onlyCandidate, searchCriterion: null);
                 break;
             case TechnologyIds.DaprPrefix + "secretstores" when name == "kubernetes":
+                // This secret store is built into Dapr on Kubernetes and needs no component.
                 break;
             default:
                 AddDaprComponentEdge(call, Components.FirstOrDefault(c => c.Name == name), $"is named '{name}'");
@@ -130,20 +135,13 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
     public void AddSidecarEdges(bool isCodeRead)
     {
         var sidecar = _workload!.Dapr!;
-        foreach (
-            var component in Components.Where(c =>
-                !isCodeRead || c is { IsRequiredAtStartup: true, Address.Endpoints.IsEmpty: false }
-            )
-        )
+        var relevantComponents = Components.Where(c =>
+            !isCodeRead || c is { IsRequiredAtStartup: true, Address.Endpoints.IsEmpty: false }
+        );
+        foreach (var component in relevantComponents)
         {
-            var loaded = CreateDaprDependency(
-                from,
-                component.Name,
-                sidecar.At with
-                {
-                    How = isCodeRead ? EvidenceCertainty.Resolved : EvidenceCertainty.Inferred,
-                }
-            );
+            var certainty = isCodeRead ? EvidenceCertainty.Resolved : EvidenceCertainty.Inferred;
+            var loaded = CreateDaprDependency(from, component.Name, sidecar.At with { How = certainty });
             var unknown = new UnknownFact(
                 UnknownFact.StrengthSubject,
                 $"the code of '{_workload.Name}' was not read, so it is unknown whether it uses the component '{component.Name}'",
@@ -158,7 +156,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
                 loaded = loaded with { Strength = DependencyStrength.Unknown, Unknowns = [unknown] };
             }
 
-            AddDaprComponentEdge(loaded, component, null);
+            AddDaprComponentEdge(loaded, component, searchCriterion: null);
         }
 
         var start = CreateDaprDependency(from, sidecar.AppId, sidecar.At) with { Phase = UsagePhases.Startup };
@@ -240,19 +238,18 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         }
         else
         {
-            AddEdgeToAddress(
-                call,
-                SettingFactory.CreateUnknown(
-                    call.Name,
-                    "no registration of this actor type was found in a program with a sidecar",
-                    []
-                )
+            var unknownAddress = SettingFactory.CreateUnknown(
+                call.Name,
+                "no registration of this actor type was found in a program with a sidecar",
+                evidence: []
             );
+            AddEdgeToAddress(call, unknownAddress);
         }
     }
 
     /// <summary>
-    /// Adds edges to control plane services. One that no file installs is added with an unknown instance count.
+    /// Adds edges to services of the Dapr control plane. If no scanned file installs such a service, it is added as a component
+    /// with an unknown number of instances.
     /// </summary>
     private void AddControlPlaneEdges(CodeDependency call, params string[] technologies)
     {

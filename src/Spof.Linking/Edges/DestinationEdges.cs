@@ -3,8 +3,9 @@ using Spof.Libraries;
 namespace Spof.Linking;
 
 /// <summary>
-/// Adds dependencies on under-replicated queues and topics. A broker cluster survives the failure of a node, but a destination
-/// does only if it has enough replicas. One that does not becomes a separate component that its users depend on.
+/// Adds dependencies on under-replicated destinations, that is, queues and topics. A broker cluster survives the failure of a
+/// node, but a destination survives it only if it has enough replicas. A destination with too few is modeled as a separate
+/// component that its producers and consumers depend on.
 /// </summary>
 /// <param name="graph">The graph of the deployment target, which already contains the edges found in code.</param>
 /// <param name="clusterByMember">The cluster id of each workload that is a member of a multi-workload cluster.</param>
@@ -16,7 +17,9 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
     );
 
     /// <summary>Adds an edge from each broker client to each under-replicated destination that it uses.</summary>
-    /// <param name="singleReplicaFindings">The findings about destinations that code creates with one replica, by component id.</param>
+    /// <param name="singleReplicaFindings">
+    /// The findings about destinations that code creates with one replica, by component id.
+    /// </param>
     public void AddDestinationEdges(ILookup<string, CodeFinding> singleReplicaFindings)
     {
         var clients = graph
@@ -46,13 +49,10 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
                 var named = clients[broker.Id]
                     .SelectMany(e => GetUsedDestinations(e.From, singleReplicaFindings[e.From], broker).Keys)
                     .ToHashSet();
-                AddUnreferencedQueueEdges(
-                    broker,
-                    workload.Replication!.Destinations.Where(d =>
-                        d is { Name: { } name, ReplicationFactor: 1 } && !named.Contains(name)
-                    ),
-                    clients[broker.Id]
+                var unreferencedQueues = workload.Replication!.Destinations.Where(d =>
+                    d is { Name: { } name, ReplicationFactor: 1 } && !named.Contains(name)
                 );
+                AddUnreferencedQueueEdges(broker, unreferencedQueues, clients[broker.Id]);
             }
 
             // Code that creates its own destinations overrides the broker's default replica count.
@@ -66,26 +66,20 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
                 var used = GetUsedDestinations(edge.From, singleReplicaFindings[edge.From], broker);
                 foreach (var (name, isSent) in used)
                 {
-                    if (
-                        FindUnderReplicatedDestination(
-                            broker,
-                            name,
-                            isSent,
-                            declaredDestinations,
-                            Array.Find(creationFindings, f => f.Properties["destination"] == name)
-                        )
-                        is var (copies, weakness)
-                    )
+                    var creationFinding = Array.Find(creationFindings, f => f.Properties["destination"] == name);
+                    var underReplicated = FindUnderReplicatedDestination(
+                        broker,
+                        name,
+                        isSent,
+                        declaredDestinations,
+                        creationFinding
+                    );
+                    if (underReplicated is var (copies, weakness))
                     {
                         // The analysis does not track which route uses which of several destinations.
-                        var at = used.Count > 1 ? copies.At with { How = EvidenceCertainty.Inferred } : copies.At;
-                        graph.AddDependency(
-                            edge with
-                            {
-                                Targets = [GetOrAddDestinationComponent(broker, copies with { At = at })],
-                                Weakness = weakness,
-                            }
-                        );
+                        var evidence = used.Count > 1 ? copies.At with { How = EvidenceCertainty.Inferred } : copies.At;
+                        var destinationId = GetOrAddDestinationComponent(broker, copies with { At = evidence });
+                        graph.AddDependency(edge with { Targets = [destinationId], Weakness = weakness });
                     }
                 }
             }
@@ -112,17 +106,14 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         foreach (var edge in clients)
         {
             var consumer = graph.GetProgram(graph.FindComponent(edge.From)!)?.Messages.FirstOrDefault(m => m.IsDeclaredByBus);
-            var queueEdge = edge with
-            {
-                Targets =
-                [
-                    GetOrAddDestinationComponent(
-                        broker,
-                        new("a queue", 1, null, broker.Evidence[0] with { How = EvidenceCertainty.Inferred })
-                    ),
-                ],
-                Weakness = weakness,
-            };
+            var inferredEvidence = broker.Evidence[0] with { How = EvidenceCertainty.Inferred };
+            var assumedQueue = new DestinationReplication(
+                "a queue",
+                ReplicationFactor: 1,
+                MinInSyncReplicas: null,
+                inferredEvidence
+            );
+            var queueEdge = edge with { Targets = [GetOrAddDestinationComponent(broker, assumedQueue)], Weakness = weakness };
             graph.AddDependency(
                 consumer is null ? queueEdge with { Strength = DependencyStrength.Unknown, Unknowns = [unknown] } : queueEdge
             );
@@ -139,12 +130,9 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         IEnumerable<Dependency> clients
     )
     {
-        foreach (
-            var (queue, edge) in queues.SelectMany(
-                _ => clients.Where(e => e.Strength != DependencyStrength.Soft),
-                (queue, edge) => (queue, edge)
-            )
-        )
+        var requiredEdges = clients.Where(e => e.Strength != DependencyStrength.Soft);
+        var queueAndEdgePairs = queues.SelectMany(_ => requiredEdges, (queue, edge) => (queue, edge));
+        foreach (var (queue, edge) in queueAndEdgePairs)
         {
             var unknown = new UnknownFact(
                 UnknownFact.StrengthSubject,
@@ -224,24 +212,21 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         )
         {
             var reason = $"This {(isQueue ? "classic queue" : "topic or stream")} is stored on only one node of '{broker.Name}'.";
-            return (
-                new(
-                    name,
-                    1,
-                    null,
-                    creationFinding.Evidence[0] with
-                    {
-                        How = isQueue ? EvidenceCertainty.Inferred : EvidenceCertainty.Declared,
-                    }
-                ),
-                new(WeaknessKind.TooFewCopies, reason, new(creationFinding.Fix))
-            );
+            var certainty = isQueue ? EvidenceCertainty.Inferred : EvidenceCertainty.Declared;
+            var creationEvidence = creationFinding.Evidence[0] with { How = certainty };
+            var singleReplica = new DestinationReplication(name, ReplicationFactor: 1, MinInSyncReplicas: null, creationEvidence);
+            return (singleReplica, new(WeaknessKind.TooFewCopies, reason, new(creationFinding.Fix)));
         }
 
-        if (
-            copies is not { ReplicationFactor: > 0 and { } count }
-            || (count > 1 && !(isSent && Array.Find(layers, d => d.MinInSyncReplicas is not null)?.MinInSyncReplicas >= count))
-        )
+        if (copies is not { ReplicationFactor: > 0 and { } count })
+        {
+            return null;
+        }
+
+        // Several replicas survive a node failure, unless the program sends messages and all replicas must be in sync for that.
+        var minInSyncReplicas = Array.Find(layers, d => d.MinInSyncReplicas is not null)?.MinInSyncReplicas;
+        var requiresAllReplicas = isSent && minInSyncReplicas >= count;
+        if (count > 1 && !requiresAllReplicas)
         {
             return null;
         }

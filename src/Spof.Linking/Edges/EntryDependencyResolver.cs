@@ -61,7 +61,7 @@ internal sealed class EntryDependencyResolver
         };
     }
 
-    /// <summary>Converts an entry point's dependency level to an edge strength.</summary>
+    /// <summary>Converts the impact that a dependency has on an entry point to the strength of a graph edge.</summary>
     public static DependencyStrength ToStrength(DependencyImpact level) =>
         level switch
         {
@@ -75,17 +75,20 @@ internal sealed class EntryDependencyResolver
         !IsUsedOnlyByExplicitCalls(dependency)
         || (dependency.Strength == DependencyStrength.Unknown && dependency.Technology != TechnologyIds.Grpc);
 
-    private CodeDependency MarkAsUncalled(CodeDependency dependency) =>
-        _entries.SelectMany(e => e.Unknowns).FirstOrDefault() is { } unresolved
-            ? dependency with
-            {
-                Strength = DependencyStrength.Unknown,
-                Unknowns = [unresolved with { What = UnknownFact.StrengthSubject }],
-            }
-            : dependency with
-            {
-                Strength = DependencyStrength.Soft,
-            };
+    /// <summary>
+    /// Weakens a dependency that no entry point calls. It becomes soft, or unknown if an unresolved call might still reach it.
+    /// </summary>
+    private CodeDependency MarkAsUncalled(CodeDependency dependency)
+    {
+        var unresolvedCall = _entries.SelectMany(e => e.Unknowns).FirstOrDefault();
+        if (unresolvedCall is null)
+        {
+            return dependency with { Strength = DependencyStrength.Soft };
+        }
+
+        var unknownStrength = unresolvedCall with { What = UnknownFact.StrengthSubject };
+        return dependency with { Strength = DependencyStrength.Unknown, Unknowns = [unknownStrength] };
+    }
 
     /// <summary>Returns true for dependencies that only explicit calls use: HTTP, gRPC and Dapr.</summary>
     private static bool IsUsedOnlyByExplicitCalls(CodeDependency dependency) =>

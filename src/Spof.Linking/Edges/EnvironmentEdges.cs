@@ -83,12 +83,9 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         [
             .. container.Environment.Where(v => v.Key.StartsWith(list, StringComparison.Ordinal)).SelectMany(v => v.Endpoints),
         ];
-        return linker.CollapseToCluster([.. all.Select(e => hosts.Find(e.Host, workload.Scope) ?? e.Host).Distinct()]).Length == 1
-            ? variable with
-            {
-                Endpoints = all,
-            }
-            : variable;
+        var hostIds = all.Select(e => hosts.Find(e.Host, workload.Scope) ?? e.Host).Distinct();
+        var isSingleCluster = linker.CollapseToCluster([.. hostIds]).Length == 1;
+        return isSingleCluster ? variable with { Endpoints = all } : variable;
     }
 
     /// <summary>

@@ -10,7 +10,9 @@ internal static class EventEdges
     /// <param name="graph">The graph of the deployment target.</param>
     /// <param name="entryPoints">The entry points of the target.</param>
     /// <param name="getMessages">Returns the messages that a component sends and receives.</param>
-    /// <param name="mayShareBroker">Takes a consumer id and a producer id, and returns false if they use different brokers.</param>
+    /// <param name="mayShareBroker">
+    /// Takes a consumer id and a producer id, and returns false if they use different brokers.
+    /// </param>
     public static void AddEventEdges(
         TargetGraph graph,
         IEnumerable<EntryPoint> entryPoints,
@@ -18,18 +20,17 @@ internal static class EventEdges
         Func<string, string, bool> mayShareBroker
     )
     {
-        var sent = (
+        var sentMessages =
             from component in graph.Components
             from message in getMessages(component)
             where message is { IsSent: true, Names.IsEmpty: false }
-            select (component.Id, Message: message)
-        ).ToLookup(s => s.Message.Names[0], StringComparer.Ordinal);
-        foreach (
-            var consumer in entryPoints
-                .Where(e => e.Kind == EntryPointKind.Consumer)
-                .Select(e => graph.FindComponent(e.ComponentId))
-                .OfType<Component>()
-        )
+            select (component.Id, Message: message);
+        var sent = sentMessages.ToLookup(s => s.Message.Names[0], StringComparer.Ordinal);
+        var consumers = entryPoints
+            .Where(e => e.Kind == EntryPointKind.Consumer)
+            .Select(e => graph.FindComponent(e.ComponentId))
+            .OfType<Component>();
+        foreach (var consumer in consumers)
         {
             var received = getMessages(consumer).RemoveAll(m => m.IsSent);
             var senders = received

@@ -60,7 +60,10 @@ internal static class FallbackEdgeMerger
         }
     }
 
-    /// <summary>Returns true for a fallback that has no further fallback.</summary>
+    /// <summary>
+    /// Returns true for a fallback that has no further fallback. It is recognized by its hard strength: its failure reaches
+    /// the caller.
+    /// </summary>
     private static bool IsLastFallback(LinkedDependency linked) =>
         !linked.Code.AlternativeTo.IsEmpty && linked.Edge is { Strength: DependencyStrength.Hard };
 
@@ -93,7 +96,8 @@ internal static class FallbackEdgeMerger
 
             chainMembers.UnionWith(path);
             var edge = CombineEdges(last.Edge!, [.. path.Select(p => p.Edge!)]);
-            if (seenTargetSets.Add(string.Join('\n', edge.Targets.Order(StringComparer.Ordinal)) + edge.Access + edge.Phase))
+            var edgeKey = string.Join('\n', edge.Targets.Order(StringComparer.Ordinal)) + edge.Access + edge.Phase;
+            if (seenTargetSets.Add(edgeKey))
             {
                 edges.Add(edge);
             }

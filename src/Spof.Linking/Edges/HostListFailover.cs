@@ -16,8 +16,8 @@ internal static class HostListFailover
 
     /// <summary>Makes every endpoint required if service discovery uses round-robin without retries.</summary>
     /// <remarks>
-    /// Measured with Microsoft.Extensions.ServiceDiscovery 11.0.1: with one of two endpoints down, every second call fails. With
-    /// a retry budget, the same happens to a busy client.
+    /// Measured with Microsoft.Extensions.ServiceDiscovery 11.0.1: with one of two endpoints down, every second call fails. The
+    /// same happens to a busy client whose retries are limited to a share of its requests (a retry budget).
     /// </remarks>
     public static LinkedDependency RequireAllHostsIfRoundRobinWithoutRetry(LinkedDependency linked)
     {
@@ -43,6 +43,7 @@ internal static class HostListFailover
     /// </summary>
     public static IEnumerable<Dependency> GetEdgesToHostsWithoutFailover(LinkedDependency linked)
     {
+        // With one of two hosts down, half of all calls need a retry, so a retry budget below 0.5 can run out.
         if (
             linked is
             {

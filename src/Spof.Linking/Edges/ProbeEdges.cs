@@ -1,8 +1,8 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// Adds the dependencies of health probes. If a probed dependency fails, all instances fail the probe together, so the whole
-/// program requires it.
+/// Adds the dependencies that health probes create. If a health endpoint checks a dependency and that dependency fails, all
+/// instances fail the probe together, so the whole program is down.
 /// </summary>
 internal static class ProbeEdges
 {
@@ -61,17 +61,10 @@ internal static class ProbeEdges
         {
             var dependencyName = graph.FindComponent(edge.Targets[0])!.Name;
             var isOptional = dependentRouteCount == 0 && edge.Strength == DependencyStrength.Soft;
-            ImmutableArray<UnknownFact> unknowns =
-                need.Level == DependencyImpact.Hard
-                    ? []
-                    :
-                    [
-                        new UnknownFact(
-                            UnknownFact.StrengthSubject,
-                            $"a probe calls {probe.Path}, and {need.Reason}",
-                            probe.At.At
-                        ),
-                    ];
+            var isHard = need.Level == DependencyImpact.Hard;
+            ImmutableArray<UnknownFact> unknowns = isHard
+                ? []
+                : [new UnknownFact(UnknownFact.StrengthSubject, $"a probe calls {probe.Path}, and {need.Reason}", probe.At.At)];
             return new Dependency
             {
                 From = component.Id,
@@ -86,8 +79,9 @@ internal static class ProbeEdges
     }
 
     /// <summary>
-    /// Returns the endpoints that a probe calls. Tries an exact path match, then a health endpoint under a path base, then the
-    /// health endpoints whose path is unresolved.
+    /// Returns the endpoints that a probe calls. Tries, in order: an endpoint with exactly the probe's path; the health endpoint
+    /// with the longest path that ends the probe's path (<c>/health</c> for <c>/api/health</c>); the health endpoints whose path
+    /// could not be read from the code.
     /// </summary>
     private static IEnumerable<ProgramEntry> FindProbedEndpoints(ProbeDeclaration probe, CodeProject program)
     {

@@ -22,7 +22,7 @@ internal static class ProxiedCalls
         {
             var proxy = graph.FindComponent(call.Targets[0])!;
             var entries = graph.GetProgram(graph.FindComponent(call.From)!)?.Entries ?? [];
-            var requests = (
+            var requestsOfCall =
                 from entry in entries
                 from need in entry.Needs
                 where call.CodeDependencyIds.Contains(need.Dependency)
@@ -30,8 +30,8 @@ internal static class ProxiedCalls
                     entry.Kind,
                     need,
                     ProxyRouteMatcher.Match(declared[proxy.Id], need.Route, call.AddressPath)
-                )
-            ).ToLookup(r => r.Match is not null);
+                );
+            var requests = requestsOfCall.ToLookup(r => r.Match is not null);
             foreach (var same in requests[true].GroupBy(r => r.Match!.Route.Id))
             {
                 graph.AddDependency(CreateForwardedDependency(graph, call, [.. same]));
@@ -39,7 +39,7 @@ internal static class ProxiedCalls
 
             var remaining = requests[true].Any() ? call with { ForwardedRoutes = MapRoutes(requests[false]) } : call;
 
-            // An entry with unresolved calls may send any request.
+            // An entry point of the program that has unresolved calls may send any request to the proxy.
             if (remaining.ForwardedRoutes is not { IsEmpty: true } || entries.Any(e => !e.Unknowns.IsEmpty))
             {
                 foreach (var proxyRoute in routesVia[proxy.Id])
@@ -127,23 +127,19 @@ internal static class ProxiedCalls
     /// <summary>
     /// Redirects a call to one route of a proxy. The strength becomes unknown if the call may take another route.
     /// </summary>
-    public static Dependency CreateEdgeToProxyRoute(ServedRouteGroup route, Dependency call, string proxyName) =>
-        route.IsCertain
-            ? call with
-            {
-                Targets = [route.PartId],
-            }
-            : call with
-            {
-                Targets = [route.PartId],
-                Strength = DependencyStrength.Unknown,
-                Unknowns =
-                [
-                    new(
-                        UnknownFact.StrengthSubject,
-                        $"the route of '{proxyName}' that handles the call is unresolved",
-                        call.Evidence.FirstOrDefault()?.At
-                    ),
-                ],
-            };
+    public static Dependency CreateEdgeToProxyRoute(ServedRouteGroup route, Dependency call, string proxyName)
+    {
+        var redirected = call with { Targets = [route.PartId] };
+        if (route.IsCertain)
+        {
+            return redirected;
+        }
+
+        var unknown = new UnknownFact(
+            UnknownFact.StrengthSubject,
+            $"the route of '{proxyName}' that handles the call is unresolved",
+            call.Evidence.FirstOrDefault()?.At
+        );
+        return redirected with { Strength = DependencyStrength.Unknown, Unknowns = [unknown] };
+    }
 }

@@ -1,8 +1,8 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// An identity provider is configured with the addresses of its clients, as the redirect URIs of OpenID Connect. It sends
-/// browsers there and does not call them to serve a request.
+/// Removes false dependencies of an identity provider. Such a provider is configured with the addresses of its clients, as the
+/// redirect URIs of OpenID Connect. It only sends browsers there and never calls those addresses itself.
 /// </summary>
 internal static class RedirectAddresses
 {

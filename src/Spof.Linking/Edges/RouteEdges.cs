@@ -9,18 +9,14 @@ internal static class RouteEdges
         foreach (var route in graph.Declaration.Routes.Where(r => graph.FindComponent(r.Id) is null))
         {
             var proxy = route.ProxyWorkloadId is { } via ? graph.FindComponent(via)?.Id : null;
-            graph.AddComponent(
-                ComponentFactory.CreateVirtual(
-                    route.Id,
-                    FormatRouteName(graph, route),
-                    ComponentKind.Route,
-                    null,
-                    [route.At]
-                ) with
-                {
-                    ServedBy = proxy,
-                }
+            var routeComponent = ComponentFactory.CreateVirtual(
+                route.Id,
+                FormatRouteName(graph, route),
+                ComponentKind.Route,
+                technology: null,
+                [route.At]
             );
+            graph.AddComponent(routeComponent with { ServedBy = proxy });
         }
     }
 
@@ -48,16 +44,7 @@ internal static class RouteEdges
     private static void AddBackendEdges(TargetGraph graph, AddressLinker linker, RouteDeclaration route)
     {
         var linked = route
-            .Backends.Select(b =>
-                (
-                    Backend: b,
-                    Link: linker.Link(
-                        [b.Address with { Path = b.Address.Path ?? route.RewrittenPathPrefix }],
-                        new AddressCaller(route.Id, b.Scope, TechnologyIds.Http),
-                        [b.At]
-                    )
-                )
-            )
+            .Backends.Select(b => (Backend: b, Link: ResolveBackend(linker, route, b.Address, b.Scope, b.At)))
             .Where(b => b.Link is not null)
             .ToArray();
         var targets = linked.SelectMany(b => b.Link!.Targets).Distinct(StringComparer.Ordinal).ToImmutableArray();
@@ -85,14 +72,14 @@ internal static class RouteEdges
             );
         }
 
-        // In Compose, a DNS name disappears with its container. The name of a Kubernetes Service remains.
+        // A proxy that resolves its backends' names at startup cannot start while a Compose service is down, because the DNS name
+        // disappears with the container. The name of a Kubernetes Service remains.
         if (graph.Declaration.Kind.HasRoundRobinDns && route.ProxyWorkloadId is { } via && graph.FindComponent(via) is { } proxy)
         {
-            foreach (
-                var (backend, link) in linked.Where(b =>
-                    b.Backend.IsResolvedAtStart && !b.Link!.Targets[0].StartsWith("host:", StringComparison.Ordinal)
-                )
-            )
+            var backendsResolvedAtStart = linked.Where(b =>
+                b.Backend.IsResolvedAtStart && !b.Link!.Targets[0].StartsWith("host:", StringComparison.Ordinal)
+            );
+            foreach (var (backend, link) in backendsResolvedAtStart)
             {
                 var unknown = new UnknownFact(
                     UnknownFact.StrengthSubject,
@@ -112,6 +99,18 @@ internal static class RouteEdges
                 );
             }
         }
+    }
+
+    private static LinkedAddress? ResolveBackend(
+        AddressLinker linker,
+        RouteDeclaration route,
+        EndpointAddress address,
+        string scope,
+        Evidence evidence
+    )
+    {
+        var addressWithPath = address with { Path = address.Path ?? route.RewrittenPathPrefix };
+        return linker.Link([addressWithPath], new AddressCaller(route.Id, scope, TechnologyIds.Http), [evidence]);
     }
 
     /// <summary>

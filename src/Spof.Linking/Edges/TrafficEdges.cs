@@ -1,6 +1,9 @@
 namespace Spof.Linking;
 
-/// <summary>Infers a dependency of unknown strength from explicitly allowed traffic, if no other edge covers it.</summary>
+/// <summary>
+/// Infers a dependency of unknown strength where a manifest explicitly allows traffic between two workloads that have no other
+/// edge between them.
+/// </summary>
 internal static class TrafficEdges
 {
     public static void AddTrafficEdges(TargetGraph graph)

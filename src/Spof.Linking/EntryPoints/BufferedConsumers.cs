@@ -18,16 +18,18 @@ internal static class BufferedConsumers
 
     /// <summary>Returns the entry points with the name of the buffering broker set on each consumer that has one.</summary>
     public static ImmutableArray<EntryPoint> MarkBufferedConsumers(TargetGraph graph, ImmutableArray<EntryPoint> entryPoints) =>
-        [
-            .. entryPoints.Select(e =>
-                e.Kind == EntryPointKind.Consumer && graph.FindComponent(e.ComponentId) is { } part
-                    ? e with
-                    {
-                        WaitsIn = FindBufferingBrokerName(graph, graph.FindComponent(part.PartOf ?? part.Id)!),
-                    }
-                    : e
-            ),
-        ];
+        [.. entryPoints.Select(entryPoint => MarkIfBuffered(graph, entryPoint))];
+
+    private static EntryPoint MarkIfBuffered(TargetGraph graph, EntryPoint entryPoint)
+    {
+        if (entryPoint.Kind != EntryPointKind.Consumer || graph.FindComponent(entryPoint.ComponentId) is not { } component)
+        {
+            return entryPoint;
+        }
+
+        var worker = graph.FindComponent(component.PartOf ?? component.Id)!;
+        return entryPoint with { WaitsIn = FindBufferingBrokerName(graph, worker) };
+    }
 
     private static string? FindBufferingBrokerName(TargetGraph graph, Component worker)
     {

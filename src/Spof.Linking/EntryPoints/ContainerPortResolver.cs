@@ -29,26 +29,24 @@ internal sealed class ContainerPortResolver(TargetDeclaration declaration)
             .SelectMany(id => _namesById[id])
             .SelectMany(n => n.Ports)
             .ToArray();
-        return (
-            MapToContainerPorts(port, mappings) is { Length: > 0 } mapped
-                ? mapped
-                : [.. mappings.Select(GetContainerPort).DefaultIfEmpty(port)]
-        ).ToHashSet();
+        var mappedPorts = MapToContainerPorts(port, mappings);
+        return mappedPorts.Length > 0
+            ? mappedPorts.ToHashSet()
+            : mappings.Select(GetContainerPort).DefaultIfEmpty(port).ToHashSet();
     }
 
     /// <summary>Returns the container ports that a route forwards to, or null if it can be any port.</summary>
     public IReadOnlySet<int>? GetBackendPorts(RouteDeclaration route) =>
         route.Backends.Any(b => b.Address.Port is null)
             ? null
-            : route
-                .Backends.SelectMany(b =>
-                    MapToContainerPorts(
-                            b.Address.Port!.Value,
-                            _portMappingsByName.GetValueOrDefault(b.Address.Host.Split('.')[0], [])
-                        )
-                        .DefaultIfEmpty(b.Address.Port.Value)
-                )
-                .ToHashSet();
+            : route.Backends.SelectMany(b => GetContainerPorts(b.Address.Host, b.Address.Port!.Value)).ToHashSet();
+
+    /// <summary>Returns the container ports behind a service's port, or that port itself if it has no mapping.</summary>
+    private IEnumerable<int> GetContainerPorts(string host, int port)
+    {
+        var serviceName = host.Split('.')[0];
+        return MapToContainerPorts(port, _portMappingsByName.GetValueOrDefault(serviceName, [])).DefaultIfEmpty(port);
+    }
 
     private static int[] MapToContainerPorts(int port, IEnumerable<PortMapping> mappings) =>
         [.. mappings.Where(m => m.Port == port).Select(GetContainerPort)];

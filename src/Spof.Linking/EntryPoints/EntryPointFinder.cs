@@ -1,8 +1,8 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// Finds the entry points of a target: publicly reachable components (or the graph's roots if there are none), consumers and
-/// jobs.
+/// Finds the entry points of a deployment, which are the places where work enters it: publicly reachable components (or, if there
+/// are none, components that nothing calls), message consumers and jobs.
 /// </summary>
 internal sealed class EntryPointFinder(
     TargetGraph graph,
@@ -12,6 +12,15 @@ internal sealed class EntryPointFinder(
 {
     /// <summary>The criticality tier of consumers and jobs.</summary>
     public const int BackgroundWorkTier = 2;
+
+    /// <summary>The highest criticality tier, for entry points that users call.</summary>
+    private const int UserFacingTier = 1;
+
+    /// <summary>The criticality tier of a node port that only duplicates a public entry point.</summary>
+    private const int InternalNodePortTier = 2;
+
+    /// <summary>The lowest criticality tier, for tools that only operators use.</summary>
+    private const int OperatorTier = 3;
 
     private static readonly string[] HealthDashboardNameWords = ["status", "health", "watchdog", "monitor"];
 
@@ -39,10 +48,8 @@ internal sealed class EntryPointFinder(
 
         DemoteInternalNodePorts(found);
 
-        AddBackgroundEntryPoints(
-            new ComponentReachability(graph).GetReachableIds(found.Values.Select(e => e.ComponentId)),
-            found
-        );
+        var reachableIds = new ComponentReachability(graph).GetReachableIds(found.Values.Select(e => e.ComponentId));
+        AddBackgroundEntryPoints(reachableIds, found);
 
         return [.. found.Values];
     }
@@ -108,7 +115,7 @@ internal sealed class EntryPointFinder(
     /// </summary>
     private void DemoteInternalNodePorts(Dictionary<string, EntryPoint> found)
     {
-        var nodePorts = found.Values.Where(e => e is { Tier: 1, Kind: EntryPointKind.NodePort }).ToArray();
+        var nodePorts = found.Values.Where(e => e is { Tier: UserFacingTier, Kind: EntryPointKind.NodePort }).ToArray();
         var publicEntryPoints = found.Values.Where(e =>
             e.Kind is EntryPointKind.Ingress or EntryPointKind.GatewayRoute or EntryPointKind.LoadBalancer
         );
@@ -118,7 +125,7 @@ internal sealed class EntryPointFinder(
                 : new ComponentReachability(graph).GetReachableIds(publicEntryPoints.Select(e => e.ComponentId));
         foreach (var entry in nodePorts.Where(e => called.Contains(e.ComponentId)))
         {
-            found[entry.Id] = entry with { Tier = 2 };
+            found[entry.Id] = entry with { Tier = InternalNodePortTier };
         }
     }
 
@@ -146,10 +153,10 @@ internal sealed class EntryPointFinder(
     {
         if (IsForOperators(component))
         {
-            return 3;
+            return OperatorTier;
         }
 
-        return kind is EntryPointKind.Consumer or EntryPointKind.ScheduledJob ? BackgroundWorkTier : 1;
+        return kind is EntryPointKind.Consumer or EntryPointKind.ScheduledJob ? BackgroundWorkTier : UserFacingTier;
     }
 
     /// <summary>Returns true for an operations tool, a route to such a tool, or a database migrator.</summary>
@@ -224,7 +231,7 @@ internal sealed class EntryPointFinder(
                 || graph.GetProgram(component)?.Entries.Any(e => e.Kind == EntryKind.Consumer) == true;
             if (workload.Role == WorkloadRole.ScheduledJob || isConsumer)
             {
-                // Only the code of a function app shows whether it serves requests.
+                // For a serverless app such as Azure Functions, only the code shows whether it serves requests.
                 var servesRequests =
                     workload.Cloud is not null
                     && graph.GetProgram(component) is { Kind: ProjectKind.Worker } program
@@ -240,9 +247,10 @@ internal sealed class EntryPointFinder(
         }
 
         // If no manifest deploys a consumer project, the project itself is the entry point.
-        foreach (
-            var component in graph.Components.Where(c => c.Projects.Contains(c.Id) && IsConsumer(c) && !reached.Contains(c.Id))
-        )
+        var undeployedConsumers = graph.Components.Where(c =>
+            c.Projects.Contains(c.Id) && IsConsumer(c) && !reached.Contains(c.Id)
+        );
+        foreach (var component in undeployedConsumers)
         {
             found.TryAdd(component.Id, CreateEntryPoint(component.Id, component, EntryPointKind.Consumer, component.Evidence[0]));
         }
@@ -267,16 +275,7 @@ internal sealed class EntryPointFinder(
     {
         var roots = SourceGroups
             .FindGroupsWithoutCallers(graph)
-            .SelectMany(g =>
-                SelectCycleRepresentatives([
-                    .. ExcludeRouteBackends(g)
-                        .Where(c =>
-                            !c.Id.StartsWith("host:", StringComparison.Ordinal)
-                            && !IsConsumer(c)
-                            && !ComponentClassifier.IsInfrastructure(c)
-                        ),
-                ])
-            )
+            .SelectMany(group => SelectCycleRepresentatives([.. ExcludeRouteBackends(group).Where(CanBeRoot)]))
             .ToArray();
         var daemonSetIds = graph
             .Declaration.Workloads.Where(w => w.SourceKind == "DaemonSet")
@@ -288,20 +287,15 @@ internal sealed class EntryPointFinder(
         var preferredRoots = services.Length > 0 ? services : callers;
         foreach (var component in preferredRoots.Length > 0 ? preferredRoots : stores)
         {
-            found.TryAdd(
-                component.Id,
-                CreateEntryPoint(
-                    component.Id,
-                    component,
-                    EntryPointKind.Root,
-                    component.Evidence[^1] with
-                    {
-                        How = EvidenceCertainty.Inferred,
-                    }
-                )
-            );
+            var evidence = component.Evidence[^1] with { How = EvidenceCertainty.Inferred };
+            found.TryAdd(component.Id, CreateEntryPoint(component.Id, component, EntryPointKind.Root, evidence));
         }
     }
+
+    private bool CanBeRoot(Component component) =>
+        !component.Id.StartsWith("host:", StringComparison.Ordinal)
+        && !IsConsumer(component)
+        && !ComponentClassifier.IsInfrastructure(component);
 
     /// <summary>Returns one representative, the smallest id, of each set of components that require each other.</summary>
     private IEnumerable<Component> SelectCycleRepresentatives(Component[] group)

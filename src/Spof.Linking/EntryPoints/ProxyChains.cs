@@ -86,7 +86,7 @@ internal sealed class ProxyChains(TargetGraph graph, ProxyOwnEndpoints ownEndpoi
                 CreateUniqueChainId(outer, handler.Request),
                 FormatChainName(outer, handler.Request),
                 ComponentKind.Route,
-                null,
+                technology: null,
                 outer.Evidence
             );
             graph.AddComponent(chain with { ServedBy = outer.ServedBy });
@@ -112,11 +112,13 @@ internal sealed class ProxyChains(TargetGraph graph, ProxyOwnEndpoints ownEndpoi
         }
 
         // If several backends exist, one that lacks the path handles none of these requests.
-        string? FindNextHop(string target, RequestHandling handler) =>
-            (
-                handlersByTarget[target].FirstOrDefault(w => w.HostAndPath == handler.HostAndPath)
-                ?? handlersByTarget[target].FirstOrDefault(w => w.Id == target)
-            )?.Id;
+        string? FindNextHop(string target, RequestHandling handler)
+        {
+            var targetHandlers = handlersByTarget[target];
+            var nextHop = targetHandlers.FirstOrDefault(h => h.HostAndPath == handler.HostAndPath)
+                ?? targetHandlers.FirstOrDefault(h => h.Id == target);
+            return nextHop?.Id;
+        }
     }
 
     /// <summary>Returns the handlers of the requests that arrive at a component.</summary>
@@ -136,7 +138,7 @@ internal sealed class ProxyChains(TargetGraph graph, ProxyOwnEndpoints ownEndpoi
 
         if (graph.FindComponent(proxy) is { Kind: ComponentKind.Route } name)
         {
-            return FindHandlersBehind(name, null, ports, request, visited.Add(proxy));
+            return FindHandlersBehind(name, route: null, ports, request, visited.Add(proxy));
         }
 
         var routes = _routesByProxy[proxy]

@@ -1,8 +1,8 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// Models the endpoints that a proxy serves itself. If only those endpoints have a dependency, they become a separate component,
-/// so that the forwarded routes do not fail with it.
+/// Models the endpoints that a proxy serves itself instead of forwarding, such as a gateway's own login route. If a dependency is
+/// used only by those endpoints, they become a separate component, so that the forwarded routes do not fail with it.
 /// </summary>
 internal sealed class ProxyOwnEndpoints
 {
@@ -29,14 +29,13 @@ internal sealed class ProxyOwnEndpoints
             )
             .Select(c => c.Id)
             .ToHashSet(StringComparer.Ordinal);
-        foreach (
-            var proxy in graph
-                .Declaration.Routes.Where(r => r.ProxyWorkloadId is not null)
-                .Select(r => graph.FindComponent(r.ProxyWorkloadId!))
-                .OfType<Component>()
-                .DistinctBy(c => c.Id)
-                .ToArray()
-        )
+        var proxies = graph
+            .Declaration.Routes.Where(r => r.ProxyWorkloadId is not null)
+            .Select(r => graph.FindComponent(r.ProxyWorkloadId!))
+            .OfType<Component>()
+            .DistinctBy(c => c.Id)
+            .ToArray();
+        foreach (var proxy in proxies)
         {
             SplitOffOwnEndpoints(proxy);
         }
@@ -94,18 +93,14 @@ internal sealed class ProxyOwnEndpoints
             .Where(IsOwnEndpointDependency)
             .Select(d => d with { From = id, Phase = UsagePhases.Request })
             .ToArray();
-        _graph.AddComponent(
-            ComponentFactory.CreateVirtual(
-                id,
-                proxy.Name + " own endpoints",
-                ComponentKind.Route,
-                null,
-                [proxy.Evidence[^1]]
-            ) with
-            {
-                ServedBy = proxy.Id,
-            }
+        var endpointsComponent = ComponentFactory.CreateVirtual(
+            id,
+            proxy.Name + " own endpoints",
+            ComponentKind.Route,
+            technology: null,
+            [proxy.Evidence[^1]]
         );
+        _graph.AddComponent(endpointsComponent with { ServedBy = proxy.Id });
         _graph.ReplaceDependencies(d =>
         {
             if (d.From == proxy.Id && IsOwnEndpointDependency(d))

@@ -9,7 +9,9 @@ namespace Spof.Linking;
 /// entry point.
 /// </summary>
 /// <param name="graph">The graph of the deployment target.</param>
-/// <param name="routeSettings">The user's settings for individual routes, by the id of the entry point that leads to them.</param>
+/// <param name="routeSettings">
+/// The user's settings for individual routes, by the id of the entry point that leads to them.
+/// </param>
 internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, EntryPointSetting> routeSettings)
 {
     /// <summary>A program with more groups is analyzed as a whole, which bounds the size of the graph.</summary>
@@ -26,7 +28,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
 
     private readonly List<(string Program, EntryPointSetting Setting)> _routeSettingsByProgram = [];
 
-    /// <summary>The consumers and jobs that no entry point represents yet, by program id.</summary>
+    /// <summary>The consumers and jobs that need an entry point of their own, by program id.</summary>
     private readonly Dictionary<string, ProgramEntry[]> _backgroundEntriesByProgram = new(StringComparer.Ordinal);
 
     private readonly List<EntryPoint> _backgroundEntryPoints = [];
@@ -44,12 +46,11 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         var backgroundWork = BackgroundWorkFinder.FindBackgroundWork(graph, entryPoints).ToList();
         backgroundWork.ForEach(w => _backgroundEntriesByProgram.Add(w.Program.Id, w.Entries));
         var unresolved = UnresolvedCalls.AddPlaceholderEdges(graph);
-        foreach (
-            var program in servingPrograms
-                .OfType<Component>()
-                .Concat(backgroundWork.Select(w => w.Program))
-                .Concat(GetCallablePrograms())
-        )
+        var programsToSplit = servingPrograms
+            .OfType<Component>()
+            .Concat(backgroundWork.Select(w => w.Program))
+            .Concat(GetCallablePrograms());
+        foreach (var program in programsToSplit)
         {
             SplitIntoGroups(program);
         }
@@ -80,13 +81,8 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
             return GetGroupsReachableFrom(entryPoint, groups).Select(g => CreateGroupEntryPoint(entryPoint, program, g));
         }
 
-        return
-        [
-            entryPoint with
-            {
-                ComponentId = graph.FindComponent(entryPoint.ComponentId + AnyRouteSuffix)?.Id ?? entryPoint.ComponentId,
-            },
-        ];
+        var componentId = graph.FindComponent(entryPoint.ComponentId + AnyRouteSuffix)?.Id ?? entryPoint.ComponentId;
+        return [entryPoint with { ComponentId = componentId }];
     }
 
     /// <summary>
@@ -115,13 +111,12 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         }
 
         var called = GetDependencyIds(project.Entries.AsSpan(), n => n.Route is not null);
-        foreach (
-            var target in graph
-                .GetDependencies(program.Id)
-                .Where(d => d.CodeDependencyIds.Any(called.Contains))
-                .SelectMany(d => d.Targets)
-                .ToArray()
-        )
+        var calledComponentIds = graph
+            .GetDependencies(program.Id)
+            .Where(d => d.CodeDependencyIds.Any(called.Contains))
+            .SelectMany(d => d.Targets)
+            .ToArray();
+        foreach (var target in calledComponentIds)
         {
             if (graph.FindComponent(target) is { } other)
             {
@@ -129,14 +124,13 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
             }
         }
 
-        // A dependency that no entry names may be used by libraries for any entry, so it stays on the program.
+        // A dependency that no route uses explicitly may be used by a library on behalf of any route, so it is not moved to a
+        // group and stays a dependency of the whole program.
         var routes = project.Entries.Where(IsRequestHandler).ToArray();
         var routeEdges = GetEdgesUsedByEntries(program, routes, UsagePhases.Request);
-        var groups =
-            CreateGroups(program, routes, routeEdges) is { Length: <= MaxGroups } few
-            && routes.Any(r => r.Kind != EntryKind.Other)
-                ? few
-                : [];
+        var candidateGroups = CreateGroups(program, routes, routeEdges);
+        var canSplit = candidateGroups.Length <= MaxGroups && routes.Any(r => r.Kind != EntryKind.Other);
+        var groups = canSplit ? candidateGroups : [];
         var backgroundEntries = _backgroundEntriesByProgram.GetValueOrDefault(program.Id, []);
         var backgroundGroups = CreateGroups(
             program,
@@ -146,26 +140,24 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         if (groups.Length > 1 || groups is [{ UserSetting: not null }])
         {
             _groupsByProgram[program.Id] = groups;
-            AddGroupComponents(program, routeEdges, groups, [], []);
+            AddGroupComponents(program, routeEdges, groups, sharedEdges: [], ungrouped: []);
         }
         else if (
             (backgroundEntries.Length > 0 && routeEdges.Length > 0)
             || (groups is [var all] && all.Dependencies.Any(IsRouteSpecific))
         )
         {
-            // The routes remain one entry point. The split keeps background work independent of the routes' dependencies, and keeps
-            // the routes independent of remote routes that they do not call.
-            AddGroupComponents(
-                program,
-                routeEdges,
-                [],
-                groups is [var only] ? only.Dependencies : routeEdges.Select(d => d with { Phase = UsagePhases.Request }),
-                routes
-            );
+            // The routes remain one entry point. The split keeps background work independent of the routes'
+            // dependencies, and keeps the routes independent of remote routes that they do not call.
+            var sharedEdges = groups is [var only]
+                ? only.Dependencies
+                : routeEdges.Select(d => d with { Phase = UsagePhases.Request });
+            AddGroupComponents(program, routeEdges, groups: [], sharedEdges, ungrouped: routes);
         }
         else if (!ProxyOwnEndpoints.HasSeparateComponent(graph, program.Id))
         {
-            // A gateway with separate endpoints no longer has their dependencies, so its routes would appear to need nothing.
+            // Record the routes on the program itself. This is skipped for a gateway whose endpoints are a separate component:
+            // their dependencies have moved there, so the routes would appear to depend on nothing.
             graph.ReplaceComponent(graph.FindComponent(program.Id)! with { Routes = [.. routes.Select(ProgramRoute.FromEntry)] });
         }
 
@@ -175,7 +167,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
                 backgroundEntries[0].Name,
                 [.. backgroundEntries.Select(ProgramRoute.FromEntry)],
                 [.. backgroundGroups.SelectMany(g => g.Dependencies).DistinctBy(GetEdgeKeyWithStrength)],
-                null
+                UserSetting: null
             );
             backgroundGroups = [mergedGroup];
         }
@@ -208,23 +200,18 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
             group.Dependencies.Select(n => n with { Phase = UsagePhases.Background }),
             group.Members
         );
-        _backgroundEntryPoints.Add(
-            ApplyUserSettings(
-                group,
-                new()
-                {
-                    Id = part.Id,
-                    Name = program.Name,
-                    Kind = Array.TrueForAll(entries, e => e.Kind == EntryKind.Job)
-                        ? EntryPointKind.ScheduledJob
-                        : EntryPointKind.Consumer,
-                    ComponentId = part.Id,
-                    Routes = group.RouteNames,
-                    Tier = EntryPointFinder.BackgroundWorkTier,
-                    Evidence = [entries[0].At ?? program.Evidence[^1]],
-                }
-            )
-        );
+        var hasOnlyJobs = Array.TrueForAll(entries, e => e.Kind == EntryKind.Job);
+        var entryPoint = new EntryPoint
+        {
+            Id = part.Id,
+            Name = program.Name,
+            Kind = hasOnlyJobs ? EntryPointKind.ScheduledJob : EntryPointKind.Consumer,
+            ComponentId = part.Id,
+            Routes = group.RouteNames,
+            Tier = EntryPointFinder.BackgroundWorkTier,
+            Evidence = [entries[0].At ?? program.Evidence[^1]],
+        };
+        _backgroundEntryPoints.Add(ApplyUserSettings(group, entryPoint));
     }
 
     /// <summary>Returns the workload that serves an entry point, directly or as a route's only program, or null.</summary>
@@ -312,29 +299,24 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
     /// </summary>
     private IEnumerable<RouteGroup> GetGroupsReachableFrom(EntryPoint entryPoint, IReadOnlyList<RouteGroup> groups)
     {
-        if (
-            graph.Declaration.Routes.FirstOrDefault(r => graph.FindComponent(r.Id)?.Id == entryPoint.ComponentId)
-            is not { Path: { } path, RewrittenPathPrefix: null }
-        )
+        var exposedRoute = graph.Declaration.Routes.FirstOrDefault(r => graph.FindComponent(r.Id)?.Id == entryPoint.ComponentId);
+        if (exposedRoute is not { Path: { } path, RewrittenPathPrefix: null })
         {
             return groups;
         }
 
         var exposedPath = RequestPath.FromPattern(path);
         var matchingGroups = groups
-            .Select(g =>
-                g with
-                {
-                    Members = g.Members.RemoveAll(r =>
-                        !exposedPath.Covers(
-                            RequestPath.FromPattern(r.Name[(r.Name.IndexOf(' ', StringComparison.Ordinal) + 1)..])
-                        )
-                    ),
-                }
-            )
+            .Select(g => g with { Members = g.Members.RemoveAll(r => !IsExposed(r)) })
             .Where(g => !g.Members.IsEmpty)
             .ToArray();
         return matchingGroups.Length > 0 ? matchingGroups : groups;
+
+        bool IsExposed(ProgramRoute route)
+        {
+            var routePath = route.Name[(route.Name.IndexOf(' ', StringComparison.Ordinal) + 1)..];
+            return exposedPath.Covers(RequestPath.FromPattern(routePath));
+        }
     }
 
     private Dependency[] GetEdgesUsedByEntries(Component program, ProgramEntry[] entries, UsagePhases phase)
@@ -424,7 +406,9 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         return [CreateRouteEdge(needs.MaxBy(n => n.Level)!, edge)];
     }
 
-    /// <summary>Returns one edge for each called route group of another program, or null unless every call matches a group.</summary>
+    /// <summary>
+    /// Returns one edge for each called route group of another program, or null unless every call matches a group.
+    /// </summary>
     private IEnumerable<Dependency>? FindEdgesToCalledGroups(Dependency edge, ProgramEntryDependency[] needs)
     {
         if (edge.Targets is not [var target] || !target.EndsWith(AnyRouteSuffix, StringComparison.Ordinal))
@@ -522,7 +506,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
             id,
             $"{program.Name} {label}",
             ComponentKind.Route,
-            null,
+            technology: null,
             [program.Evidence[^1]]
         ) with
         {

@@ -42,6 +42,8 @@ internal sealed class RouteIndex<T>
     public ImmutableArray<T> FindMatchingGroups(string? called)
     {
         var (method, path) = ParseRoute(called ?? "");
+
+        // Each match is a path suffix that fits the call so far, with its number of literal (non-parameter) segments.
         List<(PathSuffixNode Ending, int Words)> matches = [(_root, 0)];
         foreach (var segment in Enumerable.Reverse(path))
         {
@@ -54,13 +56,13 @@ internal sealed class RouteIndex<T>
             ];
         }
 
-        var best = (
-            from one in matches
-            where one.Words > 0
-            from route in one.Ending.Routes
+        var groupsByLiteralCount =
+            from match in matches
+            where match.Words > 0
+            from route in match.Ending.Routes
             where route.Method == AnyMethod || route.Method == method
-            group route.Group by one.Words
-        ).MaxBy(same => same.Key);
+            group route.Group by match.Words;
+        var best = groupsByLiteralCount.MaxBy(grouping => grouping.Key);
         return best is null ? [] : [.. best.Distinct().Order().Select(i => _groups[i])];
     }
 

@@ -1,6 +1,9 @@
 namespace Spof.Linking;
 
-/// <summary>Finds the strongly connected components of the dependency graph that have no incoming edges.</summary>
+/// <summary>
+/// Finds the groups of components that nothing else depends on. A group is a single component, or a cycle of components that
+/// depend on each other. In graph terms, these are the strongly connected components without incoming edges (the sources).
+/// </summary>
 /// <remarks>
 /// Uses a shortened Kosaraju-Sharir algorithm. In reverse DFS post-order, a node that no earlier source reaches starts a source
 /// group, whose members are the nodes that reach it.
@@ -25,7 +28,9 @@ internal static class SourceGroups
 
         var groups = new List<IReadOnlyList<Component>>();
         var seen = new bool[components.Length];
-        foreach (var start in GetPostOrder(successors).AsEnumerable().Reverse().Where(c => !seen[c]))
+        // The filter is evaluated lazily, so it skips the nodes that an earlier iteration has marked.
+        var unseenNodes = GetPostOrder(successors).AsEnumerable().Reverse().Where(c => !seen[c]);
+        foreach (var start in unseenNodes)
         {
             MarkReachable(successors, start, seen);
             groups.Add([.. GetNodesThatReach(predecessors, start).Select(i => components[i])]);

@@ -1,8 +1,8 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// Finds the routes that use each unresolved address. While <see cref="RouteGroupSplitter"/> splits the programs, each such call is an
-/// edge to a placeholder, so that it is assigned to routes like any other dependency.
+/// Finds the routes that use each unresolved address. While <see cref="RouteGroupSplitter"/> splits the programs, each call to
+/// such an address is temporarily an edge to a placeholder, so that it is assigned to routes like any other dependency.
 /// </summary>
 internal sealed class UnresolvedCalls
 {

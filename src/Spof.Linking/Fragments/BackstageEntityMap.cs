@@ -18,7 +18,8 @@ internal sealed class BackstageEntityMap
         _entities = entities;
         _nodes = [.. MatchEntitiesToComponents(entities, targets)];
 
-        // An entity owns the file that declares its component and its code folders. A catalog with one owner owns its folder.
+        // The owner of an entity owns the file that declares the entity's component, and the folders of that component's code.
+        // If all entities in a catalog file have the same owner, that owner also owns the folder of the file.
         var componentOwners =
             from node in _nodes
             where node.Entity.Owner is not null

@@ -19,8 +19,9 @@ internal sealed class CrossRepositoryAutoscalers(ProviderIndex providers, IEnume
 
     public Component Apply(Component component)
     {
+        var scale = _scales[component.Id].MinBy(s => s.Instances!.Min ?? 0);
         if (
-            _scales[component.Id].MinBy(s => s.Instances!.Min ?? 0) is not { Instances: { } instances } scale
+            scale is not { Instances: { } instances }
             || component.Replication != ReplicationStyle.None
             || instances.Min > component.Instances.Min
         )
@@ -64,17 +65,14 @@ internal sealed class CrossRepositoryAutoscalers(ProviderIndex providers, IEnume
         }
 
         var maxTogether = Math.Min(newCount, placement.Shares.Max(s => (int?)s.Instances) ?? placement.Together.Max ?? newCount);
-        return placement with
-        {
-            Shares = [],
-            Together =
-                maxTogether > 1
-                    ? Count.FromRange(
-                        1,
-                        maxTogether,
-                        placement.Together.Reason ?? "the placement of the remaining instances is unknown"
-                    )
-                    : Count.FromExact(1),
-        };
+        var together =
+            maxTogether > 1
+                ? Count.FromRange(
+                    1,
+                    maxTogether,
+                    placement.Together.Reason ?? "the placement of the remaining instances is unknown"
+                )
+                : Count.FromExact(1);
+        return placement with { Shares = [], Together = together };
     }
 }

@@ -1,8 +1,8 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// Links code to the workloads of other repositories that run it: a program by its image, and a library by its package. The
-/// code's addresses are then resolved from the settings of that workload.
+/// Matches code to the workloads that run it when the two are in different repositories. A program is matched by its container
+/// image, and a library by its NuGet package. The code's addresses are then resolved from the settings of that workload.
 /// </summary>
 internal sealed class CrossRepositoryCodeLinker
 {
@@ -118,11 +118,13 @@ internal sealed class CrossRepositoryCodeLinker
         SharedCodeDependency call
     )
     {
-        var (addresses, isPackage) = (GetConfiguredAddresses(call, host), need.Kind == SharedNameKind.Package);
+        var addresses = GetConfiguredAddresses(call, host);
+        var isPackage = need.Kind == SharedNameKind.Package;
         ImmutableArray<EndpointAddress> endpoints =
             addresses.Length > 0 ? [.. addresses.SelectMany(a => a.Endpoints)] : call.Endpoints;
 
-        // Route groups depend on the program, so use the "any route" component as the caller only if it holds the routes itself.
+        // If the program's routes are held by its "any route" component, that component is the caller. Otherwise the program
+        // itself is, so that the call also affects its route groups, which all depend on the program.
         var caller = graph.FindComponent(host.NodeId + RouteGroupSplitter.AnyRouteSuffix) is { Routes.IsEmpty: false } all
             ? all.Id
             : host.NodeId;
@@ -132,16 +134,11 @@ internal sealed class CrossRepositoryCodeLinker
             if (!isPackage)
             {
                 graph.CountEndpoint(resolved: false);
+                var reason = call.Key is null
+                    ? "the code does not show the address"
+                    : $"no file or variable of this workload sets '{call.Key}'";
                 graph.AddUnlinkedEndpoint(
-                    new(
-                        call.Name,
-                        call.Key is null
-                            ? "the code does not show the address"
-                            : $"no file or variable of this workload sets '{call.Key}'",
-                        caller,
-                        [],
-                        call.Evidence
-                    )
+                    new(call.Name, reason, caller, Candidates: [], call.Evidence)
                     {
                         Kind = ComponentClassifier.GetExpectedKind(call.Technology),
                         Technology = call.Technology,

@@ -56,6 +56,8 @@ internal sealed class CrossRepositoryHostLinker(
     )
     {
         var needs = new Dictionary<string, SharedName>(StringComparer.Ordinal);
+
+        // ExternalHosts adds its components to a graph. A throwaway graph keeps them out of the merged one until they are needed.
         var scratch = new TargetGraph(
             new()
             {
@@ -69,17 +71,15 @@ internal sealed class CrossRepositoryHostLinker(
             var name = CrossRepositoryNames.GetCanonicalPlatformName(endpoint.Host, namespaceName);
             var externalHostId = name is null ? ExternalHosts.GetOrAdd(scratch, endpoint, technology, edge.Evidence[^1]) : null;
             var id = externalHostId ?? "host:" + (name ?? endpoint.Host);
-            _externalHosts.TryAdd(
-                id,
-                scratch.FindComponent(id)
-                    ?? ComponentFactory.CreateExternalHost(
-                        endpoint,
-                        ExternalHosts.InferComponentKind(endpoint, technology),
-                        null,
-                        "",
-                        edge.Evidence[^1]
-                    )
-            );
+            var hostComponent = scratch.FindComponent(id)
+                ?? ComponentFactory.CreateExternalHost(
+                    endpoint,
+                    ExternalHosts.InferComponentKind(endpoint, technology),
+                    technology: null,
+                    unknownRedundancyReason: "",
+                    edge.Evidence[^1]
+                );
+            _externalHosts.TryAdd(id, hostComponent);
             needs[id] = new(SharedNameKind.Host, name ?? endpoint.Host, id, edge.Evidence[^1])
             {
                 MayBeOutside = externalHostId is not null,
@@ -88,16 +88,8 @@ internal sealed class CrossRepositoryHostLinker(
             };
         }
 
-        AddEdge(
-            repository,
-            edge with
-            {
-                Targets = [.. needs.Keys],
-                BasePath = endpoints[0].Path,
-            },
-            needs.GetValueOrDefault,
-            isSearchedLocally: false
-        );
+        var edgeToHosts = edge with { Targets = [.. needs.Keys], BasePath = endpoints[0].Path };
+        AddEdge(repository, edgeToHosts, needs.GetValueOrDefault, isSearchedLocally: false);
     }
 
     /// <summary>Reports a name that has no provider or several providers as an unresolved address.</summary>
@@ -154,7 +146,9 @@ internal sealed class CrossRepositoryHostLinker(
     /// <summary>Resolves the host targets of an edge and adds the result to the graph.</summary>
     /// <param name="repository">The repository in which the caller runs.</param>
     /// <param name="edge">The edge to add.</param>
-    /// <param name="findRequiredName">Returns the required name for a target id, or null for a component of the repository.</param>
+    /// <param name="findRequiredName">
+    /// Returns the required name for a target id, or null for a component of the repository.
+    /// </param>
     /// <param name="isSearchedLocally">True if the repository's own names were already searched.</param>
     private void AddEdge(string repository, Dependency edge, Func<string, SharedName?> findRequiredName, bool isSearchedLocally)
     {
@@ -201,7 +195,9 @@ internal sealed class CrossRepositoryHostLinker(
         return clusters is [var only] ? only : null;
     }
 
-    /// <summary>Adds the edge of a call, narrowed to the called route groups if they are known, and its edges to proxy routes.</summary>
+    /// <summary>
+    /// Adds the edge of a call, narrowed to the called route groups if they are known, and its edges to proxy routes.
+    /// </summary>
     private void AddCallEdges(Dependency call, string? route, IEnumerable<ServedRouteGroup> servedParts)
     {
         ImmutableArray<ServedRouteGroup> groups = [];
@@ -285,7 +281,7 @@ internal sealed class CrossRepositoryHostLinker(
                 name,
                 found,
                 edge.Evidence,
-                edge.Strength == DependencyStrength.Soft || edge.Phase == UsagePhases.Startup
+                isSoft: edge.Strength == DependencyStrength.Soft || edge.Phase == UsagePhases.Startup
             );
             return null;
         }
@@ -299,8 +295,9 @@ internal sealed class CrossRepositoryHostLinker(
     }
 
     /// <summary>
-    /// Returns the repository's own providers if it has any, or all providers otherwise. With <paramref name="excludeOwn"/>,
-    /// excludes its own providers instead, because its scan already rejected them.
+    /// Prefers the providers in the caller's repository: returns only those if there are any, and all providers otherwise. If
+    /// <paramref name="excludeOwn"/> is true, returns only the providers in other repositories instead, because the scan of the
+    /// caller's repository has already found that its providers do not match.
     /// </summary>
     private static NameProvider[] FilterByRepository(NameProvider[] all, string repository, bool excludeOwn)
     {

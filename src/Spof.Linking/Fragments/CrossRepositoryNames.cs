@@ -3,8 +3,9 @@ using Spof.Text;
 namespace Spof.Linking;
 
 /// <summary>
-/// Collects the names that one target provides to other repositories and requires from them. An unresolved host becomes a
-/// placeholder component, so that its edges are built normally. The merge replaces it with its provider.
+/// Collects the names (hosts, images, packages, messages) that one deployment provides to other repositories and requires from
+/// them. An unresolved host becomes a placeholder component, so that edges to it are built like any others. When the repositories
+/// are merged, the placeholder is replaced with the component that provides the host.
 /// </summary>
 internal sealed class CrossRepositoryNames(TargetGraph graph)
 {
@@ -116,13 +117,9 @@ internal sealed class CrossRepositoryNames(TargetGraph graph)
     public string? GetOrAddRequiredHost(EndpointAddress address, AddressCaller caller, Evidence at)
     {
         var isQualifiedPlatformName = address.Host.Contains('.') && _hostResolver?.IsPlatformName(address.Host) == true;
-        if (
-            (
-                GetCanonicalPlatformName(address.Host, GetNamespace(caller.Scope))
-                ?? (isQualifiedPlatformName ? address.Host : null)
-            )
-            is not { } name
-        )
+        var name = GetCanonicalPlatformName(address.Host, GetNamespace(caller.Scope))
+            ?? (isQualifiedPlatformName ? address.Host : null);
+        if (name is null)
         {
             return null;
         }
@@ -138,17 +135,26 @@ internal sealed class CrossRepositoryNames(TargetGraph graph)
                 ComponentFactory.CreateExternalHost(
                     new(name),
                     ExternalHosts.InferComponentKind(address, caller.Technology),
-                    null,
+                    technology: null,
                     "it is expected in another repository",
                     at
                 )
             );
         }
 
-        _platformHostIds.Add(HostIdPrefix + name);
-        _directlyConnectedHostIds.UnionWith(findsMembers ? [] : [HostIdPrefix + name]);
-        _unqualifiedHostIds.UnionWith(address.Host.Contains('.') ? [] : [HostIdPrefix + name]);
-        return HostIdPrefix + name;
+        var hostId = HostIdPrefix + name;
+        _platformHostIds.Add(hostId);
+        if (!findsMembers)
+        {
+            _directlyConnectedHostIds.Add(hostId);
+        }
+
+        if (!address.Host.Contains('.'))
+        {
+            _unqualifiedHostIds.Add(hostId);
+        }
+
+        return hostId;
     }
 
     /// <summary>Records a container that runs code from this repository, and the packages that the code references.</summary>
@@ -177,7 +183,8 @@ internal sealed class CrossRepositoryNames(TargetGraph graph)
             && ProductImages.FindProductByImage(image) is null
         )
         {
-            _codeHosts.Add(new(id, GetNamespace(scope), GetConfiguredAddresses(new([], container, null)), []));
+            var configuration = new EffectiveConfiguration(files: [], container, environment: null);
+            _codeHosts.Add(new(id, GetNamespace(scope), GetConfiguredAddresses(configuration), Messages: []));
             _requiredCode.Add(new(SharedNameKind.Image, NameNormalizer.Normalize(ImageName.GetDistinctiveName(image)), id, at));
         }
     }

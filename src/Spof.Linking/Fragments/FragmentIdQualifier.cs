@@ -6,7 +6,7 @@ namespace Spof.Linking;
 /// </summary>
 /// <param name="repository">The name of the repository.</param>
 /// <param name="prefix">
-/// The prefix of a target's ids: the repository name, plus the target id if there are several targets.
+/// The prefix for the ids of a deployment: the repository name, plus the deployment's id if the repository has several.
 /// </param>
 /// <param name="hasOwnHosts">False if the machines are cluster nodes, which other repositories may also name.</param>
 internal sealed class FragmentIdQualifier(string repository, string prefix, bool hasOwnHosts)
@@ -73,16 +73,14 @@ internal sealed class FragmentIdQualifier(string repository, string prefix, bool
                 ),
             ],
             State = [.. project.State.Select(s => s with { Id = QualifyCodeId(s.Id) })],
-            Entries =
-            [
-                .. project.Entries.Select(e =>
-                    e with
-                    {
-                        Needs = [.. e.Needs.Select(n => n with { Dependency = QualifyCodeId(n.Dependency) })],
-                    }
-                ),
-            ],
+            Entries = [.. project.Entries.Select(QualifyDependencyIds)],
             Configuration = [],
+        };
+
+    private ProgramEntry QualifyDependencyIds(ProgramEntry entry) =>
+        entry with
+        {
+            Needs = [.. entry.Needs.Select(n => n with { Dependency = QualifyCodeId(n.Dependency) })],
         };
 
     public Finding Qualify(Finding finding) =>
@@ -169,31 +167,31 @@ internal sealed class FragmentIdQualifier(string repository, string prefix, bool
         return isQualified ? name : $"{repository}/{name}";
     }
 
-    private Component Qualify(Component component) =>
-        CrossRepositoryNames.IsHostId(component.Id)
-            ? component with
-            {
-                Aliases = [],
-            }
-            : component with
-            {
-                Id = QualifyId(component.Id),
-                Aliases = QualifyIds(component.Aliases.RemoveAll(CrossRepositoryNames.IsHostId)),
-                Name = QualifyName(component.Name),
-                Repository = repository,
-                LivesOn = QualifyOptionalId(component.LivesOn),
-                PartOf = QualifyOptionalId(component.PartOf),
-                ServedBy = QualifyOptionalId(component.ServedBy),
-                Projects = [.. component.Projects.Select(QualifyCodeId)],
-                SharedParts = [.. component.SharedParts.Select(p => p with { Id = QualifyId(p.Id) })],
-                Placements =
-                [
-                    .. component.Placements.Select(p =>
-                        p with
-                        {
-                            Shares = [.. p.Shares.Select(s => s with { DomainId = QualifyId(s.DomainId) })],
-                        }
-                    ),
-                ],
-            };
+    private Component Qualify(Component component)
+    {
+        if (CrossRepositoryNames.IsHostId(component.Id))
+        {
+            return component with { Aliases = [] };
+        }
+
+        return component with
+        {
+            Id = QualifyId(component.Id),
+            Aliases = QualifyIds(component.Aliases.RemoveAll(CrossRepositoryNames.IsHostId)),
+            Name = QualifyName(component.Name),
+            Repository = repository,
+            LivesOn = QualifyOptionalId(component.LivesOn),
+            PartOf = QualifyOptionalId(component.PartOf),
+            ServedBy = QualifyOptionalId(component.ServedBy),
+            Projects = [.. component.Projects.Select(QualifyCodeId)],
+            SharedParts = [.. component.SharedParts.Select(p => p with { Id = QualifyId(p.Id) })],
+            Placements = [.. component.Placements.Select(QualifyDomainIds)],
+        };
+    }
+
+    private Placement QualifyDomainIds(Placement placement) =>
+        placement with
+        {
+            Shares = [.. placement.Shares.Select(s => s with { DomainId = QualifyId(s.DomainId) })],
+        };
 }

@@ -1,6 +1,8 @@
 namespace Spof.Linking;
 
-/// <summary>Merges the fragments of many repositories into one system with one graph, regardless of their order.</summary>
+/// <summary>
+/// Merges fragments into one system with one graph, regardless of their order. A fragment is the stored model of one repository.
+/// </summary>
 public static class FragmentMerge
 {
     /// <summary>The id of the only target of a merged system.</summary>
@@ -54,8 +56,8 @@ public static class FragmentMerge
         };
     }
 
-    /// <summary>Finds the repositories that a change can affect, using only the fragment heads. May include too many.</summary>
-    /// <param name="heads">The heads of all repositories, including both the old and the new head of each changed one.</param>
+    /// <summary>Finds the repositories that a change can affect, using only the fragment headers. May include too many.</summary>
+    /// <param name="heads">The headers of all repositories, including both the old and the new one of each changed one.</param>
     /// <param name="changed">The names of the changed repositories.</param>
     /// <param name="settings">The settings from <c>org.yml</c>.</param>
     /// <returns>

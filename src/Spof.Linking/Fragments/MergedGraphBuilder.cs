@@ -28,21 +28,21 @@ internal sealed class MergedGraphBuilder
     {
         (_fragments, _providers, _scales) = (fragments, providers, scales);
         _targets = [.. fragments.SelectMany(f => f.Body.System.Targets, (f, t) => (f.Head.Repository, t))];
-        _graph = new(
-            new()
-            {
-                Id = FragmentMerge.MergedTargetId,
-                Name = FragmentMerge.MergedTargetId,
-                Kind = _targets
-                    .CountBy(t => t.Target.EffectivePlatform)
-                    .OrderBy(k => !k.Key.HasManifests)
-                    .ThenByDescending(k => k.Value)
-                    .ThenBy(k => k.Key)
-                    .First()
-                    .Key,
-                Unknowns = [.. _targets.SelectMany(t => t.Target.Unknowns)],
-            }
-        );
+        var mostCommonPlatform = _targets
+            .CountBy(t => t.Target.EffectivePlatform)
+            .OrderBy(k => !k.Key.HasManifests)
+            .ThenByDescending(k => k.Value)
+            .ThenBy(k => k.Key)
+            .First()
+            .Key;
+        var declaration = new TargetDeclaration
+        {
+            Id = FragmentMerge.MergedTargetId,
+            Name = FragmentMerge.MergedTargetId,
+            Kind = mostCommonPlatform,
+            Unknowns = [.. _targets.SelectMany(t => t.Target.Unknowns)],
+        };
+        _graph = new(declaration);
         _code = new(providers, fragments);
         _hosts = new(_graph, providers, fragments);
     }
@@ -107,10 +107,9 @@ internal sealed class MergedGraphBuilder
         var movedTo = FindMovedComponents().ToLookup(c => _hostingWorkloadById[c.Id], StringComparer.Ordinal);
         foreach (var (_, target) in _targets)
         {
-            foreach (
-                var component in GetOwnComponents(target)
-                    .Where(c => !_hostingWorkloadById.ContainsKey(c.Id) && _graph.FindComponent(c.Id) is null)
-            )
+            var newComponents = GetOwnComponents(target)
+                .Where(c => !_hostingWorkloadById.ContainsKey(c.Id) && _graph.FindComponent(c.Id) is null);
+            foreach (var component in newComponents)
             {
                 var merged = AddMovedCode(component, movedTo[component.Id]) with
                 {
@@ -127,7 +126,7 @@ internal sealed class MergedGraphBuilder
         }
     }
 
-    /// <summary>Returns the components that are not external hosts. A program comes before its parts.</summary>
+    /// <summary>Returns the components that are not external hosts. A program comes before its route groups.</summary>
     private static IEnumerable<Component> GetOwnComponents(DeploymentTarget target) =>
         target.Components.Where(c => !CrossRepositoryNames.IsHostId(c.Id)).OrderBy(c => c.PartOf is not null);
 
@@ -162,19 +161,10 @@ internal sealed class MergedGraphBuilder
 
     private void AddEdges(string repository, DeploymentTarget target)
     {
-        foreach (
-            var edge in target.Dependencies.Where(d => !_hostingWorkloadById.ContainsKey(d.From) && !_code.IsSupersededByCode(d))
-        )
+        var keptEdges = target.Dependencies.Where(d => !_hostingWorkloadById.ContainsKey(d.From) && !_code.IsSupersededByCode(d));
+        foreach (var edge in keptEdges)
         {
-            _hosts.AddEdge(
-                repository,
-                edge.Targets.Any(_hostingWorkloadById.ContainsKey)
-                    ? edge with
-                    {
-                        Targets = [.. edge.Targets.Select(t => _hostingWorkloadById.GetValueOrDefault(t, t))],
-                    }
-                    : edge
-            );
+            _hosts.AddEdge(repository, RedirectToHostingWorkloads(edge));
         }
 
         // A program's unresolved addresses are dropped if another repository runs it, because they are resolved again there.
@@ -183,20 +173,23 @@ internal sealed class MergedGraphBuilder
                 ? _code.FindHostingWorkloadId($"{repository}/{u.From}") is null
                 : !_hostingWorkloadById.ContainsKey(u.From)
         );
-        _graph.AddEndpointCounts(
-            target.Coverage with
-            {
-                Endpoints = Math.Max(
-                    target.Coverage.EndpointsResolved,
-                    target.Coverage.Endpoints - unlinkedByIsKept[false].Count(u => !u.IsProject)
-                ),
-            }
-        );
+        var droppedEndpointCount = unlinkedByIsKept[false].Count(u => !u.IsProject);
+        var endpointCount = Math.Max(target.Coverage.EndpointsResolved, target.Coverage.Endpoints - droppedEndpointCount);
+        _graph.AddEndpointCounts(target.Coverage with { Endpoints = endpointCount });
         foreach (var call in unlinkedByIsKept[true])
         {
             _graph.AddUnlinkedEndpoint(call);
         }
     }
+
+    /// <summary>Replaces each program that the edge points to with the workload that runs it in another repository, if any.</summary>
+    private Dependency RedirectToHostingWorkloads(Dependency edge) =>
+        edge.Targets.Any(_hostingWorkloadById.ContainsKey)
+            ? edge with
+            {
+                Targets = [.. edge.Targets.Select(t => _hostingWorkloadById.GetValueOrDefault(t, t))],
+            }
+            : edge;
 
     /// <summary>
     /// Links routes to ingress controllers. A class without a provider is assumed to be served by the platform.
@@ -236,7 +229,9 @@ internal sealed class MergedGraphBuilder
     private IEnumerable<(string Repository, SharedName Need)> GetRequiredNames(SharedNameKind kind) =>
         _fragments.SelectMany(f => f.Body.Needs.Where(n => n.Kind == kind), (f, n) => (f.Head.Repository, n));
 
-    /// <summary>Adds an edge of unknown strength for each catalog dependency that no address already shows.</summary>
+    /// <summary>
+    /// Adds an edge of unknown strength for each dependency in a Backstage catalog, unless an address already revealed it.
+    /// </summary>
     private void AddCatalogEdges()
     {
         var called = new Lazy<HashSet<(string, string)>>(() =>
@@ -277,7 +272,10 @@ internal sealed class MergedGraphBuilder
         }
     }
 
-    /// <summary>Returns the entry points, without inferred roots that another repository's entry point reaches.</summary>
+    /// <summary>
+    /// Returns the entry points. A component that counted as an entry point only because nothing in its repository calls it is
+    /// left out if an entry point of another repository reaches it.
+    /// </summary>
     private ImmutableArray<EntryPoint> GetEntryPoints(IReadOnlySet<string>? analyzedRepositories)
     {
         var called = _graph

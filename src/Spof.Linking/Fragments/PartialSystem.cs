@@ -16,7 +16,10 @@ public sealed class PartialSystem
     /// </summary>
     public SystemModel System { get; }
 
-    /// <summary>Creates the repository's fragment. Source locations get the repository name later, when it is stored.</summary>
+    /// <summary>
+    /// Creates the fragment of the repository: the model that is stored and later merged with those of other repositories. File
+    /// paths are prefixed with the repository name only when it is stored.
+    /// </summary>
     /// <param name="head">The identity of the repository.</param>
     /// <param name="findings">The findings from the analysis of <see cref="System"/>.</param>
     /// <param name="findingsWithAcceptances">The same findings with their risk acceptances applied.</param>
@@ -39,7 +42,7 @@ public sealed class PartialSystem
             t => new FragmentIdQualifier(
                 name,
                 _analyzedTargets.Length == 1 ? name : $"{name}/{t.Target.Id}",
-                !t.Target.EffectivePlatform.RunsInCluster
+                hasOwnHosts: !t.Target.EffectivePlatform.RunsInCluster
             )
         );
         var entities = new BackstageEntityMap(catalog, [.. _analyzedTargets.Select(t => t.Target)], System.Projects);
@@ -229,27 +232,32 @@ public sealed class PartialSystem
     private SharedCode CreateSharedCode(CodeProject project, FragmentIdQualifier ids)
     {
         var closure = new ProjectReferenceGraph(System.Projects).GetProjectAndReferences(project).ToArray();
-        var configuration = new EffectiveConfiguration(closure.Reverse().SelectMany(p => p.Configuration), null, _environment);
-        var needs = new EntryDependencyResolver(project);
-        return new(
-            ids.QualifyCodeId(project.Id),
-            [
-                .. from dependency in closure.SelectMany(p => p.Dependencies).Select(needs.Apply)
-                let address = DaprEdges.IsDaprCall(dependency) ? new() : configuration.SelectConfiguredAddress(dependency.Address)
-                let setting = configuration.FindAddressSetting(address)
-                where dependency is { Phase: not 0, Evidence.IsEmpty: false }
-                select new SharedCodeDependency(
-                    dependency.Name,
-                    GetAddressKey(address),
-                    setting?.Endpoints ?? address.Endpoints,
-                    dependency.Technology,
-                    GetCallStrength(dependency),
-                    dependency.Phase,
-                    [dependency.Evidence[0], .. setting?.Evidence ?? []]
-                ),
-            ],
-            [.. closure.SelectMany(p => p.Packages).Select(id => id.ToLowerInvariant()).Distinct().Order(StringComparer.Ordinal)]
+        var configuration = new EffectiveConfiguration(
+            closure.Reverse().SelectMany(p => p.Configuration),
+            container: null,
+            _environment
         );
+        var entryDependencyResolver = new EntryDependencyResolver(project);
+        var calls =
+            from dependency in closure.SelectMany(p => p.Dependencies).Select(entryDependencyResolver.Apply)
+            let address = DaprEdges.IsDaprCall(dependency) ? new() : configuration.SelectConfiguredAddress(dependency.Address)
+            let setting = configuration.FindAddressSetting(address)
+            where dependency is { Phase: not 0, Evidence.IsEmpty: false }
+            select new SharedCodeDependency(
+                dependency.Name,
+                GetAddressKey(address),
+                setting?.Endpoints ?? address.Endpoints,
+                dependency.Technology,
+                GetCallStrength(dependency),
+                dependency.Phase,
+                [dependency.Evidence[0], .. setting?.Evidence ?? []]
+            );
+        var packageIds = closure
+            .SelectMany(p => p.Packages)
+            .Select(id => id.ToLowerInvariant())
+            .Distinct()
+            .Order(StringComparer.Ordinal);
+        return new(ids.QualifyCodeId(project.Id), [.. calls], [.. packageIds]);
     }
 
     private static string? GetAddressKey(CodeAddress address) =>

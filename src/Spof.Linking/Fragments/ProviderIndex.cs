@@ -7,16 +7,16 @@ internal sealed record NameProvider(string Repository, SharedName Name)
     public JoinRule? Rule { get; init; }
 
     /// <summary>The evidence for the match: the rule, if any, and the declaration of the name.</summary>
-    public Evidence[] Evidence =>
-        [
-            .. Rule is null
-                ? (Evidence[])[]
-                : [new(EvidenceLayer.Config, Rule.At, $"joins: {Rule.NeededNamePattern} → {Rule.Provider}")],
-            Name.At with
-            {
-                How = EvidenceCertainty.Resolved,
-            },
-        ];
+    public Evidence[] Evidence
+    {
+        get
+        {
+            var declaration = Name.At with { How = EvidenceCertainty.Resolved };
+            return Rule is null
+                ? [declaration]
+                : [new(EvidenceLayer.Config, Rule.At, $"joins: {Rule.NeededNamePattern} → {Rule.Provider}"), declaration];
+        }
+    }
 }
 
 /// <summary>
@@ -79,22 +79,26 @@ internal sealed class ProviderIndex
     }
 
     /// <summary>A remark for each <c>org.yml</c> rule that matched nothing. Valid only after all names are resolved.</summary>
-    public IEnumerable<SettingRemark> UnmatchedRuleRemarks =>
-        _settings
-            .Joins.Except(_usedRules)
-            .Select(rule => new SettingRemark(
-                rule.At,
-                !_namespaceByRepository.ContainsKey(rule.Provider)
-                    ? $"there is no repository '{rule.Provider}'"
-                    : $"the join of '{rule.NeededNamePattern}' has no effect: no repository needs it, one already provides it, or '{rule.Provider}' provides no match"
-            ))
-            .Concat(
-                _settings
-                    .Namespaces.Where(rule =>
-                        !_namespaceByRepository.Keys.Any(name => IdPattern.Matches(rule.RepositoryPattern, name))
-                    )
-                    .Select(rule => new SettingRemark(rule.At, $"no repository is named '{rule.RepositoryPattern}'"))
-            );
+    public IEnumerable<SettingRemark> UnmatchedRuleRemarks
+    {
+        get
+        {
+            var joinRemarks = _settings
+                .Joins.Except(_usedRules)
+                .Select(rule => new SettingRemark(rule.At, DescribeUnusedJoin(rule)));
+            var namespaceRemarks = _settings
+                .Namespaces.Where(rule =>
+                    !_namespaceByRepository.Keys.Any(name => IdPattern.Matches(rule.RepositoryPattern, name))
+                )
+                .Select(rule => new SettingRemark(rule.At, $"no repository is named '{rule.RepositoryPattern}'"));
+            return joinRemarks.Concat(namespaceRemarks);
+        }
+    }
+
+    private string DescribeUnusedJoin(JoinRule rule) =>
+        !_namespaceByRepository.ContainsKey(rule.Provider)
+            ? $"there is no repository '{rule.Provider}'"
+            : $"the join of '{rule.NeededNamePattern}' has no effect: no repository needs it, one already provides it, or '{rule.Provider}' provides no match";
 
     /// <summary>Returns the kind under which a name is indexed. Hosts, databases and routes are all indexed as hosts.</summary>
     public static SharedNameKind GetLookupKind(SharedNameKind kind) =>
@@ -136,14 +140,15 @@ internal sealed class ProviderIndex
         Func<NameProvider[], NameProvider[]> filter
     )
     {
-        // A Compose service name is local to its project. Only a rule can specify that another project shares its network.
+        // A host name without a dot is a Compose service, which only its own repository can resolve. Another repository can
+        // provide it only through a rule in org.yml.
         var isLocal = GetLookupKind(kind) == SharedNameKind.Host && !name.Contains('.');
-        var same = _byName[(GetLookupKind(kind), name)];
-        var named = filter([
-            .. (same.Any() ? same : FindWildcardMatches(kind, name))
-                .Where(p => !isLocal || p.Repository == repository)
-                .DistinctBy(p => (p.Repository, p.Name.NodeId)),
-        ]);
+        var exactMatches = _byName[(GetLookupKind(kind), name)];
+        var candidates = exactMatches.Any() ? exactMatches : FindWildcardMatches(kind, name);
+        var visibleCandidates = candidates
+            .Where(p => !isLocal || p.Repository == repository)
+            .DistinctBy(p => (p.Repository, p.Name.NodeId));
+        var named = filter([.. visibleCandidates]);
         if (named.Length == 1)
         {
             return named;
@@ -158,9 +163,8 @@ internal sealed class ProviderIndex
                 MatchesRulePattern(rule.ProvidedName ?? name, kind, p.Name.Name)
                 || GetFirstLabel(p.Name.Name) == (rule.ProvidedName ?? GetFirstLabel(name))
             );
-            var selected = filter([
-                .. (similar.Length > 0 || rule.ProvidedName is not null ? similar : offered).DistinctBy(p => p.Name.NodeId),
-            ]);
+            var ruleCandidates = similar.Length > 0 || rule.ProvidedName is not null ? similar : offered;
+            var selected = filter([.. ruleCandidates.DistinctBy(p => p.Name.NodeId)]);
             if (selected.Length > 0)
             {
                 _usedRules.Add(rule);

@@ -2,7 +2,7 @@ using Spof.Text;
 
 namespace Spof.Linking;
 
-/// <summary>Creates components for hosts outside the target on demand.</summary>
+/// <summary>Creates components on demand for hosts that the deployment does not declare.</summary>
 internal static class ExternalHosts
 {
     /// <summary>
@@ -40,14 +40,8 @@ internal static class ExternalHosts
         {
             var address = new EndpointAddress(host);
             var classification = HostClassifier.Classify(host, HostClassifierOptions.Empty);
-            AddHost(
-                graph,
-                address,
-                null,
-                at,
-                InferComponentKind(address, null, classification.Class) ?? ComponentKind.ThirdParty,
-                classification
-            );
+            var kind = InferComponentKind(address, technology: null, classification.Class) ?? ComponentKind.ThirdParty;
+            AddHost(graph, address, technology: null, at, kind, classification);
         }
 
         return id;

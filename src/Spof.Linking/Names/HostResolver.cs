@@ -2,7 +2,10 @@ using System.IO.Enumeration;
 
 namespace Spof.Linking;
 
-/// <summary>Resolves host names to the components of one target.</summary>
+/// <summary>
+/// Resolves host names to the components of one deployment. A scope is the area in which a short name is valid, such as a
+/// Kubernetes namespace.
+/// </summary>
 internal sealed class HostResolver
 {
     private readonly TargetGraph _graph;
@@ -60,12 +63,8 @@ internal sealed class HostResolver
             return id;
         }
 
-        if (
-            _patterns[host.Split('.')[0]]
-                .Concat(_patterns["*"])
-                .FirstOrDefault(p => FileSystemName.MatchesSimpleExpression(p, host)) is
-            { } pattern
-        )
+        var candidatePatterns = _patterns[host.Split('.')[0]].Concat(_patterns["*"]);
+        if (candidatePatterns.FirstOrDefault(p => FileSystemName.MatchesSimpleExpression(p, host)) is { } pattern)
         {
             return _byQualifiedName.GetValueOrDefault(pattern);
         }
@@ -75,6 +74,7 @@ internal sealed class HostResolver
             return null;
         }
 
+        // The forms are "service", "service.namespace" or "pod.service", and "pod.service.namespace".
         var parts = WithoutClusterDomain(host).Split('.');
         return parts.Length switch
         {
@@ -184,15 +184,15 @@ internal sealed class HostResolver
         }
 
         // Remove an alias before following it, so that a circular alias resolves to null.
-        if (
-            !_pendingAliases.Remove(key, out var alias)
-            || (
-                Find(alias.ExternalAddress!.Host, alias.Scope)
-                ?? _graph.ExternalConnections?.GetOrAddRequiredHost(alias.ExternalAddress, new(alias.Id, alias.Scope), alias.At)
-                ?? ExternalHosts.GetOrAdd(_graph, alias.ExternalAddress, null, alias.At)
-            )
-                is not { } target
-        )
+        if (!_pendingAliases.Remove(key, out var alias))
+        {
+            return null;
+        }
+
+        var target = Find(alias.ExternalAddress!.Host, alias.Scope)
+            ?? _graph.ExternalConnections?.GetOrAddRequiredHost(alias.ExternalAddress, new(alias.Id, alias.Scope), alias.At)
+            ?? ExternalHosts.GetOrAdd(_graph, alias.ExternalAddress, technology: null, alias.At);
+        if (target is null)
         {
             return null;
         }

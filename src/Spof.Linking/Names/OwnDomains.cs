@@ -39,7 +39,7 @@ internal sealed class OwnDomains
         return new(served, code.InternalDomains);
     }
 
-    /// <summary>Returns true if a host belongs to the user. A known third-party host does only if it is configured so.</summary>
+    /// <summary>Returns true if the user owns a host. A well-known third-party host counts only if configured as internal.</summary>
     public bool Contains(string host)
     {
         var name = HostClassifier.Normalize(host);

@@ -44,7 +44,7 @@ internal sealed class ProjectMatcher
                 .Select(all => all[0].At),
         ];
         _byFolder = _deployables.ToLookup(p => GetFolder(p.Path), StringComparer.Ordinal);
-        // The handler of a function may name a library.
+        // A serverless function, such as an AWS Lambda, can have its handler in a class library.
         _byAssembly = _deployables
             .Concat(projects.Where(p => p.Kind == ProjectKind.Library && targets.Any(t => t.IsCloud)))
             .ToLookup(p => p.AssemblyName, StringComparer.OrdinalIgnoreCase);
@@ -131,7 +131,10 @@ internal sealed class ProjectMatcher
         );
     }
 
-    /// <summary>Returns each run of consecutive words in a resource name, from longest to shortest and from right to left.</summary>
+    /// <summary>
+    /// Returns each sequence of adjacent words in a resource name, longest first and from right to left. For example,
+    /// <c>app-orders</c> gives <c>apporders</c>, <c>orders</c> and <c>app</c>.
+    /// </summary>
     private static IEnumerable<string> GetNameParts(string resourceName)
     {
         var words = resourceName.Split('-', '_', '.', '/').Take(MaxResourceNameWords).ToArray();

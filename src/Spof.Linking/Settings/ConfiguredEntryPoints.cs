@@ -33,10 +33,8 @@ internal static class ConfiguredEntryPoints
             var matched = false;
             for (var i = 0; i < result.Count; i++)
             {
-                if (
-                    selection.Entries.Contains(result[i].Id)
-                    && (setting.Path is null || IdPattern.Matches(setting.Path, GetPath(result[i])))
-                )
+                var isSelected = selection.Entries.Contains(result[i].Id);
+                if (isSelected && (setting.Path is null || IdPattern.Matches(setting.Path, GetPath(result[i]))))
                 {
                     matched = true;
                     result[i] = result[i] with
@@ -74,9 +72,11 @@ internal static class ConfiguredEntryPoints
                 );
             }
 
-            foreach (
-                var entry in result.Where(e => !matched && setting.Path is not null && selection.Entries.Contains(e.Id)).ToArray()
-            )
+            // A path that matches no entry point may still match an HTTP route inside the program that serves one.
+            var entryPointsToSearch = result
+                .Where(e => !matched && setting.Path is not null && selection.Entries.Contains(e.Id))
+                .ToArray();
+            foreach (var entry in entryPointsToSearch)
             {
                 if (
                     RouteGroupSplitter.FindServingProgram(graph, entry) is { } program

@@ -85,11 +85,8 @@ internal sealed class SettingMatcher
             var missing = new[] { link.From, link.To }.FirstOrDefault(end => !IsMatched(link.At, end));
             if (missing is not null)
             {
-                yield return CreateNoMatchRemark(
-                    link.At,
-                    $"'links' {(missing == link.From ? "from" : "to")} '{missing}'",
-                    missing
-                );
+                var direction = missing == link.From ? "from" : "to";
+                yield return CreateNoMatchRemark(link.At, $"'links' {direction} '{missing}'", missing);
             }
         }
 

@@ -65,9 +65,9 @@ internal sealed class SettingsOverlay(SpofSettings settings)
                     }
                     : d;
             });
-            foreach (
-                var missing in from.SelectMany(_ => to, (f, t) => (From: f, To: t)).Where(pair => !existingLinks.Contains(pair))
-            )
+            var requestedLinks = from.SelectMany(_ => to, (f, t) => (From: f, To: t));
+            var missingLinks = requestedLinks.Where(pair => !existingLinks.Contains(pair));
+            foreach (var missing in missingLinks)
             {
                 graph.AddDependency(
                     new Dependency
@@ -111,7 +111,7 @@ internal sealed class SettingsOverlay(SpofSettings settings)
     {
         foreach (var (id, node) in fallbacks.Where(f => f.Value.Fallback != FallbackKind.None))
         {
-            // Another entry can ignore the node, which removes it from the graph.
+            // The component may be gone: another 'nodes' setting can ignore it, which removes it from the graph.
             _idsWithFallback.UnionWith((graph.FindComponent(id)?.Aliases ?? []).Prepend(id));
         }
 

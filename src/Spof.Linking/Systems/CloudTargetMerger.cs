@@ -1,12 +1,16 @@
 namespace Spof.Linking;
 
-/// <summary>Merges each cloud infrastructure target into the targets that refer to it or run in its cluster.</summary>
+/// <summary>
+/// Merges each deployment that declares cloud infrastructure into the deployments that refer to its resources or run in its
+/// Kubernetes cluster, so that they are analyzed together.
+/// </summary>
 internal static class CloudTargetMerger
 {
     public static ImmutableArray<TargetDeclaration> MergeCloudTargets(ImmutableArray<TargetDeclaration> all)
     {
         var targets = all.ToList();
-        foreach (var cloud in all.Where(t => t is { IsCloud: true, IsVariant: false }).OrderBy(HasContainers))
+        var cloudTargets = all.Where(t => t is { IsCloud: true, IsVariant: false }).OrderBy(HasContainers);
+        foreach (var cloud in cloudTargets)
         {
             var cloudTarget = targets.Find(t => t.Id == cloud.Id)!;
             var others = targets.FindAll(t =>
@@ -30,11 +34,12 @@ internal static class CloudTargetMerger
     private static bool IsCluster(WorkloadDeclaration workload) =>
         workload is { Kind: ComponentKind.Node, Technology: "Kubernetes" };
 
-    private static FolderPurpose GetPurpose(TargetDeclaration target) =>
-        NonProductFolders.GetPurpose(target.RenderedFrom.FirstOrDefault(target.Workloads[0].At.At.Path)) is var purpose
-        && purpose == FolderPurpose.Tool
-            ? FolderPurpose.Product
-            : purpose;
+    private static FolderPurpose GetPurpose(TargetDeclaration target)
+    {
+        var path = target.RenderedFrom.FirstOrDefault(target.Workloads[0].At.At.Path);
+        var purpose = NonProductFolders.GetPurpose(path);
+        return purpose == FolderPurpose.Tool ? FolderPurpose.Product : purpose;
+    }
 
     /// <summary>
     /// Returns true if a target uses a cloud target. A cloud target that has only stores is assumed to serve the Kubernetes

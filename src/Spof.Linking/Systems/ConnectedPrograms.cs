@@ -22,10 +22,11 @@ internal static class ConnectedPrograms
         var called = combinedTarget
             .Dependencies.SelectMany(d => d.Targets, (d, to) => (From: GetProgramId(d.From), To: GetProgramId(to)))
             .ToLookup(d => d.From, d => d.To, StringComparer.Ordinal);
+        // An undirected graph between programs and what they share, such as a solution or an AppHost.
         var connections = programs
-            .SelectMany(GetConnectionKeys, (p, tie) => (p.Id, Tie: tie))
-            .SelectMany(t => new[] { t, (Id: t.Tie, Tie: t.Id) })
-            .ToLookup(t => t.Id, t => t.Tie, StringComparer.Ordinal);
+            .SelectMany(GetConnectionKeys, (program, key) => (From: program.Id, To: key))
+            .SelectMany(edge => new[] { edge, (From: edge.To, To: edge.From) })
+            .ToLookup(edge => edge.From, edge => edge.To, StringComparer.Ordinal);
 
         var systems = new List<CodeProject[]>();
         var visited = new HashSet<string>(StringComparer.Ordinal);
@@ -62,6 +63,7 @@ internal static class ConnectedPrograms
                 ];
             }
 
+            // A program without a solution is grouped by its top-level folder. If no program has a solution, all share the key "".
             var defaultSolution = hasSolutions ? "in " + program.Path.Split('/')[0] : "";
             return
             [

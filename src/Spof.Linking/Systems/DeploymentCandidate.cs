@@ -7,9 +7,21 @@ internal sealed class DeploymentCandidate
 
     private readonly string _baseTargetId;
     private readonly HashSet<string> _serviceNames;
-    private readonly HashSet<(string Project, int? Least)> _instances;
+    private readonly HashSet<(string Project, int? MinInstances)> _instances;
     private readonly bool _isTaggedForOtherEnvironment;
-    private readonly (FolderPurpose Purpose, bool RunsNoService, bool IsLocal, int Standing, int Distance, bool IsVariant) _rank;
+
+    /// <summary>
+    /// The sort key of the deployment. The fields are compared in order, and a lower value is closer to production.
+    /// <c>EnvironmentDistance</c> is -1 if a folder or the variant is named after the requested environment.
+    /// </summary>
+    private readonly (
+        FolderPurpose Purpose,
+        bool RunsNoService,
+        bool IsLocal,
+        int FormatRank,
+        int EnvironmentDistance,
+        bool IsVariant
+    ) _rank;
 
     /// <summary>Classifies and ranks a target.</summary>
     /// <param name="target">A target that has at least one workload.</param>
@@ -129,13 +141,13 @@ internal sealed class DeploymentCandidate
             if (other._isTaggedForOtherEnvironment && Target.Kind.RunsInCluster)
             {
                 return HasProductionProjects
-                    && _rank.Distance <= 0
+                    && _rank.EnvironmentDistance <= 0
                     && (other.Projects.IsEmpty || HasSharedProjectOrSolution(other));
             }
 
             if (Target.Kind.RunsInCluster && other.Target.IsCloud)
             {
-                return _rank.Distance <= other._rank.Distance && HasAllProgramsOf(other);
+                return _rank.EnvironmentDistance <= other._rank.EnvironmentDistance && HasAllProgramsOf(other);
             }
 
             if (Target.IsCloud && other.IsLocal)
@@ -168,12 +180,13 @@ internal sealed class DeploymentCandidate
     }
 
     /// <summary>
-    /// Returns the unread format that deploys this local target's programs to production, or null. Formats such as Terraform may
-    /// only create the machine that runs Compose, so they count only if the services are marked as Development.
+    /// For a deployment that runs locally, returns the format (such as Helm) of files that could not be read but probably deploy
+    /// the same programs to production, or null. Formats such as Terraform may only create the machine that runs Compose, so
+    /// they count only if the services are marked as Development.
     /// </summary>
     public string? FindUnreadProductionFormat(IEnumerable<Gap> gaps)
     {
-        if (!IsLocal || !HasProductionProjects || _rank.Distance < 0)
+        if (!IsLocal || !HasProductionProjects || _rank.EnvironmentDistance < 0)
         {
             return null;
         }
@@ -187,12 +200,12 @@ internal sealed class DeploymentCandidate
         return formats.Length > 0 && IsInDevelopment ? formats[0] : null;
     }
 
-    private bool IsInDevelopment =>
-        _rank.Standing > 0
-        || Target
+    private bool IsInDevelopment => _rank.FormatRank > 0 || CountDevelopmentContainers() * 2 > Projects.Length;
+
+    private int CountDevelopmentContainers() =>
+        Target
             .Workloads.SelectMany(w => w.Containers)
-            .Count(c => new EffectiveConfiguration([], c, null).Environment == "Development") * 2
-            > Projects.Length;
+            .Count(c => new EffectiveConfiguration([], c, null).Environment == "Development");
 
     private bool IsOnManagedPlatform =>
         Target.Workloads.Any(w => w is { Containers.IsEmpty: false, Cloud.IsVirtualMachine: false });

@@ -6,6 +6,7 @@ namespace Spof.Linking;
 /// </summary>
 internal sealed class TargetSelection
 {
+    /// <summary>The most production-like purpose found in the repository. For example, it is Example if there are only samples.</summary>
     private readonly FolderPurpose _purpose;
     private readonly HashSet<string> _runningProjectPaths;
     private readonly HashSet<string> _analyzedFolders;
@@ -108,15 +109,17 @@ internal sealed class TargetSelection
     }
 
     /// <summary>
-    /// Returns the deployments that no other is preferred over. A non-local one is dropped only for a deployment that is itself
-    /// kept.
+    /// Returns the deployments that no other deployment is preferred over. A deployment that does not run on a developer's machine
+    /// is dropped only if no third deployment is preferred over the one that replaces it.
     /// </summary>
-    private static DeploymentCandidate[] SelectClosestToProduction(DeploymentCandidate[] deployments) =>
-        Array.FindAll(deployments, deployment =>
-            !deployments.Any(f =>
-                f.IsPreferredOver(deployment) && (deployment.IsLocal || !deployments.Any(better => better.IsPreferredOver(f)))
-            )
-        );
+    private static DeploymentCandidate[] SelectClosestToProduction(DeploymentCandidate[] deployments)
+    {
+        return Array.FindAll(deployments, deployment => !deployments.Any(rival => Replaces(rival, deployment)));
+
+        bool Replaces(DeploymentCandidate rival, DeploymentCandidate deployment) =>
+            rival.IsPreferredOver(deployment)
+            && (deployment.IsLocal || !deployments.Any(better => better.IsPreferredOver(rival)));
+    }
 
     /// <summary>
     /// Returns true for a target that runs only operations tools, or only local dependencies for development or tests.

@@ -1,6 +1,9 @@
 namespace Spof.Linking;
 
-/// <summary>Compares the instance counts of the variants that are not analyzed with those of the analyzed targets.</summary>
+/// <summary>
+/// Compares the instance counts of the analyzed deployments with those of their variants that are not analyzed, such as the
+/// overlay or values file of another environment.
+/// </summary>
 internal static class VariantComparison
 {
     public static ImmutableArray<Variant> Compare(

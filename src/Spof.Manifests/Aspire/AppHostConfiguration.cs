@@ -145,23 +145,24 @@ internal sealed class AppHostConfiguration
 
     private void AddFile(string name)
     {
-        if (
-            RepositoryPath.Resolve(_folder, name) is { } wanted
-            && _evaluation.OpenFile(
-                _evaluation
-                    .Files.GetPathsInFolder(RepositoryPath.GetFolder(wanted))
-                    .FirstOrDefault(path => path.Equals(wanted, StringComparison.OrdinalIgnoreCase))
-            )
-                is { } file
-        )
+        if (RepositoryPath.Resolve(_folder, name) is not { } requestedPath)
         {
-            _evaluation.RunIsolated(file.Start, () =>
-                AddFlattened(
-                    "",
-                    _evaluation.Budget.SpendOnTraversal(YamlValueConverter.Default.ToValue(CloudDeployment.ParseDocument(file)))
-                )
-            );
+            return;
         }
+
+        var actualPath = _evaluation
+            .Files.GetPathsInFolder(RepositoryPath.GetFolder(requestedPath))
+            .FirstOrDefault(path => path.Equals(requestedPath, StringComparison.OrdinalIgnoreCase));
+        if (_evaluation.OpenFile(actualPath) is not { } file)
+        {
+            return;
+        }
+
+        _evaluation.RunIsolated(file.Start, () =>
+        {
+            var settings = YamlValueConverter.Default.ToValue(CloudDeployment.ParseDocument(file));
+            AddFlattened("", _evaluation.Budget.SpendOnTraversal(settings));
+        });
     }
 
     private static string CombineKey(string path, string key) => path == "" ? key : $"{path}:{key}";
@@ -186,20 +187,33 @@ internal sealed class AppHostConfiguration
             {
                 [] => BaseClassLibraryEmulator.ParseScalar(GetValue(path), type),
                 ["0", ..] items => Value.CreateList(items.Select(item => Bind(CombineKey(path, item), type, program))),
-                var keys
-                    when type is not null
-                        && keys.Exists(key =>
-                            type.GetMembersByName(Capitalize(key)).Any() || _values.ContainsKey(CombineKey(path, key))
-                        ) => new InterpretedObject(type.Name) { DeclaredType = type }.InitializeMembers(
-                    keys.Select(key =>
-                        (Capitalize(key), Bind(CombineKey(path, key), program.GetPropertyType(type, Capitalize(key)), program))
-                    )
+                var keys when type is not null && HasPropertyOrScalarKey(path, keys, type) => BindObject(
+                    path,
+                    keys,
+                    type,
+                    program
                 ),
                 var keys => new InterpretedObject(CollectionEmulator.DictionaryTypeName).InitializeMembers(
                     keys.Select(key => (key, Bind(CombineKey(path, key), type, program)))
                 ),
             }
         );
+
+    private bool HasPropertyOrScalarKey(string path, List<string> keys, InterpretedType type) =>
+        keys.Exists(key => type.GetMembersByName(Capitalize(key)).Any() || _values.ContainsKey(CombineKey(path, key)));
+
+    private Value BindObject(string path, List<string> keys, InterpretedType type, CSharpInterpreter interpreter)
+    {
+        var instance = new InterpretedObject(type.Name) { DeclaredType = type };
+        return instance.InitializeMembers(keys.Select(BindProperty));
+
+        (string, Value) BindProperty(string key)
+        {
+            var propertyName = Capitalize(key);
+            var propertyType = interpreter.GetPropertyType(type, propertyName);
+            return (propertyName, Bind(CombineKey(path, key), propertyType, interpreter));
+        }
+    }
 
     private static string Capitalize(string key) => key is [var first, .. var rest] ? char.ToUpperInvariant(first) + rest : key;
 
@@ -210,13 +224,11 @@ internal sealed class AppHostConfiguration
             _values[path] = value with { Data = value.Data is bool flag ? $"{flag}" : text };
         }
 
-        foreach (
-            var (key, part) in value
-                .Entries.Select(e => (e.Key, e.Value))
-                .Concat(value.Items.Select((item, index) => ($"{index}", item)))
-        )
+        var properties = value.Entries.Select(e => (e.Key, e.Value));
+        var indexedItems = value.Items.Select((item, index) => ($"{index}", item));
+        foreach (var (key, child) in properties.Concat(indexedItems))
         {
-            AddFlattened(CombineKey(path, key), part);
+            AddFlattened(CombineKey(path, key), child);
         }
     }
 }

@@ -60,13 +60,12 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
             _deferred.ToList().ForEach(step => Program.Branches.EvaluateConditional(step.Condition, step.Run, () => Value.Null));
         });
         Evaluation.Budget.Resume();
-        if (
-            Host.Source.Types.FirstOrDefault(type =>
-                type.AllBaseTypeNames.Contains("InfrastructureResolver")
-                && GetRedundancySettingRegex().IsMatch(string.Concat(type.Declarations))
-            ) is
-            { } resolver
-        )
+        // A custom InfrastructureResolver can change the redundancy settings of any Azure resource.
+        var resolver = Host.Source.Types.FirstOrDefault(type =>
+            type.AllBaseTypeNames.Contains("InfrastructureResolver")
+            && GetRedundancySettingRegex().IsMatch(string.Concat(type.Declarations))
+        );
+        if (resolver is not null)
         {
             Resources
                 .FindAll(r => r.Kind == ResourceKind.Cloud)
@@ -278,11 +277,9 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
                     call[1].Text?.AsSpan().ContainsAny("=:") == true
                         ? call[1]
                         : Configuration.GetValue(ConfigurationKey.ConnectionStringsPrefix + resource.Name);
-                resource.Given = SettingFactory
-                    .Create("Url", Evaluation.Symbols.GetDisplayName(text.Text), [])
-                    .Endpoints.Any(e => !SingleHostChecks.IsLocalOrPlaceholder(e.Host))
-                    ? text
-                    : Value.Null;
+                var endpoints = SettingFactory.Create("Url", Evaluation.Symbols.GetDisplayName(text.Text), []).Endpoints;
+                var hasRemoteHost = endpoints.Any(e => !SingleHostChecks.IsLocalOrPlaceholder(e.Host));
+                resource.Given = hasRemoteHost ? text : Value.Null;
                 break;
             case "AddExternalService":
                 resource.Given = Program.ConvertToText(call[1]) is { Unknown: null } url ? url : Value.Null;
@@ -340,27 +337,23 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
                 return argumentName == "secret";
             }
 
+            // The third positional argument of AddParameter is publishValueAsDefault, not secret.
             return position != 2 || call.Name != "AddParameter";
         }
     }
 
     /// <summary>Assigns a shared storage account to an Azure Functions project that has no host storage.</summary>
-    private Value WithHostStorage(AppResource functions) =>
-        !functions.Environment[ResourceBuilderCallHandler.HostStorageVariableName].IsNull
-            ? Value.Null
-            : functions.Invoke(
-                new(
-                    nameof(WithHostStorage),
-                    functions.At,
-                    (
-                        null,
-                        new(
-                            FindResource("funcstorage")
-                                ?? AddResource(new("AddAzureStorage", functions.At, (null, "funcstorage")))
-                        )
-                    )
-                )
-            )!;
+    private Value WithHostStorage(AppResource functions)
+    {
+        if (!functions.Environment[ResourceBuilderCallHandler.HostStorageVariableName].IsNull)
+        {
+            return Value.Null;
+        }
+
+        var storage = FindResource("funcstorage") ?? AddResource(new("AddAzureStorage", functions.At, (null, "funcstorage")));
+        var call = new InterpretedCall(nameof(WithHostStorage), functions.At, (null, new(storage)));
+        return functions.Invoke(call)!;
+    }
 
     /// <summary>
     /// Adds a resource object that was passed to <c>AddResource</c>. <c>WithImage</c> later makes it a container.

@@ -26,11 +26,10 @@ internal sealed class AspireContainerMapper
     {
         (_model, _resource) = (model, resource);
         model.Evaluation.Budget.Spend(StepCostPerVariable * resource.Environment.Members.Count);
-        foreach (
-            var (key, value) in resource.Environment.Members.Where(variable =>
-                variable.Value.Data is not (null or InterpretedObject { IsEmptyPlaceholder: true })
-            )
-        )
+        var assignedVariables = resource.Environment.Members.Where(variable =>
+            variable.Value.Data is not (null or InterpretedObject { IsEmptyPlaceholder: true })
+        );
+        foreach (var (key, value) in assignedVariables)
         {
             var (name, text) = (ToDisplayText(key), ResolveText(value));
             _variables[name] = new(name, text.AsString, text.Unknown?.Reason, resource.ToEvidence(value.At, name));
@@ -225,17 +224,17 @@ internal sealed class AspireContainerMapper
     /// </summary>
     private Value ResolveText(Value value)
     {
-        var text = _model.Program.ConvertToText(
-            value.Unknown?.PossibleValues.Where(option => !option.IsNull).ToList() is [var only]
-                ? only
-                : MergeSameHostAlternatives(value)
+        var nonNullOptions = value.Unknown?.PossibleValues.Where(option => !option.IsNull).ToList();
+        var assumedValue = nonNullOptions is [var only] ? only : MergeSameHostAlternatives(value);
+        var text = _model.Program.ConvertToText(assumedValue);
+        // Removes the port placeholder together with its separator, as in "host:port", "host,port" and "Host=host;Port=port".
+        string[] portSeparators = [":", ",", ";Port="];
+        var withoutPort = portSeparators.Aggregate(text.AsString, (result, separator) =>
+            result.Replace(separator + ResourceBuilderCallHandler.PortPlaceholder, "", StringComparison.OrdinalIgnoreCase)
         );
-        var known = new[] { ":", ",", ";Port=" }.Aggregate(text.AsString, (rest, before) =>
-            rest.Replace(before + ResourceBuilderCallHandler.PortPlaceholder, "", StringComparison.OrdinalIgnoreCase)
-        );
-        return _model.Evaluation.Symbols.InferUnknownFromPlaceholders(known) with
+        return _model.Evaluation.Symbols.InferUnknownFromPlaceholders(withoutPort) with
         {
-            Data = _model.Evaluation.Symbols.ReplacePlaceholders(known, _ => UnknownPlaceholder),
+            Data = _model.Evaluation.Symbols.ReplacePlaceholders(withoutPort, _ => UnknownPlaceholder),
         };
     }
 

@@ -40,16 +40,19 @@ internal sealed class AspireFormat : IManifestFormat
     {
         var host = new AppHost(file, reading.Files);
         var isPublished = !EnvironmentNames.AreEquivalent(reading.Environment, Development);
-        foreach (var model in new[] { isPublished, false }.Distinct().Select(mode => CreateModel(host, reading, mode)))
+        bool[] publishModes = isPublished ? [true, false] : [false];
+        foreach (var isPublishMode in publishModes)
         {
+            var model = CreateModel(host, reading, isPublishMode);
             model.Build();
             model.IsPublishAware |= manifests.Any();
-            manifests
-                .Where(_ => model.IsPublishMode)
-                .ToList()
-                .ForEach(manifest =>
-                    model.Evaluation.RunIsolated(manifest.Start, () => AspireManifest.ReportMissingResources(manifest, model))
-                );
+            if (model.IsPublishMode)
+            {
+                foreach (var manifest in manifests)
+                {
+                    model.Evaluation.RunIsolated(manifest.Start, () => AspireManifest.ReportMissingResources(manifest, model));
+                }
+            }
             reading.AppHostConfigurationKeys.UnionWith(model.Configuration.RequestedKeys);
             AddTarget(model, isVariant: model.IsPublishMode != isPublished, reading);
         }
@@ -60,17 +63,14 @@ internal sealed class AspireFormat : IManifestFormat
     {
         var evaluation = new EvaluationContext(reading, new(), "Aspire", host.File.Start);
         evaluation.OpenFile(host.File.Path);
-        return new(
-            host,
-            evaluation,
-            new(
-                host.Folder,
-                isPublished ? reading.Environment : Development,
-                reading.ConfiguredDeployments.Parameters,
-                evaluation
-            ),
-            isPublished
+        var environment = isPublished ? reading.Environment : Development;
+        var configuration = new AppHostConfiguration(
+            host.Folder,
+            environment,
+            reading.ConfiguredDeployments.Parameters,
+            evaluation
         );
+        return new(host, evaluation, configuration, isPublished);
     }
 
     private static void AddTarget(AppModel model, bool isVariant, ManifestScanContext reading)
@@ -96,7 +96,8 @@ internal sealed class AspireFormat : IManifestFormat
             );
         }
 
-        // If a cluster or cloud target also runs programs, the AppHost's gaps count only if the AppHost is analyzed.
+        // A Kubernetes or cloud deployment that also runs programs may be analyzed instead of the AppHost. In that case, attach the
+        // gaps to the AppHost's target, so that they are reported only if that target is analyzed.
         var isSecondary =
             isVariant
             || reading.Targets.Exists(t =>

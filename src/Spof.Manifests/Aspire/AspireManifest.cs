@@ -16,13 +16,11 @@ internal static partial class AspireManifest
     /// <summary>Reports a gap for each project or container that is in the manifest but not in the AppHost's model.</summary>
     public static void ReportMissingResources(ManifestFile manifest, AppModel model)
     {
-        foreach (
-            var (name, resource) in ReadResources(manifest, model)
-                .Where(r =>
-                    GetResourceKind(r.Value) is ResourceKind.Project or ResourceKind.Container
-                    && model.FindResource(r.Key) is null
-                )
-        )
+        var missingResources = ReadResources(manifest, model)
+            .Where(r =>
+                GetResourceKind(r.Value) is ResourceKind.Project or ResourceKind.Container && model.FindResource(r.Key) is null
+            );
+        foreach (var (name, resource) in missingResources)
         {
             model.Evaluation.AddGap(
                 resource.At,
@@ -84,12 +82,11 @@ internal static partial class AspireManifest
         }
     }
 
-    private static ValueMap ReadResources(ManifestFile manifest, AppModel model) =>
-        model
-            .Evaluation.Budget.SpendOnTraversal(YamlValueConverter.Default.ToValue(CloudDeployment.ParseDocument(manifest)))[
-                "resources"
-            ]
-            .Entries;
+    private static ValueMap ReadResources(ManifestFile manifest, AppModel model)
+    {
+        var document = YamlValueConverter.Default.ToValue(CloudDeployment.ParseDocument(manifest));
+        return model.Evaluation.Budget.SpendOnTraversal(document)["resources"].Entries;
+    }
 
     private static ResourceKind GetResourceKind(Value resource) =>
         resource["type"].Text?.Split('.')[0] switch

@@ -12,18 +12,18 @@ internal static class AzureProvisioning
         resource.Members[nameof(resource.Infrastructure)] = new InterpretedObject(
             resource.Integration.ProvisioningClass
         ).InitializeMembers(("BicepIdentifier", resource.Name.Replace('-', '_')));
-        foreach (var steps in resource.Integration.ProvisioningDefaults.Select(setting => setting.Split('.', '=')))
+        foreach (var setting in resource.Integration.ProvisioningDefaults)
         {
-            steps[..^2].Aggregate(resource.Infrastructure, (parent, step) => parent.GetOrCreateMemberObject(step)).Members[
-                steps[^2]
-            ] = BaseClassLibraryEmulator.ParseScalar(steps[^1]);
+            // "Sku.Name=Basic" splits into the path of the owning object, the property name and the value.
+            var segments = setting.Split('.', '=');
+            var owner = segments[..^2].Aggregate(resource.Infrastructure, (parent, name) => parent.GetOrCreateMemberObject(name));
+            owner.Members[segments[^2]] = BaseClassLibraryEmulator.ParseScalar(segments[^1]);
         }
 
-        foreach (
-            var (name, list) in resource
-                .Infrastructure.Members.Where(m => m.Value.Data is InterpretedObject part && IsList(part))
-                .ToList()
-        )
+        var listMembers = resource
+            .Infrastructure.Members.Where(m => m.Value.Data is InterpretedObject member && IsList(member))
+            .ToList();
+        foreach (var (name, list) in listMembers)
         {
             resource.Infrastructure.Members[name] = Value.CreateList(((InterpretedObject)list.Data!).Members.Values);
         }
@@ -70,5 +70,6 @@ internal static class AzureProvisioning
             }
         );
 
+    /// <summary>Returns true if an object stands for a list, which stores its items as members named "0", "1" and so on.</summary>
     private static bool IsList(InterpretedObject instance) => instance.Members.ContainsKey("0");
 }

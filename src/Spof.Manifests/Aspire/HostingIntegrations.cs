@@ -57,7 +57,8 @@ internal static class HostingIntegrations
     private const string SqlServerConnectionString = "Server=*,1433";
     private const string RedisConnectionString = "*:6379";
 
-    private static readonly (string Methods, HostingIntegration Row)[] KnownIntegrations =
+    /// <summary>Each integration with the space-separated names of the methods that add it, without the "Add" prefix.</summary>
+    private static readonly (string Methods, HostingIntegration Integration)[] KnownIntegrations =
     [
         ("Project CSharpApp DotnetProject AzureFunctionsProject AWSLambdaFunction BlazorGateway", new(ResourceKind.Project)),
         ("Container Dockerfile DockerfileFactory DockerfileBuilder JavaContainer JavaContainerApp", new(ResourceKind.Container)),
@@ -227,7 +228,7 @@ internal static class HostingIntegrations
     ];
 
     private static readonly Dictionary<string, HostingIntegration> ByMethod = KnownIntegrations
-        .SelectMany(row => row.Methods.Split(' '), (row, method) => ("Add" + method, row.Row))
+        .SelectMany(row => row.Methods.Split(' '), (row, method) => ("Add" + method, row.Integration))
         .ToDictionary();
 
     /// <summary>Returns the integration for a method name such as <c>AddRedis</c>, or null if it is unknown.</summary>

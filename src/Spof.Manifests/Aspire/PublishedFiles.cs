@@ -39,8 +39,11 @@ internal sealed partial class PublishedFiles
         }
 
         // If several targets deploy the same resource, they are independent deployments.
-        var copies = found.SelectMany(one => one.Pairs).ToLookup(pair => pair.Resource);
-        foreach (var (target, pairs) in found.Where(one => one.Pairs.TrueForAll(pair => copies[pair.Resource].Count() == 1)))
+        var pairsByResource = found.SelectMany(candidate => candidate.Pairs).ToLookup(pair => pair.Resource);
+        var targetsWithoutOverlap = found.Where(candidate =>
+            candidate.Pairs.TrueForAll(pair => pairsByResource[pair.Resource].Count() == 1)
+        );
+        foreach (var (target, pairs) in targetsWithoutOverlap)
         {
             pairs.ForEach(pair => _workloadByResource[pair.Resource!] = pair.Workload);
             reading.Targets.Remove(target);

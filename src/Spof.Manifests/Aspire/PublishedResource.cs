@@ -123,10 +123,13 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
     /// <summary>Converts the resource to the cloud resource that is deployed for it, or returns null if there is none.</summary>
     public CloudResource? ToCloudResource()
     {
-        if (
-            NotDeployedReason is not null
-            || (resource.IsProgram ? publisher.CloudResourceType : resource.Integration.Type) is not { } type
-        )
+        if (NotDeployedReason is not null)
+        {
+            return null;
+        }
+
+        var type = resource.IsProgram ? publisher.CloudResourceType : resource.Integration.Type;
+        if (type is null)
         {
             return null;
         }
@@ -211,14 +214,17 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         number switch
         {
             { Unknown: null } when ushort.TryParse(number.Text, out var exact) => Count.FromExact(exact),
-            { Unknown: { PossibleValues: [_, ..] options } unknown }
-                when options.Select(option => ToCount(option.DefaultIfNull(1)).Min ?? 0).ToList() is var all => new(
-                all.Min() > 1 ? all.Min() : null,
-                all.Max(),
-                unknown.Reason
-            ),
+            { Unknown: { PossibleValues: [_, ..] options } unknown } => ToCountRange(options, unknown.Reason),
             _ => Count.CreateUnknown(number.Unknown?.Reason ?? "the number of replicas is not in the scanned files"),
         };
+
+    /// <summary>Returns the range of several possible replica counts. The minimum stays unknown unless each count exceeds 1.</summary>
+    private static Count ToCountRange(IEnumerable<Value> options, string reason)
+    {
+        var counts = options.Select(option => ToCount(option.DefaultIfNull(1)).Min ?? 0).ToList();
+        int? minimum = counts.Min() > 1 ? counts.Min() : null;
+        return new(minimum, counts.Max(), reason);
+    }
 
     private string? FindUnknownDeploymentReason(WorkloadDeclaration workload)
     {
@@ -279,13 +285,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             InstanceFix = CreateRedundancyRemedy(),
             Volumes = Container.CreateVolumes(VolumeKind),
             Placement = placement,
-            Repair = PublisherSettings
-                .FindByPath("Restart")
-                .DefaultIfNull(PublisherSettings.FindByPath("Deploy.RestartPolicy"))
-                .Data
-                is not (null or "no")
-                ? SelfHealingPolicy.OnExit
-                : publisher.RestartBehavior,
+            Repair = HasRestartPolicy() ? SelfHealingPolicy.OnExit : publisher.RestartBehavior,
             Update = (isCompose, isCluster) switch
             {
                 (true, _) => UpdateStyle.AllAtOnce,
@@ -300,6 +300,12 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
                 _ => RelocationPolicy.OnceHostIsGone,
             },
         };
+    }
+
+    private bool HasRestartPolicy()
+    {
+        var policy = PublisherSettings.FindByPath("Restart").DefaultIfNull(PublisherSettings.FindByPath("Deploy.RestartPolicy"));
+        return policy.Data is not (null or "no");
     }
 
     private WorkloadDeclaration AdaptCloudWorkload(WorkloadDeclaration workload)

@@ -54,11 +54,7 @@ internal sealed class ResourceBuilderCallHandler(AppModel model, AppResource res
             "GetOutput" or "GetSecretOutput" or "Host" or "HostName" => resource.Host,
             "Port" => PortPlaceholder,
             "GetConnectionProperty" => _interpreter.GetMember(ResourceValue, call[0].Text ?? ""),
-            var name
-                when call.IsPropertyRead
-                    && Array.Exists(["ConnectionString", "Uri", "Endpoint"], end =>
-                        name.EndsWith(end, StringComparison.Ordinal)
-                    ) => resource.ConnectionString,
+            _ when call.IsPropertyRead && IsAddressPropertyName(call.Name) => resource.ConnectionString,
             _ when call.IsPropertyRead => resource.CustomInstance is { } own
                 ? resource.Members.GetValueOrDefault(call.Name) ?? _interpreter.GetMember(new(own), call.Name)
                 : _interpreter.CreateUnknown($"'{call.Name}' of '{resource.Name}' is known only after deployment"),
@@ -67,6 +63,9 @@ internal sealed class ResourceBuilderCallHandler(AppModel model, AppResource res
                 ApplyFluentCall(),
             _ => Array.Exists(["Get", "Try", "Has", "Is", "Of", "Any", "Where"], MethodNameStartsWith) ? null : ApplyFluentCall(),
         };
+
+    private static bool IsAddressPropertyName(string name) =>
+        Array.Exists(["ConnectionString", "Uri", "Endpoint"], suffix => name.EndsWith(suffix, StringComparison.Ordinal));
 
     private bool MethodNameStartsWith(string start) => call.Name.StartsWith(start, StringComparison.Ordinal);
 
@@ -111,10 +110,11 @@ internal sealed class ResourceBuilderCallHandler(AppModel model, AppResource res
         if (!TryApplyConnectionCall() && !TryApplyWorkloadCall() && !TryApplyPublishingCall())
         {
             model.OnUnresolvedCall(ResourceValue, call);
-            if (
+            // "Scalar", the API reference UI, contains the keyword "Scal" but has nothing to do with scaling.
+            var mayAffectScaling =
                 Array.Exists(ScalingMethodKeywords, word => call.Name.Contains(word, StringComparison.Ordinal))
-                && !call.Name.Contains("Scalar", StringComparison.Ordinal)
-            )
+                && !call.Name.Contains("Scalar", StringComparison.Ordinal);
+            if (mayAffectScaling)
             {
                 resource.UnknownReason = $"the effect of '{call.Name}' is unknown";
             }
@@ -362,12 +362,8 @@ internal sealed class ResourceBuilderCallHandler(AppModel model, AppResource res
                 AzureProvisioning.InitializeInfrastructure(resource);
                 break;
             case "PublishAsKubernetesService":
-                resource
-                    .GetOrCreateMemberObject(call.Name)
-                    .Members.TryAdd(
-                        "Workload",
-                        new(new InterpretedObject(resource.Integration.Type is null or "yarp" ? "Deployment" : "StatefulSet"))
-                    );
+                var workloadType = resource.Integration.Type is null or "yarp" ? "Deployment" : "StatefulSet";
+                resource.GetOrCreateMemberObject(call.Name).Members.TryAdd("Workload", new(new InterpretedObject(workloadType)));
                 model.RunConfigurationCallback(resource, call, new Value(resource.GetOrCreateMemberObject(call.Name)));
                 break;
             case "PublishAsDockerComposeService" or "PublishAsAzureContainerApp" or "PublishAsAzureAppServiceWebsite":
@@ -400,18 +396,17 @@ internal sealed class ResourceBuilderCallHandler(AppModel model, AppResource res
     }
 
     /// <summary>Runs an action for each resource that a value may refer to. An endpoint refers to its resource.</summary>
-    private void ForEachResource(Value value, Action<AppResource> action) => _interpreter.MapAlternatives(value, one =>
+    private void ForEachResource(Value value, Action<AppResource> action) => _interpreter.MapAlternatives(value, alternative =>
         {
-            if ((one.Data as AppResource ?? (one.Data as InterpretedObject)?["Resource"].Data) is AppResource other)
+            var referenced = alternative.Data as AppResource ?? (alternative.Data as InterpretedObject)?["Resource"].Data;
+            if (referenced is AppResource referencedResource)
             {
-                action(other);
+                action(referencedResource);
             }
-            else if (call.Name == "WithReference" && !one.IsNull)
+            else if (call.Name == "WithReference" && !alternative.IsNull)
             {
-                model.Evaluation.AddGap(
-                    call.At,
-                    $"a reference of '{resource.Name}' is unresolved: {_interpreter.CreateUnknownFrom(one).Unknown!.Reason}"
-                );
+                var reason = _interpreter.CreateUnknownFrom(alternative).Unknown!.Reason;
+                model.Evaluation.AddGap(call.At, $"a reference of '{resource.Name}' is unresolved: {reason}");
             }
 
             return Value.Null;
@@ -424,6 +419,7 @@ internal sealed class ResourceBuilderCallHandler(AppModel model, AppResource res
     private void AddReference(AppResource other, string name, bool isEndpoint)
     {
         resource.References.Add(other);
+        // A resource without an address of its own, such as an Orleans cluster, only groups other references.
         if (other is { Kind: ResourceKind.Value, Integration.ConnectionStringTemplate: "", Given.IsNull: true })
         {
             other.Environment.Members.ToList().ForEach(variable => SetEnvironmentVariable(variable.Key, variable.Value));

@@ -59,11 +59,12 @@ internal sealed class AzureDeveloperResourceMapper(ValueMap resources, Evaluatio
     {
         foreach (var (name, resource) in resources.Where(r => !IsProvisioned(r.Value)))
         {
-            var isKnown = MappingsByType.ContainsKey(GetResourceType(resource));
+            var isSupportedType = MappingsByType.ContainsKey(GetResourceType(resource));
+            var problem = isSupportedType ? "is defined elsewhere, so its redundancy is unknown" : "has an unsupported type";
             evaluation.AddGap(
                 resource.KeyPosition,
-                $"the resource '{Spof.Text.Redaction.RedactText(name)}' {(isKnown ? "is defined elsewhere, so its redundancy is unknown" : "has an unsupported type")}",
-                deploys: !isKnown
+                $"the resource '{Spof.Text.Redaction.RedactText(name)}' {problem}",
+                deploys: !isSupportedType
             );
         }
 
@@ -109,8 +110,8 @@ internal sealed class AzureDeveloperResourceMapper(ValueMap resources, Evaluatio
         foreach (var pair in ParseKeyValuePairs(mapping.Properties))
         {
             var segments = pair[0].Split('.');
-            segments[..^1].Aggregate(properties, (parent, segment) => parent.GetOrCreateMap(segment)).Entries[segments[^1]] =
-                pair[1];
+            var owner = segments[..^1].Aggregate(properties, (parent, segment) => parent.GetOrCreateMap(segment));
+            owner.Entries[segments[^1]] = pair[1];
         }
 
         if (GetResourceType(definition) == ContainerAppHostType)

@@ -45,8 +45,14 @@ internal static class CidrCalculator
         }
 
         var offset = number << checked((byte)(hostBits - bits));
-        return new IPAddress([
-            .. start.Select((part, i) => (byte)(part | (byte)((offset >> (8 * (start.Length - 1 - i))) & byte.MaxValue))),
-        ]).ToString();
+        return new IPAddress([.. start.Select(AddOffsetBits)]).ToString();
+
+        // The address is big-endian, so its first byte takes the highest bits of the offset.
+        byte AddOffsetBits(byte addressByte, int index)
+        {
+            var shift = 8 * (start.Length - 1 - index);
+            var offsetByte = (byte)((offset >> shift) & byte.MaxValue);
+            return (byte)(addressByte | offsetByte);
+        }
     }
 }

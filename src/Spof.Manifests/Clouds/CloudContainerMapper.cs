@@ -42,7 +42,8 @@ internal sealed partial class CloudContainerMapper(
             ];
 
     /// <summary>
-    /// Resolves the resource references in a scalar of a Kubernetes object. A value that names a component is treated as known.
+    /// Replaces the references to cloud resources in a scalar of a Kubernetes object with host names. If one of them resolves, the
+    /// value loses its unknown marker, so that it is parsed as an address even if other parts of it are still unknown.
     /// </summary>
     public Value ResolveForKubernetes(Value scalar)
     {
@@ -230,11 +231,9 @@ internal sealed partial class CloudContainerMapper(
         var isUnresolved =
             SymbolicValueTable.ContainsPlaceholder(text)
             && setting.Endpoints.All(e => e.Host.Contains(UnknownPlaceholder, StringComparison.Ordinal));
-        if (
-            referencedComponents.Count > 0
-            && !setting.Endpoints.Any(e => _componentHosts.Contains(e.Host))
-            && (isUnresolved || setting.Endpoints.IsEmpty || text.Contains('\n'))
-        )
+        var hasComponentHost = setting.Endpoints.Any(e => _componentHosts.Contains(e.Host));
+        var isNotAddressList = isUnresolved || setting.Endpoints.IsEmpty || text.Contains('\n');
+        if (referencedComponents.Count > 0 && !hasComponentHost && isNotAddressList)
         {
             return referencedComponents.Select(component => new Setting
             {

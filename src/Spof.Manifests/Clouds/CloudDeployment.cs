@@ -26,7 +26,7 @@ internal sealed record CloudResource(string Key, string Id, string Type, string 
     /// <summary>Gets the resource group, which distinguishes resources that have the same key.</summary>
     public string? ResourceGroup { get; init; }
 
-    /// <summary>Gets a value indicating whether a current Terraform plan must agree with the resource as written.</summary>
+    /// <summary>Gets a value indicating whether a Terraform plan that disagrees with this resource is out of date.</summary>
     public bool MustMatchPlan { get; init; }
 }
 
@@ -55,7 +55,7 @@ internal sealed record ParameterSet(string? Variant, params IReadOnlyList<string
     /// <summary>Gets the command-line overrides, each in the form <c>name=value</c>.</summary>
     public IReadOnlyList<Value> Assignments { get; init; } = [];
 
-    /// <summary>Gets the discovered parameter sets that explicitly specified files may correspond to.</summary>
+    /// <summary>Gets the parameter sets found in the repository that the files specified by the user may correspond to.</summary>
     public IReadOnlyList<ParameterSet> Alternatives { get; init; } = [];
 
     /// <summary>Creates a set for one file. The variant name is the part of its path that the template's path lacks.</summary>
@@ -163,7 +163,10 @@ internal sealed partial class CloudDeployment(
 
     public EvaluationContext Evaluation => evaluation;
 
-    /// <summary>Gets the variant of the parameter set, or else the environment name that replaced a default value.</summary>
+    /// <summary>
+    /// Gets the variant name of the parameter set, or the environment name that <see cref="ResolveDefaultValue"/> used instead of
+    /// a parameter's default.
+    /// </summary>
     public string? Variant { get; private set; } = parameters.Variant;
 
     public List<CloudResource> Resources { get; } = [];
@@ -229,14 +232,10 @@ internal sealed partial class CloudDeployment(
             .Where(e => MatchesPattern(e.Name, name) || MatchesPattern(name, e.Name))
             .ToList();
         var candidates = matches.Exists(e => e.Name == name) ? matches.Where(e => e.Name == name) : matches;
-        var bestMatches = CloudRootModule
-            .FindNearest(candidates, e => e.Deployment.Root.Path, root.Path)
-            .GroupBy(e =>
-                RepositoryPath
-                    .GetFileName(e.Deployment.Root.Name)
-                    .AsSpan()
-                    .CommonPrefixLength(RepositoryPath.GetFileName(root.Name))
-            )
+        var rootFileName = RepositoryPath.GetFileName(root.Name);
+        var nearest = CloudRootModule.FindNearest(candidates, e => e.Deployment.Root.Path, root.Path);
+        var bestMatches = nearest
+            .GroupBy(e => RepositoryPath.GetFileName(e.Deployment.Root.Name).AsSpan().CommonPrefixLength(rootFileName))
             .MaxBy(group => group.Key);
         if (bestMatches?.ToList() is not [var only])
         {
@@ -321,13 +320,12 @@ internal sealed partial class CloudDeployment(
             return scalar;
         }
 
-        return evaluation.Symbols.GetSingleSymbol(text) is not null
-            ? Value.Null
-            : evaluation.Symbols.InferUnknownFromPlaceholders(
-                scalar with
-                {
-                    Data = YamlValueConverter.ResolvePlainScalar(text, isHelm: false),
-                }
-            );
+        if (evaluation.Symbols.GetSingleSymbol(text) is not null)
+        {
+            return Value.Null;
+        }
+
+        var substituted = scalar with { Data = YamlValueConverter.ResolvePlainScalar(text, isHelm: false) };
+        return evaluation.Symbols.InferUnknownFromPlaceholders(substituted);
     }
 }

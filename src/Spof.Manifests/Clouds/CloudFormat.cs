@@ -134,6 +134,7 @@ internal sealed class CloudFormat(
         CloudDeployment CreateDeployment(CloudRootModule root, ParameterSet parameters) =>
             new(root, parameters, reading.Environment, new(reading, symbols, root.Format, new(root.Path, 1)));
 
+        // A root is nested, and so not top-level, if another root reads its file and it does not read that root in turn.
         bool IsTopLevel(CloudDeployment candidate) =>
             candidate.Root is { Format: "Bicep" } or { ExplicitParameterFiles: not null }
             || rootPathsByReadFile[candidate.Root.Path].All(candidate.Evaluation.OpenedPaths.Contains);
@@ -205,11 +206,8 @@ internal sealed class CloudFormat(
             target = cloud.Build(target) with { TaggedEnvironment = FindEnvironmentTag(cloudResources) };
             if (!isVariant)
             {
-                reading.TerraformDeployments.AddRange(
-                    new TerraformKubernetesConverter(cloud.ContainerMapper, root, evaluation).CreateDeployments(
-                        kubernetesResources
-                    )
-                );
+                var converter = new TerraformKubernetesConverter(cloud.ContainerMapper, root, evaluation);
+                reading.TerraformDeployments.AddRange(converter.CreateDeployments(kubernetesResources));
             }
         });
         Gap[] gaps = [.. deployments.SelectMany(d => d.Evaluation.Gaps).Concat(evaluation.Gaps)];

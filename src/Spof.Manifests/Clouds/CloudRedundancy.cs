@@ -79,10 +79,8 @@ internal sealed class CloudRedundancy(CatalogResource resource, SymbolicValueTab
     {
         get
         {
-            var (zones, region) = (
-                resource.Zones,
-                symbols.GetDisplayName(ResourceCatalog.NormalizeRegionName(resource["region"]))
-            );
+            var zones = resource.Zones;
+            var region = symbols.GetDisplayName(ResourceCatalog.NormalizeRegionName(resource["region"]));
             var zoneNames = GetZoneNames(zones, region);
             var zoneCount = zoneNames.Length > 0 ? zoneNames.Length : ParseCount(zones);
             var zoneEvidence = CreateEvidence(zones, DescribeZones(region, zoneNames, zoneCount));
@@ -155,17 +153,19 @@ internal sealed class CloudRedundancy(CatalogResource resource, SymbolicValueTab
         $"{Instances.Min} {Replication?.Failover} {resource.Zones.Text} {resource.Zones.Items.Count} {string.Join(' ', FailedChecks.Select(check => check.Concept))}";
 
     private ImmutableArray<DestinationReplication> KafkaTopicReplication =>
-        [
-            .. Clustering.BrokerReplicationDefaults.ReadFromKafkaSettings(key =>
-                (
-                    from text in resource.GetFactItems("kafka")
-                    from line in text.AsString.Split('\n')
-                    let parts = line.Split('=', 2, StringSplitOptions.TrimEntries)
-                    where parts.Length == 2 && parts[0] == key
-                    select ((string, Evidence)?)(parts[1], CreateEvidence(text, $"{key}: {symbols.GetDisplayName(parts[1])}"))
-                ).LastOrDefault()
-            ),
-        ];
+        [.. Clustering.BrokerReplicationDefaults.ReadFromKafkaSettings(FindKafkaSetting)];
+
+    /// <summary>Returns the last value that the resource's Kafka properties assign to a key, or null if there is none.</summary>
+    private (string, Evidence)? FindKafkaSetting(string key)
+    {
+        var assignments =
+            from text in resource.GetFactItems("kafka")
+            from line in text.AsString.Split('\n')
+            let parts = line.Split('=', 2, StringSplitOptions.TrimEntries)
+            where parts.Length == 2 && parts[0] == key
+            select ((string, Evidence)?)(parts[1], CreateEvidence(text, $"{key}: {symbols.GetDisplayName(parts[1])}"));
+        return assignments.LastOrDefault();
+    }
 
     private bool HasZones => ResourceCatalog.HasZones(resource["region"]);
 

@@ -31,7 +31,10 @@ internal sealed partial class CloudTargetBuilder
 
     public CloudContainerMapper ContainerMapper { get; }
 
-    /// <summary>Gets the scope of the synthetic host names. They are local to this target, even after a merge.</summary>
+    /// <summary>
+    /// Gets the scope in which the host names generated for the resources resolve. It stays specific to this deployment, even after
+    /// the deployment is merged with another.
+    /// </summary>
     private string NameScope => _evaluation.StartPosition.Path;
 
     /// <summary>Returns a copy of a target with the workloads, names, routes and exposures of the resources.</summary>
@@ -95,17 +98,17 @@ internal sealed partial class CloudTargetBuilder
             var ownsLabel =
                 firstKindByLabel.TryAdd(resource.DisplayName, resource.Kind)
                 || firstKindByLabel[resource.DisplayName] == resource.Kind;
-            var name = names.Reserve(
-                ownsLabel ? resource.DisplayName : $"{resource.DisplayName}-{resource.Kind.ToString()!.ToLowerInvariant()}"
-            );
-            _components[resource] = (
-                _ids.Reserve(_evaluation.Symbols.GetDisplayName(resource.Resource.Id)),
-                name,
-                hosts.Reserve(ToHostName(name))
-            );
+            var preferredName = ownsLabel
+                ? resource.DisplayName
+                : $"{resource.DisplayName}-{resource.Kind.ToString()!.ToLowerInvariant()}";
+            var name = names.Reserve(preferredName);
+            var id = _ids.Reserve(_evaluation.Symbols.GetDisplayName(resource.Resource.Id));
+            var host = hosts.Reserve(ToHostName(name));
+            _components[resource] = (id, name, host);
         }
 
-        foreach (var member in _index.Resources.Where(r => r["is_member"].Data is true && r.GetComponents().Count() == 1))
+        var clusterMembers = _index.Resources.Where(r => r["is_member"].Data is true && r.GetComponents().Count() == 1);
+        foreach (var member in clusterMembers)
         {
             _clusterMemberHosts[member] = hosts.Reserve(ToHostName(member.DisplayName));
         }
@@ -123,7 +126,7 @@ internal sealed partial class CloudTargetBuilder
         }
     }
 
-    /// <summary>Returns the fully known DNS names of each component.</summary>
+    /// <summary>Returns the DNS names of each component, except names that contain a part that could not be evaluated.</summary>
     private ILookup<CatalogResource, string> FindHostAliases()
     {
         var aliases =
@@ -191,10 +194,8 @@ internal sealed partial class CloudTargetBuilder
 
     private WorkloadDeclaration CreateWorkload(CatalogResource resource)
     {
-        var (redundancy, containers) = (
-            new CloudRedundancy(resource, _evaluation.Symbols),
-            ContainerMapper.CreateContainers(resource)
-        );
+        var redundancy = new CloudRedundancy(resource, _evaluation.Symbols);
+        var containers = ContainerMapper.CreateContainers(resource);
         var kind = containers.IsEmpty || resource["managed"].Data is true ? resource.Kind : null;
         var technology =
             resource["technology"] is { Unknown: null, Text: { } text } && !SymbolicValueTable.ContainsPlaceholder(text)

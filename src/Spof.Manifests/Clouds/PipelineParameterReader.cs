@@ -67,6 +67,7 @@ internal sealed partial class PipelineParameterReader(
     {
         foreach (var (index, line) in script.Text.Split('\n').Index())
         {
+            // "arameter" matches both "parameters" and "overrideParameters".
             var mayHaveSetting =
                 line.Contains("TF_VAR_", StringComparison.Ordinal) || line.Contains("arameter", StringComparison.Ordinal);
             if (!mayHaveSetting)
@@ -84,6 +85,7 @@ internal sealed partial class PipelineParameterReader(
         }
     }
 
+    /// <summary>Returns true for a <c>TF_VAR_</c> setting, the only kind in the setting regex that starts with 'T'.</summary>
     private static bool IsTerraformVariable(Match setting) => setting.Groups[1].Value.StartsWith('T');
 
     private bool IsSettingForRoot(Match setting, CloudRootModule root) =>
@@ -97,15 +99,11 @@ internal sealed partial class PipelineParameterReader(
         var (name, value) = (setting.Groups[1].Value, setting.Groups[2].Value);
         if (IsTerraformVariable(setting))
         {
-            return CreateParameterSet(at, [], [], [$"{name}={value.TrimEnd().TrimEnd('"', '\'')}"]);
+            return CreateParameterSet(at, words: [], paths: [], [$"{name}={value.TrimEnd().TrimEnd('"', '\'')}"]);
         }
 
-        return CreateParameterSet(
-            at,
-            [line],
-            [],
-            GetAssignmentRegex().Matches(value).Select(m => $"{m.Groups["name"]}={m.Groups["value"]}")
-        );
+        var assignments = GetAssignmentRegex().Matches(value).Select(m => $"{m.Groups["name"]}={m.Groups["value"]}");
+        return CreateParameterSet(at, words: [line], paths: [], assignments);
     }
 
     private IEnumerable<(CloudRootModule Root, ParameterSet Set)> ReadFromCommands() =>
@@ -170,6 +168,7 @@ internal sealed partial class PipelineParameterReader(
             ["az", "deployment" or "stack", _, "create", ..] => TargetKind.Arm,
             ["aws", "cloudformation", "deploy" or "create-stack" or "update-stack", ..] or ["sam", "deploy", ..] =>
                 TargetKind.CloudFormation,
+            // Not a deploy command. No root module has this kind, so none is found below.
             _ => TargetKind.Code,
         };
         var rootsByPath = roots
@@ -182,10 +181,8 @@ internal sealed partial class PipelineParameterReader(
 
         var templateArgument = GetOptionValues(words, "-chdir", "-f", "-t", "--template-file", "--template-body").FirstOrDefault()
             ?? (words is ["sam", ..] ? "template.yaml" : null);
-        if (
-            CloudRootModule.FindTemplatePath(templateArgument, script.Path, [.. rootsByPath.Select(group => group.Key)]) is
-            { } path
-        )
+        string[] rootPaths = [.. rootsByPath.Select(group => group.Key)];
+        if (CloudRootModule.FindTemplatePath(templateArgument, script.Path, rootPaths) is { } path)
         {
             return rootsByPath[path];
         }

@@ -54,13 +54,14 @@ internal static class WorkloadCheckRunner
     )
     {
         var evaluation = new EvaluationContext(reading, new(), format, workload.At.At);
+        var properties = ValueOperations.MergeObjects([YamlValueConverter.Default.ToValue(source), Value.CreateMap(facts)]);
         var resource = new CloudResource(
+            Key: workload.Id,
             workload.Id,
-            workload.Id,
-            format,
-            workload.Name,
+            Type: format,
+            Label: workload.Name,
             workload.At.At,
-            ValueOperations.MergeObjects([YamlValueConverter.Default.ToValue(source), Value.CreateMap(facts)])
+            properties
         );
         evaluation.RunIsolated(null, () =>
         {

@@ -46,7 +46,7 @@ internal static partial class BrokerReplicationDefaults
     {
         if (GetIntegerSetting("default.replication.factor") is { } copies)
         {
-            yield return new(null, copies.Value, null, copies.At);
+            yield return new(Name: null, copies.Value, MinInSyncReplicas: null, copies.At);
         }
         else if (getSetting("default.replication.factor") is null && getSetting("auto.create.topics.enable") is ("true", var at))
         {

@@ -4,7 +4,7 @@ namespace Spof.Manifests.Clustering;
 
 /// <summary>Represents the membership of a workload in a cluster.</summary>
 /// <param name="Replication">The replication style and the member workloads.</param>
-/// <param name="Unknown">The unresolved question about data replication, or null if there is none.</param>
+/// <param name="Unknown">The reason why it is unknown whether the cluster's data is replicated, or null if it is known.</param>
 internal sealed record ClusterMembership(ReplicationDeclaration Replication, UnknownFact? Unknown)
 {
     /// <summary>Returns a copy of a workload with this membership's replication and unknown added.</summary>
@@ -35,7 +35,9 @@ internal sealed class ClusterDetector
     {
         _containersWithIndicators =
         [
-            .. containers.Where(c => Array.Exists(ClusterIndicator.All, mark => IndicatorMatch.Find(mark, c) is not null)),
+            .. containers.Where(c =>
+                Array.Exists(ClusterIndicator.All, indicator => IndicatorMatch.Find(indicator, c) is not null)
+            ),
         ];
         _byWorkload = containers.ToLookup(c => c.WorkloadId, StringComparer.Ordinal);
         _hosts = hosts;
@@ -52,18 +54,16 @@ internal sealed class ClusterDetector
         WorkloadHostResolver hosts
     )
     {
-        var detection = new ClusterDetector(containers, hosts);
-        var found = new Dictionary<string, ClusterMembership>(StringComparer.Ordinal);
-        foreach (
-            var (id, membership) in PatroniClusters
-                .FindMemberships(containers)
-                .Concat(ClusterIndicator.All.SelectMany(detection.FindMemberships))
-        )
+        var detector = new ClusterDetector(containers, hosts);
+        var patroniMemberships = PatroniClusters.FindMemberships(containers);
+        var otherMemberships = ClusterIndicator.All.SelectMany(detector.FindMemberships);
+        var membershipsByWorkloadId = new Dictionary<string, ClusterMembership>(StringComparer.Ordinal);
+        foreach (var (id, membership) in patroniMemberships.Concat(otherMemberships))
         {
-            found.TryAdd(id, membership);
+            membershipsByWorkloadId.TryAdd(id, membership);
         }
 
-        return found;
+        return membershipsByWorkloadId;
     }
 
     private IEnumerable<(string Id, ClusterMembership Membership)> FindMemberships(ClusterIndicator indicator)

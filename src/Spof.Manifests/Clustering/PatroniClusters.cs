@@ -25,28 +25,23 @@ internal static class PatroniClusters
 
             foreach (var member in members)
             {
-                yield return (
-                    member.WorkloadId,
-                    new ClusterMembership(
-                        new ReplicationDeclaration
-                        {
-                            Style = ReplicationStyle.PrimaryReplica,
-                            Failover = Failover.Automatic,
-                            Members = [.. members.Select(m => m.WorkloadId).Distinct(StringComparer.Ordinal)],
-                            ClusterName = member.GetVariableValue(GetScopeVariableName(member)) is null ? null : cluster.Key.Name,
-                            CoordinatorHosts = [.. ClusterCoordinators.GetCoordinatorHosts([member])],
-                            Evidence = [member.FindVariable(GetScopeVariableName(member))!.At],
-                        },
-                        Unknown: null
-                    )
-                );
+                var replication = new ReplicationDeclaration
+                {
+                    Style = ReplicationStyle.PrimaryReplica,
+                    Failover = Failover.Automatic,
+                    Members = [.. members.Select(m => m.WorkloadId).Distinct(StringComparer.Ordinal)],
+                    ClusterName = member.GetVariableValue(GetScopeVariableName(member)) is null ? null : cluster.Key.Name,
+                    CoordinatorHosts = [.. ClusterCoordinators.GetCoordinatorHosts([member])],
+                    Evidence = [member.FindVariable(GetScopeVariableName(member))!.At],
+                };
+                yield return (member.WorkloadId, new ClusterMembership(replication, Unknown: null));
             }
         }
     }
 
     /// <summary>
-    /// Returns the members of the cluster whose scope is set on a non-member container, such as the cluster's HAProxy. Returns
-    /// nothing for Citus.
+    /// Returns the members of the cluster that a proxy such as HAProxy fronts. The proxy is not a member itself, but sets the same
+    /// Patroni scope (cluster name). Returns nothing for a Citus cluster.
     /// </summary>
     public static IEnumerable<ContainerView> FindMembersBehindProxy(IReadOnlyList<ContainerView> containers, ContainerView proxy)
     {

@@ -3,6 +3,8 @@ namespace Spof.Manifests.Clustering;
 /// <summary>Resolves host names that refer to exactly one workload.</summary>
 internal sealed class WorkloadHostResolver
 {
+    /// <summary>The scope of the names that resolve from every scope.</summary>
+    private const string GlobalScope = "";
     private readonly Dictionary<(string Scope, string Name), string> _workloadIdsByHost = [];
 
     public WorkloadHostResolver(IEnumerable<HostNameDeclaration> names)
@@ -12,7 +14,7 @@ internal sealed class WorkloadHostResolver
             _workloadIdsByHost.TryAdd((name.Scope, name.Name.ToLowerInvariant()), name.WorkloadIds[0]);
             foreach (var other in name.OtherNames)
             {
-                _workloadIdsByHost.TryAdd(("", other.ToLowerInvariant()), name.WorkloadIds[0]);
+                _workloadIdsByHost.TryAdd((GlobalScope, other.ToLowerInvariant()), name.WorkloadIds[0]);
             }
         }
     }
@@ -23,7 +25,10 @@ internal sealed class WorkloadHostResolver
     public string? FindWorkloadId(string scope, string host)
     {
         var name = host.ToLowerInvariant();
-        if (_workloadIdsByHost.TryGetValue((scope, name), out var id) || _workloadIdsByHost.TryGetValue(("", name), out id))
+        if (
+            _workloadIdsByHost.TryGetValue((scope, name), out var id)
+            || _workloadIdsByHost.TryGetValue((GlobalScope, name), out id)
+        )
         {
             return id;
         }

@@ -35,7 +35,7 @@ internal sealed class ComposeCommandIndex
     }
 
     /// <summary>
-    /// Returns the files, in order, of the command that merges this file last over others, or null if none does.
+    /// Returns the files of a command that names this file last, as in <c>-f base.yml -f this.yml</c>, or null if there is none.
     /// </summary>
     public IReadOnlyList<string>? FindFileListEndingWith(string path) =>
         _commands.Value.Find(c => c.Files.Count > 1 && c.Files[^1] == path).Files;
@@ -53,11 +53,10 @@ internal sealed class ComposeCommandIndex
 
     private static IEnumerable<(string, List<string>)> ReadCommands(ScannedFiles files)
     {
-        foreach (
-            var path in files.Paths.Where(p =>
-                ScriptCommandParser.IsScript(RepositoryPath.GetFileName(p)) || ScriptCommandParser.IsPipeline(p)
-            )
-        )
+        var scriptPaths = files.Paths.Where(p =>
+            ScriptCommandParser.IsScript(RepositoryPath.GetFileName(p)) || ScriptCommandParser.IsPipeline(p)
+        );
+        foreach (var path in scriptPaths)
         {
             if (
                 files.Open(path) is not { } script

@@ -33,15 +33,13 @@ internal sealed class ComposeContainerFiles
         {
             foreach (var copy in image.StageAndAncestors.Reverse().SelectMany(s => s.CopyInstructions))
             {
-                AddCopy(
-                    copy.FromStage is null
-                        ? copy
-                        : copy with
-                        {
-                            Sources = [.. ResolveSourcesFromEarlierStage(copy, image.Dockerfile!)],
-                        },
-                    build.Context
-                );
+                var copyFromBuildContext = copy.FromStage is null
+                    ? copy
+                    : copy with
+                    {
+                        Sources = [.. ResolveSourcesFromEarlierStage(copy, image.Dockerfile!)],
+                    };
+                AddCopy(copyFromBuildContext, build.Context);
             }
         }
 
@@ -97,12 +95,11 @@ internal sealed class ComposeContainerFiles
             }
             else if (_context.Reading.Files.Contains(path))
             {
-                AddFile(
-                    path,
-                    copy.IsDestinationFolder || ProxyConfigurationPath.IsKnownFolder(copy.Destination)
-                        ? ImagePath.Combine(copy.Destination, RepositoryPath.GetFileName(path))
-                        : copy.Destination
-                );
+                var isCopiedIntoFolder = copy.IsDestinationFolder || ProxyConfigurationPath.IsKnownFolder(copy.Destination);
+                var containerPath = isCopiedIntoFolder
+                    ? ImagePath.Combine(copy.Destination, RepositoryPath.GetFileName(path))
+                    : copy.Destination;
+                AddFile(path, containerPath);
             }
             else if (ScannedFolder.EnumerateFiles(_context.Reading.Files, path).Any())
             {
@@ -119,13 +116,10 @@ internal sealed class ComposeContainerFiles
     {
         var folder = RepositoryPath.GetFolder(pattern);
         var files = IsConfigurationFolder(target) ? ScannedFolder.EnumerateFiles(_context.Reading.Files, folder) : [];
-        foreach (
-            var path in files
-                .Where(p =>
-                    RepositoryPath.GetFolder(p) == folder && FileSystemName.MatchesSimpleExpression(pattern, p, ignoreCase: false)
-                )
-                .Take(MaxFilesPerFolder)
-        )
+        var matches = files.Where(p =>
+            RepositoryPath.GetFolder(p) == folder && FileSystemName.MatchesSimpleExpression(pattern, p, ignoreCase: false)
+        );
+        foreach (var path in matches.Take(MaxFilesPerFolder))
         {
             AddFile(path, ImagePath.Combine(target, RepositoryPath.GetFileName(path)));
         }

@@ -35,7 +35,8 @@ internal sealed record ComposeDocument(
 
     private static IEnumerable<string> GetRequiredServices(YamlNode service)
     {
-        foreach (var entry in service["depends_on"] is { } needed ? ComposeMerger.NormalizeNameList(needed).Entries : [])
+        var dependencies = service["depends_on"] is { } dependsOn ? ComposeMerger.NormalizeNameList(dependsOn).Entries : [];
+        foreach (var entry in dependencies)
         {
             if (entry.Value["required"]?.BooleanValue != false)
             {

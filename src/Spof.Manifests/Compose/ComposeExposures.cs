@@ -16,9 +16,10 @@ internal static class ComposeExposures
                 yield return new ExposureDeclaration(route.Id, ExposureKind.PublishedPort, route.Id, port.HostPort, port.At);
             }
 
-            var servesPortDirectly = routes.Count == 0 || (port.ContainerPort is { } own && proxy.SelfServedPorts.Contains(own));
-            var id =
-                service.Id + (port.IsRandom || port.HostPort is null ? $"#random:{port.ContainerPort}" : $"#:{port.HostPort}");
+            var servesPortDirectly =
+                routes.Count == 0 || (port.ContainerPort is { } containerPort && proxy.SelfServedPorts.Contains(containerPort));
+            var idSuffix = port.IsRandom || port.HostPort is null ? $"#random:{port.ContainerPort}" : $"#:{port.HostPort}";
+            var id = service.Id + idSuffix;
             if (servesPortDirectly && seen.Add(id))
             {
                 yield return new ExposureDeclaration(id, ExposureKind.PublishedPort, service.Id, port.HostPort, port.At);

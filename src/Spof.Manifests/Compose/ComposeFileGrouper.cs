@@ -135,8 +135,8 @@ internal sealed class ComposeFileGrouper(ManifestScanContext reading)
     }
 
     /// <summary>
-    /// Adds the groups of a folder that has no default Compose file. The main group is the first file that has related files, or
-    /// for which all other files are alternatives.
+    /// Adds the groups of a folder that has no default Compose file. The main group starts with the first file that is started
+    /// together with other files, or whose services every other complete file redefines in part.
     /// </summary>
     /// <returns>The files of the main group, or an empty list if there is no main group.</returns>
     private IReadOnlyList<string> AddGroupsWithoutBaseFile(string folder, List<ComposeFragment> pieces, List<ComposeGroup> groups)
@@ -167,6 +167,7 @@ internal sealed class ComposeFileGrouper(ManifestScanContext reading)
         return mainFiles;
     }
 
+    /// <summary>Finds the fragments that are started together with the given one, and removes them from the list.</summary>
     private List<ComposeFragment> ExtractSiblings(ComposeFragment start, List<ComposeFragment> pieces, bool isBase)
     {
         var siblings = ComposeSiblingFinder.FindSiblings(

@@ -13,8 +13,8 @@ internal readonly record struct ComposeFileName(string? Variant, bool IsOverride
     {
         var stem = fileName[..fileName.LastIndexOf('.')];
         return stem.EndsWith("." + OverrideSuffix, StringComparison.OrdinalIgnoreCase)
-            ? new ComposeFileName(stem[..^(OverrideSuffix.Length + 1)], true, 0)
-            : new ComposeFileName(stem, false, 0);
+            ? new ComposeFileName(stem[..^(OverrideSuffix.Length + 1)], IsOverride: true, Rank: 0)
+            : new ComposeFileName(stem, IsOverride: false, Rank: 0);
     }
 
     /// <summary>Parses a file name. Returns null if it does not follow the Compose naming convention.</summary>
@@ -63,7 +63,7 @@ internal readonly record struct ComposeFileName(string? Variant, bool IsOverride
         var rest = stem[prefixLength..];
         if (rest.IsEmpty)
         {
-            return new ComposeFileName(null, false, rank);
+            return new ComposeFileName(Variant: null, IsOverride: false, rank);
         }
 
         if (rest[0] is not ('.' or '-' or '_'))
@@ -74,14 +74,14 @@ internal readonly record struct ComposeFileName(string? Variant, bool IsOverride
         var variant = rest[1..];
         if (variant.Equals(OverrideSuffix, StringComparison.OrdinalIgnoreCase))
         {
-            return new ComposeFileName(null, true, rank);
+            return new ComposeFileName(Variant: null, IsOverride: true, rank);
         }
 
         if (variant.EndsWith("." + OverrideSuffix, StringComparison.OrdinalIgnoreCase))
         {
-            return new ComposeFileName(variant[..^(OverrideSuffix.Length + 1)].ToString(), true, rank);
+            return new ComposeFileName(variant[..^(OverrideSuffix.Length + 1)].ToString(), IsOverride: true, rank);
         }
 
-        return variant.IsEmpty ? null : new ComposeFileName(variant.ToString(), false, rank);
+        return variant.IsEmpty ? null : new ComposeFileName(variant.ToString(), IsOverride: false, rank);
     }
 }

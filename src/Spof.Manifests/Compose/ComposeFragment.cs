@@ -76,34 +76,34 @@ internal sealed class ComposeFragment
     /// <summary>Returns the words that may be hosts: parts of an address, or the whole value of a host setting.</summary>
     private static IEnumerable<string> FindHostCandidates(string key, string value)
     {
-        var name = key;
-        for (var at = 0; at < value.Length; )
+        // The name of the current setting: the variable, or a key inside its value, such as "Server" in "Server=db;User=sa".
+        var settingName = key;
+        for (var start = 0; start < value.Length; )
         {
-            var end = value.IndexOfAny(Separators, at);
+            var end = value.IndexOfAny(Separators, start);
             end = end < 0 ? value.Length : end;
-            var word = value[at..end].TrimStart('-');
-            var isValue = at == 0 || value[at - 1] == '=';
-            var isWhole = end == value.Length || value[end] is ';' or ',';
-            if (
-                word.Length > 0
-                && (
-                    !(isValue && isWhole)
-                    || Array.Exists(HostSettingWords, w => name.Contains(w, StringComparison.OrdinalIgnoreCase))
-                )
-            )
+            var word = value[start..end].TrimStart('-');
+            var startsValue = start == 0 || value[start - 1] == '=';
+            var endsValue = end == value.Length || value[end] is ';' or ',';
+            var isWholeValue = startsValue && endsValue;
+            if (word.Length > 0 && (!isWholeValue || IsHostSettingName(settingName)))
             {
                 yield return word;
             }
 
             if (end < value.Length && value[end] == '=')
             {
-                name = word;
+                settingName = word;
             }
-            else if (isValue)
+            else if (startsValue)
             {
-                name = key;
+                settingName = key;
             }
-            at = end + 1;
+
+            start = end + 1;
         }
     }
+
+    private static bool IsHostSettingName(string name) =>
+        Array.Exists(HostSettingWords, word => name.Contains(word, StringComparison.OrdinalIgnoreCase));
 }

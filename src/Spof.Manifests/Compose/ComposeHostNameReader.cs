@@ -49,7 +49,8 @@ internal static class ComposeHostNameReader
         }
 
         // An alias that several services share resolves to any of them.
-        foreach (var (name, aliasOwners) in owners.Where(o => o.Value.Count > 1 && !serviceNames.Contains(o.Key)))
+        var sharedAliases = owners.Where(o => o.Value.Count > 1 && !serviceNames.Contains(o.Key));
+        foreach (var (name, aliasOwners) in sharedAliases)
         {
             names.Add(
                 new HostNameDeclaration
@@ -121,11 +122,8 @@ internal static class ComposeHostNameReader
         var seen = new HashSet<string>(declaredNames, StringComparer.OrdinalIgnoreCase);
         foreach (var service in services)
         {
-            foreach (
-                var (name, at, value) in service.Node["extra_hosts"] is { } hosts
-                    ? ComposeMerger.NormalizeExtraHosts(hosts).Entries
-                    : []
-            )
+            var extraHosts = service.Node["extra_hosts"] is { } hosts ? ComposeMerger.NormalizeExtraHosts(hosts).Entries : [];
+            foreach (var (name, at, value) in extraHosts)
             {
                 var address = context.Expand(value).Text.Trim('[', ']');
                 if (!IPAddress.TryParse(address, out _) || !seen.Add(name))

@@ -78,7 +78,11 @@ internal static class ComposeMerger
     }
 
     /// <summary>Converts a list of names to a map with null values. Other nodes are returned unchanged.</summary>
-    public static YamlNode NormalizeNameList(YamlNode node) => node is YamlSequence ? NormalizeKeyValueList(node, '\0') : node;
+    public static YamlNode NormalizeNameList(YamlNode node) =>
+        // No name contains the separator '\0', so each item becomes a key without a value.
+        node is YamlSequence
+            ? NormalizeKeyValueList(node, separator: '\0')
+            : node;
 
     /// <summary>Converts the short syntax of <c>build</c>, which is only the context path, to a map.</summary>
     public static YamlNode NormalizeBuild(YamlNode node) =>

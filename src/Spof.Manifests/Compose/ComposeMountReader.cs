@@ -42,7 +42,7 @@ internal sealed class ComposeMountReader(ComposeContext context)
 
         foreach (var node in ComposeContext.GetItemsOrSelf(service["tmpfs"]))
         {
-            mounts.AddMount(node, context.Expand(node).Text.Split(':')[0], null, VolumeKind.Ephemeral);
+            mounts.AddMount(node, context.Expand(node).Text.Split(':')[0], source: null, VolumeKind.Ephemeral);
         }
 
         foreach (var node in service["configs"]?.Items ?? [])
@@ -64,7 +64,7 @@ internal sealed class ComposeMountReader(ComposeContext context)
         var parts = SplitVolumeSpec(text);
         if (parts is [var anonymous])
         {
-            AddMount(node, anonymous, null, VolumeKind.Ephemeral);
+            AddMount(node, anonymous, source: null, VolumeKind.Ephemeral);
             return;
         }
 
@@ -91,19 +91,19 @@ internal sealed class ComposeMountReader(ComposeContext context)
         switch (node["type"]?.Text ?? "volume")
         {
             case "tmpfs":
-                AddMount(node, target, null, VolumeKind.Ephemeral);
+                AddMount(node, target, source: null, VolumeKind.Ephemeral);
                 break;
             case "bind":
                 AddBindMount(node, source, target, node["read_only"]?.BooleanValue == true);
                 break;
             case "cluster":
-                AddMount(node, target, null, VolumeKind.Claim, source);
+                AddMount(node, target, source: null, VolumeKind.Claim, name: source);
                 break;
             case "volume" when source.Length > 0:
                 AddNamedVolume(node, source, target);
                 break;
             default:
-                AddMount(node, target, null, VolumeKind.Ephemeral);
+                AddMount(node, target, source: null, VolumeKind.Ephemeral);
                 break;
         }
     }
@@ -117,7 +117,7 @@ internal sealed class ComposeMountReader(ComposeContext context)
             (driver.Length > 0 && driver != "local")
             || type.StartsWith("nfs", StringComparison.Ordinal)
             || type is "cifs" or "glusterfs";
-        AddMount(node, target, null, isRemote ? VolumeKind.Claim : VolumeKind.Host, name);
+        AddMount(node, target, source: null, isRemote ? VolumeKind.Claim : VolumeKind.Host, name);
     }
 
     private void AddBindMount(YamlNode node, string source, string target, bool isReadOnly)
@@ -170,27 +170,20 @@ internal sealed class ComposeMountReader(ComposeContext context)
         if (section == "configs" && definition?["content"] is YamlScalar { Text: not null } content)
         {
             var at = new SourcePosition(content.At.Path, content.Line + (content.IsBlock ? 1 : 0));
-            AddMount(new ComposeMount(target, null, context.Expand(content).Text, at, volume));
+            AddMount(new ComposeMount(target, Source: null, context.Expand(content).Text, at, volume));
         }
         else
         {
-            AddMount(new ComposeMount(target, file, null, null, volume));
+            AddMount(new ComposeMount(target, file, Content: null, ContentAt: null, volume));
         }
     }
 
-    private void AddMount(YamlNode node, string target, string? source, VolumeKind kind, string? name = null) =>
-        AddMount(
-            new ComposeMount(
-                target,
-                source,
-                null,
-                null,
-                new VolumeDeclaration(name ?? target, kind, ComposeContext.CreateEvidence(node.At, $"volume {target}"))
-                {
-                    MountPath = target,
-                }
-            )
-        );
+    private void AddMount(YamlNode node, string target, string? source, VolumeKind kind, string? name = null)
+    {
+        var evidence = ComposeContext.CreateEvidence(node.At, $"volume {target}");
+        var volume = new VolumeDeclaration(name ?? target, kind, evidence) { MountPath = target };
+        AddMount(new ComposeMount(target, source, Content: null, ContentAt: null, volume));
+    }
 
     private void AddMount(ComposeMount mount) => _mounts.Add(mount);
 

@@ -20,24 +20,17 @@ internal static class ComposePortReader
                 continue;
             }
 
-            var evidence = ComposeContext.CreateEvidence(
-                node.At,
-                $"ports: {(spec.HostPort.Length == 0 ? "" : spec.HostPort + ":")}{spec.ContainerPort}"
-            );
+            var hostPortPrefix = spec.HostPort.Length == 0 ? "" : spec.HostPort + ":";
+            var evidence = ComposeContext.CreateEvidence(node.At, $"ports: {hostPortPrefix}{spec.ContainerPort}");
             var hostPort = ParseFirstPort(spec.HostPort);
-            if (ParseFirstPort(spec.ContainerPort) is null)
+            var containerPort = ParseFirstPort(spec.ContainerPort);
+            if (containerPort is null)
             {
                 context.ReportGap(node.At, "the container port cannot be read");
             }
 
             ports.Add(
-                new PublishedPort(
-                    hostPort,
-                    ParseFirstPort(spec.ContainerPort),
-                    IsLoopback(spec.HostIp),
-                    spec.HostPort.Length == 0,
-                    evidence
-                )
+                new PublishedPort(hostPort, containerPort, IsLoopback(spec.HostIp), IsRandom: spec.HostPort.Length == 0, evidence)
             );
         }
 

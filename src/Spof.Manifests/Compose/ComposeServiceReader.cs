@@ -188,11 +188,10 @@ internal static class ComposeServiceReader
     private static List<DependsOnDeclaration> ReadDependencies(YamlNode node, ComposeContext context)
     {
         var dependencies = new List<DependsOnDeclaration>();
-        foreach (
-            var (name, at, value) in node["depends_on"] is { } dependsOnNode
-                ? ComposeMerger.NormalizeNameList(dependsOnNode).Entries
-                : []
-        )
+        var dependsOnEntries = node["depends_on"] is { } dependsOnNode
+            ? ComposeMerger.NormalizeNameList(dependsOnNode).Entries
+            : [];
+        foreach (var (name, at, value) in dependsOnEntries)
         {
             if (value["required"]?.BooleanValue == false)
             {

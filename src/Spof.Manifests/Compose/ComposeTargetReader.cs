@@ -37,21 +37,7 @@ internal sealed class ComposeTargetReader(
             Id = _context.TargetId,
             Kind = TargetKind.Compose,
             Name = project,
-            Workloads =
-            [
-                .. services
-                    .Select(s =>
-                        Clouds.WorkloadCheckRunner.AddComposeChecks(
-                            ComposeWorkloadFactory.CreateWorkload(s, IsJob(s, jobs), GetDefinitionLocations(s), _context),
-                            s.Node,
-                            reading
-                        )
-                    )
-                    .Select(w =>
-                        DaprSidecarDetector.ClassifyControlPlaneWorkload(w with { Dapr = sidecars.GetValueOrDefault(w.Id) })
-                    )
-                    .Select(w => clusters.GetValueOrDefault(w.Id)?.ApplyTo(w) ?? w),
-            ],
+            Workloads = [.. services.Select(CreateWorkload)],
             Names = names,
             Routes = [.. routes.SelectMany(r => r.Proxy.Routes)],
             DirectResponses =
@@ -65,6 +51,24 @@ internal sealed class ComposeTargetReader(
             Domains = CreateFailureDomains(services),
             Unknowns = [.. routes.SelectMany(r => r.Proxy.Unknowns.Concat(ComposeExposures.GetUnresolvedPorts(r.Service)))],
         };
+
+        WorkloadDeclaration CreateWorkload(ComposeService service)
+        {
+            var workload = ComposeWorkloadFactory.CreateWorkload(
+                service,
+                IsJob(service, jobs),
+                GetDefinitionLocations(service),
+                _context
+            );
+            workload = Clouds.WorkloadCheckRunner.AddComposeChecks(workload, service.Node, reading);
+            workload = DaprSidecarDetector.ClassifyControlPlaneWorkload(
+                workload with
+                {
+                    Dapr = sidecars.GetValueOrDefault(workload.Id),
+                }
+            );
+            return clusters.GetValueOrDefault(workload.Id)?.ApplyTo(workload) ?? workload;
+        }
     }
 
     private ImmutableArray<DomainDeclaration> CreateFailureDomains(List<ComposeService> services)

@@ -41,7 +41,7 @@ internal sealed record ContainerView
     /// <summary>The image name without registry, path, tag or digest. Empty if only a build is specified.</summary>
     public string ImageName => Image is null ? "" : Spof.Model.ImageName.GetShortName(Image);
 
-    /// <summary>Returns the value of an environment variable, or null if it is not set or not fully known.</summary>
+    /// <summary>Returns the value of an environment variable, or null if it is not set or part of it cannot be resolved.</summary>
     public string? GetVariableValue(string name) => FindVariable(name) is { IsKnown: true, Text: var text } ? text : null;
 
     /// <summary>Determines whether two containers run the same image and can therefore belong to one cluster.</summary>
@@ -96,7 +96,8 @@ internal sealed record ContainerView
             if ((at == 0 || WordDelimiters.Contains(script[at - 1])) && (rest.IsEmpty || WordDelimiters.Contains(rest[0])))
             {
                 rest = rest.TrimStart(" \t\"'=");
-                return rest[..(rest.IndexOfAny(" \t\r\n\"');") is >= 0 and var end ? end : rest.Length)].ToString();
+                var valueEnd = rest.IndexOfAny(" \t\r\n\"');");
+                return rest[..(valueEnd >= 0 ? valueEnd : rest.Length)].ToString();
             }
         }
 

@@ -12,8 +12,9 @@ internal static class ImagePath
             slashed = "/" + slashed[2..].TrimStart('/');
         }
 
+        var absolutePath = slashed.StartsWith('/') ? slashed : folder + "/" + slashed;
         var parts = new List<string>();
-        foreach (var part in (slashed.StartsWith('/') ? slashed : folder + "/" + slashed).Split('/'))
+        foreach (var part in absolutePath.Split('/'))
         {
             if (part is "" or ".")
             {

@@ -48,8 +48,9 @@ internal static partial class DaprComponentFactory
     private static readonly string[] DurablePubSubTypes = ["redis", "kafka", "servicebus", "eventhubs", "snssqs", "pulsar"];
 
     /// <summary>
-    /// The server for each word in a component type. <c>Host</c> is either a fixed host or a pattern in which <c>*</c> stands for
-    /// an unqualified account name.
+    /// Maps a word in a component type, such as "redis" in <c>state.redis</c>, to the kind of server. The first match wins, and
+    /// the empty word at the end matches every type. <c>Host</c> is either a fixed host or a pattern in which <c>*</c> stands
+    /// for an unqualified account name.
     /// </summary>
     private static readonly (string Word, Server Server, bool ConnectsAtStart, string? Host)[] ServersByTypeWord =
     [
@@ -113,18 +114,22 @@ internal static partial class DaprComponentFactory
             address = SettingFactory.Create("host", host, address.Evidence);
         }
 
-        var serverAddress = type.Split('.').Any(ServerlessTypeSegments.Contains)
+        var typeSegments = type.Split('.');
+        var serverAddress = typeSegments.Any(ServerlessTypeSegments.Contains)
             ? null
             : address ?? SettingFactory.CreateUnknown(name, $"the Dapr component '{name}' has no server address", [at]);
+        var isDurable =
+            knownServer.Server == Server.RabbitMq
+                ? FindBooleanSetting("deletedWhenUnused") == false
+                : typeSegments.Any(DurablePubSubTypes.Contains);
         return new(name, type, knownServer.Server.Key, serverAddress, at)
         {
-            IsActorStateStore = bool.TryParse(FindSetting("actorStateStore")?.NonSecretValue, out var keeps) && keeps,
-            IsDurable =
-                knownServer.Server == Server.RabbitMq
-                    ? bool.TryParse(FindSetting("deletedWhenUnused")?.NonSecretValue, out var deletes) && !deletes
-                    : type.Split('.').Any(DurablePubSubTypes.Contains),
+            IsActorStateStore = FindBooleanSetting("actorStateStore") == true,
+            IsDurable = isDurable,
             IsRequiredAtStartup = knownServer.ConnectsAtStart && !ignoresErrors,
         };
+
+        bool? FindBooleanSetting(string key) => bool.TryParse(FindSetting(key)?.NonSecretValue, out var value) ? value : null;
 
         Setting? FindSetting(string key) => metadata.FirstOrDefault(s => s.Key.Equals(key, StringComparison.OrdinalIgnoreCase));
     }

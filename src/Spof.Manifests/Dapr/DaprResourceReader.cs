@@ -7,7 +7,7 @@ namespace Spof.Manifests.Dapr;
 
 /// <summary>Reads the components, subscriptions and resiliency policies that a Dapr sidecar loads.</summary>
 /// <param name="documents">The Dapr resources, from a cluster or from files.</param>
-/// <param name="resolveReference">Resolves a metadata item that references a secret or variable. Returns null if it is not found.</param>
+/// <param name="resolveReference">Returns the value of the secret or variable that a metadata item references, or null.</param>
 internal sealed class DaprResourceReader(IReadOnlyList<YamlNode> documents, Func<YamlNode, string?> resolveReference)
 {
     public const string ApiGroup = "dapr.io";
@@ -28,7 +28,9 @@ internal sealed class DaprResourceReader(IReadOnlyList<YamlNode> documents, Func
             .Where(path => ManifestFileExtensions.IsYaml(path) || ManifestFileExtensions.IsJson(path))
             .SelectMany(path => reading.Files.Open(path)?.Yaml.Documents ?? [])
             .ToLookup(document => document["apiVersion"]?.Text?.StartsWith(ApiGroup, StringComparison.Ordinal) == true);
-        return new([.. documents[true]], ResolveSecret);
+        var daprResources = documents[true];
+        var secretFiles = documents[false];
+        return new([.. daprResources], ResolveSecret);
 
         string? ResolveSecret(YamlNode item)
         {
@@ -38,7 +40,7 @@ internal sealed class DaprResourceReader(IReadOnlyList<YamlNode> documents, Func
             }
 
             return getVariable(name)
-                ?? documents[false]
+                ?? secretFiles
                     .Select(secrets => (secrets[name] ?? secrets.Find(name.Split(':', '.')))?.Text)
                     .FirstOrDefault(text => text is not null);
         }
@@ -92,6 +94,8 @@ internal sealed class DaprResourceReader(IReadOnlyList<YamlNode> documents, Func
 
     private static IEnumerable<KeyValuePair<string, Resilience>> ReadPolicies(YamlNode resource)
     {
+        // Defaults lists the scopes in Dapr's default policy names, most specific first: "App" stands for names such as
+        // DefaultAppRetryPolicy, and "" for names such as DefaultRetryPolicy.
         (string Key, string[] Defaults)[] targetKinds =
         [
             ("apps", ["App", ""]),
@@ -104,6 +108,8 @@ internal sealed class DaprResourceReader(IReadOnlyList<YamlNode> documents, Func
             var namedTargets = entries.Select(entry =>
                 (Name: entry.Key, PolicyNames: (YamlNode?)(entry.Value["outbound"] ?? entry.Value))
             );
+
+            // The extra target with the empty name holds the default policies, for the targets that are not listed.
             foreach (var (name, policyNames) in namedTargets.Append((Name: "", PolicyNames: null)))
             {
                 var policy = ResolveResilience(resource, policyNames, defaults);

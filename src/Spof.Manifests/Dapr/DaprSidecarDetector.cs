@@ -130,12 +130,10 @@ internal static class DaprSidecarDetector
         }
 
         var programNames = container.Arguments.Take(1).Append(ImageName.GetShortName(image));
-        if (
-            Array.Find(ControlPlaneServices, service =>
-                programNames.Any(name => service == "Dapr " + RepositoryPath.GetFileName(name))
-            )
-            is not { } technology
-        )
+        var technology = Array.Find(ControlPlaneServices, service =>
+            programNames.Any(name => service == "Dapr " + RepositoryPath.GetFileName(name))
+        );
+        if (technology is null)
         {
             return workload;
         }
@@ -152,10 +150,11 @@ internal static class DaprSidecarDetector
         };
     }
 
-    private static bool TargetsLocalhost(YamlNode resource) =>
-        resource
-            .Find("spec", "metadata")
-            ?.Items.Any(item => item["value"]?.Text?.Contains("localhost", StringComparison.Ordinal) == true) == true;
+    private static bool TargetsLocalhost(YamlNode resource)
+    {
+        var metadataItems = resource.Find("spec", "metadata")?.Items ?? [];
+        return metadataItems.Any(item => item["value"]?.Text?.Contains("localhost", StringComparison.Ordinal) == true);
+    }
 
     private static string? GetOptionValue(ContainerView container, string name) =>
         (container.FindOption("--" + name) ?? container.FindOption("-" + name))?.Value;

@@ -133,12 +133,15 @@ internal sealed class EvaluationContext(
         }
     }
 
-    /// <summary>Creates the unknown value of an input that is not supplied. Its reason is reported only if it matters.</summary>
-    public Value CreateMissingInput(string kind, string name, SourcePosition? at) =>
-        symbols.GetOrCreateUnknown($"{start} {name}", $"{kind} '{name}' has no value", name) with
-        {
-            At = at,
-        };
+    /// <summary>
+    /// Creates the unknown value of an input, such as a parameter, that nothing supplies. This records no gap: the value only
+    /// carries the reason why it is unknown, which is reported if a result depends on the value.
+    /// </summary>
+    public Value CreateMissingInput(string kind, string name, SourcePosition? at)
+    {
+        var unknown = symbols.GetOrCreateUnknown($"{start} {name}", $"{kind} '{name}' has no value", name);
+        return unknown with { At = at };
+    }
 
     /// <summary>
     /// Calls a function. Unknown arguments make the result unknown, but a list, map or string with placeholders keeps its known
@@ -262,7 +265,10 @@ internal sealed class EvaluationContext(
         return result;
     }
 
-    /// <summary>Determines whether an unknown string is nonempty because it is partly known or is a resource attribute.</summary>
+    /// <summary>
+    /// Determines whether a value is an unknown string that cannot be empty, because it contains other text besides a single
+    /// placeholder or because it is an attribute of a resource, such as its ID.
+    /// </summary>
     public bool IsKnownToBeNonEmpty(Value value) => value.IsOpaque && symbols.GetSingleSymbol(value) is not { ResourceKey: null };
 
     public Value EvaluateEquality(Value one, Value other, Func<Value, Value, bool> equals)
@@ -323,48 +329,36 @@ internal sealed class EvaluationContext(
     private Value MergeBranches(Value condition, Value one, Value other)
     {
         var uncertainty = new UnknownValueInfo(condition.Unknown!.Reason);
-        if (
-            one.HasSameData(other)
-            || (GetReferencedResources(one) is { Count: > 0 } resources && resources.SetEquals(GetReferencedResources(other)))
-        )
+        if (one.HasSameData(other) || ReferenceSameResources(one, other))
         {
             return one.Unknown is null ? other : one;
         }
 
         if ((one.Map is not null || one.IsNull) && (other.Map is not null || other.IsNull))
         {
-            var common = Value.CreateMap(
-                one.Entries.Keys.Union(other.Entries.Keys).Select(key => (key, MergeBranches(condition, one[key], other[key])))
-            );
-            return common with
-            {
-                Unknown =
-                    common.Entries.Count == Math.Min(one.Entries.Count, other.Entries.Count)
-                        ? one.Unknown ?? other.Unknown
-                        : uncertainty,
-            };
+            var allKeys = one.Entries.Keys.Union(other.Entries.Keys);
+            var merged = Value.CreateMap(allKeys.Select(key => (key, MergeBranches(condition, one[key], other[key]))));
+            var haveSameKeys = merged.Entries.Count == Math.Min(one.Entries.Count, other.Entries.Count);
+            return merged with { Unknown = haveSameKeys ? one.Unknown ?? other.Unknown : uncertainty };
         }
 
         if (one.IsList || other.IsList)
         {
-            return Value.CreateList(one.Items.UnionBy(other.Items, ValueOperations.GetEqualityKey)) with
-            {
-                Unknown = uncertainty,
-            };
+            var allItems = one.Items.UnionBy(other.Items, ValueOperations.GetEqualityKey);
+            return Value.CreateList(allItems) with { Unknown = uncertainty };
         }
 
-        Value[] options =
-        [
-            .. new[] { one, other }
-                .SelectMany(v => v.Unknown?.PossibleValues is [_, ..] known ? known : [v])
-                .DistinctBy(ValueOperations.GetEqualityKey),
-        ];
+        Value[] options = [.. GetPossibleValues(one).Concat(GetPossibleValues(other)).DistinctBy(ValueOperations.GetEqualityKey)];
         var canListOptions =
             options.Length <= MaxPossibleValues && Array.TrueForAll(options, o => o.Unknown is null && !o.IsObject);
-        return symbols.GetOrCreateUnknown($"{condition.Text}?{one.Text}:{other.Text}", uncertainty.Reason) with
-        {
-            Unknown = uncertainty with { PossibleValues = canListOptions ? options : [] },
-            At = condition.At,
-        };
+        var unknown = symbols.GetOrCreateUnknown($"{condition.Text}?{one.Text}:{other.Text}", uncertainty.Reason);
+        var uncertaintyWithOptions = uncertainty with { PossibleValues = canListOptions ? options : [] };
+        return unknown with { Unknown = uncertaintyWithOptions, At = condition.At };
     }
+
+    private bool ReferenceSameResources(Value one, Value other) =>
+        GetReferencedResources(one) is { Count: > 0 } resources && resources.SetEquals(GetReferencedResources(other));
+
+    private static IEnumerable<Value> GetPossibleValues(Value value) =>
+        value.Unknown?.PossibleValues is [_, ..] possibleValues ? possibleValues : [value];
 }

@@ -104,11 +104,22 @@ internal abstract class ExpressionEvaluator(EvaluationContext evaluation)
     private Value CreateClosure(LambdaExpression lambda, BindingScope? scope)
     {
         Func<Value[], Value> invoke = arguments =>
-            Evaluate(lambda.Body, lambda.Parameters.Zip(arguments).Aggregate(scope, (outer, p) => new(p.First, p.Second, outer)));
+        {
+            var bodyScope = scope;
+            foreach (var (parameter, argument) in lambda.Parameters.Zip(arguments))
+            {
+                bodyScope = new(parameter, argument, bodyScope);
+            }
+
+            return Evaluate(lambda.Body, bodyScope);
+        };
         return new(invoke);
     }
 
-    /// <summary>Returns an item by index. In a partly unknown list, the position of a known scalar is not reliable.</summary>
+    /// <summary>
+    /// Returns an item by index. Returns null for a literal scalar in a list that is partly unknown, because the unknown part
+    /// may hold any number of items and so shift the index.
+    /// </summary>
     private static Value? FindListItem(Value list, List<Value> items, int index)
     {
         var item = items.ElementAtOrDefault(index);
@@ -118,7 +129,8 @@ internal abstract class ExpressionEvaluator(EvaluationContext evaluation)
     /// <summary>Looks up an unknown key by merging all entries of a small collection, or else returns an unknown value.</summary>
     private Value LookUpUnknownKey(Value target, Value key)
     {
-        if ((target.Map?.Values.ToList() ?? target.Items) is { Count: > 0 and < 10 } candidates && target.Unknown is null)
+        var candidates = target.Map?.Values.ToList() ?? target.Items;
+        if (candidates is { Count: > 0 and < 10 } && target.Unknown is null)
         {
             return candidates.Aggregate((one, other) => Context.EvaluateConditional(key, () => one, () => other));
         }
@@ -159,7 +171,8 @@ internal abstract class ExpressionEvaluator(EvaluationContext evaluation)
             uncertainty ??= isIncluded.Unknown;
             if (isIncluded.AsBoolean != false)
             {
-                entries.Add((loop.Key is null ? "" : Evaluate(loop.Key, scope).AsString, Evaluate(loop.Body, scope)));
+                var entryKey = loop.Key is null ? "" : Evaluate(loop.Key, scope).AsString;
+                entries.Add((entryKey, Evaluate(loop.Body, scope)));
             }
         }
 
@@ -168,11 +181,18 @@ internal abstract class ExpressionEvaluator(EvaluationContext evaluation)
         {
             result = Value.CreateList(entries.Select(m => m.Value));
         }
+        else if (loop.IsGrouped)
+        {
+            var listsByKey = entries.GroupBy(
+                entry => entry.Key,
+                entry => entry.Value,
+                (key, all) => (key, Value.CreateList(all))
+            );
+            result = Value.CreateMap(listsByKey);
+        }
         else
         {
-            result = Value.CreateMap(
-                loop.IsGrouped ? entries.GroupBy(m => m.Key, m => m.Value, (key, all) => (key, Value.CreateList(all))) : entries
-            );
+            result = Value.CreateMap(entries);
         }
         return (result with { At = source.At }).WithUnknownReason(uncertainty);
     }

@@ -8,7 +8,7 @@ namespace Spof.Manifests.Expressions;
 /// <param name="start">The position of the text, or null for a template that is built into this tool.</param>
 internal abstract class ExpressionParser(string text, SourcePosition? start)
 {
-    private static readonly (string Sign, int Level)[] BinaryOperators =
+    private static readonly (string Sign, int Precedence)[] BinaryOperators =
     [
         ("??", 0),
         ("||", 1),
@@ -53,10 +53,11 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
     {
         for (var end = Math.Min(Index, Text.Length); _lineTracker.Index < end; _lineTracker.Index++)
         {
-            _lineTracker =
-                Text[_lineTracker.Index] == '\n'
-                    ? (_lineTracker.Index, _lineTracker.Lines + 1, _lineTracker.Index + 1)
-                    : _lineTracker;
+            if (Text[_lineTracker.Index] == '\n')
+            {
+                _lineTracker.Lines++;
+                _lineTracker.LineStart = _lineTracker.Index + 1;
+            }
         }
 
         return start is null
@@ -179,10 +180,17 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
 
     protected Expression ReadExpression() =>
         ReadWithDepthLimit(() =>
-            ReadBinaryExpression(0) is var first && TryConsume("?")
-                ? ApplyConditionalConversion(new(first, ExpectAfter(ReadExpression(), ":"), ReadExpression()))
-                : first
-        );
+        {
+            var first = ReadBinaryExpression(minPrecedence: 0);
+            if (!TryConsume("?"))
+            {
+                return first;
+            }
+
+            var whenTrue = ExpectAfter(ReadExpression(), ":");
+            var whenFalse = ReadExpression();
+            return ApplyConditionalConversion(new(first, whenTrue, whenFalse));
+        });
 
     /// <summary>Applies the language's type conversion rules to a conditional expression.</summary>
     protected virtual Expression ApplyConditionalConversion(ConditionalExpression conditional) => conditional;
@@ -210,7 +218,7 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
         return left;
     }
 
-    private (string? Sign, int Level) PeekOperator() =>
+    private (string? Sign, int Precedence) PeekOperator() =>
         "?|&=!<>+-*/%".Contains(Peek()) ? Array.Find(BinaryOperators, o => RemainingText.StartsWith(o.Sign)) : default;
 
     private Expression ReadUnary()

@@ -25,6 +25,7 @@ internal sealed class LazyObject(EvaluationContext evaluation, StringComparer? n
                 var compute = member.Compute ?? throw new EvaluationException("a value depends on itself", member.At);
                 try
                 {
+                    // Compute is null while the member is being evaluated, which is how the check above detects a cycle.
                     member.Compute = null;
                     member.Value = evaluation.EvaluateOrUnknown(member.At, compute);
                 }

@@ -91,6 +91,7 @@ internal sealed class SecretMasker(SymbolicValueTable symbols, EvaluationBudget 
     /// <param name="isResource">Whether the text is part of a resource definition, whose names and hosts stay readable.</param>
     public Value Decode(Value text, Func<Value, Value> parse, bool isResource)
     {
+        // A single placeholder is one surrogate pair, so its length is 2.
         if (text.Text?.Length != 2 || !ContainsSecret(text.Text))
         {
             return parse(text);
@@ -167,6 +168,7 @@ internal sealed class SecretMasker(SymbolicValueTable symbols, EvaluationBudget 
 
     /// <summary>Masks all but the common prefix and suffix, such as the name in <c>lower("Orders-${secret}")</c>.</summary>
     private string MaskDifferingPart(string masked, string real)
+    // Neither the prefix nor the suffix may split a surrogate pair.
     {
         var start = masked.AsSpan().CommonPrefixLength(real);
         start -= start > 0 && char.IsHighSurrogate(real[start - 1]) ? 1 : 0;

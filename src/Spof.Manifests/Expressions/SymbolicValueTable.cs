@@ -58,7 +58,7 @@ internal sealed partial class SymbolicValueTable
         return member with { At = unknown.At };
     }
 
-    /// <summary>Returns the symbol if a value is exactly one placeholder of an unknown; otherwise, null.</summary>
+    /// <summary>Returns the symbol if a value consists of exactly one placeholder that is not a secret; otherwise, null.</summary>
     public SymbolicValue? GetSingleSymbol(Value value) =>
         value.Data is string { Length: 2 } text ? FindSymbols(text).FirstOrDefault(symbol => symbol.Secret is null) : null;
 
@@ -102,12 +102,14 @@ internal sealed partial class SymbolicValueTable
     [GeneratedRegex(@"(?:[^\uD800-\uDFFF]|[\uD800-\uDB7F][\uDC00-\uDFFF])+")]
     private static partial Regex LiteralPartRegex();
 
-    private SymbolicValue GetSymbol(Match placeholder) =>
-        (
-            placeholder.Length == 2
-                ? _symbols.ElementAtOrDefault(char.ConvertToUtf32(placeholder.Value, 0) - FirstPlaceholderCodePoint)
-                : null
-        ) ?? new("", "a part of it is unknown");
+    private SymbolicValue GetSymbol(Match placeholder)
+    {
+        var isCompleteSurrogatePair = placeholder.Length == 2;
+        var symbol = isCompleteSurrogatePair
+            ? _symbols.ElementAtOrDefault(char.ConvertToUtf32(placeholder.Value, 0) - FirstPlaceholderCodePoint)
+            : null;
+        return symbol ?? new(Label: "", "a part of it is unknown");
+    }
 
     private Value GetOrAddValue(string identity, SymbolicValue symbol)
     {

@@ -72,14 +72,20 @@ internal static class ValueOperations
             }
         }
 
-        /// <summary>The first unknown in the value or its items, or null. Call <see cref="EvaluationBudget.SpendOnTraversal(Value)"/> first.</summary>
+        /// <summary>
+        /// Describes the first unknown part of the value or of its items, or is null if there is none. Call
+        /// <see cref="EvaluationBudget.SpendOnTraversal(Value)"/> first, because this visits the whole value.
+        /// </summary>
         public UnknownValueInfo? FirstUnknown =>
             value.Unknown
             ?? (value.Map?.Values ?? value.Data as IEnumerable<Value>)
                 ?.Select(part => part.FirstUnknown)
                 .FirstOrDefault(doubt => doubt is not null);
 
-        /// <summary>Returns the value located at the key that it is assigned to, keeping its own position as the origin.</summary>
+        /// <summary>
+        /// Returns a copy of the value whose position is that of the key it is assigned to. If the value is written on another
+        /// line, that position is kept in <see cref="SourcePosition.ValuePosition"/>.
+        /// </summary>
         public Value WithKeyPosition(SourcePosition? at)
         {
             if (at is null)
@@ -121,7 +127,9 @@ internal static class ValueOperations
             _ => Templates.GoFormatter.ToJson(value),
         };
 
-    /// <summary>Flattens nested lists recursively. Pass the value to <see cref="EvaluationBudget.SpendOnTraversal(Value)"/> first.</summary>
+    /// <summary>
+    /// Flattens nested lists recursively. Pass the value to <see cref="EvaluationBudget.SpendOnTraversal(Value)"/> first.
+    /// </summary>
     public static Value Flatten(Value value)
     {
         if (!value.IsList)
@@ -137,13 +145,17 @@ internal static class ValueOperations
         };
     }
 
-    /// <summary>Merges objects; later ones win. An unknown object makes earlier Boolean and integer entries unknown.</summary>
+    /// <summary>
+    /// Merges objects; later ones win. An unknown object may override any entry, so it makes the Boolean and integer entries
+    /// before it unknown. Entries of other types keep their values.
+    /// </summary>
     public static Value MergeObjects(IEnumerable<Value> objects, Func<Value, Value, Value>? resolveConflict = null)
     {
         var merged = new ValueMap();
         foreach (var next in objects.Where(o => !o.IsNull))
         {
-            foreach (var (key, earlier) in next.IsOpaque ? merged.Where(e => e.Value.Data is bool or long).ToList() : [])
+            var overridableEntries = next.IsOpaque ? merged.Where(e => e.Value.Data is bool or long).ToList() : [];
+            foreach (var (key, earlier) in overridableEntries)
             {
                 merged[key] = next with { At = earlier.At };
             }

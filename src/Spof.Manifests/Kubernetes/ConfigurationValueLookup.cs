@@ -55,13 +55,8 @@ internal sealed class ConfigurationValueLookup(KubernetesObjectSet objects)
 
         foreach (var entry in source.Node["data"]?.Entries ?? [])
         {
-            values[entry.Key] = CreateValue(
-                source,
-                entry,
-                isSecret ? DecodeBase64(entry.Value) : GetScalarText(entry.Value),
-                isSecret,
-                isVerbatim: !isSecret
-            );
+            var text = isSecret ? DecodeBase64(entry.Value) : GetScalarText(entry.Value);
+            values[entry.Key] = CreateValue(source, entry, text, isSecret, isVerbatim: !isSecret);
         }
 
         foreach (var entry in source.Node["stringData"]?.Entries ?? [])
@@ -83,15 +78,8 @@ internal sealed class ConfigurationValueLookup(KubernetesObjectSet objects)
         var at = entry.Value.At;
         var firstLine = entry.Value is YamlScalar { IsBlock: true } ? at with { Line = at.Line + 1, Column = 1 } : at;
         var evidenceText = $"{source.Kind} {source.Name}, key {entry.Key}";
-        var evidence = new Evidence(
-            EvidenceLayer.Manifest,
-            entry.KeyPosition with
-            {
-                ValuePosition = at.ValuePosition,
-            },
-            evidenceText,
-            EvidenceCertainty.Resolved
-        );
+        var keyPosition = entry.KeyPosition with { ValuePosition = at.ValuePosition };
+        var evidence = new Evidence(EvidenceLayer.Manifest, keyPosition, evidenceText, EvidenceCertainty.Resolved);
         return new ConfigurationValue(entry.Key, text, isSecret, at, isVerbatim ? firstLine : null, evidence);
     }
 

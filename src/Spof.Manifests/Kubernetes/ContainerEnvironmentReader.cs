@@ -91,19 +91,13 @@ internal sealed class ContainerEnvironmentReader(ConfigurationValueLookup config
 
     private ContainerVariable ReadEnvEntry(string name, YamlNode entry)
     {
-        var evidence = new Evidence(
-            EvidenceLayer.Manifest,
-            entry["name"]!.At with
-            {
-                ValuePosition = entry["value"]?.At.ValuePosition,
-            },
-            $"env {name}"
-        );
+        var position = entry["name"]!.At with { ValuePosition = entry["value"]?.At.ValuePosition };
+        var evidence = new Evidence(EvidenceLayer.Manifest, position, $"env {name}");
         if (entry["valueFrom"] is not { } from)
         {
             if (entry["value"] is Values.EvaluatedScalar { Unknown: { } unknown, Value: "" })
             {
-                return new ContainerVariable(null, false, [evidence], unknown.Reason);
+                return CreateUnknownVariable(evidence, unknown.Reason);
             }
 
             var (text, isSecret) = Expand((entry["value"] as YamlScalar)?.Text ?? "");
@@ -122,14 +116,9 @@ internal sealed class ContainerEnvironmentReader(ConfigurationValueLookup config
 
         return from.Find("fieldRef", "fieldPath")?.Text switch
         {
-            "metadata.namespace" => new ContainerVariable(ns, false, [evidence], null),
-            { } field => new ContainerVariable(
-                null,
-                false,
-                [evidence],
-                $"the value is the pod's {field}, which is known only at run time"
-            ),
-            null => new ContainerVariable(null, false, [evidence], "the value is known only at run time"),
+            "metadata.namespace" => new ContainerVariable(ns, IsSecret: false, [evidence], UnknownReason: null),
+            { } field => CreateUnknownVariable(evidence, $"the value is the pod's {field}, which is known only at run time"),
+            null => CreateUnknownVariable(evidence, "the value is known only at run time"),
         };
     }
 
@@ -139,17 +128,20 @@ internal sealed class ContainerEnvironmentReader(ConfigurationValueLookup config
         var key = reference["key"]?.Text ?? "";
         if (configuration.GetValues(kind, ns, name) is not { } values)
         {
-            return new ContainerVariable(null, kind == "Secret", [evidence], $"{kind} '{name}' is not in the scanned files");
+            return CreateUnknownVariable(evidence, $"{kind} '{name}' is not in the scanned files", isSecret: kind == "Secret");
         }
 
         var value = values.FirstOrDefault(v => v.Key == key);
         if (value is null)
         {
-            return new ContainerVariable(null, kind == "Secret", [evidence], $"{kind} '{name}' has no key '{key}'");
+            return CreateUnknownVariable(evidence, $"{kind} '{name}' has no key '{key}'", isSecret: kind == "Secret");
         }
 
         return ToVariable(value, evidence);
     }
+
+    private static ContainerVariable CreateUnknownVariable(Evidence evidence, string reason, bool isSecret = false) =>
+        new(Text: null, isSecret, [evidence], reason);
 
     private static ContainerVariable ToVariable(ConfigurationValue value, Evidence evidence) =>
         new(value.Text, value.IsSecret, [evidence, value.Evidence], value.Text is null ? "the value is not a string" : null);

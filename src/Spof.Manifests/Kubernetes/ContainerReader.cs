@@ -39,7 +39,8 @@ internal sealed class ContainerReader(KubernetesObjectSet objects, Configuration
         // An init container with restartPolicy Always is a sidecar that runs alongside the others (Kubernetes 1.29).
         foreach (var container in podSpec["initContainers"]?.Items ?? [])
         {
-            containers.Add(ReadContainer(workload, instances, podSpec, container, container["restartPolicy"]?.Text != "Always"));
+            var isSidecar = container["restartPolicy"]?.Text == "Always";
+            containers.Add(ReadContainer(workload, instances, podSpec, container, isInit: !isSidecar));
         }
 
         return containers;

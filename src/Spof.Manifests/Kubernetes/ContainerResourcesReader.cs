@@ -3,6 +3,7 @@ namespace Spof.Manifests.Kubernetes;
 /// <summary>Reads the CPU and memory requests and limits of a container.</summary>
 internal static class ContainerResourcesReader
 {
+    /// <summary>Reads the <c>resources</c> section of a container.</summary>
     /// <returns>
     /// The resources, or null if none are declared. As in the API server, a missing request defaults to the limit.
     /// </returns>

@@ -56,11 +56,7 @@ internal sealed class GatewayApiReader(KubernetesObjectSet objects)
                             RewrittenPathPrefix = GetRewrittenPath(rule),
                             Backends = backends,
                             BackendResilience = ReadResilience(rule) ?? ServiceMeshReader.ReadLinkerdResilience(route),
-                            InterceptedNameId = service is null
-                                ? null
-                                : objects
-                                    .Find("Service", service["namespace"]?.Text ?? route.Namespace, service["name"]?.Text ?? "")
-                                    ?.Id,
+                            InterceptedNameId = FindParentServiceId(route, service),
                             // The Gateway API splits traffic by weight and has no failover, so requests to an unavailable backend
                             // fail.
                             IsSplit = backends.Length > 1,
@@ -75,16 +71,23 @@ internal sealed class GatewayApiReader(KubernetesObjectSet objects)
         Routes.AddRange(routes);
         foreach (var declared in routes.Where(r => r.IsPublic))
         {
+            var exposureId = routes.Count == 1 ? route.Id : declared.Id;
             Exposures.Add(
-                new ExposureDeclaration(
-                    routes.Count == 1 ? route.Id : declared.Id,
-                    ExposureKind.GatewayRoute,
-                    declared.Id,
-                    declared.ListenPort,
-                    declared.At
-                )
+                new ExposureDeclaration(exposureId, ExposureKind.GatewayRoute, declared.Id, declared.ListenPort, declared.At)
             );
         }
+    }
+
+    /// <summary>Returns the ID of the Service whose traffic a service mesh route intercepts, or null if there is none.</summary>
+    private string? FindParentServiceId(KubernetesObject route, YamlNode? parent)
+    {
+        if (parent is null)
+        {
+            return null;
+        }
+
+        var ns = parent["namespace"]?.Text ?? route.Namespace;
+        return objects.Find("Service", ns, parent["name"]?.Text ?? "")?.Id;
     }
 
     /// <summary>Reads a rule's timeouts and retries (GEP-1742, GEP-1731). Omitted values are implementation-specific.</summary>
@@ -106,7 +109,7 @@ internal sealed class GatewayApiReader(KubernetesObjectSet objects)
         return ProxyResilience.Create(
             ProxyDurationParser.ParseSeconds(attemptTimeout?.Text),
             attempts?.IntegerValue + 1,
-            null,
+            defaultTimeoutName: null,
             evidence,
             ProxyDurationParser.ParseSeconds(totalTimeout?.Text)
         );
@@ -158,16 +161,14 @@ internal sealed class GatewayApiReader(KubernetesObjectSet objects)
         }
 
         return matches
-            .Select(m =>
-                route.Kind == "GRPCRoute"
-                    ? "/"
-                        + string.Join(
-                            '/',
-                            new[] { m.Find("method", "service")?.Text, m.Find("method", "method")?.Text }.OfType<string>()
-                        )
-                    : m.Find("path", "value")?.Text ?? "/"
-            )
+            .Select(match => route.Kind == "GRPCRoute" ? GetGrpcPath(match) : match.Find("path", "value")?.Text ?? "/")
             .Distinct(StringComparer.Ordinal);
+    }
+
+    private static string GetGrpcPath(YamlNode match)
+    {
+        string?[] segments = [match.Find("method", "service")?.Text, match.Find("method", "method")?.Text];
+        return "/" + string.Join('/', segments.OfType<string>());
     }
 
     private int? FindListenerPort(KubernetesObject route, YamlNode parent)

@@ -22,7 +22,10 @@ internal sealed class IngressControllerResolver(KubernetesObjectSet objects, IRe
 
     private readonly Dictionary<string, string?> _controllerIdsByClass = new(StringComparer.Ordinal);
 
-    /// <summary>The declared Ingress classes whose controller is known.</summary>
+    /// <summary>
+    /// The declared Ingress classes whose controller was found among the workloads. The default class appears a second time
+    /// with an empty name, which matches the Ingresses that specify no class.
+    /// </summary>
     public IEnumerable<ServedIngressClass> ServedClasses =>
         from declared in objects.GetByKind("IngressClass")
         let controller = _controllerIdsByClass.GetOrAdd(declared.Name, FindControllerIdForClass)

@@ -68,24 +68,13 @@ internal sealed class IngressReader(KubernetesObjectSet objects, IngressControll
 
                 if (!seenHostsAndPaths.Add((hostCount > 1 ? host : null, original)))
                 {
-                    Gaps.Add(
-                        new Gap(
-                            path.At,
-                            $"Ingress '{ingress.Name}' defines the path '{text}' twice; the first is used.",
-                            GapKind.Note
-                        )
-                    );
+                    var message = $"Ingress '{ingress.Name}' defines the path '{text}' twice; the first is used.";
+                    Gaps.Add(new Gap(path.At, message, GapKind.Note));
                 }
                 else
                 {
-                    AddRoute(
-                        (hostCount > 1 ? host : "") + text,
-                        host,
-                        text,
-                        backend,
-                        path.At,
-                        $"Ingress {ingress.Name}, path: {text}"
-                    );
+                    var hostPrefix = hostCount > 1 ? host : "";
+                    AddRoute(hostPrefix + text, host, text, backend, path.At, $"Ingress {ingress.Name}, path: {text}");
                 }
             }
         }
@@ -94,14 +83,8 @@ internal sealed class IngressReader(KubernetesObjectSet objects, IngressControll
         var fallback = ingress.Spec?["defaultBackend"] ?? ingress.Spec?["backend"];
         if (fallback is not null && ReadBackend(ingress, fallback) is { } defaultBackend)
         {
-            AddRoute(
-                routes.Count == 0 ? "/" : "*",
-                null,
-                null,
-                defaultBackend,
-                fallback.At,
-                $"Ingress {ingress.Name}, default backend"
-            );
+            var location = routes.Count == 0 ? "/" : "*";
+            AddRoute(location, host: null, path: null, defaultBackend, fallback.At, $"Ingress {ingress.Name}, default backend");
         }
 
         Routes.AddRange(routes);
@@ -176,12 +159,15 @@ internal sealed class IngressReader(KubernetesObjectSet objects, IngressControll
         SourcePosition at
     )
     {
-        var number = port?.IntegerValue
-            ?? objects
-                .Find("Service", ns, service)
-                ?.Spec?["ports"]?.Items.FirstOrDefault(p => p["name"]?.Text is { } name && name == port?.Text)
-                ?["port"]?.IntegerValue;
+        var number = port?.IntegerValue ?? FindNamedPortNumber(objects.Find("Service", ns, service), port?.Text);
         var evidence = new Evidence(EvidenceLayer.Manifest, at, $"backend Service {service}");
         return new BackendDeclaration(new EndpointAddress(service.ToLowerInvariant(), number), ns, IsBackup: false, evidence);
+    }
+
+    private static int? FindNamedPortNumber(KubernetesObject? service, string? portName)
+    {
+        var ports = service?.Spec?["ports"]?.Items;
+        var namedPort = ports?.FirstOrDefault(port => port["name"]?.Text is { } name && name == portName);
+        return namedPort?["port"]?.IntegerValue;
     }
 }

@@ -43,35 +43,40 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         var plainFilesByIsUnused = claimed
             .Where(f => !search.UsedPaths.Contains(f.Path))
             .ToLookup(f => IsInKustomizeFolder(f, reading.Files));
+        var unusedKustomizeFiles = plainFilesByIsUnused[true];
+        var standaloneFiles = plainFilesByIsUnused[false];
         reading.AddGaps(
-            plainFilesByIsUnused[true]
-                .Select(f => new Gap(f.Start, "Kustomize: not deployed, because no overlay includes it", GapKind.Note))
+            unusedKustomizeFiles.Select(f => new Gap(
+                f.Start,
+                "Kustomize: not deployed, because no overlay includes it",
+                GapKind.Note
+            ))
         );
-        var environments = new OtherEnvironmentManifestFilter([.. plainFilesByIsUnused[false]], reading.Environment);
-        var byEnvironment = plainFilesByIsUnused[false]
-            .ToLookup(f => environments.FindExcludedEnvironment(f.Path), StringComparer.Ordinal);
+        var environments = new OtherEnvironmentManifestFilter([.. standaloneFiles], reading.Environment);
+        var byEnvironment = standaloneFiles.ToLookup(f => environments.FindExcludedEnvironment(f.Path), StringComparer.Ordinal);
+
+        // Each test or example folder is read separately. The empty key holds the files of the product itself.
         var files = byEnvironment[null].ToLookup(f => GetTestOrExampleFolder(f.Path, reading), StringComparer.Ordinal);
         string[] sideFolders = [.. files.Select(f => f.Key).Union(rendered.Select(r => r.Key))];
         foreach (var sideFolder in sideFolders)
         {
             var getSystemName = SiblingSystems.CreateFolderResolver(files[sideFolder]);
-            var (ownFiles, ownRendered) = (
-                files[sideFolder].ToLookup(f => getSystemName(f.Path)),
-                rendered[sideFolder].ToLookup(d => getSystemName(d.Folder + "/"))
-            );
-            foreach (
-                var system in ownFiles.Select(f => f.Key).Union(ownRendered.Select(r => r.Key)).OrderBy(name => name.Length > 0)
-            )
+            var filesBySystem = files[sideFolder].ToLookup(f => getSystemName(f.Path));
+            var renderedBySystem = rendered[sideFolder].ToLookup(d => getSystemName(d.Folder + "/"));
+            var systemNames = filesBySystem.Select(f => f.Key).Union(renderedBySystem.Select(r => r.Key));
+            var systemNamesWithUnnamedFirst = systemNames.OrderBy(name => name.Length > 0);
+            foreach (var system in systemNamesWithUnnamedFirst)
             {
                 var name = system.Length == 0 && sideFolders.Length > 1 ? sideFolder : system;
                 var variants = new VariantSelection(
                     name,
-                    ownFiles[system],
-                    [.. ownRendered[system]],
+                    filesBySystem[system],
+                    [.. renderedBySystem[system]],
                     reading.Environment,
                     reading.Models.Operators
                 );
-                foreach (var content in variants.OtherClusters.Prepend(new(name, variants.Files, variants.SelectedDeployments)))
+                var clusters = variants.OtherClusters.Prepend(new(name, variants.Files, variants.SelectedDeployments));
+                foreach (var content in clusters)
                 {
                     var isVariant =
                         sideFolder.Length > 0 && IsVariantOfProduct(content, sideFolder, rendered[""], reading.Models.Operators);
@@ -105,14 +110,20 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         string sideFolder,
         IEnumerable<RenderedDeployment> product,
         OperatorCatalog operators
-    ) =>
-        new WorkloadSet(content.Objects, operators) is var workloads
-        && product.Any(d =>
-            d.Workloads.SharesNameOrImageWith(workloads)
-            || (d is { Format: "Helm", Workloads.Count: > 0, Folder: not "" } && d.Folder == RepositoryPath.GetFolder(sideFolder))
-        );
+    )
+    {
+        var workloads = new WorkloadSet(content.Objects, operators);
+        return product.Any(deployment => deployment.Workloads.SharesNameOrImageWith(workloads) || IsEnclosingChart(deployment));
 
-    /// <summary>Determines whether a file is beside or below a kustomization. One at the root covers only the root.</summary>
+        bool IsEnclosingChart(RenderedDeployment deployment) =>
+            deployment is { Format: "Helm", Workloads.Count: > 0, Folder: not "" }
+            && deployment.Folder == RepositoryPath.GetFolder(sideFolder);
+    }
+
+    /// <summary>
+    /// Determines whether a file is in or below a folder that has a kustomization file. A kustomization in the repository root
+    /// counts only for the files directly in the root.
+    /// </summary>
     private static bool IsInKustomizeFolder(ManifestFile file, ScannedFiles tree) =>
         RepositoryPath
             .GetAncestorFolders(file.Path)
@@ -165,16 +176,12 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         var operatorReader = new OperatorReader(objects);
         var operators = operatorReader.Read();
         var names = MergeNames(services.Names, operators.SelectMany(o => o.Names));
-        var clusters = ClusterDetector.FindMemberships(
-            [
-                .. workloads
-                    .Where(w => w.Declaration.Role == WorkloadRole.Service)
-                    .SelectMany(w => w.Containers)
-                    .Where(c => !c.Declaration.IsInitContainer)
-                    .Select(c => c.View),
-            ],
-            new WorkloadHostResolver(names)
-        );
+        var serviceContainers = workloads
+            .Where(w => w.Declaration.Role == WorkloadRole.Service)
+            .SelectMany(w => w.Containers)
+            .Where(c => !c.Declaration.IsInitContainer)
+            .Select(c => c.View);
+        var clusters = ClusterDetector.FindMemberships([.. serviceContainers], new WorkloadHostResolver(names));
         var controllers = new IngressControllerResolver(objects, workloads);
         var ingresses = new IngressReader(objects, controllers);
         ingresses.Read();

@@ -141,7 +141,10 @@ internal static class KubernetesKindCatalog
 
     public static bool IsClusterScoped(string kind) => ClusterScopedKinds.Contains(kind);
 
-    /// <summary>Determines whether the apiVersion is like "v1" or "group/version" and the kind is capitalized or known.</summary>
+    /// <summary>
+    /// Determines whether the apiVersion is like "v1" or "group/version", and the kind is either capitalized or belongs to a
+    /// built-in operator.
+    /// </summary>
     public static bool IsValidObjectHeader(string? apiVersion, string? kind)
     {
         if (apiVersion is null || string.IsNullOrEmpty(kind))

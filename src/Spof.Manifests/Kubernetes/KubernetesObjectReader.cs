@@ -25,7 +25,7 @@ internal sealed class KubernetesObjectReader(OperatorCatalog operators)
         var reader = new KubernetesObjectReader(reading.Models.Operators);
         foreach (var document in documents)
         {
-            reader.AddObject(document, null, null);
+            reader.AddObject(document, listVersion: null, listKind: null);
         }
 
         foreach (var (kind, occurrences) in reader._unsupportedKinds)

@@ -24,6 +24,7 @@ internal static class KubernetesQuantity
         ("E", 1e18m),
     ];
 
+    /// <summary>Converts a quantity to a number.</summary>
     /// <returns>The amount in its base unit (cores or bytes), or null if the text is not a positive quantity.</returns>
     public static decimal? Parse(string? text)
     {

@@ -31,8 +31,11 @@ internal static class KubernetesValueExtensions
     public static List<Value> ApplyDefaultNamespace(IEnumerable<Value> objects, string? ns)
     {
         var all = objects.ToList();
-        all.FindAll(o => ns is not null && string.IsNullOrEmpty(o["metadata"]["namespace"].Text))
-            .ForEach(o => o.GetOrCreateMap("metadata").Entries["namespace"] = ns);
+        var objectsWithoutNamespace = all.FindAll(o => ns is not null && string.IsNullOrEmpty(o["metadata"]["namespace"].Text));
+        foreach (var item in objectsWithoutNamespace)
+        {
+            item.GetOrCreateMap("metadata").Entries["namespace"] = ns;
+        }
         return all;
     }
 }

@@ -22,8 +22,7 @@ internal sealed class MountedFileResolver(ConfigurationValueLookup configuration
         var files = new List<MountedFile>();
         foreach (var mount in container["volumeMounts"]?.Items ?? [])
         {
-            var volume = podSpec["volumes"]
-                ?.Items.FirstOrDefault(v => v["name"]?.Text is { } name && name == mount["name"]?.Text);
+            var volume = FindVolume(podSpec, mount);
             if (volume is null || mount["mountPath"]?.Text is not { } mountPath)
             {
                 continue;
@@ -51,8 +50,7 @@ internal sealed class MountedFileResolver(ConfigurationValueLookup configuration
     {
         foreach (var mount in container["volumeMounts"]?.Items ?? [])
         {
-            var volume = podSpec["volumes"]
-                ?.Items.FirstOrDefault(v => v["name"]?.Text is { } name && name == mount["name"]?.Text);
+            var volume = FindVolume(podSpec, mount);
             if (volume is null || mount["mountPath"]?.Text is not { } path)
             {
                 continue;
@@ -76,6 +74,9 @@ internal sealed class MountedFileResolver(ConfigurationValueLookup configuration
             }
         }
     }
+
+    private static YamlNode? FindVolume(YamlNode podSpec, YamlNode mount) =>
+        podSpec["volumes"]?.Items.FirstOrDefault(volume => volume["name"]?.Text is { } name && name == mount["name"]?.Text);
 
     /// <summary>Returns the <c>subPath</c> of a mount if it directly names a key of the volume source; otherwise, null.</summary>
     private static string? FindSubPathKey(YamlNode volume, YamlNode mount, YamlNode reference)
@@ -113,10 +114,12 @@ internal sealed class MountedFileResolver(ConfigurationValueLookup configuration
         {
             // A projected source references its Secret with "name" instead of "secretName".
             var secretName = source == volume ? "secretName" : "name";
-            foreach (
-                var (field, kind, nameKey) in ((string, string, string)[])
-                    [("configMap", "ConfigMap", "name"), ("secret", "Secret", secretName)]
-            )
+            (string Field, string Kind, string NameKey)[] sourceKinds =
+            [
+                ("configMap", "ConfigMap", "name"),
+                ("secret", "Secret", secretName),
+            ];
+            foreach (var (field, kind, nameKey) in sourceKinds)
             {
                 if (source[field] is { } reference && reference[nameKey]?.Text is { } name)
                 {

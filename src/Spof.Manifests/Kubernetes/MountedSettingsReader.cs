@@ -34,8 +34,12 @@ internal static class MountedSettingsReader
     )
     {
         var settingsByKey = new Dictionary<string, Setting>(StringComparer.OrdinalIgnoreCase);
-        var applied = files.Where(f => IsAppSettingsForEnvironment(f.Name, environment));
-        foreach (var file in applied.OrderBy(f => f.Name.Length).ThenBy(f => f.Path, StringComparer.Ordinal))
+        // Ordering by name length puts appsettings.json before the files that override it.
+        var appSettingsFiles = files
+            .Where(f => IsAppSettingsForEnvironment(f.Name, environment))
+            .OrderBy(f => f.Name.Length)
+            .ThenBy(f => f.Path, StringComparer.Ordinal);
+        foreach (var file in appSettingsFiles)
         {
             if (file.Value.Text is not { } text || JsonReader.Parse(text).Root is not { } root)
             {
@@ -56,7 +60,8 @@ internal static class MountedSettingsReader
             }
         }
 
-        foreach (var file in files.Where(f => f.Value.Text is not null && f.Name.IndexOf("__", StringComparison.Ordinal) > 0))
+        var keyPerFileFiles = files.Where(f => f.Value.Text is not null && f.Name.IndexOf("__", StringComparison.Ordinal) > 0);
+        foreach (var file in keyPerFileFiles)
         {
             var key = ConfigurationKey.Normalize(file.Name);
             settingsByKey[key] = SettingFactory.Create(

@@ -28,11 +28,16 @@ internal sealed class NamespaceIndex
     public IEnumerable<string> FindMatching(YamlNode selector) =>
         _byName.Where(n => LabelSelector.Matches(selector, key => GetLabelValue(n.Key, n.Value, key))).Select(n => n.Key);
 
-    private static string? GetLabelValue(string name, KubernetesObject? declared, string key) =>
-        key == NameLabel
-            ? name
-            : declared
-                ?.Variants.Prepend(declared)
-                .Select(d => d.Node.Find("metadata", "labels")?[key]?.Text)
-                .FirstOrDefault(v => v is not null);
+    private static string? GetLabelValue(string name, KubernetesObject? declared, string key)
+    {
+        if (key == NameLabel)
+        {
+            return name;
+        }
+
+        var definitions = declared?.Variants.Prepend(declared) ?? [];
+        return definitions
+            .Select(definition => definition.Node.Find("metadata", "labels")?[key]?.Text)
+            .FirstOrDefault(value => value is not null);
+    }
 }

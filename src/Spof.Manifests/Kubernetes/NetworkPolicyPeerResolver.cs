@@ -1,8 +1,8 @@
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>
-/// Finds the workloads that the selectors of a NetworkPolicy identify. A selector that matches every workload in a namespace,
-/// because it is empty or uses a label that all of them share, identifies none.
+/// Finds the workloads that the selectors of a NetworkPolicy single out. A selector that matches every workload in a namespace,
+/// because it is empty or uses a label that all of them share, is not specific: it does not show which workloads call each other.
 /// </summary>
 internal sealed class NetworkPolicyPeerResolver(KubernetesObjectSet objects, PodIndex pods)
 {

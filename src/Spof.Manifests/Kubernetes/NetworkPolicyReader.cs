@@ -33,7 +33,8 @@ internal sealed class NetworkPolicyReader(KubernetesObjectSet objects, PodIndex 
         }
 
         YamlNode? missing = null;
-        foreach (var (isCaller, peer) in GetPeers(policy, "Ingress", "from").Concat(GetPeers(policy, "Egress", "to")))
+        var peers = GetPeers(policy, "Ingress", "from").Concat(GetPeers(policy, "Egress", "to"));
+        foreach (var (isCaller, peer) in peers)
         {
             var named = _peers.ResolvePeer(peer, policy.Namespace);
             if (named is [] && peer["namespaceSelector"] is null)

@@ -27,23 +27,15 @@ internal static class NginxIngressAnnotations
         }
 
         var isRetryDisabled = annotations.GetValueOrDefault("proxy-next-upstream").Text == "off";
-        int? tries =
-            int.TryParse(
-                annotations.GetValueOrDefault("proxy-next-upstream-tries").Text,
-                NumberStyles.None,
-                CultureInfo.InvariantCulture,
-                out var number
-            )
-            && number > 0
-                ? number
-                : null;
-        return ProxyResilience.Create(
-            ProxyDurationParser.ParseSeconds(annotations.GetValueOrDefault("proxy-read-timeout").Text),
-            isRetryDisabled ? 1 : tries,
-            null,
-            annotations
-                .OrderBy(s => s.Value.KeyPosition)
-                .Select(s => ProxyResilience.CreateEvidence(s.Value.KeyPosition, $"{s.Key}: {s.Value.Text}"))
-        );
+        var triesText = annotations.GetValueOrDefault("proxy-next-upstream-tries").Text;
+        var isNumber = int.TryParse(triesText, NumberStyles.None, CultureInfo.InvariantCulture, out var number);
+        int? tries = isNumber && number > 0 ? number : null;
+        var timeoutSeconds = ProxyDurationParser.ParseSeconds(annotations.GetValueOrDefault("proxy-read-timeout").Text);
+        var evidence = annotations
+            .OrderBy(annotation => annotation.Value.KeyPosition)
+            .Select(annotation =>
+                ProxyResilience.CreateEvidence(annotation.Value.KeyPosition, $"{annotation.Key}: {annotation.Value.Text}")
+            );
+        return ProxyResilience.Create(timeoutSeconds, isRetryDisabled ? 1 : tries, defaultTimeoutName: null, evidence);
     }
 }

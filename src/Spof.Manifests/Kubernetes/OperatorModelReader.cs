@@ -44,6 +44,7 @@ internal static partial class OperatorModelReader
     /// <summary>Reads one operator. Errors are reported through <paramref name="fields"/>.</summary>
     public static OperatorResource Read(JsonFields fields)
     {
+        // The notes are for human readers. They are read only so that they are not reported as an unknown field.
         fields.GetString("notes");
         var kind = fields.GetRequiredString("kind");
         if (kind.Length > 0 && (!char.IsAsciiLetterUpper(kind[0]) || KubernetesKindCatalog.HasBuiltInMeaning(kind)))

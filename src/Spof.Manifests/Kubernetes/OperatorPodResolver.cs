@@ -1,9 +1,15 @@
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Resolves selectors for operator-created pods, which are in no manifest but carry their resource's name.</summary>
+/// <summary>
+/// Resolves label selectors that select the pods of a Kubernetes operator. No manifest declares these pods, but the operator
+/// labels them with the name of the custom resource from which it creates them.
+/// </summary>
 internal sealed class OperatorPodResolver(KubernetesObjectSet objects)
 {
-    /// <summary>Returns the resource's ID and the access that the selected role serves, or null if no operator matches.</summary>
+    /// <summary>
+    /// Returns the ID of the custom resource whose pods the selector matches, and whether those pods serve only reads (replicas)
+    /// or also writes. Returns null if the selector matches no such resource.
+    /// </summary>
     public (string ResourceId, AccessModes Serves)? FindOwningResource(string ns, IReadOnlyList<YamlEntry> selector)
     {
         foreach (var known in objects.Operators.All)

@@ -35,6 +35,8 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
             }
 
             var parts = known.Components.Where(p => IsComponentPresent(p, resource)).ToList();
+
+            // The data store itself has no ID suffix. Every other component, such as "#sentinel", coordinates it.
             ImmutableArray<string> coordinators = [.. parts.Where(p => p.IdSuffix != "").Select(p => resource.Id + p.IdSuffix)];
             foreach (var part in parts)
             {
@@ -149,11 +151,9 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
         var firstCountNode = countNodes.Find(n => n is not null);
         if (countNodes.Exists(n => n is not null && n.IntegerValue is null))
         {
-            return (
-                EvaluatedScalar.GetUnknownInstanceCount(firstCountNode)
-                    ?? Count.CreateUnknown("the number of instances is not a number"),
-                resource.ToEvidence()
-            );
+            var unknownCount = EvaluatedScalar.GetUnknownInstanceCount(firstCountNode)
+                ?? Count.CreateUnknown("the number of instances is not a number");
+            return (unknownCount, resource.ToEvidence());
         }
 
         var count =
@@ -226,19 +226,20 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
     private IEnumerable<KubernetesObject> GetRabbitMqTopologyObjects(KubernetesObject broker, string kind) =>
         objects.GetByKind(kind).Where(part => part.Spec?.Find("rabbitmqClusterReference", "name")?.Text == broker.Name);
 
-    private IEnumerable<DestinationReplication> ReadQueueDefaults(KubernetesObject broker) =>
-        BrokerReplicationDefaults
-            .ReadFromRabbitMqConfig(broker.Spec?.Find("rabbitmq", "additionalConfig")?.Text ?? "", broker.At)
-            .Concat(
-                GetRabbitMqTopologyObjects(broker, "Vhost")
-                    .Where(host => host.Spec!["defaultQueueType"]?.Text == "quorum")
-                    .Select(host => new DestinationReplication(
-                        null,
-                        BrokerReplicationDefaults.DefaultQuorumQueueSize,
-                        null,
-                        host.ToEvidence()
-                    ))
-            );
+    private IEnumerable<DestinationReplication> ReadQueueDefaults(KubernetesObject broker)
+    {
+        var additionalConfig = broker.Spec?.Find("rabbitmq", "additionalConfig")?.Text ?? "";
+        var brokerDefaults = BrokerReplicationDefaults.ReadFromRabbitMqConfig(additionalConfig, broker.At);
+        var virtualHostDefaults = GetRabbitMqTopologyObjects(broker, "Vhost")
+            .Where(host => host.Spec!["defaultQueueType"]?.Text == "quorum")
+            .Select(host => new DestinationReplication(
+                null,
+                BrokerReplicationDefaults.DefaultQuorumQueueSize,
+                null,
+                host.ToEvidence()
+            ));
+        return brokerDefaults.Concat(virtualHostDefaults);
+    }
 
     /// <summary>Reads a queue's replica count. A queue without a type uses the broker's default, or else is classic.</summary>
     private DestinationReplication ReadQueueReplicas(KubernetesObject queue, KubernetesObject broker)
@@ -283,7 +284,7 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
         if (known.AntiAffinity == AntiAffinityStyle.CloudNativePg)
         {
             var affinity = resource.Spec?["affinity"];
-            var stated = PlacementReader.Read(
+            var explicitPlacement = PlacementReader.Read(
                 resource.Namespace,
                 labels,
                 resource.Spec?["topologySpreadConstraints"],
@@ -293,25 +294,20 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
             );
             if (affinity?["enablePodAntiAffinity"]?.BooleanValue == false)
             {
-                return stated;
+                return explicitPlacement;
             }
 
             var isHard = affinity?["podAntiAffinityType"]?.Text == "required";
-            return AddSpread(
-                stated,
-                CreateAntiAffinitySpread(
-                    affinity?["topologyKey"]?.Text ?? "kubernetes.io/hostname",
-                    isHard,
-                    affinity?.At ?? resource.At
-                )
-            );
+            var topologyKey = affinity?["topologyKey"]?.Text ?? "kubernetes.io/hostname";
+            var spread = CreateAntiAffinitySpread(topologyKey, isHard, affinity?.At ?? resource.At);
+            return AddSpread(explicitPlacement, spread);
         }
 
         if (known.AntiAffinity == AntiAffinityStyle.Percona)
         {
             var affinity = (resource.Spec?["pxc"] ?? resource.Spec?["replsets"]?.Items.FirstOrDefault())?["affinity"];
-            return affinity?["antiAffinityTopologyKey"] is { Text: { } key } stated
-                ? AddSpread(new PlacementDeclaration(), CreateAntiAffinitySpread(key, isHard: true, stated.At))
+            return affinity?["antiAffinityTopologyKey"] is { Text: { } key } keyNode
+                ? AddSpread(new PlacementDeclaration(), CreateAntiAffinitySpread(key, isHard: true, keyNode.At))
                 : new PlacementDeclaration();
         }
 
@@ -336,7 +332,8 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
             return null;
         }
 
-        var text = $"anti-affinity {(isHard ? "required" : "preferred")}, topologyKey: {topologyKey}";
+        var strength = isHard ? "required" : "preferred";
+        var text = $"anti-affinity {strength}, topologyKey: {topologyKey}";
         return new SpreadDeclaration(kind, null, null, isHard, new Evidence(EvidenceLayer.Manifest, at, text));
     }
 
@@ -364,6 +361,8 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
             return [spec?.Find(path.Split('/'))];
         }
 
-        return (spec?[path[..listMarkerIndex]]?.Items ?? []).Select(item => item[path[(listMarkerIndex + 3)..]]);
+        var items = spec?[path[..listMarkerIndex]]?.Items ?? [];
+        var countField = path[(listMarkerIndex + "[]/".Length)..];
+        return items.Select(item => item[countField]);
     }
 }

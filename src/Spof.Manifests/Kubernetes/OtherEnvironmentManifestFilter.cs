@@ -42,7 +42,8 @@ internal sealed class OtherEnvironmentManifestFilter
             }
         }
 
-        foreach (var parent in _environmentsByParent.Keys.Where(p => !parentsWithDuplicates.Contains(p)).ToList())
+        var parentsWithoutDuplicates = _environmentsByParent.Keys.Where(p => !parentsWithDuplicates.Contains(p)).ToList();
+        foreach (var parent in parentsWithoutDuplicates)
         {
             _environmentsByParent.Remove(parent);
         }
@@ -93,8 +94,9 @@ internal sealed class OtherEnvironmentManifestFilter
         }
 
         var requestedRank = GetRank(_environment);
-        return GetRank(folder)
-            == (requestedRank >= 0 && folders.Any(f => GetRank(f) == requestedRank) ? requestedRank : folders.Min(GetRank));
+        var hasEquivalentFolder = requestedRank >= 0 && folders.Any(f => GetRank(f) == requestedRank);
+        var selectedRank = hasEquivalentFolder ? requestedRank : folders.Min(GetRank);
+        return GetRank(folder) == selectedRank;
     }
 
     private bool IsEnvironmentName(string name) =>
@@ -104,7 +106,7 @@ internal sealed class OtherEnvironmentManifestFilter
     /// Returns the environment names in a path: first the folders, outermost first, and then the words of the file name. The
     /// parent is the containing folder with a trailing slash, or the path with the word replaced by <c>*</c>.
     /// </summary>
-    private IEnumerable<(string Parent, string Environment, string Place)> FindEnvironmentsInPath(string path)
+    private IEnumerable<(string Parent, string Environment, string Location)> FindEnvironmentsInPath(string path)
     {
         var start = 0;
         for (var slash = path.IndexOf('/', StringComparison.Ordinal); slash >= 0; slash = path.IndexOf('/', start))

@@ -38,12 +38,13 @@ internal sealed class PlacementReader
             reader.RestrictToDomains(FailureDomainKind.Host, [node], at.At, $"nodeName: {node}");
         }
 
-        return (
-            podSpec["tolerations"] is { } tolerations
-                ? WithTolerations(reader.BuildPlacement(), tolerations, podSpec)
-                : reader.BuildPlacement(),
-            reader._unknowns
-        );
+        var placement = reader.BuildPlacement();
+        if (podSpec["tolerations"] is { } tolerations)
+        {
+            placement = WithTolerations(placement, tolerations, podSpec);
+        }
+
+        return (placement, reader._unknowns);
     }
 
     /// <summary>Reads the scheduling constraints of a custom resource that stores them in its own fields.</summary>
@@ -170,18 +171,10 @@ internal sealed class PlacementReader
             else
             {
                 var isHard = constraint["whenUnsatisfiable"]?.Text != "ScheduleAnyway";
-                _spread.Add(
-                    new SpreadDeclaration(
-                        kind,
-                        constraint["maxSkew"]?.IntegerValue ?? 1,
-                        constraint["minDomains"]?.IntegerValue,
-                        isHard,
-                        CreateEvidence(
-                            constraint.At,
-                            $"topologyKey: {key}, whenUnsatisfiable: {(isHard ? "DoNotSchedule" : "ScheduleAnyway")}"
-                        )
-                    )
-                );
+                var whenUnsatisfiable = isHard ? "DoNotSchedule" : "ScheduleAnyway";
+                var evidence = CreateEvidence(constraint.At, $"topologyKey: {key}, whenUnsatisfiable: {whenUnsatisfiable}");
+                var maxSkew = constraint["maxSkew"]?.IntegerValue ?? 1;
+                _spread.Add(new SpreadDeclaration(kind, maxSkew, constraint["minDomains"]?.IntegerValue, isHard, evidence));
             }
         }
     }
@@ -230,15 +223,9 @@ internal sealed class PlacementReader
         var key = term["topologyKey"]?.Text;
         if (IsSelfSelecting(term) && TopologyLabels.GetDomainKind(key) is { } kind)
         {
-            _spread.Add(
-                new SpreadDeclaration(
-                    kind,
-                    null,
-                    null,
-                    isHard,
-                    CreateEvidence(term.At, $"podAntiAffinity {(isHard ? "required" : "preferred")}, topologyKey: {key}")
-                )
-            );
+            var strength = isHard ? "required" : "preferred";
+            var evidence = CreateEvidence(term.At, $"podAntiAffinity {strength}, topologyKey: {key}");
+            _spread.Add(new SpreadDeclaration(kind, null, null, isHard, evidence));
         }
     }
 

@@ -44,14 +44,23 @@ internal sealed class PodDisruptionBudgetIndex(KubernetesObjectSet objects)
             .Select(w => w.Declaration)
             .Where(w => w.DisruptionBudget is not null)
             .ToLookup(w => w.DisruptionBudget!, w => w.Instances);
-        return workloads.ConvertAll(w =>
-            w.Declaration.DisruptionBudget is { } budget && covered[budget].ToArray() is [_, _, ..] all
-                ? w with
-                {
-                    Declaration = w.Declaration with { DisruptionBudget = budget with { SelectedInstances = Sum(all) } },
-                }
-                : w
-        );
+        return workloads.ConvertAll(workload =>
+        {
+            if (workload.Declaration.DisruptionBudget is not { } budget)
+            {
+                return workload;
+            }
+
+            var instanceCounts = covered[budget].ToArray();
+            if (instanceCounts.Length < 2)
+            {
+                return workload;
+            }
+
+            var sharedBudget = budget with { SelectedInstances = Sum(instanceCounts) };
+            var declaration = workload.Declaration with { DisruptionBudget = sharedBudget };
+            return workload with { Declaration = declaration };
+        });
 
         static Count Sum(Count[] all) =>
             all.All(c => c.IsExact)

@@ -23,9 +23,10 @@ internal sealed class PodProxyRouteReader(ContainerProxyReader proxies, YarpGate
             foreach (var container in workload.Containers.Where(c => !c.Declaration.IsInitContainer))
             {
                 var configurations = proxies.Read(container.View, []).ToList();
+                var missingConfigurations = container.MissingFiles.Where(m => ProxyConfigurationPath.IsConfigurationPath(m.Path));
                 if (
                     configurations.Count == 0
-                    && !container.MissingFiles.Any(m => ProxyConfigurationPath.IsConfigurationPath(m.Path))
+                    && !missingConfigurations.Any()
                     && GetStandaloneProxyName(container.View) is { } proxy
                 )
                 {
@@ -46,7 +47,7 @@ internal sealed class PodProxyRouteReader(ContainerProxyReader proxies, YarpGate
                     );
                 }
 
-                foreach (var missing in container.MissingFiles.Where(m => ProxyConfigurationPath.IsConfigurationPath(m.Path)))
+                foreach (var missing in missingConfigurations)
                 {
                     var reason = $"the configuration of the proxy is not in the scanned files ({missing.Reason})";
                     Unknowns.Add(
@@ -65,13 +66,12 @@ internal sealed class PodProxyRouteReader(ContainerProxyReader proxies, YarpGate
             }
         }
 
-        foreach (
-            var routes in workloads
-                .SelectMany(w => w.Containers)
-                .Where(c => !c.Declaration.IsInitContainer)
-                .Select(c => gateways.ReadRoutes(c.View))
-                .OfType<ProxyRoutes>()
-        )
+        var yarpRoutes = workloads
+            .SelectMany(w => w.Containers)
+            .Where(c => !c.Declaration.IsInitContainer)
+            .Select(c => gateways.ReadRoutes(c.View))
+            .OfType<ProxyRoutes>();
+        foreach (var routes in yarpRoutes)
         {
             AddRoutes(routes);
         }

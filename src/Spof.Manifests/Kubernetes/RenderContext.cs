@@ -39,6 +39,7 @@ internal sealed class RenderContext(ManifestScanContext reading, string format, 
         return file;
     }
 
+    /// <summary>Opens a file that a manifest references by a path relative to a folder, and records it as an input.</summary>
     /// <exception cref="EvaluationException">The file is not among the scanned files.</exception>
     public ManifestFile Open(string folder, Value relative) =>
         Open(RepositoryPath.Resolve(folder, relative.Text ?? ""))
@@ -53,11 +54,16 @@ internal sealed class RenderContext(ManifestScanContext reading, string format, 
     /// </exception>
     public List<Value> ReadDocuments(ManifestFile file, bool isHelm = false)
     {
-        Gaps.AddRange(
-            file.Yaml.Errors.Where(e => e.IsFatal)
-                .Select(e => e.ToGap())
-                .Select(gap => isHelm ? throw new EvaluationException(gap.Reason, gap.At) : gap)
-        );
+        var errorGaps = file.Yaml.Errors.Where(error => error.IsFatal).Select(error => error.ToGap());
+        foreach (var gap in errorGaps)
+        {
+            if (isHelm)
+            {
+                throw new EvaluationException(gap.Reason, gap.At);
+            }
+
+            Gaps.Add(gap);
+        }
         return
         [
             .. file.Yaml.Documents.Select(document =>
@@ -105,27 +111,26 @@ internal sealed class RenderContext(ManifestScanContext reading, string format, 
     /// <summary>Applies the values files and <c>--set</c> options from the command line to the values of a release.</summary>
     public Value ApplyCommandLineValues(Value values, string chart)
     {
-        var all = Helm.HelmValues.Merge(
-            values,
-            ReadValuesFiles(
-                "",
-                Helm.HelmChart.ExcludeFilesOfOtherCharts(chart, reading.ConfiguredDeployments.ValuesFiles, Files)
-                    .Select(path => (Value)path)
-            )
-        );
         var stated = reading.ConfiguredDeployments;
-        return Helm
-            .HelmValues.SetOptionNames.Zip([
-                stated.SetJsonArguments,
-                stated.SetArguments,
-                stated.SetStringArguments,
-                stated.SetFileArguments,
-                stated.SetLiteralArguments,
-            ])
-            .SelectMany(given => given.Second, (given, word) => (Option: given.First, Word: word))
-            .Aggregate(all, (sum, next) =>
-                Helm.HelmValues.ApplySetOption(sum, next.Option, next.Word, path => ReadContent(Open("", path)))
-            );
+        var valuesFiles = Helm.HelmChart.ExcludeFilesOfOtherCharts(chart, stated.ValuesFiles, Files);
+        var fileValues = ReadValuesFiles(folder: "", valuesFiles.Select(path => (Value)path));
+        var merged = Helm.HelmValues.Merge(values, fileValues);
+        var argumentsByOption = Helm.HelmValues.SetOptionNames.Zip([
+            stated.SetJsonArguments,
+            stated.SetArguments,
+            stated.SetStringArguments,
+            stated.SetFileArguments,
+            stated.SetLiteralArguments,
+        ]);
+        foreach (var (option, arguments) in argumentsByOption)
+        {
+            foreach (var argument in arguments)
+            {
+                merged = Helm.HelmValues.ApplySetOption(merged, option, argument, path => ReadContent(Open(folder: "", path)));
+            }
+        }
+
+        return merged;
 
         static Value ReadContent(ManifestFile file) => new(file.Text, file.Start);
     }

@@ -22,29 +22,26 @@ internal sealed class ScalingReader
     }
 
     /// <summary>Returns a gap for each autoscaler whose target workload is not declared.</summary>
-    public IEnumerable<Gap> FindMissingTargetGaps(KubernetesObjectSet objects) =>
-        from pair in _autoscalersByTarget
-        where objects.Find(pair.Key.Kind, pair.Key.Namespace, pair.Key.Name) is null
-        let scaler = pair.Value
-        select new Gap(
-            scaler.At,
-            $"{scaler.Kind} '{scaler.Name}' scales {pair.Key.Kind} '{pair.Key.Name}', which no manifest declares.",
-            GapKind.Note
-        )
+    public IEnumerable<Gap> FindMissingTargetGaps(KubernetesObjectSet objects)
+    {
+        foreach (var ((kind, ns, name), scaler) in _autoscalersByTarget)
         {
-            Subject = GapSubject.ScaleTarget,
-            ProvidedScale = SharedName.CreateForScale(
-                pair.Key.Kind,
-                pair.Key.Name,
-                pair.Key.Namespace,
-                scaler.Id,
-                scaler.ToEvidence()
-            ) with
+            if (objects.Find(kind, ns, name) is not null)
             {
-                Instances = GetAutoscaledInstanceCount(scaler).Instances,
-            },
-        };
+                continue;
+            }
 
+            var message = $"{scaler.Kind} '{scaler.Name}' scales {kind} '{name}', which no manifest declares.";
+            var scale = SharedName.CreateForScale(kind, name, ns, scaler.Id, scaler.ToEvidence());
+            yield return new Gap(scaler.At, message, GapKind.Note)
+            {
+                Subject = GapSubject.ScaleTarget,
+                ProvidedScale = scale with { Instances = GetAutoscaledInstanceCount(scaler).Instances },
+            };
+        }
+    }
+
+    /// <summary>Reads the instance count of a workload. Its autoscaler takes precedence, unless it declares 0 replicas.</summary>
     /// <returns>The instance count and the location that declares it.</returns>
     public (Count Instances, Evidence At) GetInstanceCount(KubernetesObject workload)
     {
@@ -113,7 +110,8 @@ internal sealed class ScalingReader
         var descriptions = definitions
             .Take(MaxListedDefinitions)
             .Select(d => $"{d.At.At.Path}:{d.At.At.Line} sets {d.Count.Min}");
-        return $"defined {times}: {string.Join(", ", descriptions)}{(definitions.Count > MaxListedDefinitions ? ", …" : "")}";
+        var ellipsis = definitions.Count > MaxListedDefinitions ? ", …" : "";
+        return $"defined {times}: {string.Join(", ", descriptions)}{ellipsis}";
     }
 
     private static (Count Count, Evidence At) ReadReplicas(KubernetesObject workload)
@@ -166,7 +164,8 @@ internal sealed class ScalingReader
 
         // A workload that is scaled to zero starts again on the first request, so the effective minimum is one instance.
         var min = Math.Max(1, minNode?.IntegerValue ?? 1);
-        var max = Math.Max(min, maxNode?.IntegerValue ?? (isKeda ? 100 : min));
+        const int KedaDefaultMaxReplicas = 100;
+        var max = Math.Max(min, maxNode?.IntegerValue ?? (isKeda ? KedaDefaultMaxReplicas : min));
         var at = minNode is { IntegerValue: not null }
             ? new Evidence(EvidenceLayer.Manifest, minNode.At, $"{scaler.Kind} {scaler.Name}, minimum {min}")
             : scaler.ToEvidence();

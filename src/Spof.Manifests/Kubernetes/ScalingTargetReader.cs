@@ -69,10 +69,8 @@ internal static class ScalingTargetReader
         }
 
         var isUtilization = (cpu["metricType"] ?? cpu.Find("metadata", "type"))?.Text != "AverageValue";
-        return (isUtilization ? ReadUtilizationTarget(value, "cpu trigger") : ReadAverageValueTarget(value)) with
-        {
-            Container = cpu.Find("metadata", "containerName")?.Text,
-        };
+        var scaling = isUtilization ? ReadUtilizationTarget(value, "cpu trigger") : ReadAverageValueTarget(value);
+        return scaling with { Container = cpu.Find("metadata", "containerName")?.Text };
     }
 
     private static ScalingDeclaration ReadUtilizationTarget(YamlNode percent, string name)

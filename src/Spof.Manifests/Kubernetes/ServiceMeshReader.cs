@@ -8,8 +8,9 @@ namespace Spof.Manifests.Kubernetes;
 /// Reads service mesh routing: Istio virtual services and subsets, traffic splits, and Linkerd annotations and service profiles.
 /// </summary>
 /// <remarks>
-/// The behavior is taken from documentation and was not measured. Outlier detection and locality failover are ignored: they
-/// choose among the endpoints of one backend, any one of which already suffices, and never leave a subset or a share of a split.
+/// The behavior is taken from documentation and was not measured. Outlier detection and locality failover are ignored. They only
+/// choose among the endpoints of one backend, and the analysis already assumes that any one endpoint is enough. They never
+/// redirect requests to another subset or to another backend of a traffic split.
 /// </remarks>
 internal sealed class ServiceMeshReader(KubernetesObjectSet objects, PodIndex pods)
 {
@@ -122,7 +123,7 @@ internal sealed class ServiceMeshReader(KubernetesObjectSet objects, PodIndex po
         return ProxyResilience.Create(
             ProxyDurationParser.ParseSeconds(owner.GetAnnotation("retry.linkerd.io/timeout") ?? totalTimeout),
             attempts,
-            null,
+            defaultTimeoutName: null,
             [owner.ToEvidence()],
             ProxyDurationParser.ParseSeconds(totalTimeout)
         );
@@ -139,7 +140,9 @@ internal sealed class ServiceMeshReader(KubernetesObjectSet objects, PodIndex po
             ? (int)Math.Clamp(Math.Round(ratio), 0, 1000)
             : 0;
         var backends = ReadProfileBackends(profile, service);
-        foreach (var route in (profile.Spec?["routes"]?.Items ?? []).Append<YamlNode?>(null))
+        // The extra null item stands for the default route, which handles the requests that match no other route.
+        var routes = (profile.Spec?["routes"]?.Items ?? []).Append<YamlNode?>(null);
+        foreach (var route in routes)
         {
             var pathRegex = route?.Find("condition", "pathRegex")?.Text ?? "/";
             var literalPrefix = string.Concat(pathRegex.TrimStart('^').TakeWhile(c => !@".*+?[({|\$".Contains(c)));
@@ -193,7 +196,8 @@ internal sealed class ServiceMeshReader(KubernetesObjectSet objects, PodIndex po
     {
         string?[] gateways = [.. (service.Spec?["gateways"]?.Items ?? []).Select(g => g.Text).DefaultIfEmpty("mesh")];
         var hosts = (service.Spec?["hosts"]?.Items ?? []).Select(h => h.Text).ToList();
-        foreach (var rule in new[] { "http", "tcp", "tls" }.SelectMany(protocol => service.Spec?[protocol]?.Items ?? []))
+        var rules = new[] { "http", "tcp", "tls" }.SelectMany(protocol => service.Spec?[protocol]?.Items ?? []);
+        foreach (var rule in rules)
         {
             if (rule["delegate"] is { } delegateNode)
             {
@@ -212,10 +216,13 @@ internal sealed class ServiceMeshReader(KubernetesObjectSet objects, PodIndex po
                     IsConditional: m.Entries.Any(e => e.Key is not ("uri" or "port" or "name"))
                 )
             );
-            foreach (var (path, isConditional) in backends.IsEmpty ? [] : matches.DefaultIfEmpty(("/", false)).Distinct())
+            var distinctMatches = backends.IsEmpty ? [] : matches.DefaultIfEmpty(("/", false)).Distinct();
+            foreach (var (path, isConditional) in distinctMatches)
             {
                 var redactedPath = Redaction.RedactPath(path);
                 var publicHost = hosts is [not "*" and var host] && !gateways.Contains("mesh") ? host : null;
+                var interceptsMeshTraffic = gateways.Contains("mesh") && !isConditional;
+                var hostServiceIds = hosts.Select(hostName => FindServiceByHost(hostName, service.Namespace)?.Id);
                 Routes.Add(
                     new RouteDeclaration
                     {
@@ -227,12 +234,7 @@ internal sealed class ServiceMeshReader(KubernetesObjectSet objects, PodIndex po
                         IsSplit = backends.Length > 1,
                         BackendResilience = ReadIstioResilience(rule),
                         IsPublic = gateways.Any(g => g != "mesh"),
-                        InterceptedNameId =
-                            gateways.Contains("mesh") && !isConditional
-                                ? hosts
-                                    .Select(h => FindServiceByHost(h, service.Namespace)?.Id)
-                                    .FirstOrDefault(id => id is not null)
-                                : null,
+                        InterceptedNameId = interceptsMeshTraffic ? hostServiceIds.FirstOrDefault(id => id is not null) : null,
                         At = new Evidence(
                             EvidenceLayer.Manifest,
                             rule.At,
@@ -278,18 +280,20 @@ internal sealed class ServiceMeshReader(KubernetesObjectSet objects, PodIndex po
                     Name = host,
                     Scope = ns,
                     At = service.ToEvidence(),
-                    WorkloadIds = labels is null
-                        ? []
-                        :
-                        [
-                            .. pods.FindByLabels(ns, [.. service.Spec?["selector"]?.Entries ?? [], .. labels.Entries])
-                                .Select(w => w.Declaration.Id),
-                        ],
+                    WorkloadIds = labels is null ? [] : FindSubsetWorkloadIds(service, labels),
                 }
             );
         }
 
         return IngressReader.CreateServiceBackend(objects, host, ns, destination.Find("port", "number"), destination.At);
+    }
+
+    /// <summary>Returns the workloads whose pods match both the selector of a Service and the labels of a subset.</summary>
+    private ImmutableArray<string> FindSubsetWorkloadIds(KubernetesObject service, YamlNode subsetLabels)
+    {
+        var serviceSelector = service.Spec?["selector"]?.Entries ?? [];
+        var workloads = pods.FindByLabels(service.Namespace, [.. serviceSelector, .. subsetLabels.Entries]);
+        return [.. workloads.Select(workload => workload.Declaration.Id)];
     }
 
     private KubernetesObject? FindServiceByHost(string? host, string ns) =>

@@ -96,13 +96,11 @@ internal sealed class ServiceReader(KubernetesObjectSet objects, PodIndex pods)
             return FilterByNamedTargetPorts(service, pods.FindByLabels(service.Namespace, selector));
         }
 
-        return
-        [
-            .. pods.GetWorkloadsInNamespace(service.Namespace)
-                .Where(w =>
-                    w.Declaration.SourceKind == "StatefulSet" && podName.TrimEnd([.. "0123456789"]) == w.Declaration.Name + "-"
-                ),
-        ];
+        // The pods of a StatefulSet are named <StatefulSet name>-<ordinal>.
+        var podNamePrefix = podName.TrimEnd([.. "0123456789"]);
+        var owners = pods.GetWorkloadsInNamespace(service.Namespace)
+            .Where(w => w.Declaration.SourceKind == "StatefulSet" && podNamePrefix == w.Declaration.Name + "-");
+        return [.. owners];
     }
 
     private static string DescribeMissingBackend(bool isExternal, bool hasSelector)
@@ -154,7 +152,8 @@ internal sealed class ServiceReader(KubernetesObjectSet objects, PodIndex pods)
         var type = service.Spec!["type"]!;
         var (kind, field) = type.Text == "NodePort" ? (ExposureKind.NodePort, "nodePort") : (ExposureKind.LoadBalancer, "port");
         var at = new Evidence(EvidenceLayer.Manifest, type.At, $"Service {service.Name}, type: {type.Text}");
-        foreach (var port in service.Spec["ports"]?.Items.Select(p => p[field]?.IntegerValue) ?? [null])
+        var ports = service.Spec["ports"]?.Items.Select(p => p[field]?.IntegerValue) ?? [null];
+        foreach (var port in ports)
         {
             Exposures.Add(new ExposureDeclaration(service.Id, kind, service.Id, port, at));
         }

@@ -42,10 +42,10 @@ internal static class UnsupportedDeploymentKinds
             return null;
         }
 
-        if (
-            Array.Find(CloudApiGroups, c => group == c.Group || group.EndsWith("." + c.Group, StringComparison.Ordinal)).Format is
-            { } cloudFormat
-        )
+        var cloudGroup = Array.Find(CloudApiGroups, c =>
+            group == c.Group || group.EndsWith("." + c.Group, StringComparison.Ordinal)
+        );
+        if (cloudGroup.Format is { } cloudFormat)
         {
             return cloudFormat;
         }

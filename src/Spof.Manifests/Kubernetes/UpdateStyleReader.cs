@@ -5,6 +5,7 @@ namespace Spof.Manifests.Kubernetes;
 /// <summary>Reads the strategy by which a new version of a workload replaces the old instances.</summary>
 internal static class UpdateStyleReader
 {
+    /// <summary>Determines whether an update replaces the instances gradually, all at once, or only by manual action.</summary>
     /// <param name="workload">The workload.</param>
     /// <param name="instances">The number of running instances.</param>
     public static UpdateStyle ReadUpdateStyle(KubernetesObject workload, Count instances)

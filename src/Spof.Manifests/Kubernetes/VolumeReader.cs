@@ -13,6 +13,7 @@ internal sealed class VolumeReader(KubernetesObjectSet objects)
         "openebs.io/local",
     };
 
+    /// <summary>Reads the volumes of a pod, including those that a StatefulSet creates from claim templates.</summary>
     /// <param name="ns">The namespace of the pod.</param>
     /// <param name="podSpec">The <c>spec</c> of the pod.</param>
     /// <param name="claimTemplates"><c>volumeClaimTemplates</c> of a StatefulSet, or null.</param>
@@ -33,17 +34,9 @@ internal sealed class VolumeReader(KubernetesObjectSet objects)
             }
 
             claimTemplateNames.Add(name);
-            volumes.Add(
-                new VolumeDeclaration(
-                    name,
-                    GetClaimKind(template["spec"], null),
-                    CreateEvidence(at.At, $"volumeClaimTemplate {name}")
-                )
-                {
-                    MountPath = GetMountPath(name),
-                    IsPerInstance = true,
-                }
-            );
+            var kind = GetClaimKind(template["spec"], claim: null);
+            var evidence = CreateEvidence(at.At, $"volumeClaimTemplate {name}");
+            volumes.Add(new VolumeDeclaration(name, kind, evidence) { MountPath = GetMountPath(name), IsPerInstance = true });
         }
 
         foreach (var volume in podSpec["volumes"]?.Items ?? [])
@@ -60,6 +53,8 @@ internal sealed class VolumeReader(KubernetesObjectSet objects)
 
         return volumes;
 
+        // Returns "" if the containers mount other volumes but not this one. Returns null if the path is unknown, because the
+        // volume is mounted several times or no mounts are declared at all.
         string? GetMountPath(string name) =>
             mounts[name].ToArray() switch
             {

@@ -43,13 +43,15 @@ internal sealed class WorkloadReader(
     private readonly PodDisruptionBudgetIndex _disruptionBudgets = new(objects);
     private readonly ScalingReader _scaling = new(objects);
 
+    /// <summary>Reads the workloads of all supported kinds.</summary>
     /// <returns>The running workloads, and a gap for each workload that is stopped or cannot be read.</returns>
     public (IReadOnlyList<ParsedWorkload> Workloads, IReadOnlyList<Gap> Gaps) Read()
     {
         var workloads = new List<ParsedWorkload>();
         var gaps = new List<Gap>(_scaling.FindMissingTargetGaps(objects));
         var replaced = objects.GetByKind("Rollout").Select(FindReferencedWorkload).OfType<KubernetesObject>().ToHashSet();
-        objects.ReadEach(WorkloadKinds.SelectMany(objects.GetByKind).Where(s => !replaced.Contains(s)), source =>
+        var sources = WorkloadKinds.SelectMany(objects.GetByKind).Where(source => !replaced.Contains(source));
+        objects.ReadEach(sources, source =>
         {
             var subject = $"{source.Kind} '{source.Name}'";
             if (GetPodTemplate(source).Spec?["containers"]?.Items is not { Count: > 0 })
@@ -181,17 +183,9 @@ internal sealed class WorkloadReader(
             Variants = [.. source.Variants.Select(v => v.ToEvidence())],
             Unknowns = [.. unknowns],
         };
-        return new ParsedWorkload(
-            Clouds.WorkloadCheckRunner.AddKubernetesChecks(
-                DaprSidecarDetector.ClassifyControlPlaneWorkload(declaration),
-                source.Node,
-                podSpec!,
-                objects,
-                reading
-            ),
-            labels,
-            containers
-        )
+        var classified = DaprSidecarDetector.ClassifyControlPlaneWorkload(declaration);
+        var withChecks = Clouds.WorkloadCheckRunner.AddKubernetesChecks(classified, source.Node, podSpec!, objects, reading);
+        return new ParsedWorkload(withChecks, labels, containers)
         {
             AntiAffinitySelectors = PlacementReader.GetAntiAffinitySelectors(podSpec!),
         };

@@ -5,6 +5,7 @@ public static class BackstageCatalog
 {
     public static bool IsCatalogFile(string path) => Path.GetFileName(path) is "catalog-info.yaml" or "catalog-info.yml";
 
+    /// <summary>Parses a catalog file.</summary>
     /// <returns>The entities in the file, and a gap for each YAML error.</returns>
     public static (IReadOnlyList<BackstageEntity> Entities, IReadOnlyList<Gap> Gaps) Read(string path, string text)
     {

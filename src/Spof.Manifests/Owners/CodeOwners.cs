@@ -5,13 +5,16 @@ namespace Spof.Manifests.Owners;
 /// <summary>Represents a GitHub or GitLab CODEOWNERS file. The last pattern that matches a path determines its owners.</summary>
 public sealed class CodeOwners
 {
-    private readonly List<(string Word, Lazy<PathGlobSet> Patterns, string? Owners)> _rules = [];
+    // RequiredText is the longest literal part of the pattern. Checking for it first avoids compiling most of the globs.
+    private readonly List<(string RequiredText, Lazy<PathGlobSet> Patterns, string? Owners)> _rules = [];
 
+    /// <summary>Parses a CODEOWNERS file.</summary>
     /// <param name="text">The content of the file.</param>
     public CodeOwners(string text)
     {
         string? sectionOwners = null;
-        foreach (var line in text.Split('\n').Select(line => line.Trim()).Where(line => line is not ("" or ['#', ..])))
+        var lines = text.Split('\n').Select(line => line.Trim()).Where(line => line is not ("" or ['#', ..]));
+        foreach (var line in lines)
         {
             // A GitLab section can specify default owners for its patterns.
             var isSection = line is ['[', ..] or ['^', '[', ..];
@@ -43,7 +46,9 @@ public sealed class CodeOwners
     /// <summary>Returns the space-separated owners of a root-relative path, or null if it has none.</summary>
     public string? GetOwners(string path) =>
         _rules
-            .FindLast(rule => path.Contains(rule.Word, StringComparison.Ordinal) && rule.Patterns.Value.IsMatch("/" + path))
+            .FindLast(rule =>
+                path.Contains(rule.RequiredText, StringComparison.Ordinal) && rule.Patterns.Value.IsMatch("/" + path)
+            )
             .Owners;
 
     /// <summary>Converts a CODEOWNERS pattern to glob patterns.</summary>

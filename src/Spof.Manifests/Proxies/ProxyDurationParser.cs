@@ -7,7 +7,7 @@ internal static class ProxyDurationParser
 {
     /// <summary>Returns the duration in seconds, or null if the text is not a duration.</summary>
     /// <param name="text">The text to parse.</param>
-    /// <param name="defaultUnitSeconds">The unit, in seconds, of a number without a suffix: 1 for nginx and 0.001 for HAProxy.</param>
+    /// <param name="defaultUnitSeconds">The unit, in seconds, of a bare number: 1 for nginx and 0.001 for HAProxy.</param>
     public static double? ParseSeconds(string? text, double defaultUnitSeconds = 1)
     {
         var rest = (text ?? "").AsSpan().Trim();

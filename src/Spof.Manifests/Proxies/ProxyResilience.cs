@@ -3,6 +3,7 @@ namespace Spof.Manifests.Proxies;
 /// <summary>Describes a proxy's timeouts and retries with the same model that is used for clients in code.</summary>
 internal static class ProxyResilience
 {
+    /// <summary>Creates the description of a proxy's timeouts and retries toward its backends.</summary>
     /// <param name="attemptSeconds">The timeout of one attempt; infinity if there is none, or null if it is unknown.</param>
     /// <param name="attempts">The maximum number of attempts for a request, or null if it is unknown.</param>
     /// <param name="defaultTimeoutName">The name of the default timeout that applies if the configuration specifies none.</param>

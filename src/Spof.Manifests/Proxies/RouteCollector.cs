@@ -22,6 +22,7 @@ internal sealed class RouteCollector(ProxyConfigSource source)
         }
     }
 
+    /// <summary>Adds a route, redacting any secrets in its path and evidence.</summary>
     /// <param name="port">The listening port, if there is exactly one.</param>
     /// <param name="host">The host name that the route matches, if there is exactly one.</param>
     /// <param name="path">The path that the route matches, or null for a whole listener.</param>
@@ -49,13 +50,10 @@ internal sealed class RouteCollector(ProxyConfigSource source)
     {
         // Redact the path separately: text redaction cannot recognize the segments of a path that is a pattern.
         var redactedPath = path is null ? null : Redaction.RedactPath(path);
-        var evidence = new Evidence(
-            EvidenceLayer.Manifest,
-            at,
-            Redaction.RedactText(
-                string.IsNullOrEmpty(path) ? evidenceText : evidenceText.Replace(path, redactedPath, StringComparison.Ordinal)
-            )
-        );
+        var textWithRedactedPath = string.IsNullOrEmpty(path)
+            ? evidenceText
+            : evidenceText.Replace(path, redactedPath, StringComparison.Ordinal);
+        var evidence = new Evidence(EvidenceLayer.Manifest, at, Redaction.RedactText(textWithRedactedPath));
 
         // A proxy that detects no failures never uses its backup backends.
         var reachableBackends = weakness?.Kind == WeaknessKind.NoFailover ? backends.Where(b => !b.IsBackup) : backends;

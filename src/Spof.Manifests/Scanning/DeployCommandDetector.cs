@@ -71,16 +71,16 @@ internal static class DeployCommandDetector
     public static Gap? FindGap(ManifestFile file)
     {
         var isPipeline = ScriptCommandParser.IsPipeline(file.Path);
-        if (
-            !Array.Exists(ProvisioningCommands, c => ContainsCommand(file, c))
-            && !(isPipeline && Array.Exists(ReleaseCommands, c => ContainsCommand(file, c)))
-            && !ContainsCommand(file, ("docker run", ""))
-        )
+        var mentionsDeployCommand =
+            Array.Exists(ProvisioningCommands, c => ContainsCommand(file, c))
+            || (isPipeline && Array.Exists(ReleaseCommands, c => ContainsCommand(file, c)))
+            || ContainsCommand(file, (Command: "docker run", Tool: ""));
+        if (!mentionsDeployCommand)
         {
             return null;
         }
 
-        (ScriptCommand At, string Tool)? firstNote = null;
+        (ScriptCommand Command, string Tool)? firstNote = null;
         foreach (var command in ScriptCommandParser.ReadCommands(file))
         {
             if (FindTool(ProvisioningCommands, command) is { } provisioningTool)
@@ -106,7 +106,7 @@ internal static class DeployCommandDetector
             firstNote ??= FindToolToNote(command, isPipeline) is { } tool ? (command, tool) : null;
         }
 
-        return firstNote is { } found ? CreateNote(found.At, found.Tool) : null;
+        return firstNote is { } found ? CreateNote(found.Command, found.Tool) : null;
     }
 
     private static string? FindToolToNote(ScriptCommand command, bool isPipeline)

@@ -54,7 +54,10 @@ internal static partial class InfrastructureProjectDetector
             : null;
     }
 
-    /// <summary>Aspire 17 replaces the SDK with a package.</summary>
+    /// <summary>
+    /// Matches the directive that makes a file-based app an AppHost: the AppHost SDK, or the package that replaces it in
+    /// Aspire 17.
+    /// </summary>
     [GeneratedRegex(
         @"^[ \t]*#:(sdk[ \t]+Aspire\.AppHost\.Sdk|package[ \t]+Aspire\.Hosting\.AppHost)(@|\s|$)",
         RegexOptions.Multiline | RegexOptions.IgnoreCase

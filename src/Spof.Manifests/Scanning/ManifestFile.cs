@@ -13,6 +13,7 @@ internal sealed class ManifestFile
     private readonly Lazy<YamlFile> _yaml;
     private string? _text;
 
+    /// <summary>Creates a file from text that has already been read.</summary>
     /// <param name="path">The path relative to the scanned root, with forward slashes.</param>
     /// <param name="text">The content of the file.</param>
     /// <param name="reloadText">A function that reads the content again.</param>

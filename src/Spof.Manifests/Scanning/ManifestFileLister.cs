@@ -6,6 +6,7 @@ namespace Spof.Manifests.Scanning;
 /// <summary>Lists the files below a root that may hold manifests.</summary>
 internal static class ManifestFileLister
 {
+    /// <summary>Lists the files below the root that the include and exclude patterns select.</summary>
     /// <returns>
     /// The relative paths with forward slashes in ordinal order, a gap for each skipped folder or link, and the target of each
     /// folder link.

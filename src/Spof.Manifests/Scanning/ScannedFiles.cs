@@ -63,10 +63,15 @@ internal sealed class ScannedFiles
 
     /// <summary>Opens a scanned binary file.</summary>
     /// <exception cref="IOException">The file cannot be opened.</exception>
-    public Stream OpenBytes(string path) =>
-        AddFileToBudget(
-            RegularFile.OpenRead(Path.Combine(_root, _pathSet.Contains(path) ? path : throw new FileNotFoundException()))
-        );
+    public Stream OpenBytes(string path)
+    {
+        if (!_pathSet.Contains(path))
+        {
+            throw new FileNotFoundException();
+        }
+
+        return AddFileToBudget(RegularFile.OpenRead(Path.Combine(_root, path)));
+    }
 
     /// <summary>Returns the paths in a folder and its subfolders.</summary>
     public IEnumerable<string> GetPathsInFolder(string folder) => GetPathsWithPrefix(folder.Length == 0 ? "" : folder + "/");

@@ -3,6 +3,7 @@ using Spof.Manifests.Containers;
 
 namespace Spof.Manifests.Scanning;
 
+/// <summary>Represents one command in a script or pipeline.</summary>
 /// <param name="At">The location at which the command starts.</param>
 /// <param name="Text">The command with its arguments, on one line.</param>
 internal sealed record ScriptCommand(SourcePosition At, string Text);
@@ -95,9 +96,8 @@ internal static class ScriptCommandParser
                 continue;
             }
 
-            foreach (
-                var command in pendingText.Append(text).ToString().Split(CommandSeparators, StringSplitOptions.RemoveEmptyEntries)
-            )
+            var logicalLine = pendingText.Append(text).ToString();
+            foreach (var command in logicalLine.Split(CommandSeparators, StringSplitOptions.RemoveEmptyEntries))
             {
                 if (RemovePrefixes(command) is { Length: > 0 } bare)
                 {

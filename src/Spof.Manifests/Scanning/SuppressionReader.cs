@@ -36,35 +36,35 @@ internal sealed partial class SuppressionReader
     private static bool IsContent(string line) =>
         line.AsSpan().TrimStart() is [not ('#' or '@'), ..] text && !text.StartsWith("//") && !text.StartsWith("{{");
 
-    private static IEnumerable<(string Check, DeclaredAcceptance? Stated)> ParseAcceptStatement(string text, SourcePosition at)
+    private static IEnumerable<(string Check, DeclaredAcceptance? Acceptance)> ParseAcceptStatement(
+        string text,
+        SourcePosition at
+    )
     {
         var statement = AcceptStatementRegex().Match(text);
-        string? GetField(string name) =>
-            statement
-                .Groups["key"]
-                .Captures.Zip(statement.Groups["value"].Captures)
-                .LastOrDefault(f => f.First.Value == name)
-                .Second?.Value.Trim('"');
+        var ruleId = statement.Groups["rule"].Value.ToUpperInvariant();
         var reason = statement.Groups["reason"].Value.Trim();
-        return
-        [
-            (
-                statement.Groups["rule"].Value.ToUpperInvariant(),
-                new DeclaredAcceptance(GetField("owner"), reason.Length > 0 ? reason : null, GetField("until"), at)
-                {
-                    Ticket = GetField("ticket"),
-                }
-            ),
-        ];
+        var acceptance = new DeclaredAcceptance(GetField("owner"), reason.Length > 0 ? reason : null, GetField("until"), at)
+        {
+            Ticket = GetField("ticket"),
+        };
+        return [(ruleId, acceptance)];
+
+        string? GetField(string name)
+        {
+            var fields = statement.Groups["key"].Captures.Zip(statement.Groups["value"].Captures);
+            var (_, value) = fields.LastOrDefault(field => field.First.Value == name);
+            return value?.Value.Trim('"');
+        }
     }
 
     private IEnumerable<Suppression> ReadAll() =>
         from lineIndex in Enumerable.Range(0, _lines.Length)
         from found in ReadLineSuppressions(lineIndex)
         let resource = FindResourceLines(lineIndex)
-        select new Suppression(found.Check, new(_path, lineIndex + 1), resource.First + 1, resource.Last + 1, found.Stated);
+        select new Suppression(found.Check, new(_path, lineIndex + 1), resource.First + 1, resource.Last + 1, found.Acceptance);
 
-    private IEnumerable<(string Check, DeclaredAcceptance? Stated)> ReadLineSuppressions(int lineIndex)
+    private IEnumerable<(string Check, DeclaredAcceptance? Acceptance)> ReadLineSuppressions(int lineIndex)
     {
         var (line, at) = (_lines[lineIndex].TrimEnd(), new SourcePosition(_path, lineIndex + 1));
         if (AcceptCommentRegex().Match(line) is { Success: true } comment)
@@ -162,14 +162,13 @@ internal sealed partial class SuppressionReader
 
     private (int First, int Last) GetBlockLines(int openingLine) => (openingLine, FindBlockEnd(openingLine));
 
-    private int FindBlockEnd(int openingLine) =>
-        (
-            Array.FindIndex(_lines, openingLine + 1, l => IsContent(l) && GetIndent(l) <= GetIndent(_lines[openingLine]))
-                is >= 0
-                    and var next
-                ? next
-                : _lines.Length
-        ) - 1;
+    private int FindBlockEnd(int openingLine)
+    {
+        var firstLineAfterBlock = Array.FindIndex(_lines, openingLine + 1, l =>
+            IsContent(l) && GetIndent(l) <= GetIndent(_lines[openingLine])
+        );
+        return firstLineAfterBlock >= 0 ? firstLineAfterBlock - 1 : _lines.Length - 1;
+    }
 
     [GeneratedRegex(@"(^|\s)(#|//)\s{0,8}spof:accept\b(?<text>.*)", RegexOptions.ExplicitCapture)]
     private static partial Regex AcceptCommentRegex();

@@ -38,7 +38,8 @@ internal sealed class UnsupportedFileGroups(bool hasCluster)
     /// <summary>Merges each group of a recursive format into the group of its nearest ancestor folder, deepest first.</summary>
     private void MergeSubfolderGroups()
     {
-        foreach (var key in _groups.Keys.Where(k => k.Format.IsRecursive).OrderByDescending(k => k.Folder.Length).ToList())
+        var deepestFirst = _groups.Keys.Where(k => k.Format.IsRecursive).OrderByDescending(k => k.Folder.Length).ToList();
+        foreach (var key in deepestFirst)
         {
             for (var ancestor = key.Folder; ancestor.Length > 0; )
             {

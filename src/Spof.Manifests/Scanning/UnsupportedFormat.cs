@@ -96,7 +96,8 @@ internal sealed record UnsupportedFormat(string Name)
     /// <param name="exclusionReason">The reason why the files are not part of the system; null if they are part of it.</param>
     public Gap CreateGap(SourcePosition at, int fileCount, string? exclusionReason = null)
     {
-        var reason = $"not read by this version: {Description ?? Name}" + (fileCount > 1 ? $" ({fileCount} files)" : "");
+        var countSuffix = fileCount > 1 ? $" ({fileCount} files)" : "";
+        var reason = $"not read by this version: {Description ?? Name}{countSuffix}";
         if (exclusionReason is not null)
         {
             return new Gap(at, $"{reason}; {exclusionReason}", GapKind.Note);

@@ -232,25 +232,7 @@ internal static class UnsupportedFormatDetector
     /// <summary>Recognizes formats that list applications, releases or tasks.</summary>
     private static UnsupportedFormat? RecognizeByListItems(ManifestFile file)
     {
-        if (
-            HasKey(file, "applications")
-            && GetTopLevelItems(file, "applications")
-                .Any(a =>
-                    a["name"] is not null
-                    && HasAnyKey(
-                        a,
-                        "memory",
-                        "instances",
-                        "path",
-                        "buildpack",
-                        "buildpacks",
-                        "docker",
-                        "routes",
-                        "command",
-                        "stack"
-                    )
-                )
-        )
+        if (HasKey(file, "applications") && GetTopLevelItems(file, "applications").Any(IsCloudFoundryApplication))
         {
             return UnsupportedFormat.CloudFoundry;
         }
@@ -266,6 +248,21 @@ internal static class UnsupportedFormatDetector
 
         return AnsibleDetector.StartsServices(file) ? UnsupportedFormat.Ansible : null;
     }
+
+    private static bool IsCloudFoundryApplication(YamlNode application) =>
+        application["name"] is not null
+        && HasAnyKey(
+            application,
+            "memory",
+            "instances",
+            "path",
+            "buildpack",
+            "buildpacks",
+            "docker",
+            "routes",
+            "command",
+            "stack"
+        );
 
     /// <summary>Recognizes a manifest that a template engine must render first, such as "deployment.yaml.j2".</summary>
     private static UnsupportedFormat? RecognizeTemplatedManifest(ManifestFile file, string renderedName)

@@ -24,13 +24,7 @@ internal static class UnsupportedFormatReporter
     {
         var files = reading.Files;
         var units = new UnsupportedFileGroups(reading.HasKubernetesWorkloads);
-        foreach (
-            var path in unclaimedPaths.Where(p =>
-                !RepositoryPath
-                    .GetAncestorFolders(p)
-                    .Any(folder => folder.Length > 0 && Kubernetes.Helm.HelmChart.IsChartFolder(folder, files))
-            )
-        )
+        foreach (var path in unclaimedPaths.Where(p => !IsInsideChart(p, files)))
         {
             reading.RunIsolated(new(path, 1), "detecting the file format", () =>
                 reading.AddGaps(InspectFile(path, files, manifestFolders, units))
@@ -39,6 +33,18 @@ internal static class UnsupportedFormatReporter
 
         reading.AddGaps(units.CreateGaps());
     }
+
+    private static bool IsInsideChart(string path, ScannedFiles files) =>
+        RepositoryPath
+            .GetAncestorFolders(path)
+            .Any(folder => folder.Length > 0 && Kubernetes.Helm.HelmChart.IsChartFolder(folder, files));
+
+    /// <summary>Returns whether the CloudFormation templates that an AWS CDK app generated were read in its place.</summary>
+    private static bool HasCdkOutput(string path, IReadOnlySet<string> manifestFolders) =>
+        manifestFolders.Any(folder =>
+            RepositoryPath.GetFileName(folder) == Files.ToolFolderClassifier.CdkOutputFolderName
+            && RepositoryPath.GetAncestorFolders(path).Contains(RepositoryPath.GetFolder(folder))
+        );
 
     private static IEnumerable<Gap> InspectFile(
         string path,
@@ -49,13 +55,7 @@ internal static class UnsupportedFormatReporter
     {
         if (UnsupportedFormatDetector.RecognizeFormat(path, files) is { } format)
         {
-            if (
-                format == UnsupportedFormat.Cdk
-                && manifestFolders.Any(folder =>
-                    RepositoryPath.GetFileName(folder) == Files.ToolFolderClassifier.CdkOutputFolderName
-                    && RepositoryPath.GetAncestorFolders(path).Contains(RepositoryPath.GetFolder(folder))
-                )
-            )
+            if (format == UnsupportedFormat.Cdk && HasCdkOutput(path, manifestFolders))
             {
                 yield break;
             }

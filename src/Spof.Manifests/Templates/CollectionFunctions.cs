@@ -125,18 +125,19 @@ internal sealed class CollectionFunctions(EvaluationBudget budget)
 
     private string ToMapKey(Value key) => GoFormatter.Print(budget.SpendOnTraversal(key));
 
-    private Value GetElement(Value collection, Value key) =>
-        (
-            collection switch
-            {
-                { Map: not null } => collection[ToMapKey(key)],
-                { Data: List<Value> items } when key.AsInt32() is >= 0 and var i && i < items.Count => items[i],
-                { Unknown: not null } => collection,
-                _ => throw new EvaluationException(
-                    "error calling index: " + (collection.IsNull ? "index of untyped nil" : "index out of range")
-                ),
-            }
-        ).WithUnknownReason(collection.Unknown ?? key.Unknown);
+    private Value GetElement(Value collection, Value key)
+    {
+        var element = collection switch
+        {
+            { Map: not null } => collection[ToMapKey(key)],
+            { Data: List<Value> items } when key.AsInt32() is >= 0 and var index && index < items.Count => items[index],
+            { Unknown: not null } => collection,
+            _ => throw new EvaluationException(
+                "error calling index: " + (collection.IsNull ? "index of untyped nil" : "index out of range")
+            ),
+        };
+        return element.WithUnknownReason(collection.Unknown ?? key.Unknown);
+    }
 
     private static Value MutateMap(Value map, Action<ValueMap> change)
     {

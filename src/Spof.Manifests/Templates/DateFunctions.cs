@@ -63,17 +63,16 @@ internal static partial class DateFunctions
             ("dateModify" or "date_modify", [var change, var date]) when ToDateTimeOffset(date) is { } time => ToValue(
                 time.AddSeconds(ParseDurationSeconds(change.AsText()))
             ),
-            ("durationRound", [{ Map: null } span]) => FormatRoundedDuration(
-                Math.Abs(
-                    span.Data switch
-                    {
-                        string text => ParseDurationSeconds(text),
-                        long nanoseconds => nanoseconds / 1e9,
-                        _ => 0,
-                    }
-                )
-            ),
+            ("durationRound", [{ Map: null } span]) => FormatRoundedDuration(Math.Abs(GetDurationSeconds(span))),
             _ => default(Value),
+        };
+
+    private static double GetDurationSeconds(Value duration) =>
+        duration.Data switch
+        {
+            string text => ParseDurationSeconds(text),
+            long nanoseconds => nanoseconds / 1e9,
+            _ => 0,
         };
 
     private static Value ToValue(DateTimeOffset time) =>
@@ -99,7 +98,9 @@ internal static partial class DateFunctions
                 },
         };
 
-    /// <summary>Sprig treats any value other than a date or an integer as the current time.</summary>
+    /// <summary>
+    /// Converts a date or a Unix time. Returns null for any other value, which Sprig would replace with the current time.
+    /// </summary>
     private static DateTimeOffset? ToDateTimeOffset(Value date)
     {
         if (date.Data is long seconds)
@@ -169,13 +170,12 @@ internal static partial class DateFunctions
     private static double ParseDurationSeconds(string text)
     {
         var groups = GetDurationRegex().Match(text).Groups;
-        return (text.StartsWith('-') ? -1 : 1)
-            * groups[1]
-                .Captures.Zip(groups[2].Captures, (count, unit) =>
-                    double.Parse(count.Value, CultureInfo.InvariantCulture)
-                    * Array.Find(DurationUnits, u => u.Unit == unit.Value).Seconds
-                )
-                .Sum();
+        var (counts, units) = (groups[1].Captures, groups[2].Captures);
+        var secondsPerTerm = counts.Zip(units, (count, unit) =>
+            double.Parse(count.Value, CultureInfo.InvariantCulture) * Array.Find(DurationUnits, u => u.Unit == unit.Value).Seconds
+        );
+        var sign = text.StartsWith('-') ? -1 : 1;
+        return sign * secondsPerTerm.Sum();
     }
 
     private static string FormatRoundedDuration(double seconds) =>

@@ -82,11 +82,15 @@ internal static partial class GoFormatter
         {
             string text => Quote(text, escapeHtml),
             List<Value> items => $"[{Join(items.Select(item => ToJson(item, escapeHtml, innerPrefix)))}]",
-            ValueMap map =>
-                $"{{{Join(map.SortedEntries.Select(e => Quote(e.Key, escapeHtml) + (linePrefix is null ? ":" : ": ") + ToJson(e.Value, escapeHtml, innerPrefix)))}}}",
+            ValueMap map => "{" + Join(map.SortedEntries.Select(entry => FormatEntry(entry.Key, entry.Value))) + "}",
             _ => value.Text ?? "null",
         };
 
+        string FormatEntry(string key, Value item)
+        {
+            var separator = linePrefix is null ? ":" : ": ";
+            return Quote(key, escapeHtml) + separator + ToJson(item, escapeHtml, innerPrefix);
+        }
         string Join(IEnumerable<string> parts) =>
             value.IsTruthy() ? innerPrefix + string.Join("," + innerPrefix, parts) + linePrefix : "";
     }
@@ -108,19 +112,22 @@ internal static partial class GoFormatter
             return;
         }
 
-        var start = "";
+        // The first item continues the current line. Each later item starts a new one.
+        var itemPrefix = "";
         foreach (var item in value.Items)
         {
-            output.Write(start + "- ", Value.Null);
-            WriteYaml(item.WithUnknownReason(value.Unknown), (start = linePrefix) + "  ", output);
+            output.Write(itemPrefix + "- ", Value.Null);
+            WriteYaml(item.WithUnknownReason(value.Unknown), linePrefix + "  ", output);
+            itemPrefix = linePrefix;
         }
 
         foreach (var (key, item) in value.Entries.SortedEntries)
         {
-            var inner = item.Data is List<Value> ? linePrefix : linePrefix + "  ";
-            output.Write($"{start}{FormatYamlScalar(key, inner)}:{(IsNonEmptyCollection(item) ? inner : " ")}", Value.Null);
-            WriteYaml(item.WithUnknownReason(value.Unknown), inner, output);
-            start = linePrefix;
+            var childPrefix = item.Data is List<Value> ? linePrefix : linePrefix + "  ";
+            var separator = IsNonEmptyCollection(item) ? childPrefix : " ";
+            output.Write($"{itemPrefix}{FormatYamlScalar(key, childPrefix)}:{separator}", Value.Null);
+            WriteYaml(item.WithUnknownReason(value.Unknown), childPrefix, output);
+            itemPrefix = linePrefix;
         }
     }
 

@@ -10,7 +10,10 @@ internal static partial class GoRegex
     private const int MaxCachedPatterns = 64;
     private const int StepsPerCompiledPattern = 10_000;
 
-    /// <summary>Limits a search, which cannot count steps or be canceled. A large pattern is slow even in linear time.</summary>
+    /// <summary>
+    /// The time limit for one search. A running search cannot be charged to the work budget or canceled, and a large pattern is
+    /// slow even though matching takes linear time.
+    /// </summary>
     private static readonly TimeSpan MatchTimeout = TimeSpan.FromSeconds(10);
 
     private static readonly ConcurrentDictionary<string, Regex> PatternCache = [];
@@ -65,36 +68,34 @@ internal static partial class GoRegex
     /// <exception cref="EvaluationException">The pattern is invalid, or the budget is exhausted.</exception>
     public static Regex ParseAndCharge(string pattern, string text, EvaluationBudget budget)
     {
-        // The cost depends on the patterns that this unit has used, not on the cache, whose content depends on earlier scans.
+        // The cost depends on the patterns that this budget has already paid for. It ignores the shared cache, whose content
+        // depends on earlier scans, so that results are deterministic.
         var isNew = budget.ChargedPatterns.Add(pattern) || budget.ChargedPatterns.Count > MaxCachedPatterns;
         budget.Spend((isNew ? StepsPerCompiledPattern : 0) + text.Length + 20);
         return Parse(pattern);
     }
 
     /// <summary>Compiles a glob. <c>**</c> matches across folders at any position, and braces list alternatives.</summary>
-    public static Regex ParseGlob(string pattern) =>
-        Parse(
-            "^"
-                + string.Concat(
-                    pattern
-                        .Replace("**", "\0", StringComparison.Ordinal)
-                        .Select(c =>
-                            c switch
-                            {
-                                '\0' => ".*",
-                                '*' => "[^/]*",
-                                '?' => "[^/]",
-                                '{' => "(",
-                                '}' => ")",
-                                ',' => "|",
-                                '[' => "[",
-                                '!' => "^",
-                                _ => Regex.Escape($"{c}"),
-                            }
-                        )
-                )
-                + "$"
-        );
+    public static Regex ParseGlob(string pattern)
+    {
+        // A null character stands in for "**" so that each character can be translated separately.
+        var characters = pattern.Replace("**", "\0", StringComparison.Ordinal);
+        return Parse("^" + string.Concat(characters.Select(TranslateGlobCharacter)) + "$");
+    }
+
+    private static string TranslateGlobCharacter(char c) =>
+        c switch
+        {
+            '\0' => ".*",
+            '*' => "[^/]*",
+            '?' => "[^/]",
+            '{' => "(",
+            '}' => ")",
+            ',' => "|",
+            '[' => "[",
+            '!' => "^",
+            _ => Regex.Escape($"{c}"),
+        };
 
     /// <summary>Enumerates matches. As in Go, an empty match directly after the previous match is skipped.</summary>
     public static IEnumerable<Match> FindMatches(Regex pattern, string text, EvaluationBudget budget)
@@ -127,7 +128,7 @@ internal static partial class GoRegex
     /// <param name="match">The match.</param>
     /// <param name="replacement">The replacement pattern.</param>
     /// <param name="text">The text that was searched.</param>
-    /// <param name="budget">The budget of the unit.</param>
+    /// <param name="budget">The work budget of the current chart or overlay.</param>
     public static string ExpandReplacement(Match match, string replacement, string text, EvaluationBudget budget)
     {
         var wholeTextReferences =

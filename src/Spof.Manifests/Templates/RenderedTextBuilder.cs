@@ -36,10 +36,8 @@ internal sealed class RenderedTextBuilder
                     added.ValuePosition ?? existing.ValuePosition,
                     existing.Unknown ?? added.Unknown
                 );
-                (_lastValuePosition, _firstUnknownReason) = (
-                    added.ValuePosition ?? _lastValuePosition,
-                    _firstUnknownReason ?? added.Unknown
-                );
+                _lastValuePosition = added.ValuePosition ?? _lastValuePosition;
+                _firstUnknownReason ??= added.Unknown;
             }
 
             lineIndex++;

@@ -80,6 +80,7 @@ internal static partial class SemverFunctions
             specifiedParts.Take(parts).Zip([version.Major, version.Minor, version.Patch]).All(p => p.First == p.Second);
     }
 
+    /// <summary>Matches one constraint, such as <c>~1.2.x</c>. The groups are 1: operator, 2: version, 3: prerelease.</summary>
     [GeneratedRegex(@"([<>=!~^]{0,2}) {0,9}v?([0-9xX*][0-9xX*.]*)(-[0-9A-Za-z.-]+)?")]
     private static partial Regex GetConstraintTermRegex();
 }

@@ -16,6 +16,7 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
     /// <summary>The limit on nested expressions, counted across all templates that include each other.</summary>
     private const int MaxExpressionDepth = 10 * EvaluationBudget.MaxDepth;
 
+    /// <summary>The number of variables that a lookup can search for the cost of one budget step.</summary>
     private const int VariablesPerStep = 16;
 
     /// <summary>
@@ -90,23 +91,21 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
 
     private Value RenderWithErrorHandling(Func<Value> render, bool isSecret = false)
     {
-        (_includeDepth, _expressionDepth, _unknownCondition, _isInTemplateFromValue, _isRenderingSecret) = (
-            0,
-            0,
-            null,
-            false,
-            isSecret
-        );
+        _includeDepth = 0;
+        _expressionDepth = 0;
+        _unknownCondition = null;
+        _isInTemplateFromValue = false;
+        _isRenderingSecret = isSecret;
         try
         {
             return RemoveNoValueMarkers(render());
         }
         catch (EvaluationException failure) when (_isInTemplateFromValue && !failure.IsFatal)
         {
-            throw new EvaluationException(
-                $"error calling tpl: its text {RedactedErrorMessages.First(f => failure.Message.StartsWith(f.Prefix, StringComparison.Ordinal)).Replacement}",
-                failure.Position ?? CurrentPosition
+            var (_, redactedMessage) = RedactedErrorMessages.First(entry =>
+                failure.Message.StartsWith(entry.Prefix, StringComparison.Ordinal)
             );
+            throw new EvaluationException($"error calling tpl: its text {redactedMessage}", failure.Position ?? CurrentPosition);
         }
         catch (EvaluationException failure) when (failure.Position is null)
         {
@@ -133,7 +132,10 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
         var start = text is { LineOrigins: null, At: { } at } ? at with { Line = at.Line + contentLineOffset } : CurrentPosition;
         var parsed = TemplateParser.Parse("", text.Text, start);
         DefineTemplates(parsed);
-        _templatesFromValues.UnionWith(parsed.Values.Where(_ => isFromValue));
+        if (isFromValue)
+        {
+            _templatesFromValues.UnionWith(parsed.Values);
+        }
         var rendered = RemoveNoValueMarkers(RunTemplate(parsed[""], data));
         if (text.LineOrigins is not { } sourceLines)
         {
@@ -157,16 +159,20 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
 
     private Value RunTemplate(List<TemplateStatement> body, Value data)
     {
-        var (frame, caller, wasInValue) = (
-            new TemplateFrame(new(), [("$", data)], budget),
-            CurrentPosition,
-            _isInTemplateFromValue
-        );
+        var frame = new TemplateFrame(Output: new(), Variables: [("$", data)], budget);
+        var callerPosition = CurrentPosition;
+        var wasInTemplateFromValue = _isInTemplateFromValue;
         _isInTemplateFromValue = _templatesFromValues.Contains(body);
-        _includeDepth =
-            _includeDepth < EvaluationBudget.MaxDepth ? _includeDepth + 1 : throw EvaluationException.CreateDepthLimitExceeded();
+        if (_includeDepth >= EvaluationBudget.MaxDepth)
+        {
+            throw EvaluationException.CreateDepthLimitExceeded();
+        }
+
+        _includeDepth++;
         Execute(body, data, frame);
-        (_includeDepth, CurrentPosition, _isInTemplateFromValue) = (_includeDepth - 1, caller, wasInValue);
+        _includeDepth--;
+        CurrentPosition = callerPosition;
+        _isInTemplateFromValue = wasInTemplateFromValue;
         return frame.Output.ToValue();
     }
 
@@ -187,14 +193,16 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
                         )
                     );
                     break;
-                case TemplateStatement.Action action
-                    when Evaluate(action.Pipeline, dot, frame) is var value && action.Pipeline.Variables.Length == 0:
-                    frame.Output.Write(
-                        ChargeForOutput(value.IsNull ? NoValueMarker : GoFormatter.Print(budget.SpendOnTraversal(value))),
-                        value,
-                        CurrentPosition,
-                        _unknownCondition
-                    );
+                case TemplateStatement.Action action:
+                    var value = Evaluate(action.Pipeline, dot, frame);
+
+                    // An action that declares or assigns variables writes nothing.
+                    if (action.Pipeline.Variables.Length == 0)
+                    {
+                        var output = value.IsNull ? NoValueMarker : GoFormatter.Print(budget.SpendOnTraversal(value));
+                        frame.Output.Write(ChargeForOutput(output), value, CurrentPosition, _unknownCondition);
+                    }
+
                     break;
                 case TemplateStatement.Jump jump:
                     return jump;
@@ -219,7 +227,8 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
         var value = Evaluate(control.Pipeline, dot, frame);
         if (GetUnknownTruthinessReason(value) is { } unknown)
         {
-            UnknownConditions[control.At] = _unknownCondition = new(unknown.Reason);
+            _unknownCondition = new(unknown.Reason);
+            UnknownConditions[control.At] = _unknownCondition;
             MarkBranchEffectsUnknown(control, frame);
         }
 
@@ -243,7 +252,8 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
     }
 
     /// <summary>
-    /// Marks as unknown the variables that either branch assigns, and the current line if the body continues it.
+    /// Records the effects of a condition whose value is unknown: every variable that either branch assigns becomes unknown. So
+    /// does the current output line, if the body writes to it before starting a new line.
     /// </summary>
     private void MarkBranchEffectsUnknown(TemplateStatement.Control control, TemplateFrame frame)
     {

@@ -18,16 +18,15 @@ internal sealed class TemplateFunctions(EvaluationBudget budget)
     /// <exception cref="EvaluationException">No function has this name and argument count, or a limit is exceeded.</exception>
     public Value Call(string name, Value[] arguments)
     {
+        // Sprig's "must" variants, such as mustMerge, differ only in how they report errors.
         name = name switch
         {
             "must_date_modify" => "dateModify",
             ['m', 'u', 's', 't', var first, .. var rest] and not "mustFromJson" => char.ToLowerInvariant(first) + rest,
             _ => name,
         };
-        if (
-            (TryCallSelectionFunction(name, arguments) ?? _collectionFunctions.TryCallShallowFunction(name, arguments)) is
-            { } selected
-        )
+        var selected = TryCallSelectionFunction(name, arguments) ?? _collectionFunctions.TryCallShallowFunction(name, arguments);
+        if (selected is not null)
         {
             return selected;
         }
@@ -42,20 +41,18 @@ internal sealed class TemplateFunctions(EvaluationBudget budget)
             ?? _textFunctions.TryCallLinePreservingFunction(name, arguments)
             ?? (FindUnknownReason(arguments) is null ? DateFunctions.TryCall(name, arguments) : null)
             ?? TryCallNondeterministicFunction(name)
-            ?? InheritArgumentOrigins(
-                _textFunctions.TryCall(name, arguments)
-                    ?? TryCallMathOrComparisonFunction(name, arguments)
-                    ?? SemverFunctions.TryCall(name, arguments)
-                    ?? throw new EvaluationException(
-                        $"undefined function, or one that does not take {arguments.Length} arguments"
-                    ),
-                arguments
-            );
+            ?? InheritArgumentOrigins(CallScalarFunction(name, arguments), arguments);
 
         // Functions whose result can be much longer than their arguments have also charged the budget in advance.
         budget.SpendOnText((result.Data as string)?.Length ?? 0);
         return result;
     }
+
+    private Value CallScalarFunction(string name, Value[] arguments) =>
+        _textFunctions.TryCall(name, arguments)
+        ?? TryCallMathOrComparisonFunction(name, arguments)
+        ?? SemverFunctions.TryCall(name, arguments)
+        ?? throw new EvaluationException($"undefined function, or one that does not take {arguments.Length} arguments");
 
     /// <summary>Gives a result the first unknown reason and the last source position among its arguments.</summary>
     private static Value InheritArgumentOrigins(Value result, Value[] arguments) =>
@@ -140,6 +137,7 @@ internal sealed class TemplateFunctions(EvaluationBudget budget)
             {
                 Unknown = new("it depends on the machine that installs the chart"),
             },
+            // The list patterns match names that start with "rand", "gen" or "date", such as randAlphaNum and genCA.
             ['r', 'a', 'n', 'd', _, ..]
             or ['g', 'e', 'n', _, ..]
             or ['d', 'a', 't', 'e', ..]

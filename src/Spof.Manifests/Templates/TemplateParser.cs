@@ -114,19 +114,19 @@ internal sealed class TemplateParser
                     _definedTemplates[name] = ReadBlockBody();
                 }
 
-                return word == "define"
-                    ? []
-                    :
-                    [
-                        new TemplateStatement.Action(
-                            at,
-                            new(
-                                [],
-                                false,
-                                new TemplateExpression.Call(null, "include", [new TemplateExpression.Literal(name), data])
-                            )
-                        ),
-                    ];
+                if (word == "define")
+                {
+                    return [];
+                }
+
+                // The "template" and "block" actions run as a call of Helm's "include" function.
+                var includeCall = new TemplateExpression.Call(
+                    Target: null,
+                    "include",
+                    [new TemplateExpression.Literal(name), data]
+                );
+                var pipeline = new TemplateExpression.Pipeline(Variables: [], IsDeclaration: false, includeCall);
+                return [new TemplateStatement.Action(at, pipeline)];
             default:
                 _offset = start;
                 var action = new TemplateStatement.Action(at, ReadPipeline());
@@ -335,9 +335,13 @@ internal sealed class TemplateParser
 
     private void SkipSpaces() => _offset = _text.Length - RemainingText.TrimStart(WhitespaceCharacters).Length;
 
-    private void EnterNestedLevel() =>
-        _depth =
-            _depth < EvaluationBudget.MaxDepth
-                ? _depth + 1
-                : throw EvaluationException.CreateDepthLimitExceeded(GetCurrentPosition());
+    private void EnterNestedLevel()
+    {
+        if (_depth >= EvaluationBudget.MaxDepth)
+        {
+            throw EvaluationException.CreateDepthLimitExceeded(GetCurrentPosition());
+        }
+
+        _depth++;
+    }
 }

@@ -62,8 +62,7 @@ internal sealed class TextFunctions(EvaluationBudget budget)
                 GoFormatter.ToJson(value, name != "toRawJson", name == "toPrettyJson" ? "\n" : null)
             ),
             ("toToml", [var map]) => string.Concat(FormatTomlEntries(map).Select(entry => entry + "\n")),
-            ("urlJoin", [var url]) =>
-                $"{FormatUrlPart(url["scheme"], "", "://")}{FormatUrlPart(url["userinfo"], "", "@")}{url["host"].Text}{url["path"].Text}{FormatUrlPart(url["query"], "?", "")}{FormatUrlPart(url["fragment"], "#", "")}",
+            ("urlJoin", [var url]) => JoinUrl(url),
             ("trunc" or "repeat" or "abbrev" or "wrap", [var count, var text]) => CallCountFunction(
                 name,
                 count.AsInt32(),
@@ -300,19 +299,29 @@ internal sealed class TextFunctions(EvaluationBudget budget)
         return text;
     }
 
-    private string Replace(string text, string old, string replacement) =>
-        old.Length == 0
-            ? text
-            : text.Replace(old, ChargeForCopies(replacement, ChargeForSearch(text, old).AsSpan().Count(old)), OrdinalComparison);
+    private string Replace(string text, string old, string replacement)
+    {
+        if (old.Length == 0)
+        {
+            return text;
+        }
+
+        var occurrenceCount = ChargeForSearch(text, old).AsSpan().Count(old);
+        return text.Replace(old, ChargeForCopies(replacement, occurrenceCount), OrdinalComparison);
+    }
 
     private string Indent(int width, string text) => Replace("\n" + text, "\n", "\n" + CallCountFunction("repeat", width, " "));
 
-    private string Wrap(int width, string lineBreak, string text) =>
-        Replace(
-            Regex.Replace(ChargeForCharacters("wrap", text), $@"\G(?=.{{{width + 1}}})(.{{1,{width}}}|\S+) ", "$1\0"),
-            "\0",
-            lineBreak
+    private string Wrap(int width, string lineBreak, string text)
+    {
+        // Mark each break with a NUL character first, so that Replace can charge the budget for the inserted line breaks.
+        var markedText = Regex.Replace(
+            ChargeForCharacters("wrap", text),
+            $@"\G(?=.{{{width + 1}}})(.{{1,{width}}}|\S+) ",
+            "$1\0"
         );
+        return Replace(markedText, "\0", lineBreak);
+    }
 
     private IEnumerable<string> Split(string separator, string text, int maxCount)
     {
@@ -347,6 +356,15 @@ internal sealed class TextFunctions(EvaluationBudget budget)
             .SelectMany(n => Enumerable.Range(1, sourceWidth).Select(i => (n >> (sourceWidth - i)) & 1))
             .Chunk(targetWidth)
             .Select(bits => bits.Select((bit, i) => bit << (targetWidth - 1 - i)).Sum());
+
+    private static string JoinUrl(Value url)
+    {
+        var scheme = FormatUrlPart(url["scheme"], prefix: "", suffix: "://");
+        var userInfo = FormatUrlPart(url["userinfo"], prefix: "", suffix: "@");
+        var query = FormatUrlPart(url["query"], prefix: "?", suffix: "");
+        var fragment = FormatUrlPart(url["fragment"], prefix: "#", suffix: "");
+        return $"{scheme}{userInfo}{url["host"].Text}{url["path"].Text}{query}{fragment}";
+    }
 
     private static string FormatUrlPart(Value value, string prefix, string suffix) =>
         value.IsTruthy() ? prefix + value.Text + suffix : "";

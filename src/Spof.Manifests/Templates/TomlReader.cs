@@ -77,7 +77,8 @@ internal sealed partial class TomlReader
                 var keys = ReadKeys("]]");
                 var outer = GetOrCreateTable(root, keys.SkipLast(1));
                 outer.Entries[keys[^1]] = new(outer[keys[^1]].Items);
-                outer[keys[^1]].Items.Add(table = new ValueMap());
+                table = new ValueMap();
+                outer[keys[^1]].Items.Add(table);
             }
             else if (ConsumeIfNext("["))
             {
@@ -103,10 +104,14 @@ internal sealed partial class TomlReader
         var keys = new List<string>();
         do
         {
-            keys.Add(
-                UnquoteString(ConsumeIfNext(GetQuotedStringRegex()))
-                    ?? (ConsumeIfNext(GetBareKeyRegex()) is { Success: true } bare ? bare.Value : throw new FormatException())
-            );
+            var key = UnquoteString(ConsumeIfNext(GetQuotedStringRegex()));
+            if (key is null)
+            {
+                var bareKey = ConsumeIfNext(GetBareKeyRegex());
+                key = bareKey.Success ? bareKey.Value : throw new FormatException();
+            }
+
+            keys.Add(key);
         } while (ConsumeIfNext("."));
         return ConsumeIfNext(terminator) ? keys : throw new FormatException();
     }
@@ -129,13 +134,9 @@ internal sealed partial class TomlReader
         }
         if (closingBracket is null)
         {
-            return new(
-                UnquoteString(ConsumeIfNext(GetQuotedStringRegex())) ?? ParseBareValue(ConsumeIfNext(GetBareValueRegex()).Value),
-                _source.At
-            )
-            {
-                Unknown = _source.Unknown,
-            };
+            var quotedString = UnquoteString(ConsumeIfNext(GetQuotedStringRegex()));
+            var scalar = quotedString ?? ParseBareValue(ConsumeIfNext(GetBareValueRegex()).Value);
+            return new(scalar, _source.At) { Unknown = _source.Unknown };
         }
 
         var collection = new Value(closingBracket == "]" ? new List<Value>() : new ValueMap());

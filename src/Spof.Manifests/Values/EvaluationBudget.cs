@@ -14,12 +14,13 @@ internal sealed class ManifestBudget(ScanBudget scan, MonitoredWork? work = null
 
     public CancellationToken Cancellation => cancellation;
 
-    /// <summary>The budgets of the units that exceeded a limit.</summary>
+    /// <summary>The budgets of the charts, overlays and modules whose evaluation stopped because it exceeded a limit.</summary>
     public List<EvaluationBudget> StoppedUnits { get; } = [];
 
     /// <summary>
-    /// Returns a gap for each stopped unit that the given gaps do not report yet. A variant that is not analyzed reports no
-    /// gaps, but its unread part could have changed which variant is analyzed.
+    /// Returns a gap (a report of unread input) for each of the <see cref="StoppedUnits"/> that <paramref name="gaps"/> does
+    /// not cover. A gap can be missing because only one variant of a deployment, such as one of several overlays, is analyzed
+    /// and reports gaps. The others still matter: their unread content could have changed which variant is chosen.
     /// </summary>
     public IEnumerable<Gap> ListMissingGaps(IEnumerable<Gap> gaps)
     {
@@ -55,14 +56,20 @@ internal sealed class EvaluationBudget(ManifestBudget shared, SourcePosition at,
 
     private double _spentSteps;
 
-    /// <summary>The number of steps that the unit must leave to the scan per step used. It grows with each resume.</summary>
+    /// <summary>
+    /// The number of steps that must remain in the scan's budget for each step that this unit uses. The initial value of 3
+    /// limits the unit to a quarter of the budget. Each call of <see cref="Resume"/> raises it.
+    /// </summary>
     private double _reserveFactor = 3;
     private string? _exceededLimit;
 
     /// <summary>The gap that reports the whole unit as stopped; null unless the unit exceeded a limit.</summary>
     public Gap? LimitExceededGap { get; private set; }
 
-    /// <summary>The position of the evaluator's more precise gap for the exceeded limit; null if there is none.</summary>
+    /// <summary>
+    /// The position of the gap that the evaluator itself reported for the exceeded limit, which is more precise than
+    /// <see cref="LimitExceededGap"/>; null if it reported none.
+    /// </summary>
     public SourcePosition? ReportedGapPosition { get; private set; }
 
     /// <summary>The regular expressions whose compilation has already been charged to this unit.</summary>
@@ -77,7 +84,7 @@ internal sealed class EvaluationBudget(ManifestBudget shared, SourcePosition at,
         }
     }
 
-    /// <summary>Deducts steps from the scan budget. Call it before doing the work; a refused amount is not deducted.</summary>
+    /// <summary>Deducts steps from the scan budget. Call it before doing the work. If it throws, nothing is deducted.</summary>
     /// <exception cref="EvaluationException">The budget is exhausted.</exception>
     public void Spend(long steps = 1)
     {
@@ -97,7 +104,8 @@ internal sealed class EvaluationBudget(ManifestBudget shared, SourcePosition at,
 
         steps = Math.Max(steps, 0);
         var left = shared.ScanBudget.StepsLeft - steps;
-        if (_exceededLimit is not null || (_spentSteps + steps) * _reserveFactor * (1 + shared.StoppedUnits.Count) > left)
+        var requiredReserve = (_spentSteps + steps) * _reserveFactor * (1 + shared.StoppedUnits.Count);
+        if (_exceededLimit is not null || requiredReserve > left)
         {
             throw Stop(_exceededLimit ?? StepLimitName);
         }
@@ -132,12 +140,12 @@ internal sealed class EvaluationBudget(ManifestBudget shared, SourcePosition at,
         return gap with { IsOverLimit = true };
     }
 
-    public void SpendOnText(double length) =>
-        Spend(
-            length <= MaxTextLength
-                ? (long)length / CharactersPerStep
-                : throw new EvaluationException("it exceeds the limit on output size")
-        );
+    public void SpendOnText(double length)
+    {
+        var checkedLength =
+            length <= MaxTextLength ? length : throw new EvaluationException("it exceeds the limit on output size");
+        Spend((long)checkedLength / CharactersPerStep);
+    }
 
     /// <summary>Charges for the worst case of a search, in which the substring almost matches at every position.</summary>
     public void SpendOnSearch(string text, string part) => Spend((long)text.Length * part.Length / ComparisonsPerStep);

@@ -2,7 +2,10 @@ using System.Globalization;
 
 namespace Spof.Manifests.Values;
 
-/// <summary>Represents a value in the evaluation of a manifest. It may contain secrets and never leaves the reader.</summary>
+/// <summary>
+/// Represents a value in the evaluation of a manifest. It may contain secrets, so it must not be copied into the model or
+/// into messages.
+/// </summary>
 /// <param name="Data">
 /// Null, a <see cref="bool"/>, <see cref="long"/>, <see cref="double"/> or <see cref="string"/>, a list of values, a
 /// <see cref="ValueMap"/>, or an evaluator-specific object.

@@ -19,10 +19,8 @@ internal sealed class YamlDocument(string path, YamlRow[] rows, List<string> tex
 
     public YamlNode CreateNode(in YamlRow row)
     {
-        var (at, tag) = (
-            new YamlPosition(path, row.Line, row.Column),
-            row.TagIndex == YamlRow.NoTag ? null : texts[row.TagIndex]
-        );
+        var at = new YamlPosition(path, row.Line, row.Column);
+        var tag = row.TagIndex == YamlRow.NoTag ? null : texts[row.TagIndex];
         return row.Form switch
         {
             YamlNodeForm.Mapping or YamlNodeForm.MappingWithComplexKeys => new RowBackedMapping(

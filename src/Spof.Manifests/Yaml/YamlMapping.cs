@@ -28,9 +28,8 @@ public abstract class YamlMapping : YamlNode
             {
                 if (entries.Length > LinearSearchLimit)
                 {
-                    return (_index ??= entries.ToDictionary(e => e.Key, e => e.Value, StringComparer.Ordinal)).GetValueOrDefault(
-                        key
-                    );
+                    _index ??= entries.ToDictionary(e => e.Key, e => e.Value, StringComparer.Ordinal);
+                    return _index.GetValueOrDefault(key);
                 }
 
                 foreach (var entry in entries)

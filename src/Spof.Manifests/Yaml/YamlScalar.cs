@@ -62,7 +62,13 @@ public class YamlScalar : YamlNode
         long value = 0;
         foreach (var digit in digits)
         {
-            if (digit is < '0' or > '7' || (value = value * 8 + (digit - '0')) > int.MaxValue)
+            if (digit is < '0' or > '7')
+            {
+                return null;
+            }
+
+            value = value * 8 + (digit - '0');
+            if (value > int.MaxValue)
             {
                 return null;
             }

@@ -173,12 +173,15 @@ internal sealed class YamlTreeBuilder(
                 form = YamlNodeForm.MappingWithComplexKeys;
                 errors.Add(new YamlError(GetPosition(key), "YAML: a mapping key that is not plain text is not read."));
             }
-            else if (
-                AddEntry(value with { KeyIndex = key.ContentIndex, KeyLine = key.Line, KeyColumn = key.Column }, overwrite: true)
-            )
+            else
             {
-                // Parsers that accept duplicate keys use the last value.
-                errors.Add(new YamlError(GetPosition(key), "YAML: a mapping has a duplicate key; the last value is used."));
+                var keyedValue = value with { KeyIndex = key.ContentIndex, KeyLine = key.Line, KeyColumn = key.Column };
+                var isDuplicate = AddEntry(keyedValue, overwrite: true);
+                if (isDuplicate)
+                {
+                    // Parsers that accept duplicate keys use the last value.
+                    errors.Add(new YamlError(GetPosition(key), "YAML: a mapping has a duplicate key; the last value is used."));
+                }
             }
         }
 
@@ -289,7 +292,8 @@ internal sealed class YamlTreeBuilder(
         _characterCount += text.Length;
         if (!_stringIndexes.TryGetValue(text, out var index))
         {
-            _stringIndexes.Add(text, index = _stringTable.Count);
+            index = _stringTable.Count;
+            _stringIndexes.Add(text, index);
             _stringTable.Add(text);
         }
 

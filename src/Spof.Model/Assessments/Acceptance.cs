@@ -15,7 +15,10 @@ public enum AcceptanceState
     Expired,
 }
 
-/// <summary>An accepted risk. It affects the gate, but not the analysis.</summary>
+/// <summary>
+/// A risk that the user has accepted until a given date. The finding is still computed, but it does not fail the gate (the
+/// pass/fail check for CI builds).
+/// </summary>
 /// <param name="State">The state on the day of the scan.</param>
 /// <param name="Owner">The person or team that is responsible for the risk.</param>
 /// <param name="Reason">The reason for accepting the risk.</param>

@@ -43,7 +43,7 @@ public sealed record Advice
     /// <summary>The kind of change.</summary>
     public required FixKind Kind { get; init; }
 
-    /// <summary>The id of the component or failure domain to change.</summary>
+    /// <summary>The id of the component or failure domain (a host, zone, region or provider) to change.</summary>
     public required string NodeId { get; init; }
 
     /// <summary>The instructions for changing the component or failure domain. Multiple steps are listed in order.</summary>
@@ -53,7 +53,8 @@ public sealed record Advice
     public required string Caution { get; init; }
 
     /// <summary>
-    /// The ids of the entry points that survive the node's failure only after the change, the most critical first.
+    /// The ids of the entry points that go down today when <see cref="NodeId"/> fails, but stay up once the change is made.
+    /// The most critical one is first.
     /// </summary>
     public ImmutableArray<string> Keeps { get; init; } = [];
 
@@ -73,8 +74,8 @@ public sealed record ChangeEffect
     public ImmutableArray<string> Removes { get; init; } = [];
 
     /// <summary>
-    /// The double failures that replace single points of failure, such as both instances of a component. Each is a pair of
-    /// names.
+    /// The combinations of two failures that still cause an outage after the change, where one failure was enough before. An
+    /// example is the failure of both instances of a component. Each item is a pair of names.
     /// </summary>
     public ImmutableArray<ImmutableArray<string>> LeavesPairs { get; init; } = [];
 
@@ -82,8 +83,8 @@ public sealed record ChangeEffect
     public ImmutableArray<AvailabilityGain> Gains { get; init; } = [];
 
     /// <summary>
-    /// The weighted downtime that all services save, in minutes a year. Each service counts with the entry point that saves
-    /// most. The weight is 4 for tier 0 and falls to 1 for tier 3.
+    /// The downtime that the change saves, in minutes a year, summed over all services. For each service, only the entry point
+    /// with the largest saving counts. It is weighted by criticality, from 4 for tier 0 (most critical) down to 1 for tier 3.
     /// </summary>
     public double Worth { get; init; }
 
@@ -91,7 +92,8 @@ public sealed record ChangeEffect
     public double Cost { get; init; }
 
     /// <summary>
-    /// The saved downtime for each unit of cost, which ranks changes that fix equally much. A cost below 0.01 counts as 0.01.
+    /// The saved downtime for each unit of cost. It breaks ties between changes that fix the same amount. A cost below 0.01
+    /// counts as 0.01, to avoid a division by zero.
     /// </summary>
     public double WorthForCost => Worth / Math.Max(Cost, 0.01);
 }
@@ -101,7 +103,7 @@ public sealed record ChangeEffect
 /// <param name="Mode">Reads or writes.</param>
 /// <param name="FromPercent">The estimated availability before the change, in percent.</param>
 /// <param name="ToPercent">The estimated availability after the change, in percent.</param>
-/// <param name="IsStated">True if the user specified all figures of the estimate before the change.</param>
+/// <param name="IsStated">True if the estimate before the change uses only user-specified availabilities, no defaults.</param>
 public sealed record AvailabilityGain(
     string EntryPointId,
     OperationMode Mode,

@@ -11,7 +11,7 @@ public sealed record Assessment
     /// <summary>The system that was analyzed.</summary>
     public required SystemModel System { get; init; }
 
-    /// <summary>The results for each deployment target.</summary>
+    /// <summary>The results for each deployment target (one separate deployment, such as a chart or Compose stack).</summary>
     public ImmutableArray<TargetAssessment> Targets { get; init; } = [];
 
     /// <summary>The findings in order of rank. Fix the first one first.</summary>
@@ -31,7 +31,10 @@ public sealed record Assessment
     public (string TargetId, Advice Advice)? FirstAdvice =>
         Targets.FirstOrDefault(t => !t.Advice.IsEmpty) is { } target ? (target.TargetId, target.Advice[0]) : null;
 
-    /// <summary>The minimum coverage, in percent. With less coverage, the result is inconclusive.</summary>
+    /// <summary>
+    /// The smallest share of the system, in percent, that the scan must have resolved (see <see cref="SystemModel.Coverage"/>).
+    /// Below it, the result is inconclusive. 0 turns this check off.
+    /// </summary>
     public double LeastCoverage { get; init; } = DefaultMinimumCoverage;
 
     /// <summary>The kind of input that the result is based on, which limits its conclusions.</summary>
@@ -48,10 +51,10 @@ public sealed record Assessment
             var isDeployed = System.HasProductionDeployment;
             var hasUnreadDeployment = System.Gaps.Any(g => g.Deploys is not null);
             var hasFallbackTarget = System.Targets.Any(t => t.StandsInFor is not null);
-            if (
+            var isCoverageInsufficient =
                 LeastCoverage > 0
-                && (hasFallbackTarget || (isDeployed ? System.Coverage.Share * 100 < LeastCoverage : hasUnreadDeployment))
-            )
+                && (hasFallbackTarget || (isDeployed ? System.Coverage.Share * 100 < LeastCoverage : hasUnreadDeployment));
+            if (isCoverageInsufficient)
             {
                 return AssessmentBasis.TooLittle;
             }
@@ -80,7 +83,9 @@ public sealed record TargetAssessment
     /// <summary>The id of the deployment target.</summary>
     public required string TargetId { get; init; }
 
-    /// <summary>The minimal cut sets of each entry point, for each operation.</summary>
+    /// <summary>
+    /// The minimal cut sets (the smallest combinations of failures that cause an outage) of each entry point and operation.
+    /// </summary>
     public ImmutableArray<EntryPointAssessment> EntryPoints { get; init; } = [];
 
     /// <summary>The unresolved calls of each entry point that has any.</summary>
@@ -92,7 +97,7 @@ public sealed record TargetAssessment
     /// <summary>The retries and timeouts on the call paths of each entry point.</summary>
     public ImmutableArray<RequestAssessment> Requests { get; init; } = [];
 
-    /// <summary>The blast radius of each failure domain, third party and shared resource, by cause.</summary>
+    /// <summary>What goes down when a failure domain, third party or shared resource fails, with one item for each.</summary>
     public ImmutableArray<CommonCauseFailure> JointLosses { get; init; } = [];
 
     /// <summary>The recommended changes, in order of priority. Only analyzed targets have advice.</summary>
@@ -130,7 +135,9 @@ public sealed record EntryPointAssessment
     /// <summary>The operation that was analyzed.</summary>
     public required OperationMode Mode { get; init; }
 
-    /// <summary>The minimal cut sets up to the requested order, smallest first.</summary>
+    /// <summary>
+    /// The minimal cut sets, smallest first. Sets with more simultaneous failures than the user requested are omitted.
+    /// </summary>
     public ImmutableArray<CutSet> CutSets { get; init; } = [];
 }
 
@@ -251,9 +258,9 @@ public sealed record Finding
     public int SurvivesCount { get; init; }
 
     /// <summary>
-    /// The ids of the entry points whose state is unknown, because they may need the component or have an unresolved call. The
-    /// list is truncated for a large system. If no entry point is certainly down, those that may be down are in
-    /// <see cref="Stops"/>.
+    /// The ids of the entry points that may or may not go down, because they may depend on the failed component or make a call
+    /// whose destination is unresolved. The list is truncated for a large system. If no entry point is certainly down, the
+    /// entry points that may be down are listed in <see cref="Stops"/>.
     /// </summary>
     public ImmutableArray<string> NotKnown { get; init; } = [];
 
@@ -313,7 +320,8 @@ public sealed record Finding
     public bool IsAboutFailure => Class is not null || RuleId is "SPOF7010" or "SPOF7011";
 
     /// <summary>
-    /// True when one failure certainly takes down requests or background work, and the finding is at least a warning.
+    /// True if a single failure certainly takes down requests or background work (not just the start of new instances), and
+    /// the severity is at least warning.
     /// </summary>
     [JsonIgnore]
     public bool IsCertainSingleFailure =>
@@ -336,7 +344,8 @@ public sealed record Finding
     public Evidence? PrimaryEvidence => ChangedLine ?? DefaultPrimaryEvidence;
 
     /// <summary>
-    /// The changed line nearest to the evidence if a change caused the finding. It overrides <see cref="PrimaryEvidence"/>.
+    /// If an edit since the baseline caused the finding, the edited line nearest to the finding's evidence; otherwise null.
+    /// When it is set, <see cref="PrimaryEvidence"/> returns it.
     /// </summary>
     [JsonIgnore]
     public Evidence? ChangedLine { get; init; }

@@ -1,6 +1,6 @@
 namespace Spof.Model;
 
-/// <summary>The availability of a target's entry points, computed from the figures of its components.</summary>
+/// <summary>The availability of a deployment's entry points, computed from the availabilities of its components.</summary>
 public sealed record AvailabilityAssessment
 {
     /// <summary>The estimates for each entry point, for reads and for writes.</summary>
@@ -40,13 +40,14 @@ public sealed record EntryPointAvailability
     public double? HighestPercent { get; init; }
 
     /// <summary>
-    /// The upper limit, in percent, if only the availabilities that the user specified count and nothing else fails; null if
-    /// the estimate uses none of them.
+    /// The best possible availability, in percent: components with a user-specified availability fail at that rate, and all
+    /// others never fail. Null if the estimate uses no user-specified availability.
     /// </summary>
     public double? AtMostPercent { get; init; }
 
     /// <summary>
-    /// True if the user specified all figures of the estimate. Otherwise the estimate shows only an order of magnitude.
+    /// True if the user specified every availability that the estimate uses. Otherwise it relies on defaults and shows only an
+    /// order of magnitude.
     /// </summary>
     public bool IsStated { get; init; }
 
@@ -83,7 +84,7 @@ public sealed record AvailabilityShare(
     double? RiskReductionWorth
 );
 
-/// <summary>The reliability of a figure's source.</summary>
+/// <summary>Specifies how trustworthy the source of an availability figure, such as 99.95%, is.</summary>
 public enum FigureGrade
 {
     /// <summary>The user specified the figure.</summary>

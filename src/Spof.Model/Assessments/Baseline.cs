@@ -5,8 +5,8 @@ namespace Spof.Model;
 /// baseline has no line numbers, so moved lines do not affect it.
 /// </summary>
 /// <param name="Findings">The findings of the analyzed targets and of the code, sorted by rule and node.</param>
-/// <param name="EntryPoints">The entry points of the analyzed targets.</param>
-/// <param name="Targets">The targets that manifests deploy.</param>
+/// <param name="EntryPoints">The entry points of the analyzed deployment targets.</param>
+/// <param name="Targets">The deployments that manifests define, such as a Helm chart or a Compose stack.</param>
 /// <param name="Components">The components of the analyzed targets, without routes.</param>
 /// <param name="Unresolved">The unresolved addresses of the analyzed targets.</param>
 /// <param name="Broken">The paths of the inputs that have errors.</param>
@@ -30,22 +30,25 @@ public sealed record Baseline(
 
 /// <summary>A deployment target in a baseline.</summary>
 /// <param name="Id">The id of the target.</param>
-/// <param name="IsAnalyzed">True if its findings count for the gate.</param>
+/// <param name="IsAnalyzed">True if its findings can fail the gate (the pass/fail check for CI builds).</param>
 /// <param name="Unknowns">
 /// The subjects of its <see cref="DeploymentTarget.Unknowns"/>, such as the id of a Service without pods.
 /// </param>
 public sealed record BaselineTarget(string Id, bool IsAnalyzed, ImmutableArray<string> Unknowns);
 
-/// <summary>How much the entry points of tiers 0 to 2 depend on a component.</summary>
+/// <summary>Specifies how much the important entry points (criticality tiers 0 to 2) depend on a component.</summary>
 public enum ComponentUsage
 {
-    /// <summary>They have only soft dependencies on it, or it is a tool for operators.</summary>
+    /// <summary>Important entry points keep working without the component, or it is a tool for operators.</summary>
     Optional,
 
-    /// <summary>They may require it: the strength of a dependency is unknown, or no path to it was found.</summary>
+    /// <summary>
+    /// An important entry point may require the component: it is unknown whether a dependency on it is hard or soft, or no
+    /// dependency path to it was found.
+    /// </summary>
     Unknown,
 
-    /// <summary>A path of hard dependencies leads from one of them to it.</summary>
+    /// <summary>A path of hard dependencies leads from an important entry point to the component.</summary>
     Required,
 }
 

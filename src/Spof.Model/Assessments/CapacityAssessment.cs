@@ -3,7 +3,10 @@ namespace Spof.Model;
 /// <summary>The analysis of whether the remaining instances can handle the load after one failure.</summary>
 public sealed record CapacityAssessment
 {
-    /// <summary>The factor that was applied to every load. 1 is the declared load, or the target load of an autoscaler.</summary>
+    /// <summary>
+    /// The factor by which every load was multiplied. At 1, a component has the load that the user declared, or the load that
+    /// its autoscaler aims for.
+    /// </summary>
     public decimal LoadFactor { get; init; } = 1;
 
     /// <summary>One entry for each component that has a known load or several instances.</summary>
@@ -19,7 +22,7 @@ public sealed record ComponentLoad
     /// <summary>The id of the component.</summary>
     public required string ComponentId { get; init; }
 
-    /// <summary>The number of instances before the failure. An autoscaler counts with its minimum.</summary>
+    /// <summary>The number of instances before the failure. For an autoscaled component, this is the minimum.</summary>
     public int Instances { get; init; }
 
     /// <summary>The total load of all instances; null if it is unknown.</summary>
@@ -92,13 +95,13 @@ public sealed record SurvivorLoad(
 
 /// <summary>A cascading failure: the components that one failure overloads, in the order in which they fail.</summary>
 /// <param name="Loss">The initial failure.</param>
-/// <param name="Verdict">Possible if a load is derived only from the target of an autoscaler; otherwise certain.</param>
+/// <param name="Verdict">Possible if a load is only inferred from an autoscaler's target utilization; otherwise certain.</param>
 /// <param name="Steps">The overloaded components, sorted by round and id.</param>
 /// <param name="Stops">The ids of all entry points whose reads or writes fail at the end of the cascade.</param>
 /// <param name="StopsByLoad">The ids of the entry points that fail only because of the overload.</param>
-/// <param name="Modes">The operations of these entry points that fail.</param>
+/// <param name="Modes">The operations (reads, writes) that fail for the affected entry points.</param>
 /// <param name="Witness">
-/// The path of the failure: component ids from an overloaded component to the most critical of these entry points.
+/// The path of the failure: component ids from an overloaded component to the most critical affected entry point.
 /// </param>
 public sealed record CascadingFailure(
     FailureEvent Loss,

@@ -8,7 +8,10 @@ public static class ChangeRuleIds
     /// <summary>The change removes, stops or disconnects something that is still required.</summary>
     public const string Outage = "SPOF7070";
 
-    /// <summary>The change makes a fact unknown. An unaccepted finding of this rule makes the gate inconclusive.</summary>
+    /// <summary>
+    /// After the change, the scan can no longer determine something that it could before. Unless the finding is accepted, the
+    /// result of the gate (the pass/fail check for CI builds) is inconclusive.
+    /// </summary>
     public const string NewUnknown = "SPOF7071";
 
     /// <summary>The change removes redundancy.</summary>

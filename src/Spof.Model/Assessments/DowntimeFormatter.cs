@@ -3,7 +3,8 @@ using System.Globalization;
 namespace Spof.Model;
 
 /// <summary>
-/// Formats durations. An estimate from default figures has one significant digit, and one from the user's figures has two.
+/// Formats downtime estimates. An estimate that relies on default availabilities is rounded to one significant digit. One
+/// that uses only user-specified availabilities is shown more precisely.
 /// </summary>
 public static class DowntimeFormatter
 {
@@ -45,12 +46,13 @@ public static class DowntimeFormatter
         }
 
         var hours = RoundToOneSignificantDigit(minutes / MinutesInHour);
-        return "about "
-            + (
-                hours * MinutesInHour < 2 * MinutesInDay
-                    ? FormatWithUnit(hours, "hour")
-                    : FormatWithUnit(RoundToOneSignificantDigit(minutes / MinutesInDay), "day")
-            );
+        if (hours * MinutesInHour < 2 * MinutesInDay)
+        {
+            return "about " + FormatWithUnit(hours, "hour");
+        }
+
+        var days = RoundToOneSignificantDigit(minutes / MinutesInDay);
+        return "about " + FormatWithUnit(days, "day");
     }
 
     private static double RoundToOneSignificantDigit(double value) =>
@@ -59,6 +61,7 @@ public static class DowntimeFormatter
     private static string FormatWithUnit(double value, string unit)
     {
         var text = value.ToString(value < 10 ? "0.#" : "0", CultureInfo.InvariantCulture);
-        return $"{text} {unit}{(text == "1" ? "" : "s")}";
+        var pluralSuffix = text == "1" ? "" : "s";
+        return $"{text} {unit}{pluralSuffix}";
     }
 }

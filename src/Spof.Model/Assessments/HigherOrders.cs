@@ -13,7 +13,8 @@ public sealed record HigherOrderCutSets
     public required OperationMode Mode { get; init; }
 
     /// <summary>
-    /// The number of certain minimal cut sets of instances and third parties for each order, from 1 to the requested order.
+    /// For each number of simultaneous failures, from 1 to the requested maximum, how many minimal cut sets have that size.
+    /// Only sets of instances and third parties that certainly cause an outage are counted.
     /// </summary>
     public ImmutableArray<CutSetCount> Counts { get; init; } = [];
 

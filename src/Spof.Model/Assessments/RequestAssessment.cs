@@ -18,7 +18,7 @@ public sealed record RequestAssessment
     /// <summary>The number of calls on the paths of the entry point.</summary>
     public int Hops { get; init; }
 
-    /// <summary>The number of calls whose timeout is known, or known to be missing.</summary>
+    /// <summary>The number of calls for which the analysis determined the timeout, or determined that there is none.</summary>
     public int HopsTimed { get; init; }
 
     /// <summary>The number of calls with retries.</summary>

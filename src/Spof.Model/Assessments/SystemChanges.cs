@@ -16,8 +16,8 @@ public sealed record SystemChanges
     public ImmutableArray<ComponentChange> Parts { get; init; } = [];
 
     /// <summary>
-    /// The coverage of the baseline, from 0 to 1, if more is unknown now; otherwise null. A resolved finding may then only be
-    /// hidden.
+    /// The coverage of the baseline, from 0 to 1, if the current scan resolved less of the system; otherwise null. In that
+    /// case, a finding may have disappeared because the scan can no longer see it, not because it was fixed.
     /// </summary>
     public double? KnownBefore { get; init; }
 
@@ -27,7 +27,8 @@ public sealed record SystemChanges
     public ImmutableArray<Gap> Broken { get; init; } = [];
 
     /// <summary>
-    /// The errors and warnings that the change would have with the baseline's <c>spof.yml</c>, but not with its own.
+    /// The errors and warnings that the change hides by editing <c>spof.yml</c>: they are reported with the baseline's version
+    /// of that file, but not with the current one.
     /// </summary>
     public ImmutableArray<Finding> Hidden { get; init; } = [];
 
@@ -50,7 +51,8 @@ public sealed record SystemChanges
         || NotableChanges.Any(c => c.Kind <= FindingChangeKind.Accepted);
 
     /// <summary>
-    /// True if there is nothing to report to a reviewer. Notes, moved files and counts without an effect are not reported.
+    /// True if there is nothing to report to a reviewer. Findings of severity note, findings that only moved to another file,
+    /// and instance counts that changed without an effect are not worth reporting.
     /// </summary>
     public bool HasNothingToReport =>
         !IsWorse
@@ -98,7 +100,15 @@ public sealed record FindingChange(
 )
 {
     /// <summary>The higher of the previous and the current severity.</summary>
-    public FindingLevel Level => (FindingLevel)Math.Max((int)(Now?.Level ?? 0), (int)(Before?.Level ?? 0));
+    public FindingLevel Level
+    {
+        get
+        {
+            var currentSeverity = Now?.Level ?? FindingLevel.None;
+            var previousSeverity = Before?.Level ?? FindingLevel.None;
+            return currentSeverity > previousSeverity ? currentSeverity : previousSeverity;
+        }
+    }
 
     public string RuleId => Now?.RuleId ?? Before!.RuleId;
 

@@ -26,7 +26,9 @@ public sealed record CodeModel
     /// <summary>The domains that the projects list in <c>spof.internal_domains</c>.</summary>
     public ImmutableArray<string> InternalDomains { get; init; } = [];
 
-    /// <summary>The catalogs of referenced packages that have models of operators or Terraform modules.</summary>
+    /// <summary>
+    /// The catalog files in referenced NuGet packages that describe Kubernetes operators or Terraform modules.
+    /// </summary>
     public ImmutableArray<ExternalCatalogFile> PackageCatalogues { get; init; } = [];
 
     public static CodeModel Empty { get; } = new();
@@ -134,8 +136,8 @@ public sealed record LoadQuality
     public int PackagesResolved { get; init; }
 
     /// <summary>
-    /// The referenced packages that the project's own restore chose, as <c>id/version</c>. Its assets file lists their
-    /// dependencies. Empty if the loader is not "source".
+    /// The referenced packages, as <c>id/version</c>, that were found in the output of the project's NuGet restore
+    /// (<c>project.assets.json</c>), which also lists their dependencies. Empty if the loader is not "source".
     /// </summary>
     public ImmutableArray<string> PackagesRestored { get; init; } = [];
 
@@ -151,7 +153,7 @@ public sealed record LoadQuality
     /// <summary>The names of packages that are not restored and for which the tool's reference assemblies are used.</summary>
     public ImmutableArray<string> PackagesStubbed { get; init; } = [];
 
-    /// <summary>The number of calls that were examined because of their name.</summary>
+    /// <summary>The number of calls that were examined because their method name suggests a call to another service.</summary>
     public int Candidates { get; init; }
 
     /// <summary>The number of examined calls that were bound to a symbol.</summary>
@@ -397,12 +399,15 @@ public enum UsagePhases
 /// <param name="Id">The logical id: <c>code:&lt;assembly&gt;/&lt;type&gt;</c>.</param>
 /// <param name="Name">The type and member, such as <c>CartStore._carts</c>.</param>
 /// <param name="Description">A description of the content, such as "Dictionary&lt;string, Cart&gt;".</param>
-/// <param name="IsCritical">True for tier A of the definition in <c>docs/rules/SPOF4001.md</c>.</param>
+/// <param name="IsCritical">
+/// True if the state is in the most serious category ("tier A") that <c>docs/rules/SPOF4001.md</c> defines.
+/// </param>
 /// <param name="Evidence">The declaration, one insertion and one removal.</param>
 public sealed record StateHolder(string Id, string Name, string Description, bool IsCritical, ImmutableArray<Evidence> Evidence)
 {
     /// <summary>
-    /// The assemblies that register the state. A program has it only if it runs one of them, or if this is empty.
+    /// The assemblies whose code registers the type that holds the state. The state belongs to a program only if the program
+    /// includes one of them. If the list is empty, there is no such restriction.
     /// </summary>
     public ImmutableArray<string> RegisteredBy { get; init; } = [];
 }
@@ -416,7 +421,8 @@ public sealed record StateHolder(string Id, string Name, string Description, boo
 /// <param name="ProjectId">The id of the first project that compiles the file.</param>
 /// <param name="Evidence">The locations, the primary one first.</param>
 /// <param name="Properties">
-/// The known values of dependencyKind, host, category, clientName and configKey, plus projects if several compile the file.
+/// Additional data, under the keys dependencyKind, host, category, clientName and configKey if their values were determined.
+/// If several projects compile the file, the key projects lists them.
 /// </param>
 public sealed record CodeFinding(
     string RuleId,
@@ -429,14 +435,17 @@ public sealed record CodeFinding(
     ImmutableSortedDictionary<string, string> Properties
 )
 {
-    /// <summary>The property key that marks a user-configured severity. Facts about the deployment do not change it.</summary>
+    /// <summary>
+    /// The key in <see cref="Properties"/> that is present if the user configured the severity. Such a severity is not raised
+    /// or lowered later, when the deployment is taken into account.
+    /// </summary>
     public const string ConfiguredSeverityProperty = "levelStated";
 
     /// <summary>True if the code works only with a single instance, but the deployment runs several.</summary>
     [JsonIgnore]
     public bool IsReplicated { get; init; }
 
-    /// <summary>True if only AppHosts and clusters run the code, and none of them defines an HTTP probe.</summary>
+    /// <summary>True if only Aspire AppHosts and Kubernetes clusters run the code, and none defines an HTTP probe.</summary>
     [JsonIgnore]
     public bool HasNoHttpProbe { get; init; }
 

@@ -1,6 +1,9 @@
 namespace Spof.Model;
 
-/// <summary>A code finding that depends on how the code is deployed. It is decided when code and manifests are linked.</summary>
+/// <summary>
+/// A code finding that depends on how the code is deployed. It is confirmed or dropped later, once the projects have been
+/// matched to the workloads in the deployment manifests.
+/// </summary>
 /// <param name="Finding">The finding, based on the code alone.</param>
 public sealed record DeferredFinding(CodeFinding Finding)
 {
@@ -20,7 +23,9 @@ public sealed record DeferredFinding(CodeFinding Finding)
     public DeferredConnection? Connection { get; init; }
 }
 
-/// <summary>A connection that is analyzed after linking, because a deployment may set its connection string.</summary>
+/// <summary>
+/// A connection that is analyzed only after the manifests are read, because a deployment may set its connection string.
+/// </summary>
 /// <param name="Address">The source of the connection string.</param>
 /// <param name="Driver">The client library that parses the connection string.</param>
 /// <param name="Name">The name of the connection in messages.</param>

@@ -2,7 +2,9 @@ namespace Spof.Model;
 
 /// <summary>Summarizes how completely the C# projects of a system were loaded.</summary>
 /// <param name="ProjectsByLoader">The number of projects for each loader: "source", "exact" or "binlog".</param>
-/// <param name="SourceFallbacksByReason">The number of projects read from source although a build was requested, by reason.</param>
+/// <param name="SourceFallbacksByReason">
+/// The number of projects that were read from source although a build was requested, by reason.
+/// </param>
 /// <param name="Files">The number of C# files.</param>
 /// <param name="PackagesStubbed">The number of distinct packages that were replaced by the tool's reference assemblies.</param>
 /// <param name="PackagesMissing">The number of distinct packages not found. Calls into them can only be matched by name.</param>

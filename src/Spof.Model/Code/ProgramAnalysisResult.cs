@@ -1,9 +1,11 @@
 namespace Spof.Model;
 
-/// <summary>The result of analyzing a program's call graph from its entries, across all projects in its process.</summary>
+/// <summary>
+/// The result of following a program's call graph from its routes, consumers and jobs, across all projects in its process.
+/// </summary>
 public sealed record ProgramAnalysisResult
 {
-    /// <summary>The empty result for a library, which has no entries.</summary>
+    /// <summary>The empty result for a library, which runs no routes, consumers or jobs by itself.</summary>
     public static ProgramAnalysisResult None { get; } = new();
 
     /// <inheritdoc cref="CodeProject.Entries"/>
@@ -16,7 +18,8 @@ public sealed record ProgramAnalysisResult
     public bool AsksForQuorumQueues { get; init; }
 
     /// <summary>
-    /// The dependencies that only its call graph shows: Dapr components, and clients whose address depends on the caller.
+    /// The dependencies that are found only by following the program's call graph: Dapr components, and clients whose address
+    /// is passed in by the calling code.
     /// </summary>
     public ImmutableArray<CodeDependency> Dependencies { get; init; } = [];
 

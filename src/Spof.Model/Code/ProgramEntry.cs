@@ -48,7 +48,8 @@ public sealed record ProgramEntry(
 )
 {
     /// <summary>
-    /// The program has the entry if one of these conditions holds. The list is empty if no setting decides that.
+    /// The conditions on configuration settings, of which at least one must hold for this route, consumer or job to exist.
+    /// Empty if it exists regardless of settings.
     /// </summary>
     public ImmutableArray<SettingCondition> When { get; init; } = [];
 }
@@ -75,10 +76,10 @@ public enum DependencyImpact
 
 /// <summary>A dependency that a route, consumer or job reaches.</summary>
 /// <param name="Dependency">The id of a <see cref="CodeDependency"/> of the program or of a referenced project.</param>
-/// <param name="Level">The effect on the entry when the dependency is unavailable.</param>
-/// <param name="Access">Whether the entry reads from the dependency, writes to it, or both.</param>
+/// <param name="Level">The effect on the route, consumer or job when the dependency is unavailable.</param>
+/// <param name="Access">Whether the route, consumer or job reads from the dependency, writes to it, or both.</param>
 /// <param name="Reason">The reason why it is not a hard dependency; null if it is one.</param>
-/// <param name="Chain">The path from the entry to the remote call, with one location for each method on the way.</param>
+/// <param name="Chain">The call path from the handler to the remote call, with one location for each method on it.</param>
 public sealed record ProgramEntryDependency(
     string Dependency,
     DependencyImpact Level,
@@ -87,7 +88,7 @@ public sealed record ProgramEntryDependency(
     ImmutableArray<Evidence> Chain
 )
 {
-    /// <summary>The setting that decides whether the entry makes the call; null if there is none.</summary>
+    /// <summary>The condition on a setting under which the call is made; null if no setting decides that.</summary>
     public SettingCondition? When { get; init; }
 
     /// <summary>
@@ -96,7 +97,7 @@ public sealed record ProgramEntryDependency(
     /// </summary>
     public string? Route { get; init; }
 
-    /// <summary>True if the entry makes the call only after another call has failed.</summary>
+    /// <summary>True if the call is made only after another call has failed.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsFallback { get; init; }
 

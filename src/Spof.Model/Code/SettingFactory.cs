@@ -121,9 +121,8 @@ public static class SettingFactory
             return "(empty)";
         }
 
-        var isShown =
-            plain is not null
-            && (plain is { Length: <= 6 } && (bool.TryParse(plain, out _) || plain.All(char.IsDigit)) || name.IsHostKey);
+        var isShortBooleanOrNumber = plain is { Length: <= 6 } && (bool.TryParse(plain, out _) || plain.All(char.IsDigit));
+        var isShown = plain is not null && (isShortBooleanOrNumber || name.IsHostKey);
         return isShown ? plain! : "(not shown)";
     }
 }

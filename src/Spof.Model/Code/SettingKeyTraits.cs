@@ -28,13 +28,15 @@ internal sealed record SettingKeyTraits(
         {
             var isSecret = Redaction.IsSecretKey(key);
             var words = NameTokenizer.SplitIntoWords(ConfigurationKey.GetLeafName(ConfigurationKey.Normalize(key)));
+            var endsWithPasswordWord = words.Count > 0 && PasswordWords.Any(w => words[^1].EndsWith(w, StringComparison.Ordinal));
+            var originalLeafWords = NameTokenizer.SplitIntoWords(ConfigurationKey.GetLeafName(key));
             return new SettingKeyTraits(
-                isSecret,
-                isSecret && words.Count > 0 && PasswordWords.Any(w => words[^1].EndsWith(w, StringComparison.Ordinal)),
-                Redaction.IsUserKey(key),
-                ConfigurationKey.IsNonEndpointKey(key),
-                ConfigurationKey.IsHostKey(key),
-                NameTokenizer.SplitIntoWords(ConfigurationKey.GetLeafName(key)) is [.., "image" or "tag" or "version"]
+                IsSecret: isSecret,
+                IsPassword: isSecret && endsWithPasswordWord,
+                IsUser: Redaction.IsUserKey(key),
+                IsNeverEndpoint: ConfigurationKey.IsNonEndpointKey(key),
+                IsHostKey: ConfigurationKey.IsHostKey(key),
+                IsVersionKey: originalLeafWords is [.., "image" or "tag" or "version"]
             );
         });
 }

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Model;
 
-/// <summary>The effect of a gap on the result.</summary>
+/// <summary>Specifies how a <see cref="Gap"/> (an input that was not read) affects the result.</summary>
 public enum GapKind
 {
     /// <summary>The input was skipped on request or by the rules of its format. The result is still complete.</summary>
@@ -53,7 +53,7 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public GapSubject Subject { get; init; }
 
-    /// <summary>True if a bug in this tool caused the gap. The gate does not pass with such a gap.</summary>
+    /// <summary>True if a bug in this tool caused the gap. A CI check (the gate) does not pass with such a gap.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsInternalError { get; init; }
 
@@ -64,7 +64,8 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     public bool IsOverLimit { get; init; }
 
     /// <summary>
-    /// The scaling that an autoscaler without a workload in the analyzed environment offers to other repositories.
+    /// If the gap is about an autoscaler whose workload is not in the analyzed environment, the instance count that the
+    /// autoscaler sets; otherwise null. When repositories are merged, it applies to a matching workload in another repository.
     /// </summary>
     [JsonIgnore]
     public SharedName? ProvidedScale { get; init; }
@@ -94,7 +95,7 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
 
 /// <summary>A workload that a manifest declares and turns off.</summary>
 /// <param name="Id">The logical id of the workload.</param>
-/// <param name="State">A predicate that describes how it is turned off, such as "has 0 replicas".</param>
+/// <param name="State">The end of a sentence that says how the workload is turned off, such as "has 0 replicas".</param>
 public sealed record StoppedWorkload(string Id, string State)
 {
     /// <summary>The <see cref="State"/> of a workload that is scaled to zero.</summary>

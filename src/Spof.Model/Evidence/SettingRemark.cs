@@ -8,7 +8,7 @@ namespace Spof.Model;
 /// <param name="IsError">True if the setting is invalid; false if it is only outdated.</param>
 public sealed record SettingRemark(SourcePosition At, string Text, bool IsError = true)
 {
-    /// <summary>True if the setting accepts a finding that does not exist.</summary>
+    /// <summary>True if the setting accepts the risk of a finding that the scan does not report.</summary>
     [JsonIgnore]
     public bool IsStale { get; init; }
 

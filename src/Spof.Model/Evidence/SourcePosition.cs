@@ -9,7 +9,8 @@ namespace Spof.Model;
 public sealed record SourcePosition(string Path, int Line, int Column = 1) : IComparable<SourcePosition>
 {
     /// <summary>
-    /// For a location in a template, the location of the inserted value. Findings show it as separate evidence.
+    /// If this position is in a template, the position at which the inserted value is defined, such as a line of
+    /// <c>values.yaml</c>; otherwise null. Findings show it as separate evidence.
     /// </summary>
     [JsonIgnore]
     public SourcePosition? ValuePosition { get; init; }

@@ -36,11 +36,15 @@ public enum SharedNameKind
 /// <summary>The kind and name of a <see cref="SharedName"/>, without its details.</summary>
 public sealed record SharedNameKey(SharedNameKind Kind, string Name);
 
-/// <summary>A name that a repository provides or needs.</summary>
+/// <summary>
+/// A name through which repositories are connected: one repository provides it, for example by declaring a host, and another
+/// one depends on it.
+/// </summary>
 /// <param name="Kind">The kind of name.</param>
 /// <param name="Name">The name.</param>
 /// <param name="NodeId">
-/// The id of the component or project that provides or needs the name. For a needed host, the id of its placeholder component.
+/// The id of the component or project that provides or depends on the name. For a host that the repository depends on, it is
+/// the id of the placeholder component that represents the host until repositories are merged.
 /// </param>
 /// <param name="At">The location of the name.</param>
 public sealed record SharedName(SharedNameKind Kind, string Name, string NodeId, Evidence At)
@@ -57,16 +61,16 @@ public sealed record SharedName(SharedNameKind Kind, string Name, string NodeId,
     /// <summary>For a provided host that is one member of a cluster, the cluster.</summary>
     public string? Cluster { get; init; }
 
-    /// <summary>For a needed host, true if the client discovers the other cluster members through this one.</summary>
+    /// <summary>For a host that is called, true if the client discovers the other cluster members through it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool FindsMembers { get; init; }
 
-    /// <summary>For a needed host, true if the address includes the namespace.</summary>
+    /// <summary>For a host that is called, true if the address includes the Kubernetes namespace.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool NamesNamespace { get; init; }
 
     /// <summary>
-    /// For a needed host, true if it counts as a third party or managed service when no repository provides it.
+    /// For a host that is called, true if it counts as a third party or managed service when no repository provides it.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool MayBeOutside { get; init; }
@@ -76,7 +80,10 @@ public sealed record SharedName(SharedNameKind Kind, string Name, string NodeId,
         new(SharedNameKind.Scale, $"{kind}/{name}.{namespaceName}", nodeId, at);
 }
 
-/// <summary>The header of a fragment, which is enough to determine which other fragments it is joined with.</summary>
+/// <summary>
+/// The header of a <see cref="RepositoryFragment"/>, the stored scan result of one repository. It shows which other
+/// repositories the fragment connects to, without reading the much larger body.
+/// </summary>
 /// <param name="Repository">The name of the repository, which prefixes its paths and ids.</param>
 /// <param name="Key">A hash of the files, commit, options and tool version. Empty if the repository could not be read.</param>
 /// <param name="Tool">The version of the tool that created the fragment.</param>
@@ -103,8 +110,8 @@ public sealed record FragmentHeader(string Repository, string Key, string Tool)
     /// <summary>
     /// Returns whether a name is safe as a folder path: slash-separated letters, digits, dots, dashes, underscores.
     /// </summary>
-    public static bool IsValidRepositoryName(string name) =>
-        name.Length <= 200
-        && name.Split('/')
-            .All(part => part is [not ('.' or '-'), ..] && part.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or '_'));
+    public static bool IsValidRepositoryName(string name) => name.Length <= 200 && name.Split('/').All(IsValidNameSegment);
+
+    private static bool IsValidNameSegment(string segment) =>
+        segment is [not ('.' or '-'), ..] && segment.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or '_');
 }

@@ -7,20 +7,25 @@ public sealed record RepositoryFragment(FragmentHeader Head, FragmentBody Body)
     /// <param name="repository">The name of the repository.</param>
     /// <param name="toolVersion">The version of the tool.</param>
     /// <param name="reason">The reason for the failure, phrased as the end of a sentence.</param>
-    public static RepositoryFragment CreateFailed(string repository, string toolVersion, string reason) =>
-        new(
-            new(repository, "", toolVersion) { FragmentVersion = FragmentHeader.CurrentFormatVersion, Error = reason },
-            new()
-            {
-                System = new() { Name = repository, Environment = "" },
-            }
-        );
+    public static RepositoryFragment CreateFailed(string repository, string toolVersion, string reason)
+    {
+        var header = new FragmentHeader(repository, Key: "", toolVersion)
+        {
+            FragmentVersion = FragmentHeader.CurrentFormatVersion,
+            Error = reason,
+        };
+        var emptySystem = new SystemModel { Name = repository, Environment = "" };
+        return new(header, new FragmentBody { System = emptySystem });
+    }
 }
 
 /// <summary>The dependency graph of a repository, with the data that is required to join it with other repositories.</summary>
 public sealed record FragmentBody
 {
-    /// <summary>The analyzed targets. Each external host that they depend on is a <c>host:…</c> component.</summary>
+    /// <summary>
+    /// The model of the repository's analyzed deployments. Each external host that they depend on is represented by a
+    /// placeholder component with the id <c>host:…</c>.
+    /// </summary>
     public required SystemModel System { get; init; }
 
     /// <summary>The names that the repository offers to other repositories.</summary>
@@ -51,7 +56,10 @@ public sealed record FragmentBody
     public ImmutableArray<SharedCodeHost> Hosts { get; init; } = [];
 }
 
-/// <summary>An accepted risk for one rule and node. It has no state, because that depends on the day of the scan.</summary>
+/// <summary>
+/// An accepted risk for one rule and one component or failure domain. It does not store whether it has expired, because that
+/// depends on the day of the scan.
+/// </summary>
 public sealed record StoredAcceptance(
     string RuleId,
     string NodeId,
@@ -73,7 +81,8 @@ public sealed record FailedChecks(string NodeId, ImmutableArray<ConceptCheck> Ch
 public sealed record ServedRouteGroup(string NodeId, string PartId, ImmutableArray<string> Routes, bool IsCertain = false);
 
 /// <summary>
-/// A library, or a program that its own repository does not deploy. Its calls are resolved where it is deployed.
+/// A library, or a program that its own repository does not deploy. The destinations of its calls are resolved with the
+/// settings of the workload that runs it, which is declared in another repository.
 /// </summary>
 /// <param name="ProjectId">The id of the project.</param>
 /// <param name="Calls">The remote dependencies of the project and of the projects that it references.</param>

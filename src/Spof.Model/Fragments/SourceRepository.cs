@@ -21,7 +21,9 @@ public sealed class OwnershipResolver(SystemModel system)
         .Repositories.DistinctBy(r => r.Name)
         .ToDictionary(r => r.Name, StringComparer.Ordinal);
 
-    /// <summary>Returns the repository and owner of a position; null if it is in none, as after a single-repository scan.</summary>
+    /// <summary>
+    /// Returns the repository and owner of a position; null if it is in none, as after a single-repository scan.
+    /// </summary>
     public (string Repository, string? Owner)? FindByPosition(SourcePosition? position)
     {
         if (_repositoriesByName.Count == 0 || position is null)

@@ -30,22 +30,23 @@ public static class BaselineJson
     public static Baseline? Read(ReadOnlySpan<byte> text)
     {
         var reader = new Utf8JsonReader(text);
-        if (
-            !reader.Read()
-            || !reader.Read()
-            || reader.TokenType != JsonTokenType.PropertyName
-            || !reader.ValueTextEquals("baselineVersion"u8)
-        )
+        // The first token opens the object, and the second is the name of its first member.
+        var startsWithVersion =
+            reader.Read()
+            && reader.Read()
+            && reader.TokenType == JsonTokenType.PropertyName
+            && reader.ValueTextEquals("baselineVersion"u8);
+        if (!startsWithVersion)
         {
             return null;
         }
 
-        if (
-            !reader.Read()
-            || reader.TokenType != JsonTokenType.Number
-            || !reader.TryGetInt32(out var version)
-            || version != Version
-        )
+        var hasSupportedVersion =
+            reader.Read()
+            && reader.TokenType == JsonTokenType.Number
+            && reader.TryGetInt32(out var version)
+            && version == Version;
+        if (!hasSupportedVersion)
         {
             throw new JsonException(
                 $"This version of the tool reads baselines of version {Version}. Run 'spof baseline create' again."

@@ -16,17 +16,16 @@ public sealed class StoredFragment
         (_getJsonLines, _headLength) = (lines, head.Length);
         Head = JsonSerializer.Deserialize(head, SpofJson.CompactOptions.GetJsonTypeInfo<FragmentHeader>())
             ?? throw new JsonException("The header is empty.");
-        if (
-            Head.FragmentVersion != FragmentHeader.CurrentFormatVersion
-            || Head.Repository is null
-            || !FragmentHeader.IsValidRepositoryName(Head.Repository)
-        )
+        if (Head.FragmentVersion != FragmentHeader.CurrentFormatVersion)
         {
             throw new JsonException(
-                Head.FragmentVersion != FragmentHeader.CurrentFormatVersion
-                    ? $"It has format version {Head.FragmentVersion}; this version of the tool reads {FragmentHeader.CurrentFormatVersion}."
-                    : "It has no repository name."
+                $"It has format version {Head.FragmentVersion}; this version of the tool reads {FragmentHeader.CurrentFormatVersion}."
             );
+        }
+
+        if (Head.Repository is null || !FragmentHeader.IsValidRepositoryName(Head.Repository))
+        {
+            throw new JsonException("It has no repository name.");
         }
     }
 
@@ -79,7 +78,8 @@ public static class FragmentFile
 
         void PrefixPathsWithRepository(JsonTypeInfo type)
         {
-            foreach (var path in type.Properties.Where(p => type.Type == typeof(SourcePosition) && p.Name == "path"))
+            var pathProperties = type.Properties.Where(p => type.Type == typeof(SourcePosition) && p.Name == "path");
+            foreach (var path in pathProperties)
             {
                 path.Get = position => $"{fragment.Head.Repository}/{((SourcePosition)position).Path}";
             }
@@ -102,9 +102,12 @@ public static class FragmentFile
     /// <exception cref="InvalidDataException">The file is not a fragment file, is truncated, or is too large.</exception>
     public static List<StoredFragment> Read(Stream stream, double maxRatio = double.PositiveInfinity)
     {
-        var compressed = new byte[
-            stream.Length <= MaxContentBytes ? stream.Length : throw new InvalidDataException("It is larger than 1 GB.")
-        ];
+        if (stream.Length > MaxContentBytes)
+        {
+            throw new InvalidDataException("It is larger than 1 GB.");
+        }
+
+        var compressed = new byte[stream.Length];
         stream.ReadExactly(compressed);
         var text = Decompress(compressed, maxRatio);
         var (fragments, start) = (new List<StoredFragment>(), 0);
@@ -119,7 +122,8 @@ public static class FragmentFile
 
             var length = headerLength + bodyEnd + 1;
 
-            // A file's only fragment stays compressed until it is opened. Few are opened when only one repository changed.
+            // If the file holds a single fragment, keep only its compressed bytes and decompress them again on request. This
+            // saves memory, because few bodies are requested when only one repository has changed.
             var lines = length == text.Length ? null : text.Slice(start, length).ToArray();
             try
             {
@@ -150,11 +154,12 @@ public static class FragmentFile
                 throw new InvalidDataException($"It unpacks to more than {maxRatio:0} times its size (--limit-factor).");
             }
 
-            text.Advance(
-                text.WrittenCount + count <= MaxContentBytes
-                    ? count
-                    : throw new InvalidDataException("It contains more than 1 GB; merge its parts.")
-            );
+            if (text.WrittenCount + count > MaxContentBytes)
+            {
+                throw new InvalidDataException("It contains more than 1 GB; merge its parts.");
+            }
+
+            text.Advance(count);
         }
 
         return text.WrittenSpan;

@@ -74,7 +74,10 @@ internal static class JsonValidation
         }
     }
 
-    /// <summary>Validates the ids in a result. This is a separate step because targets are stored in another shape.</summary>
+    /// <summary>
+    /// Checks that the ids in a result are unique and refer to existing objects. This runs after deserialization, because the
+    /// file stores each target as a <see cref="TargetDocument"/>, which the per-object checks do not cover.
+    /// </summary>
     /// <exception cref="JsonException">An id is missing or occurs twice.</exception>
     public static Assessment CheckReferences(Assessment assessment)
     {
@@ -96,7 +99,8 @@ internal static class JsonValidation
 
         foreach (var result in assessment.Targets)
         {
-            if (!HasOnlyKnownEntryPoints(result, targets.First(target => target.Id == result.TargetId)))
+            var analyzedTarget = targets.First(target => target.Id == result.TargetId);
+            if (!HasOnlyKnownEntryPoints(result, analyzedTarget))
             {
                 return false;
             }
@@ -105,17 +109,19 @@ internal static class JsonValidation
         return assessment.Findings.All(finding => finding.Class is null || targets.Any(target => target.Id == finding.TargetId));
     }
 
-    private static bool HasOnlyKnownEntryPoints(TargetAssessment result, DeploymentTarget target) =>
-        target
-            .EntryPoints.Select(entryPoint => entryPoint.Id)
-            .ToHashSet()
-            .IsSupersetOf([
-                .. result.EntryPoints.Select(cutSets => cutSets.EntryPointId),
-                .. result.HigherOrders.Select(cutSets => cutSets.EntryPointId),
-                .. result.Requests.Select(request => request.EntryPointId),
-                .. (result.Availability?.EntryPoints ?? []).Select(estimate => estimate.EntryPointId),
-                .. result.Advice.SelectMany(advice => advice.Effect.Gains).Select(gain => gain.EntryPointId),
-            ]);
+    private static bool HasOnlyKnownEntryPoints(TargetAssessment result, DeploymentTarget target)
+    {
+        var declaredIds = target.EntryPoints.Select(entryPoint => entryPoint.Id).ToHashSet();
+        string[] referencedIds =
+        [
+            .. result.EntryPoints.Select(cutSets => cutSets.EntryPointId),
+            .. result.HigherOrders.Select(cutSets => cutSets.EntryPointId),
+            .. result.Requests.Select(request => request.EntryPointId),
+            .. (result.Availability?.EntryPoints ?? []).Select(estimate => estimate.EntryPointId),
+            .. result.Advice.SelectMany(advice => advice.Effect.Gains).Select(gain => gain.EntryPointId),
+        ];
+        return declaredIds.IsSupersetOf(referencedIds);
+    }
 
     private static bool IsConsistent(DeploymentTarget target)
     {
@@ -142,7 +148,9 @@ internal static class JsonValidation
         }
     }
 
-    /// <summary>Limits counts that reports add up. No project or folder has a million files or remote calls.</summary>
+    /// <summary>
+    /// Rejects counts so large that their sums in reports could overflow. No project or folder has a million files or calls.
+    /// </summary>
     private static bool IsPlausibleCount(int value) => value is >= 0 and <= 1_000_000;
 
     private static bool AreUnique(IEnumerable<string> ids) => ids.All(new HashSet<string>().Add);

@@ -8,9 +8,9 @@ using System.Text.Json.Serialization;
 namespace Spof.Model.Json;
 
 /// <summary>
-/// Serializes the entries of a program as one Base64 value for the cache. Their evidence chains repeat the same locations and
-/// made up nine tenths of the cache as plain JSON. Each string or evidence step is written once and then referenced by number.
-/// Only the build that wrote the data can read it.
+/// Serializes the routes, consumers and jobs of a program as one Base64 value for the cache. Their evidence repeats the same
+/// locations, and would make up nine tenths of the cache as plain JSON. Each string or evidence step is therefore written once
+/// and then referenced by number. Only the build of the tool that wrote the data can read it.
 /// </summary>
 internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<ProgramEntry>>
 {
@@ -23,7 +23,9 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
     /// <summary>The typical packed size of one entry, used for the initial buffer capacity.</summary>
     private const int TypicalBytesPerEntry = 400;
 
-    /// <summary>Caches packed entries, because they are written both with their program and with the whole model.</summary>
+    /// <summary>
+    /// Caches the packed bytes of each array. An array is serialized twice: in its program's result and in the whole model.
+    /// </summary>
     private readonly ConditionalWeakTable<ProgramEntry[], MemoryStream> _packedEntriesCache = [];
 
     public override void Write(Utf8JsonWriter writer, ImmutableArray<ProgramEntry> value, JsonSerializerOptions options)
@@ -166,15 +168,17 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
 
         public ProgramEntry ReadEntry() =>
             new(
-                (EntryKind)ReadByte(),
-                ReadString(),
-                ReadArray(ReadDependency),
-                ReadEvidence(),
-                ReadArray(() => new UnknownFact(ReadSharedString()!, ReadSharedString()!, ReadPosition()))
+                Kind: (EntryKind)ReadByte(),
+                Name: ReadString(),
+                Needs: ReadArray(ReadDependency),
+                At: ReadEvidence(),
+                Unknowns: ReadArray(ReadUnknownFact)
             )
             {
                 When = ReadArray(() => ReadCondition()!),
             };
+
+        private UnknownFact ReadUnknownFact() => new(What: ReadSharedString()!, Reason: ReadSharedString()!, At: ReadPosition());
 
         private SettingCondition? ReadCondition() =>
             ReadSharedString() is { } key
@@ -183,11 +187,11 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
 
         private ProgramEntryDependency ReadDependency() =>
             new(
-                ReadSharedString()!,
-                (DependencyImpact)ReadByte(),
-                (AccessModes)ReadByte(),
-                ReadSharedString(),
-                ReadArray(() => ReadEvidence()!)
+                Dependency: ReadSharedString()!,
+                Level: (DependencyImpact)ReadByte(),
+                Access: (AccessModes)ReadByte(),
+                Reason: ReadSharedString(),
+                Chain: ReadArray(() => ReadEvidence()!)
             )
             {
                 When = ReadCondition(),

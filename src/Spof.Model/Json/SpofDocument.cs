@@ -44,10 +44,10 @@ internal sealed record ToolDocument(string Name, string Version);
 /// <summary>Defines the layout of the coverage in <c>spof.json</c>.</summary>
 /// <param name="EndpointsResolved">The number of resolved endpoints.</param>
 /// <param name="Endpoints">The total number of endpoints.</param>
-/// <param name="ValuesKnown">The number of known values that affect the result.</param>
+/// <param name="ValuesKnown">The number of values that affect the result and that the scan could determine.</param>
 /// <param name="Values">The total number of values that affect the result.</param>
 /// <param name="InputsNotRead">The number of inputs that were not read completely.</param>
-/// <param name="Share">The known share, from 0 to 1; absent if the total is zero.</param>
+/// <param name="Share">The share of the system that the scan resolved, from 0 to 1; absent if nothing was counted.</param>
 /// <param name="Least">
 /// The minimum coverage for a conclusive result, in percent. Only this member is read back; the others are computed from the
 /// system.
@@ -73,7 +73,7 @@ internal sealed record TargetDocument
 
     public required TargetKind Kind { get; init; }
 
-    /// <summary>For an AppHost, the format that its publisher writes.</summary>
+    /// <summary>For an Aspire AppHost, the format that it is published to, such as Kubernetes or Compose.</summary>
     public TargetKind? Platform { get; init; }
 
     public TargetRole Role { get; init; }

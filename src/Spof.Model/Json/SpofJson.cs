@@ -51,7 +51,8 @@ public static class SpofJson
         stream.CopyTo(text);
         var bytes = text.GetBuffer().AsSpan(0, (int)text.Length);
 
-        // The version is the first member. Checking it first gives a better message than a member that another version lacks.
+        // The version is the first member. Check it before deserializing, so that a file of another version is reported as
+        // such, and not as a file with a missing member.
         var reader = new Utf8JsonReader(bytes, isFinalBlock: false, state: default);
         var startsWithVersion =
             reader.Read()
@@ -213,49 +214,47 @@ public static class SpofJson
                 Assumptions = document.Assumptions,
                 Projects = document.Projects,
                 CodeFindings = document.CodeFindings,
-                Targets =
-                [
-                    .. document.Targets.Select(t => new DeploymentTarget
-                    {
-                        Id = t.Id,
-                        Name = t.Name,
-                        Kind = t.Kind,
-                        Platform = t.Platform,
-                        Role = t.Role,
-                        Variant = t.Variant,
-                        StandsInFor = t.StandsInFor,
-                        IsUnpublished = t.IsUnpublished,
-                        Components = t.Components,
-                        Dependencies = t.Dependencies,
-                        Domains = t.Domains,
-                        EntryPoints = t.EntryPoints,
-                        Unlinked = t.Unlinked,
-                        Unknowns = t.Unknowns,
-                        Unreached = t.Unreached,
-                        Coverage = t.Coverage,
-                    }),
-                ],
+                Targets = [.. document.Targets.Select(ToDeploymentTarget)],
             },
-            Targets =
-            [
-                .. from target in document.Targets
-                where target.Assessment is not null
-                select new TargetAssessment
-                {
-                    TargetId = target.Id,
-                    EntryPoints = target.Assessment ?? [],
-                    OpenCalls = target.OpenCalls ?? [],
-                    Capacity = target.Capacity,
-                    Requests = target.Requests ?? [],
-                    HigherOrders = target.HigherOrders ?? [],
-                    JointLosses = target.JointLosses ?? [],
-                    Advice = target.Advice ?? [],
-                    Availability = target.Availability,
-                    LeftOut = target.LeftOut ?? [],
-                },
-            ],
+            Targets = [.. document.Targets.Where(target => target.Assessment is not null).Select(ToTargetAssessment)],
             Findings = document.Findings,
             LeastCoverage = document.Coverage.Least,
+        };
+
+    private static DeploymentTarget ToDeploymentTarget(TargetDocument target) =>
+        new()
+        {
+            Id = target.Id,
+            Name = target.Name,
+            Kind = target.Kind,
+            Platform = target.Platform,
+            Role = target.Role,
+            Variant = target.Variant,
+            StandsInFor = target.StandsInFor,
+            IsUnpublished = target.IsUnpublished,
+            Components = target.Components,
+            Dependencies = target.Dependencies,
+            Domains = target.Domains,
+            EntryPoints = target.EntryPoints,
+            Unlinked = target.Unlinked,
+            Unknowns = target.Unknowns,
+            Unreached = target.Unreached,
+            Coverage = target.Coverage,
+        };
+
+    private static TargetAssessment ToTargetAssessment(TargetDocument target) =>
+        new()
+        {
+            TargetId = target.Id,
+            EntryPoints = target.Assessment ?? [],
+            OpenCalls = target.OpenCalls ?? [],
+            Capacity = target.Capacity,
+            Requests = target.Requests ?? [],
+            HigherOrders = target.HigherOrders ?? [],
+            JointLosses = target.JointLosses ?? [],
+            Advice = target.Advice ?? [],
+            Availability = target.Availability,
+            LeftOut = target.LeftOut ?? [],
         };
 
     private static CoverageDocument CreateCoverageDocument(Assessment assessment)

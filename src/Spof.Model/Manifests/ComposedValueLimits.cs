@@ -1,8 +1,8 @@
 namespace Spof.Model;
 
 /// <summary>
-/// Limits values that are composed of other values. Each value can include another one twice, so a few lines could otherwise
-/// exhaust the memory.
+/// Limits the length of values that are built by substituting other values, such as variables. If each variable includes the
+/// previous one twice, the length doubles with every line, so a short file could otherwise exhaust the memory.
 /// </summary>
 public static class ComposedValueLimits
 {

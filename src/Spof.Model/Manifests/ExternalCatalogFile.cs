@@ -1,6 +1,9 @@
 namespace Spof.Model;
 
-/// <summary>A catalog file outside the scanned folder whose models apply to the manifests.</summary>
+/// <summary>
+/// A catalog file from outside the scanned folder. It describes Kubernetes operators or Terraform modules that the manifests
+/// may use.
+/// </summary>
 /// <param name="Path">The path that messages show.</param>
 /// <param name="Text">The JSON text.</param>
 /// <param name="Package">The ID of the package that contains the file, or null.</param>

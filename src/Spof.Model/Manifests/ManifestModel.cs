@@ -35,7 +35,7 @@ public enum TargetKind
     Arm,
 }
 
-/// <summary>The manifests that are deployed together.</summary>
+/// <summary>One deployment target: a set of manifests that are deployed together, such as one Compose project.</summary>
 public sealed record TargetDeclaration
 {
     /// <summary>The id of the target, such as <c>k8s</c> or <c>compose:&lt;project&gt;</c>.</summary>
@@ -45,10 +45,13 @@ public sealed record TargetDeclaration
 
     public required string Name { get; init; }
 
-    /// <summary>For an AppHost, the format that its publisher writes; null if it has none, and for all other targets.</summary>
+    /// <summary>
+    /// For an Aspire AppHost, the format that it is published to, such as Kubernetes or Compose. Null if it configures no
+    /// publisher, and for all other kinds of target.
+    /// </summary>
     public TargetKind? Platform { get; init; }
 
-    /// <summary>True for infrastructure as code.</summary>
+    /// <summary>True if the target declares cloud resources, as Terraform, CloudFormation and ARM templates do.</summary>
     public bool IsCloud => Kind.IsCloud;
 
     /// <summary>The environment of the target if it differs from the scanned environment; otherwise null.</summary>
@@ -60,7 +63,9 @@ public sealed record TargetDeclaration
     /// <inheritdoc cref="DeploymentTarget.IsUnpublished"/>
     public bool IsUnpublished { get; init; }
 
-    /// <summary>The classes that its ingress controllers serve, also for the Ingresses of other repositories.</summary>
+    /// <summary>
+    /// The IngressClasses that this target's ingress controllers serve. Ingresses in other repositories can use them too.
+    /// </summary>
     public ImmutableArray<ServedIngressClass> IngressClasses { get; init; } = [];
 
     /// <summary>
@@ -69,8 +74,8 @@ public sealed record TargetDeclaration
     public string? Variant { get; init; }
 
     /// <summary>
-    /// True if the target is an alternative form of an analyzed target. It is compared with that target, and is itself analyzed
-    /// only on request.
+    /// True if the target is an alternative form of another deployment, such as the same chart with a different values file. It
+    /// is compared with the analyzed form, and is itself analyzed only if the user requests it.
     /// </summary>
     public bool IsVariant { get; init; }
 
@@ -325,7 +330,10 @@ public sealed record VolumeDeclaration(string Name, VolumeKind Kind, Evidence At
     /// <summary>True if each instance has its own volume, such as a claim from a template or a folder on its node.</summary>
     public bool IsPerInstance { get; init; }
 
-    /// <summary>True if the volume outlives an instance and is not mounted at a path for backups, logs or settings.</summary>
+    /// <summary>
+    /// True if the volume outlives an instance, is mounted (<see cref="MountPath"/> is not empty), and its mount path is not one
+    /// for backups, logs or settings.
+    /// </summary>
     public bool CanHoldPersistentData =>
         Kind is VolumeKind.Claim or VolumeKind.Host
         && MountPath != ""
@@ -347,7 +355,7 @@ public enum StartCondition
 
 /// <summary>A declared startup dependency on another workload.</summary>
 /// <param name="TargetId">The id of the workload that must start first.</param>
-/// <param name="Condition">The state that this workload must reach.</param>
+/// <param name="Condition">The state that the workload with <paramref name="TargetId"/> must reach.</param>
 /// <param name="At">The location of the declaration.</param>
 public sealed record DependsOnDeclaration(string TargetId, StartCondition Condition, Evidence At);
 
@@ -364,7 +372,9 @@ public sealed record ReplicationDeclaration
     /// <summary>The name of the cluster, such as the value of PATRONI_SCOPE.</summary>
     public string? ClusterName { get; init; }
 
-    /// <summary>The workloads that perform or announce a failover, such as Patroni's DCS or Redis sentinels.</summary>
+    /// <summary>
+    /// The hosts that perform or announce a failover, such as Redis sentinels or the etcd cluster that Patroni uses.
+    /// </summary>
     public ImmutableArray<string> CoordinatorHosts { get; init; } = [];
 
     /// <summary>The number of standbys that must acknowledge each write; 0 if writes continue without them.</summary>

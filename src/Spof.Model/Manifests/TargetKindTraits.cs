@@ -1,8 +1,8 @@
 namespace Spof.Model;
 
 /// <summary>
-/// Describes how each kind of deployment behaves. Linking, analysis and reports test these traits instead of a
-/// <see cref="TargetKind"/>, so a new kind is added only here.
+/// Describes how each kind of deployment behaves. Other code tests these traits instead of comparing a
+/// <see cref="TargetKind"/> directly, so supporting a new kind requires a change only here.
 /// </summary>
 public static class TargetKindTraits
 {
@@ -29,7 +29,7 @@ public static class TargetKindTraits
         /// <summary>True if the target injects every address that its programs use.</summary>
         public bool SuppliesAllAddresses => kind == TargetKind.Aspire;
 
-        /// <summary>True if the target is a model from which a publisher generates the files of another kind.</summary>
+        /// <summary>True if the target only generates the files that are deployed, as an Aspire AppHost does.</summary>
         public bool IsApplicationModel => kind == TargetKind.Aspire;
 
         /// <summary>True if a workload has no health probe unless the target declares one.</summary>

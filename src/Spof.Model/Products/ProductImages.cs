@@ -2,7 +2,10 @@ using System.Buffers;
 
 namespace Spof.Model;
 
-/// <summary>Recognizes images of known products, such as stores and proxies, and rejects images that only mention one.</summary>
+/// <summary>
+/// Recognizes the container images of common off-the-shelf products, such as databases and proxies. An image whose name only
+/// mentions a product, such as <c>backup-postgres</c>, is not recognized as that product.
+/// </summary>
 internal static class ProductImages
 {
     public const string AdminInterface = "admin interface";
@@ -270,14 +273,16 @@ internal static class ProductImages
     };
 
     /// <summary>
-    /// Returns the kind and technology of the product in an image; null if it is not a known product. The last word that is not
-    /// an edition decides: <c>shop-redis</c> is Redis, but <c>redis-gateway</c> is not.
+    /// Returns the kind and technology of the product in an image; null if it is none of the <see cref="Products"/>. The product
+    /// name may be followed only by edition words, such as <c>cluster</c> or <c>alpine</c>. So <c>shop-redis</c> and
+    /// <c>redis-cluster</c> are Redis, but <c>redis-gateway</c> is not.
     /// </summary>
     public static (ComponentKind Kind, string Technology)? FindProductByImage(string image)
     {
         var name = ImageName.GetDistinctiveName(image).Replace('_', '-');
         var lower = name.ToLowerInvariant();
-        foreach (var (product, kind, technology) in lower.AsSpan().ContainsAny(ProductNameSearchValues) ? Products : [])
+        var candidates = lower.AsSpan().ContainsAny(ProductNameSearchValues) ? Products : [];
+        foreach (var (product, kind, technology) in candidates)
         {
             if (
                 !lower.Contains(product, StringComparison.Ordinal)
@@ -339,9 +344,9 @@ internal static class ProductImages
         )
         {
             var end = index + product.Length;
-            if (
-                (index == 0 || !char.IsLetterOrDigit(name[index - 1])) && (end == name.Length || !char.IsLetterOrDigit(name[end]))
-            )
+            var startsAtWordBoundary = index == 0 || !char.IsLetterOrDigit(name[index - 1]);
+            var endsAtWordBoundary = end == name.Length || !char.IsLetterOrDigit(name[end]);
+            if (startsAtWordBoundary && endsAtWordBoundary)
             {
                 return (SplitIntoWords(name[..index]), SplitIntoWords(name[end..]));
             }

@@ -19,9 +19,12 @@ public sealed record OrganizationSettings
 /// <param name="At">The location of the rule.</param>
 public sealed record NamespaceRule(string RepositoryPattern, string Namespace, SourcePosition At);
 
-/// <summary>Selects the provider of a name that no repository provides, or that several provide.</summary>
-/// <param name="NeededNamePattern">The needed name, or a pattern.</param>
-/// <param name="ConsumerPattern">The name or pattern of the repositories that need it; null for all.</param>
+/// <summary>
+/// Specifies which repository provides a name, such as a host or a queue, that another repository depends on. The rule is
+/// for names that no repository declares, or that several declare.
+/// </summary>
+/// <param name="NeededNamePattern">The name that is depended on, or a pattern.</param>
+/// <param name="ConsumerPattern">The name or pattern of the repositories that depend on it; null for all.</param>
 /// <param name="Provider">The name of the providing repository.</param>
 /// <param name="ProvidedName">The name in the providing repository; null if it is the same, or the only one of its kind.</param>
 /// <param name="At">The location of the rule.</param>

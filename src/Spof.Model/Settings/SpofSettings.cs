@@ -1,6 +1,9 @@
 namespace Spof.Model;
 
-/// <summary>The settings in <c>spof.yml</c>: facts that the scanned files do not show, entry points and gate options.</summary>
+/// <summary>
+/// The settings in <c>spof.yml</c>: facts that the scanned files do not show, entry points, and the options of the gate (the
+/// pass/fail check for CI builds).
+/// </summary>
 public sealed record SpofSettings
 {
     public static SpofSettings Default { get; } = new();
@@ -90,7 +93,7 @@ public enum FallbackKind
     Alternate,
 }
 
-/// <summary>The facts that the user configures for one node, or for all nodes that match a pattern.</summary>
+/// <summary>The facts that the user configures for one component, or for all components that match a pattern.</summary>
 public sealed record NodeSetting
 {
     /// <summary>The id, alias, name, unique id suffix or '*' pattern that selects the nodes.</summary>
@@ -114,7 +117,7 @@ public sealed record NodeSetting
     public double? Availability { get; init; }
 
     /// <summary>
-    /// The provider's SLA, in percent. It is only a refund threshold, so <see cref="Availability"/> overrides it.
+    /// The provider's SLA, in percent. An SLA only says when refunds are due, so <see cref="Availability"/> overrides it.
     /// </summary>
     public double? Sla { get; init; }
 

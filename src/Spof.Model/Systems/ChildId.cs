@@ -1,8 +1,8 @@
 namespace Spof.Model;
 
 /// <summary>
-/// Represents the id of something that belongs to another object, such as a route of an Ingress or a queue of a broker. Results and
-/// baselines store it as <c>parent#name</c>.
+/// Represents the id of something that belongs to another object, such as a route of an Ingress or a queue of a broker.
+/// Results and baselines store it as <c>parent#name</c>.
 /// </summary>
 /// <param name="Parent">The id of the owning object.</param>
 /// <param name="Name">The name within that object; null if the id denotes the object itself.</param>

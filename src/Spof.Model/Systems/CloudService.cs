@@ -49,7 +49,7 @@ public sealed record Taint(string? Key, string? Value, string? Effect);
 /// <summary>A configuration check that a resource fails, or whose outcome is unknown.</summary>
 /// <param name="Concept">The id of the checked concept, such as <c>db.multi-az</c>.</param>
 /// <param name="RuleId">The id of the rule that reports the check.</param>
-/// <param name="Problem">The problem, phrased as the predicate of a sentence about the resource.</param>
+/// <param name="Problem">The problem, phrased to complete a sentence that starts with the resource's name.</param>
 /// <param name="At">The location of the deciding property, or of the resource if the property is absent.</param>
 public sealed record ConceptCheck(string Concept, string RuleId, string Problem, Evidence At)
 {

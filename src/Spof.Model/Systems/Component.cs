@@ -238,13 +238,15 @@ public sealed record Placement
     public ImmutableArray<DomainShare> Shares { get; init; } = [];
 
     /// <summary>
-    /// The number of instances that share one unnamed domain, used when <see cref="Shares"/> is empty. The minimum follows from
-    /// the pigeonhole principle, and the maximum from placement constraints. Without constraints, the range is 1 to n.
+    /// The number of instances that end up in the same host or zone when the manifests name none (<see cref="Shares"/> is
+    /// empty). For example, with 3 instances in 2 zones, at least 2 are together. Placement constraints set the maximum.
+    /// Without constraints, the range is from 1 to the number of instances.
     /// </summary>
     public Count Together { get; init; } = Count.CreateUnknown("placement is not constrained");
 
     /// <summary>
-    /// True if the placement describes the member workloads of a name or cluster, which is down when that many fail together.
+    /// True if the component represents several workloads, such as a cluster or a host name that they share, and the placement
+    /// describes those workloads instead of instances. The component is down when that many of them fail together.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOfMembers { get; init; }

@@ -11,12 +11,16 @@ public static class EnvironmentNames
         ["development", "dev", "local"],
     ];
 
-    /// <summary>Returns the distance from production, which is 0 for production and equal for synonyms; -1 if unknown.</summary>
+    /// <summary>
+    /// Returns 0 for production, 1 for staging, 2 for test and 3 for development, and the same for their synonyms. Returns -1
+    /// for any other name.
+    /// </summary>
     public static int GetRank(string name) =>
         Array.FindIndex(SynonymsByRank, n => n.Contains(name, StringComparer.OrdinalIgnoreCase));
 
     /// <summary>
-    /// Returns the last word of a name or path that is a known or the requested environment; null if there is none.
+    /// Returns the last word of a name or path that is a common environment name, such as "staging", or that is the requested
+    /// environment; null if there is none.
     /// </summary>
     public static string? FindEnvironmentName(string text, string requestedEnvironment)
     {

@@ -50,14 +50,7 @@ public static class NodeNameResolver
         }
 
         var maxDistance = Math.Max(1, wanted.Length / 4);
-        var candidates = nodes.Select(n =>
-            (
-                n.Id,
-                Distance: n.Ids.Select(GetLastSegment)
-                    .Append(n.Name)
-                    .Min(name => GetNameDistance(name.ToLowerInvariant(), wanted))
-            )
-        );
+        var candidates = nodes.Select(n => (n.Id, Distance: GetSmallestNameDistance(n, wanted)));
         var ranked = candidates
             .Where(n => n.Distance <= maxDistance)
             .OrderBy(n => n.Distance)
@@ -75,13 +68,18 @@ public static class NodeNameResolver
     /// </summary>
     public static string FormatSuggestion(IReadOnlyCollection<NamedNode> nodes, IEnumerable<string> texts)
     {
-        string[] near =
-        [
-            .. texts.Select(t => string.Join(" or ", FindSimilar(nodes, t).Select(n => $"'{n}'"))).Where(n => n.Length > 0),
-        ];
+        var suggestionPerText = texts.Select(text => string.Join(" or ", FindSimilar(nodes, text).Select(id => $"'{id}'")));
+        var near = suggestionPerText.Where(suggestion => suggestion.Length > 0).ToArray();
         return near.Length == 0 ? "" : $"; did you mean {string.Join(", and ", near)}?";
     }
 
+    private static int GetSmallestNameDistance(NamedNode node, string searchTerm)
+    {
+        var names = node.Ids.Select(GetLastSegment).Append(node.Name);
+        return names.Min(name => GetNameDistance(name.ToLowerInvariant(), searchTerm));
+    }
+
+    /// <summary>Returns the edit distance, except that a longer name that contains the search term has distance 1.</summary>
     private static int GetNameDistance(string name, string wanted) =>
         name.Contains(wanted, StringComparison.Ordinal)
             ? Math.Min(1, name.Length - wanted.Length)

@@ -1,6 +1,9 @@
 namespace Spof.Model;
 
-/// <summary>The purpose of a folder of a repository. A value is analyzed only if no input has an earlier value.</summary>
+/// <summary>
+/// The purpose of a folder of a repository, in order of preference. For example, files in example folders are analyzed only
+/// if there are none in product folders.
+/// </summary>
 public enum FolderPurpose
 {
     Product,

@@ -6,8 +6,8 @@ namespace Spof.Model;
 public static class OutcomeRelevantValues
 {
     /// <summary>
-    /// Returns one item per value: null if it is known, or a description if it is unknown. Dependency strengths count only when
-    /// they are unknown, and at most once per calling program.
+    /// Returns one item per value: null if the scan determined the value, or a description if it did not. Whether a dependency
+    /// is hard or soft is listed only when it is unknown, and at most once per calling program.
     /// </summary>
     public static IEnumerable<UnknownFact?> Enumerate(ImmutableArray<Component> components, IEnumerable<Dependency> dependencies)
     {
@@ -15,11 +15,10 @@ public static class OutcomeRelevantValues
             components.ToDictionary(c => c.Id, c => c.PartOf ?? c.Id, StringComparer.Ordinal)
         );
         var names = new Lazy<Dictionary<string, string>>(() => GetServiceNames(components));
-        foreach (
-            var dependency in dependencies
-                .Where(d => d.Strength == DependencyStrength.Unknown && (d.Phase & UsagePhases.Request) != 0)
-                .DistinctBy(d => programs.Value.GetValueOrDefault(d.From, d.From), StringComparer.Ordinal)
-        )
+        var unknownStrengthDependencies = dependencies
+            .Where(d => d.Strength == DependencyStrength.Unknown && (d.Phase & UsagePhases.Request) != 0)
+            .DistinctBy(d => programs.Value.GetValueOrDefault(d.From, d.From), StringComparer.Ordinal);
+        foreach (var dependency in unknownStrengthDependencies)
         {
             var called = string.Join(", ", dependency.Targets.Select(id => names.Value.GetValueOrDefault(id, id)));
             yield return CreateUnknown(
@@ -30,14 +29,17 @@ public static class OutcomeRelevantValues
             );
         }
 
-        foreach (var component in components.Where(c => c.CanFail && c.Kind != ComponentKind.ThirdParty))
+        var deployedComponents = components.Where(c => c.CanFail && c.Kind != ComponentKind.ThirdParty);
+        foreach (var component in deployedComponents)
         {
             yield return component.Instances.Min is null
                 ? CreateUnknown($"the replica count of '{component.Name}'", component.Unknowns, component.Evidence, "instances")
                 : null;
             if (component.Instances.Max is null or > 1 && component.Kind.IsStore())
             {
-                yield return component.Replication == ReplicationStyle.Unknown || component.Failover.Kind == FailoverKind.Unknown
+                var isFailoverUnknown =
+                    component.Replication == ReplicationStyle.Unknown || component.Failover.Kind == FailoverKind.Unknown;
+                yield return isFailoverUnknown
                     ? CreateUnknown(
                         $"the failover of '{component.Name}'",
                         component.Unknowns,

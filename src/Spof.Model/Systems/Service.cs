@@ -24,7 +24,7 @@ public enum ServiceRole
 /// <param name="Name">The name of that component.</param>
 /// <param name="Role">How the service is used.</param>
 /// <param name="Tier">
-/// The most critical tier of its entry points, from 0 to 3. A service without an entry point has tier 2.
+/// The criticality of its most critical entry point, from 0 (most critical) to 3; 2 if it has no entry point.
 /// </param>
 /// <param name="Routes">Its routes, consumers and jobs; at least one.</param>
 public sealed record Service(string Id, string Name, ServiceRole Role, int Tier, ImmutableArray<ServiceRoute> Routes);

@@ -64,7 +64,10 @@ internal sealed class ServiceBuilder
         return component.Kind == ComponentKind.Workload && isDeployed && required.Contains(component.Id);
     }
 
-    /// <summary>Follows a request through routes. The first proxy on its path owns it; without one, the backend does.</summary>
+    /// <summary>
+    /// Follows a request through proxy routes to the service that handles it (the backend). The owner is the first proxy on
+    /// that path, or the backend itself if there is no proxy. Also records the proxy as a gateway.
+    /// </summary>
     private (string Owner, string Backend) FindOwner(Component component)
     {
         string? gateway = null;
@@ -109,7 +112,7 @@ internal sealed class ServiceBuilder
         ];
         if (targets.Length > 1)
         {
-            // The route also requires the ingress controller or load balancer in front of it.
+            // A route also depends on the ingress controller or load balancer in front of it, which is not a backend.
             targets = Array.FindAll(targets, c => c.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer));
         }
 
@@ -127,7 +130,8 @@ internal sealed class ServiceBuilder
         var pending = new Stack<string>(required);
         while (pending.TryPop(out var id))
         {
-            foreach (var target in _dependencies[id].Where(d => d.Strength != DependencyStrength.Soft).SelectMany(d => d.Targets))
+            var requiredTargets = _dependencies[id].Where(d => d.Strength != DependencyStrength.Soft).SelectMany(d => d.Targets);
+            foreach (var target in requiredTargets)
             {
                 if (required.Add(target))
                 {
@@ -139,7 +143,10 @@ internal sealed class ServiceBuilder
         return required;
     }
 
-    /// <summary>Returns the programs that another program is known to call. Forwarded requests do not count as calls.</summary>
+    /// <summary>
+    /// Returns the programs on which another program has a hard dependency while it serves requests. Requests that a proxy
+    /// forwards do not count.
+    /// </summary>
     private HashSet<string> FindCalledPrograms()
     {
         var calls =
@@ -191,7 +198,8 @@ internal sealed class ServiceBuilder
         }
 
         ServiceRoute[] declared = [.. routes.Values];
-        foreach (var route in _entryPointsByOwner[component.Id].SelectMany(e => GetEntryPointRoutes(e, component, declared)))
+        var entryPointRoutes = _entryPointsByOwner[component.Id].SelectMany(e => GetEntryPointRoutes(e, component, declared));
+        foreach (var route in entryPointRoutes)
         {
             Add(route);
         }

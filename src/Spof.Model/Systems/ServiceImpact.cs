@@ -3,7 +3,8 @@ using System.Text.Json.Serialization;
 namespace Spof.Model;
 
 /// <summary>
-/// The part of one service that a finding or a change affects. Without routes and jobs, the whole service is affected.
+/// The part of one service that a finding or a change affects. If <see cref="Routes"/> and <see cref="Jobs"/> are both empty,
+/// the whole service is affected.
 /// </summary>
 public sealed record ServiceImpact
 {
@@ -34,7 +35,9 @@ public sealed record ServiceImpact
     /// <param name="maxNames">The number of services to name.</param>
     public static string Describe(IReadOnlyList<ServiceImpact> impacts, int maxNames)
     {
-        if (impacts.Count <= maxNames && (impacts.Count <= 2 || impacts.Count(impact => !impact.IsWhole) <= 1))
+        var canListIndividually =
+            impacts.Count <= maxNames && (impacts.Count <= 2 || impacts.Count(impact => !impact.IsWhole) <= 1);
+        if (canListIndividually)
         {
             return JoinWithAnd([.. impacts.Select(impact => impact.Describe())]);
         }

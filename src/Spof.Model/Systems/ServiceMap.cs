@@ -34,12 +34,12 @@ public sealed class ServiceMap
         _servicesByName = Services.ToLookup(s => s.Name, StringComparer.Ordinal);
         _totalWeight = Services.Sum(GetWeight);
         _serviceIndexesById = Services.Index().ToDictionary(s => s.Item.Id, s => s.Index, StringComparer.Ordinal);
-        _routesByComponent = (
+        var routePositions =
             from service in Services.Index()
             from route in service.Item.Routes.Index()
             from id in route.Item.ComponentIds
-            select (Id: id, Position: (service.Index, route.Index))
-        ).ToLookup(r => r.Id, r => r.Position, StringComparer.Ordinal);
+            select (Id: id, Position: (service.Index, route.Index));
+        _routesByComponent = routePositions.ToLookup(r => r.Id, r => r.Position, StringComparer.Ordinal);
     }
 
     /// <summary>All services. Those that users reach come first, and operations tools come last.</summary>
@@ -71,16 +71,16 @@ public sealed class ServiceMap
         _owners.TryGetValue(entryPoint.Id, out var owner) ? owner.Backend : entryPoint.ComponentId;
 
     /// <summary>
-    /// Returns the affected services when the given components are down: in their order, with jobs and gateways last.
+    /// Returns the services that are affected when the given components are down. They are in the order of
+    /// <see cref="Services"/>, except that services in which only jobs are affected come later, and gateways come last.
     /// </summary>
     public ImmutableArray<ServiceImpact> GetImpact(IEnumerable<string> componentIds)
     {
-        var impacts = componentIds
-            .SelectMany(id => _routesByComponent[id])
-            .Distinct()
+        var affectedRoutes = componentIds.SelectMany(id => _routesByComponent[id]).Distinct();
+        var routesByService = affectedRoutes
             .GroupBy(position => position.Service, position => position.Route)
-            .OrderBy(routes => routes.Key)
-            .Select(routes => CreateImpact(Services[routes.Key], [.. routes.Order()]));
+            .OrderBy(routes => routes.Key);
+        var impacts = routesByService.Select(routes => CreateImpact(Services[routes.Key], [.. routes.Order()]));
         return [.. impacts.OrderBy(i => i.Backends is not null).ThenBy(i => i is { IsWhole: false, Routes.IsEmpty: true })];
     }
 
@@ -91,7 +91,8 @@ public sealed class ServiceMap
     public double GetAffectedShare(ImmutableArray<ServiceImpact> impacts)
     {
         var shares = new Dictionary<Service, double>(ReferenceEqualityComparer.Instance);
-        foreach (var impact in impacts.OrderBy(i => i.Backends is not null))
+        var impactsWithGatewaysLast = impacts.OrderBy(i => i.Backends is not null);
+        foreach (var impact in impactsWithGatewaysLast)
         {
             if (impact.Backends is not { IsEmpty: false } backends)
             {
@@ -120,7 +121,8 @@ public sealed class ServiceMap
         ServiceImpact.Describe(GetImpactOfEntryPoints(entryPointIds), maxNames);
 
     /// <summary>
-    /// Returns the weight of a service by tier. A frontend counts twice, because users notice its outage first.
+    /// Returns the weight of a service, from 4 for the most critical tier (0) to 1 for tier 3. A frontend counts twice, because
+    /// users notice its outage first.
     /// </summary>
     private static int GetWeight(Service service) =>
         (4 - Math.Clamp(service.Tier, 0, 3)) * (service.Role == ServiceRole.Frontend ? 2 : 1);

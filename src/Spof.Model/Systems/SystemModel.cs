@@ -2,7 +2,10 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Model;
 
-/// <summary>Represents the parsed and linked system, which is the input of the analysis.</summary>
+/// <summary>
+/// Represents the scanned system, after the code has been matched to the manifests that deploy it. It is the input of the
+/// failure analysis.
+/// </summary>
 public sealed record SystemModel
 {
     public required string Name { get; init; }
@@ -41,10 +44,10 @@ public sealed record SystemModel
     public ImmutableArray<CodeProject> Projects { get; init; } = [];
 
     /// <summary>
-    /// Finds a dependency of a merged system that an unread repository may provide: an unresolved address, a host that is not a
-    /// third party, or the deployment of a program.
+    /// For a system merged from several repositories, of which some could not be read, finds something that an unread repository
+    /// may provide: an unresolved address, a host that is not a third party, or the deployment of a program.
     /// </summary>
-    /// <returns>Its name. Null if all repositories were read, or if they provide everything.</returns>
+    /// <returns>Its name. Null if all repositories were read, or if nothing is missing from those that were.</returns>
     public string? FindDependencyOnUnreadRepository()
     {
         if (!Gaps.Any(g => g.Subject == GapSubject.Repository))
@@ -74,11 +77,17 @@ public sealed record SystemModel
     {
         get
         {
-            var judged = AnalyzedTargets.ToArray();
-            return (judged.Length > 0 ? judged : Targets.AsEnumerable()).Aggregate(
-                new Coverage(0, 0, 0, 0, Gaps.Where(g => g.Kind != GapKind.Note).Sum(g => g.Files)),
-                (sum, target) => sum + target.Coverage
+            var analyzedTargets = AnalyzedTargets.ToArray();
+            var countedTargets = analyzedTargets.Length > 0 ? analyzedTargets : Targets.AsEnumerable();
+            var unreadFileCount = Gaps.Where(g => g.Kind != GapKind.Note).Sum(g => g.Files);
+            var unreadInputs = new Coverage(
+                EndpointsResolved: 0,
+                Endpoints: 0,
+                ValuesKnown: 0,
+                Values: 0,
+                InputsNotRead: unreadFileCount
             );
+            return countedTargets.Aggregate(unreadInputs, (sum, target) => sum + target.Coverage);
         }
     }
 }
@@ -130,8 +139,8 @@ public sealed record DeploymentTarget
     public string? Variant { get; init; }
 
     /// <summary>
-    /// The format of the unreadable production deployment, such as "Helm", if this development target is analyzed in its place;
-    /// otherwise null. Such a target shows the dependencies but not the production replica counts.
+    /// If this development target is analyzed because the production deployment could not be read, the format of that
+    /// deployment, such as "Helm"; otherwise null. Such a target shows the dependencies but not the production replica counts.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? StandsInFor { get; init; }
@@ -167,7 +176,7 @@ public sealed record DeploymentTarget
     /// </summary>
     public ImmutableArray<string> Unreached { get; init; } = [];
 
-    /// <summary>The number of endpoints and result-affecting values that were found, and how many of them are known.</summary>
+    /// <summary>The number of addresses and result-affecting values that were found, and how many were resolved.</summary>
     public Coverage Coverage { get; init; } = new(0, 0, 0, 0);
 }
 
@@ -187,29 +196,36 @@ public sealed record Dependency
 
     public UsagePhases Phase { get; init; } = UsagePhases.Request;
 
-    /// <summary>During linking, before the split by route: the IDs of the code dependencies that this one comes from.</summary>
+    /// <summary>
+    /// The IDs of the <see cref="CodeDependency"/> items that this dependency was created from. It is used only while the graph
+    /// is built, until the dependencies of a program are divided among its routes.
+    /// </summary>
     [JsonIgnore]
     public ImmutableArray<string> CodeDependencyIds { get; init; } = [];
 
-    /// <summary>During linking: the path of the address in the caller's code or configuration; null if it has none.</summary>
+    /// <summary>
+    /// The URL path of the address in the caller's code or configuration; null if it has none. Used only to build the graph.
+    /// </summary>
     [JsonIgnore]
     public string? AddressPath { get; init; }
 
     /// <summary>
-    /// During linking, for a dependency behind a proxy: the calls that it applies to; null for all calls. A key is an
-    /// <see cref="ProgramEntryDependency.Route"/>, or empty for an unknown route. Its value is the route that the target receives, if known.
+    /// For a dependency that is reached through a proxy, the calls that it applies to; null for all calls. Each key is the route
+    /// that the caller requests (<see cref="ProgramEntryDependency.Route"/>), or empty if that route is unknown. Its value is the
+    /// route that the proxy forwards the call to, or null if that is unknown. Used only to build the graph.
     /// </summary>
     [JsonIgnore]
     public ImmutableDictionary<string, string?>? ForwardedRoutes { get; init; }
 
     /// <summary>
-    /// During linking: true if a gateway has this dependency only for its own endpoints, not for proxied routes.
+    /// True if a gateway has this dependency only for its own endpoints, not for proxied routes. Used only to build the graph.
     /// </summary>
     [JsonIgnore]
     public bool IsForOwnEndpointsOnly { get; init; }
 
     /// <summary>
-    /// During linking: true if the user specifies the strength, which resolves an unknown strength in the code.
+    /// True if the user configured whether the dependency is hard or soft, which applies where the code does not show it. Used
+    /// only to build the graph.
     /// </summary>
     [JsonIgnore]
     public bool IsStrengthConfigured { get; init; }
@@ -223,11 +239,15 @@ public sealed record Dependency
     public Resilience? Client { get; init; }
 
     /// <summary>
-    /// In a fragment, for a call that may go to another repository: the path of its address; null if it has none.
+    /// For a call that may go to another repository, the URL path of its address; null if it has none. It is set only in a
+    /// <see cref="RepositoryFragment"/>.
     /// </summary>
     public string? BasePath { get; init; }
 
-    /// <summary>In a fragment, the called route, such as <c>GET /orders/{id}</c>; null if the code does not show it.</summary>
+    /// <summary>
+    /// The called route, such as <c>GET /orders/{id}</c>; null if the code does not show it. It is set only in a
+    /// <see cref="RepositoryFragment"/>.
+    /// </summary>
     public string? Route { get; init; }
 
     /// <summary>The fix that lets the caller start without the dependency; null if that takes a change in its code.</summary>
@@ -262,7 +282,8 @@ public sealed record EntryPoint
     public required string Id { get; init; }
 
     /// <summary>
-    /// A short name. The entry points for the groups of routes of one program share it; see <see cref="Routes"/>.
+    /// A short name, which is not unique. If a program's routes have different dependencies, they form several entry points with
+    /// the same name and different <see cref="Routes"/>.
     /// </summary>
     public required string Name { get; init; }
 
@@ -321,7 +342,7 @@ public sealed record EntryPoint
         };
 }
 
-/// <summary>The share of endpoints and values that are known.</summary>
+/// <summary>Measures how much of the system the scan could resolve: addresses, and values such as replica counts.</summary>
 /// <param name="EndpointsResolved">Endpoints that resolve to a component or to a known external host.</param>
 /// <param name="Endpoints">All endpoints, including possible remote calls that could not be resolved.</param>
 /// <param name="ValuesKnown">

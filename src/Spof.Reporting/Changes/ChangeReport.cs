@@ -19,7 +19,8 @@ public static partial class ChangeReport
     public static void WriteText(TextWriter output, Assessment assessment, TerminalStyle screen, TextDetail detail)
     {
         var changes = assessment.Changes!;
-        if (detail == TextDetail.Quiet && !changes.IsWorse && assessment.UnacceptedFindings.All(f => f.Acceptance is null))
+        var hasExpiredAcceptance = assessment.UnacceptedFindings.Any(f => f.Acceptance is not null);
+        if (detail == TextDetail.Quiet && !changes.IsWorse && !hasExpiredAcceptance)
         {
             return;
         }
@@ -32,10 +33,12 @@ public static partial class ChangeReport
             output.WriteWithHangingIndent("! ", warning, screen.Width);
         }
 
-        foreach (var change in detail >= TextDetail.Detailed ? changes.Findings : changes.NotableChanges)
+        var shownChanges = detail >= TextDetail.Detailed ? changes.Findings : changes.NotableChanges;
+        foreach (var change in shownChanges)
         {
+            var severity = SarifText.FormatSeverity(change.Now?.Level ?? change.Level);
             var head =
-                $"{DisplayText.Describe(change.Kind), -LabelWidth}{SafeText.MakeSafe(change.NodeName)}  {SarifText.FormatSeverity(change.Now?.Level ?? change.Level)} {change.RuleId}";
+                $"{DisplayText.Describe(change.Kind), -LabelWidth}{SafeText.MakeSafe(change.NodeName)}  {severity} {change.RuleId}";
             var coloredHead = change.Kind switch
             {
                 <= FindingChangeKind.Worse => screen.FormatRed(head),
@@ -58,7 +61,8 @@ public static partial class ChangeReport
     }
 
     /// <summary>
-    /// Adds the fix to a new or worse finding. Its message usually has the action already, which is not repeated.
+    /// Describes a change and, for a new or worse finding, appends the fix. The first sentence of the fix is omitted if the
+    /// description already contains it.
     /// </summary>
     private static string DescribeWithFix(FindingChange change, SystemChanges changes)
     {

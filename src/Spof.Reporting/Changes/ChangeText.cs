@@ -6,25 +6,41 @@ internal static class ChangeText
     private const int MaxHiddenFindingsShown = 10;
 
     /// <summary>Formats the counts of errors and warnings, such as "1 new, 1 resolved, 8 in total".</summary>
-    public static string FormatCounts(Assessment assessment, SystemChanges changes) =>
-        string.Join(
-            ", ",
-            changes
-                .NotableChanges.GroupBy(c => c.Kind, (kind, same) => $"{same.Count()} {DisplayText.Describe(kind)}")
-                .Concat(changes.Hidden.IsEmpty ? [] : [$"{changes.Hidden.Length} hidden"])
-                .DefaultIfEmpty("nothing new")
-                .Append($"{assessment.UnacceptedFindings.Count(f => f.Level >= FindingLevel.Warning)} in total")
-        );
+    public static string FormatCounts(Assessment assessment, SystemChanges changes)
+    {
+        var counts = changes
+            .NotableChanges.GroupBy(c => c.Kind, (kind, group) => $"{group.Count()} {DisplayText.Describe(kind)}")
+            .ToList();
+        if (!changes.Hidden.IsEmpty)
+        {
+            counts.Add($"{changes.Hidden.Length} hidden");
+        }
+
+        var total = assessment.UnacceptedFindings.Count(f => f.Level >= FindingLevel.Warning);
+        return string.Join(", ", counts.DefaultIfEmpty("nothing new").Append($"{total} in total"));
+    }
+
+    private static string DescribeResolvedFinding(FindingChange change, SystemChanges changes)
+    {
+        var componentChange = changes.Parts.FirstOrDefault(p => p.Id == change.NodeId);
+        if (componentChange is null)
+        {
+            return $"No longer found: {RuleBook.Find(change.RuleId)?.Title ?? change.RuleId}.";
+        }
+
+        if (componentChange.Now is not { } instances)
+        {
+            return "It was removed from the system.";
+        }
+
+        var noun = instances.Max == 1 ? "instance" : "instances";
+        return $"Now {instances} {noun}.";
+    }
 
     public static string DescribeChange(FindingChange change, SystemChanges changes) =>
         change switch
         {
-            { Now: null } => changes.Parts.FirstOrDefault(p => p.Id == change.NodeId) switch
-            {
-                { Now: { } instances } => $"Now {instances} {(instances.Max == 1 ? "instance" : "instances")}.",
-                not null => "It was removed from the system.",
-                _ => $"No longer found: {RuleBook.Find(change.RuleId)?.Title ?? change.RuleId}.",
-            },
+            { Now: null } => DescribeResolvedFinding(change, changes),
             { Kind: FindingChangeKind.Worse, AlsoStops.IsEmpty: false }
             or { Before.IsAccepted: true, Kind: FindingChangeKind.Accepted } =>
                 $"It now also takes down {Phrases.FormatList(change.AlsoStops, 4)}.",
@@ -133,11 +149,8 @@ internal static class ChangeText
             yield return $"If the change to '{first.NodeName}' is intended, repeat this scan with '-o spof.json', and run: {DisplayText.FormatAcceptCommand(first, assessment.System)}";
         }
 
-        if (
-            assessment.Changes?.Findings.Count(c => c is { Kind: FindingChangeKind.New, Level: FindingLevel.Note })
-            is > 0
-                and var notes
-        )
+        var notes = assessment.Changes?.Findings.Count(c => c is { Kind: FindingChangeKind.New, Level: FindingLevel.Note }) ?? 0;
+        if (notes > 0)
         {
             yield return $"{Phrases.FormatCount(notes, "note is", "notes are")} new.";
         }

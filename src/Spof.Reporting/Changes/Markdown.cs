@@ -9,16 +9,21 @@ internal static partial class Markdown
     /// Escapes text. Git hosts detect mentions, issue references and URLs in the rendered text, where a backslash has no effect,
     /// so these are broken up with a word joiner.
     /// </summary>
-    public static string Escape(string text) =>
-        GetAutolinkRegex().Replace(GetMarkupRegex().Replace(SafeText.MakeSafe(text, 1000), @"\$0"), "$0&#8288;");
+    public static string Escape(string text)
+    {
+        var withEscapedMarkup = GetMarkupRegex().Replace(SafeText.MakeSafe(text, 1000), @"\$0");
+        return GetAutolinkRegex().Replace(withEscapedMarkup, "$0&#8288;");
+    }
 
     public static string FormatCode(string text) => $"`{SafeText.MakeSafe(text, 300).Replace('`', '\'').Replace('|', '¦')}`";
 
     /// <summary>Formats a table. The cells must already be escaped.</summary>
-    public static string FormatTable(string[] headers, IEnumerable<string[]> rows) =>
-        string.Concat(
-            rows.Prepend([.. headers.Select(_ => "---")]).Prepend(headers).Select(cells => $"| {string.Join(" | ", cells)} |\n")
-        );
+    public static string FormatTable(string[] headers, IEnumerable<string[]> rows)
+    {
+        string[] separatorRow = [.. headers.Select(_ => "---")];
+        var allRows = rows.Prepend(separatorRow).Prepend(headers);
+        return string.Concat(allRows.Select(cells => $"| {string.Join(" | ", cells)} |\n"));
+    }
 
     [GeneratedRegex(@"[\\`*_\[\]<>|~&$!#]")]
     private static partial Regex GetMarkupRegex();

@@ -13,8 +13,8 @@ public enum CommentWhen
 }
 
 /// <summary>
-/// Writes the job summary and the pull request comment. They list the changes if there is a baseline, and otherwise all open
-/// errors and warnings.
+/// Writes the job summary and the pull request comment. They list the changes if there is a baseline, and otherwise all errors
+/// and warnings that are not accepted risks.
 /// </summary>
 public sealed class MarkdownReport(Assessment assessment, RunContext run)
 {
@@ -34,7 +34,10 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
                 .Select(f => new FindingChange(FindingChangeKind.New, f, null, [])),
     ];
 
-    /// <summary>Writes the comment, if one is due. Its first line is a marker that is unique to the scanned folder.</summary>
+    /// <summary>
+    /// Writes the comment, or nothing if the condition <paramref name="when"/> is not met. The first line is a hidden marker that
+    /// is unique to the scanned folder.
+    /// </summary>
     public void WriteComment(TextWriter output, CommentWhen when)
     {
         var isDue =
@@ -56,9 +59,8 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
     /// </summary>
     private string BuildMarkdown(int maxLength)
     {
-        var text = new StringBuilder(
-            $"<!-- spof:{(run.PathPrefix.Length == 0 ? "system" : GraphSlice.CreateKey(run.PathPrefix))} -->\n### Single points of failure: {FormatCounts()}\n\n"
-        );
+        var markerKey = run.PathPrefix.Length == 0 ? "system" : GraphSlice.CreateKey(run.PathPrefix);
+        var text = new StringBuilder($"<!-- spof:{markerKey} -->\n### Single points of failure: {FormatCounts()}\n\n");
         foreach (var warning in ChangeText.GetWarnings(assessment))
         {
             text.Append($"> **{Escape(warning)}**\n\n");
@@ -134,15 +136,16 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
         ];
     }
 
-    private IEnumerable<string> FormatDowntimeRows() =>
-        assessment.Changes is not { Downtimes.IsEmpty: false } changes
-            ? []
-            : SplitLines(
-                FormatTable(
-                    ["Estimated downtime", "Before", "Now"],
-                    ChangeText.GetDowntimeRows(changes).Select(d => new[] { Escape(d.EntryPoints), d.Before, d.Now })
-                )
-            );
+    private IEnumerable<string> FormatDowntimeRows()
+    {
+        if (assessment.Changes is not { Downtimes.IsEmpty: false } changes)
+        {
+            return [];
+        }
+
+        var rows = ChangeText.GetDowntimeRows(changes).Select(d => new[] { Escape(d.EntryPoints), d.Before, d.Now });
+        return SplitLines(FormatTable(["Estimated downtime", "Before", "Now"], rows));
+    }
 
     /// <summary>Formats a graph of the changed components and their neighbors for each target, if it is small enough.</summary>
     private IEnumerable<string> FormatChangeGraphs()

@@ -1,6 +1,9 @@
 namespace Spof.Reporting;
 
-/// <summary>Builds the checks of <c>spof doctor</c>, which list the inputs that a scan read, skipped or could not link.</summary>
+/// <summary>
+/// Builds the checks of <c>spof doctor</c>, which list the inputs that a scan read or skipped, and the addresses that it could
+/// not resolve.
+/// </summary>
 public sealed class DoctorChecks
 {
     private readonly SystemModel _system;
@@ -17,7 +20,7 @@ public sealed class DoctorChecks
     }
 
     /// <summary>Returns all checks, in the order of the stages of a scan.</summary>
-    /// <param name="system">The parsed and linked system.</param>
+    /// <param name="system">The scanned system.</param>
     /// <param name="commands">The builder of the follow-up commands that the checks suggest.</param>
     public static ImmutableArray<SystemCheck> CheckSystem(SystemModel system, FollowUpCommands commands)
     {
@@ -152,11 +155,12 @@ public sealed class DoctorChecks
         var broken = _system.Gaps.Where(g => g.IsError).Select(DescribeGap).ToImmutableArray();
         if (!broken.IsEmpty)
         {
+            var hasUnreadRepository = _system.Gaps.Any(g => g.Subject == GapSubject.Repository);
+            var repositoryAdvice = hasUnreadRepository ? "remove them from the repository list, " : "";
             yield return new("broken inputs", CheckState.Warning, $"{broken.Length} could not be fully read")
             {
                 Details = broken,
-                Repair =
-                    $"Fix them, {(_system.Gaps.Any(g => g.Subject == GapSubject.Repository) ? "remove them from the repository list, " : "")}or add them to 'exclude' in spof.yml.",
+                Repair = $"Fix them, {repositoryAdvice}or add them to 'exclude' in spof.yml.",
             };
         }
 
@@ -211,8 +215,9 @@ public sealed class DoctorChecks
 
     private IEnumerable<SystemCheck> CheckEndpoints()
     {
-        var unlinkedByIsProject = _analyzedTargets.SelectMany(t => t.Unlinked).ToLookup(u => u.IsProject);
-        if (unlinkedByIsProject[false].Any())
+        var undeployedProjects = _analyzedTargets.SelectMany(t => t.Unlinked).Where(u => u.IsProject).ToArray();
+        var hasUnresolvedAddresses = _analyzedTargets.SelectMany(t => t.Unlinked).Any(u => !u.IsProject);
+        if (hasUnresolvedAddresses)
         {
             var calls = (
                 from target in _analyzedTargets
@@ -242,15 +247,15 @@ public sealed class DoctorChecks
             );
         }
 
-        if (unlinkedByIsProject[true].Any())
+        if (undeployedProjects.Length > 0)
         {
             yield return new(
                 "deployment",
                 CheckState.Warning,
-                $"{Phrases.FormatCount(unlinkedByIsProject[true].Count(), "project", "projects")} not deployed by any manifest"
+                $"{Phrases.FormatCount(undeployedProjects.Length, "project", "projects")} not deployed by any manifest"
             )
             {
-                Details = [.. unlinkedByIsProject[true].Select(DisplayText.Describe)],
+                Details = [.. undeployedProjects.Select(DisplayText.Describe)],
             };
         }
     }
@@ -270,7 +275,10 @@ public sealed class DoctorChecks
         }
     }
 
-    /// <summary>Drops the suggestions for a merged system, which has no <c>spof.yml</c> and uses different IDs.</summary>
+    /// <summary>
+    /// Returns the suggested settings, or none for a system merged from several repositories. Such a system has no
+    /// <c>spof.yml</c> of its own, and its IDs differ from those in the repositories.
+    /// </summary>
     private ImmutableArray<SuggestedSetting> KeepIfConfigurable(IEnumerable<SuggestedSetting> settings) =>
         _system.Repositories.IsEmpty ? [.. settings] : [];
 

@@ -1,7 +1,8 @@
 namespace Spof.Reporting;
 
 /// <summary>
-/// Maps a group of routes to its service. Users know only the service, and <c>spof.yml</c> can name only the service.
+/// Maps the component that represents a group of routes to the service that those routes belong to. Route groups are
+/// internal to the analysis: reports and <c>spof.yml</c> name only the service.
 /// </summary>
 internal sealed class ServiceLookup(DeploymentTarget target)
 {

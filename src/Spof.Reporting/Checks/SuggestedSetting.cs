@@ -2,7 +2,7 @@ namespace Spof.Reporting;
 
 /// <summary>
 /// An entry for <c>spof.yml</c> with placeholders in angle brackets. Each entry has a placeholder that is invalid or matches
-/// nothing, so pasting it unchanged never states a fact.
+/// nothing, so pasting it unchanged cannot add wrong information to the analysis.
 /// </summary>
 /// <param name="Section">The top-level list that the entry belongs to.</param>
 /// <param name="Entry">The entry as a YAML flow mapping, optionally followed by a comment.</param>

@@ -16,7 +16,7 @@ internal sealed record UnknownValue(string Text, string? Key = null, SuggestedSe
 
     private static IEnumerable<UnknownValue> FindInComponent(Component component)
     {
-        // Coverage counts the same values: first the replica count, then the failover mode of a data store.
+        // Enumerate returns the replica count first and then, for a data store, the failover mode. Null means "not unknown".
         UnknownFact?[] values = [.. OutcomeRelevantValues.Enumerate([component], [])];
         var (replicas, failover) = (values.ElementAtOrDefault(0), values.ElementAtOrDefault(1));
         var setting = SuggestedSetting.CreateForComponent(component.Id, replicas is not null, failover is not null);

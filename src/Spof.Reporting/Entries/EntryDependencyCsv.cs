@@ -1,6 +1,6 @@
 namespace Spof.Reporting;
 
-/// <summary>Writes the dependencies of program entries as CSV, with one dependency per line.</summary>
+/// <summary>Writes the dependencies of routes, consumers and jobs as CSV, with one dependency per line.</summary>
 public static class EntryDependencyCsv
 {
     public static void Write(TextWriter output, ImmutableArray<EntryDependencyRow> rows)

@@ -57,30 +57,30 @@ public sealed record EntryDependencyRow(
     )
     {
         var entry = variants[0];
+        ImmutableArray<SourcePosition> declaration = entry.At is { At: var position } ? [position] : [];
         var empty = new EntryDependencyRow(
             program,
             entry.Name,
             NoDependency,
-            "none",
-            null,
-            entry.At is { At: var at } ? [at] : []
+            Strength: "none",
+            Reason: null,
+            CallPath: declaration
         )
         {
             Kind = entry.Kind,
         };
         var calls =
-            from need in variants.SelectMany(variant => variant.Needs)
-            let dependency = dependencies[need.Dependency].FirstOrDefault()
-            group (Need: need, Dependency: dependency) by dependency is null
-                ? need.Dependency
-                : FormatDependencyName(dependency) into same
-            let strongest = same.MaxBy(call => call.Need.Level)
+            from use in variants.SelectMany(variant => variant.Needs)
+            let dependency = dependencies[use.Dependency].FirstOrDefault()
+            let dependencyName = dependency is null ? use.Dependency : FormatDependencyName(dependency)
+            group (Use: use, Dependency: dependency) by dependencyName into usesOfDependency
+            let strongest = usesOfDependency.MaxBy(call => call.Use.Level)
             select empty with
             {
-                Dependency = same.Key,
-                Strength = strongest.Need.Level.ToString().ToLowerInvariant(),
-                Reason = strongest.Need.Reason,
-                CallPath = [.. strongest.Need.Chain.Select(evidence => evidence.At)],
+                Dependency = usesOfDependency.Key,
+                Strength = strongest.Use.Level.ToString().ToLowerInvariant(),
+                Reason = strongest.Use.Reason,
+                CallPath = [.. strongest.Use.Chain.Select(evidence => evidence.At)],
                 IsInferred = strongest.Dependency?.Evidence is [{ How: EvidenceCertainty.Inferred }, ..],
             };
         var unresolved = entry.Unknowns.Select(call =>

@@ -12,7 +12,7 @@ public sealed class RoutesReport
     private const int MaxRouteColumnWidth = 44;
     private const string NoDependenciesText = "no remote dependencies";
 
-    private static readonly (string Answer, string Label)[] CallLabels =
+    private static readonly (string Strength, string Label)[] CallLabels =
     [
         ("hard", "calls"),
         ("unknown", "may call"),
@@ -36,16 +36,11 @@ public sealed class RoutesReport
             var projects = target
                 .Components.SelectMany(c => c.Projects.Where(programs.ContainsKey), (c, id) => (c.Id, Program: programs[id]))
                 .ToLookup(p => p.Id, p => p.Program);
-            foreach (var service in resolver.Services.Services.Where(s => projects[s.Id].Append(s.Name).Any(IsWanted)))
+            var matchingServices = resolver.Services.Services.Where(s => projects[s.Id].Append(s.Name).Any(IsWanted));
+            foreach (var service in matchingServices)
             {
-                _services.Add(
-                    new(
-                        target.Id,
-                        service,
-                        [.. projects[service.Id]],
-                        [.. service.Routes.Select(route => resolver.Resolve(service, route))]
-                    )
-                );
+                var dependenciesByRoute = service.Routes.Select(route => resolver.Resolve(service, route)).ToArray();
+                _services.Add(new ResolvedService(target.Id, service, [.. projects[service.Id]], dependenciesByRoute));
             }
         }
 
@@ -93,7 +88,8 @@ public sealed class RoutesReport
         }
 
         var deployed = _services.SelectMany(s => s.Programs).ToHashSet(StringComparer.Ordinal);
-        foreach (var program in _calls.Where(program => !deployed.Contains(program.Key)))
+        var undeployedPrograms = _calls.Where(program => !deployed.Contains(program.Key));
+        foreach (var program in undeployedPrograms)
         {
             output.WriteLine($"{screen.FormatBold(SafeText.MakeSafe(program.Key))} (not deployed by the analyzed target)");
             var entries = program.GroupBy(row => row.Entry).Select(entry => (entry.Key, DescribeCalls(entry)));
@@ -119,7 +115,10 @@ public sealed class RoutesReport
             new() { ["services"] = _services.ToJsonArray(ConvertService), ["entries"] = Calls.ToJsonArray(ConvertCall) }
         );
 
-    /// <summary>Adds a reason to the row of a route that makes no remote call but fails when its whole service is down.</summary>
+    /// <summary>
+    /// If a route makes no remote call itself but its service has required dependencies, adds a reason that names them. The
+    /// route still fails when they are down.
+    /// </summary>
     private static EntryDependencyRow AddServiceRequirements(EntryDependencyRow row, IEnumerable<string> required) =>
         row.Dependency == EntryDependencyRow.NoDependency && required.Any()
             ? row with
@@ -227,20 +226,23 @@ public sealed class RoutesReport
             : [("inferred", [$"{string.Join(", ", names)} (matched by name; restore the packages to confirm)"])];
     }
 
-    private static string[] DescribeCalls(IEnumerable<EntryDependencyRow> rows) =>
-        [
-            .. (
-                from label in CallLabels
-                let names = rows.Where(row => row.Strength == label.Answer)
-                    .Select(row =>
-                        row.Dependency == EntryDependencyRow.UnresolvedDependency ? $"anything ({row.Reason})" : row.Dependency
-                    )
-                    .Distinct()
-                    .ToArray()
-                where names.Length > 0
-                select $"{label.Label} {string.Join(", ", names)}"
-            ).DefaultIfEmpty("no remote calls"),
-        ];
+    private static string[] DescribeCalls(IEnumerable<EntryDependencyRow> rows)
+    {
+        var lines = new List<string>();
+        foreach (var (strength, label) in CallLabels)
+        {
+            var names = rows.Where(row => row.Strength == strength).Select(DescribeCallTarget).Distinct().ToArray();
+            if (names.Length > 0)
+            {
+                lines.Add($"{label} {string.Join(", ", names)}");
+            }
+        }
+
+        return [.. lines.DefaultIfEmpty("no remote calls")];
+    }
+
+    private static string DescribeCallTarget(EntryDependencyRow row) =>
+        row.Dependency == EntryDependencyRow.UnresolvedDependency ? $"anything ({row.Reason})" : row.Dependency;
 
     private static JsonObject ConvertService(ResolvedService service) =>
         new()

@@ -80,8 +80,8 @@ internal sealed class ComponentMap
     }
 
     /// <summary>
-    /// Returns the indexes of the components that receive a call to an ID. A route resolves to its proxy, which is its dependency
-    /// without a client, or to its backends if it has no proxy.
+    /// Returns the indexes of the components that receive a call to an ID. A route is not drawn, so it is replaced by the proxy
+    /// that serves it (the dependency that has no <see cref="Dependency.Client"/>), or by its backends if it has no proxy.
     /// </summary>
     private IEnumerable<int> FindReceivers(string id, HashSet<string> seen)
     {

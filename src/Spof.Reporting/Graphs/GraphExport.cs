@@ -46,14 +46,11 @@ public static class GraphExport
     )
     {
         var map = new ComponentMap(target);
-        var graph = new GraphSlice(
-            assessment,
-            target,
-            map,
+        var includedIndexes =
             focus.Count == 0
                 ? Enumerable.Range(0, map.Components.Length)
-                : map.GetNeighborhood(focus.Select(map.FindIndex).OfType<int>(), depth)
-        );
+                : map.GetNeighborhood(focus.Select(map.FindIndex).OfType<int>(), depth);
+        var graph = new GraphSlice(assessment, target, map, includedIndexes);
         return format == GraphFormat.Mermaid && graph.Edges.Length > MaxMermaidEdges ? null : Export(graph, format);
     }
 
@@ -132,14 +129,26 @@ public static class GraphExport
             $"digraph \"{Escape(graph.Name)}\" {{",
             "  rankdir=LR",
             "  node [shape=box, style=rounded, fontname=\"sans-serif\"]",
-            .. graph.Nodes.Select(node =>
-                $"  {GetIdentifier(node)} [label=\"{Escape(node.Component.Name)}\\n{Escape(DescribeNode(node))}\"{(node.IsSinglePoint ? ", color=\"#b81d35\", penwidth=2" : "")}]"
-            ),
+            .. graph.Nodes.Select(FormatDotNode),
             .. graph.Edges.Select(edge =>
-                $"  {GetIdentifier(edge.From)} -> {GetIdentifier(edge.To)}{edge.Strength switch { DependencyStrength.Hard => "", DependencyStrength.Soft => " [style=dashed]", _ => " [style=dotted]" }}"
+                $"  {GetIdentifier(edge.From)} -> {GetIdentifier(edge.To)}{GetDotEdgeStyle(edge.Strength)}"
             ),
             "}",
         ];
+
+    private static string FormatDotNode(GraphNode node)
+    {
+        var highlight = node.IsSinglePoint ? ", color=\"#b81d35\", penwidth=2" : "";
+        return $"  {GetIdentifier(node)} [label=\"{Escape(node.Component.Name)}\\n{Escape(DescribeNode(node))}\"{highlight}]";
+    }
+
+    private static string GetDotEdgeStyle(DependencyStrength strength) =>
+        strength switch
+        {
+            DependencyStrength.Hard => "",
+            DependencyStrength.Soft => " [style=dashed]",
+            _ => " [style=dotted]",
+        };
 
     private static string[] FormatGraphMl(GraphSlice graph)
     {
@@ -221,8 +230,11 @@ public static class GraphExport
         // Structurizr requires unique names, and it expands "${...}" from environment variables.
         string GetUniqueName(GraphNode node) =>
             Quote(names[Quote(node.Component.Name)].Count() > 1 ? node.Key : node.Component.Name);
-        static string FormatTags(GraphNode node) =>
-            $"\"{DisplayText.Describe(node.Component.Kind)}{(node.IsSinglePoint ? "," + SinglePointLabel : "")}\"";
+        static string FormatTags(GraphNode node)
+        {
+            var singlePointTag = node.IsSinglePoint ? "," + SinglePointLabel : "";
+            return $"\"{DisplayText.Describe(node.Component.Kind)}{singlePointTag}\"";
+        }
         static string Quote(string text) =>
             $"\"{SafeText.MakeSafe(text).Replace('"', '\'').Replace('\\', '/').Replace("${", "$ {", StringComparison.Ordinal)}\"";
     }

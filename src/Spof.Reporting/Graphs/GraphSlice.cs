@@ -19,7 +19,8 @@ internal sealed class GraphSlice
             .Select(f => f.NodeId)
             .ToHashSet(StringComparer.Ordinal);
         var nodes = new Dictionary<int, GraphNode>();
-        foreach (var sameKey in positions.Order().GroupBy(position => CreateKey(map.Components[position].Name)))
+        var indexesByKey = positions.Order().GroupBy(position => CreateKey(map.Components[position].Name));
+        foreach (var sameKey in indexesByKey)
         {
             foreach (var (ordinal, position) in sameKey.Index())
             {
@@ -48,10 +49,8 @@ internal sealed class GraphSlice
     /// <summary>Converts a name to lowercase ASCII words that are joined by hyphens.</summary>
     public static string CreateKey(string name)
     {
-        var words = string.Concat(
-                name.Take(MaxKeyLength).Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : ' ')
-            )
-            .Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var characters = name.Take(MaxKeyLength).Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : ' ');
+        var words = string.Concat(characters).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         return words.Length > 0 ? string.Join('-', words) : "part";
     }
 }

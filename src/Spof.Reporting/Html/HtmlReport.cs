@@ -21,26 +21,23 @@ public static partial class HtmlReport
     public static void Write(TextWriter output, Assessment assessment, string version)
     {
         var content = new PageDataBuilder(assessment, version);
-        var (script, style) = (
-            ReadResource("simulation.js") + ReadResource("elements.js") + ReadResource("map.js") + ReadResource("page.js"),
-            ReadResource("page.css")
-        );
-        output.Write(
-            GetPlaceholderRegex()
-                .Replace(ReadResource("page.html"), slot => slot.Groups[1].Value switch
-                    {
-                        "policy" =>
-                            $"default-src 'none'; script-src '{ComputeCspHash(script)}'; style-src '{ComputeCspHash(style)}'; img-src data:; base-uri 'none'; form-action 'none'",
-                        "name" => WebUtility.HtmlEncode(SafeText.MakeSafe(assessment.System.Name)),
-                        "style" => style,
-                        "script" => script,
-                        "overview" => SerializeAndCompress(
-                            content.CreateOverview(),
-                            PageJsonContext.Default.PageTargetOverviewArray
-                        ),
-                        _ => SerializeAndCompress(content.CreateDetails(), PageJsonContext.Default.PageTargetDetailsArray),
-                    })
-        );
+        var script =
+            ReadResource("simulation.js") + ReadResource("elements.js") + ReadResource("map.js") + ReadResource("page.js");
+        var style = ReadResource("page.css");
+        var page = GetPlaceholderRegex().Replace(ReadResource("page.html"), match => GetPlaceholderValue(match.Groups[1].Value));
+        output.Write(page);
+
+        string GetPlaceholderValue(string placeholder) =>
+            placeholder switch
+            {
+                "policy" =>
+                    $"default-src 'none'; script-src '{ComputeCspHash(script)}'; style-src '{ComputeCspHash(style)}'; img-src data:; base-uri 'none'; form-action 'none'",
+                "name" => WebUtility.HtmlEncode(SafeText.MakeSafe(assessment.System.Name)),
+                "style" => style,
+                "script" => script,
+                "overview" => SerializeAndCompress(content.CreateOverview(), PageJsonContext.Default.PageTargetOverviewArray),
+                _ => SerializeAndCompress(content.CreateDetails(), PageJsonContext.Default.PageTargetDetailsArray),
+            };
     }
 
     /// <summary>Reads an embedded file of the page. Line endings are normalized to LF, as browsers do before hashing.</summary>

@@ -25,8 +25,9 @@ internal sealed record PageTargetOverview(
 internal sealed record PageFigure(string Label, string Value, string Tab);
 
 /// <summary>
-/// Holds a component of the diagram, with the highest severity of its single point of failure findings and the narrowest named
-/// failure domains that it runs in.
+/// Holds a component of the diagram. <c>What</c> is its description, and <c>Whose</c> its repository and owner. <c>Level</c> is
+/// the highest severity of its single point of failure findings. <c>Shares</c> counts its instances in the most specific
+/// failure domains that the manifests name, such as hosts rather than zones.
 /// </summary>
 internal sealed record PageComponent(
     string Id,

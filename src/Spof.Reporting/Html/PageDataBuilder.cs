@@ -23,18 +23,10 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
     /// </summary>
     private const int MaxComponentsInFixModels = 3000;
 
+    /// <summary>The analyzed targets with their diagrams, or one empty target if none was analyzed.</summary>
     private readonly (DeploymentTarget Target, ComponentMap Map)[] _analyzedTargets =
     [
-        .. assessment
-            .System.AnalyzedTargets.DefaultIfEmpty(
-                new()
-                {
-                    Id = "",
-                    Name = "",
-                    Kind = TargetKind.Code,
-                }
-            )
-            .Select(t => (t, new ComponentMap(t))),
+        .. assessment.System.AnalyzedTargets.DefaultIfEmpty(CreateEmptyTarget()).Select(t => (t, new ComponentMap(t))),
     ];
 
     private readonly OwnershipResolver _ownership = new(assessment.System);
@@ -45,6 +37,14 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
         Array.ConvertAll(_analyzedTargets, one => CreateOverview(one.Target, one.Map));
 
     public PageTargetDetails[] CreateDetails() => Array.ConvertAll(_analyzedTargets, one => CreateDetails(one.Target, one.Map));
+
+    private static DeploymentTarget CreateEmptyTarget() =>
+        new()
+        {
+            Id = "",
+            Name = "",
+            Kind = TargetKind.Code,
+        };
 
     private PageFinding DescribeFinding(Finding finding)
     {
@@ -197,17 +197,13 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
         PageRoute DescribeRoute(Service service, ServiceRoute route, bool hasDependencies)
         {
             var dependencies = hasDependencies ? summaries.Resolver.Resolve(service, route) : [];
-            return new(
-                route.Backend is null ? route.Name : $"{route.Name} of {route.Backend}",
-                [.. route.ComponentIds.Select(id => positions[id])],
-                [
-                    .. dependencies.GroupBy(
-                        d => d.Kind,
-                        (kind, same) =>
-                            $"{DisplayText.Describe(kind)} {Phrases.FormatList(same.Select(d => d.Name), MaxListedNames)}"
-                    ),
-                ]
+            var routeName = route.Backend is null ? route.Name : $"{route.Name} of {route.Backend}";
+            var componentIndexes = route.ComponentIds.Select(id => positions[id]);
+            var descriptions = dependencies.GroupBy(
+                d => d.Kind,
+                (kind, group) => $"{DisplayText.Describe(kind)} {Phrases.FormatList(group.Select(d => d.Name), MaxListedNames)}"
             );
+            return new(routeName, [.. componentIndexes], [.. descriptions]);
         }
     }
 

@@ -47,16 +47,7 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
                     "Coverage",
                     "Each unknown lowers the coverage. It never counts as safe.",
                     ["Check", "Result", "Fix"],
-                    DoctorChecks
-                        .CheckSystem(system, FollowUpCommands.Default)
-                        .Select(check =>
-                            new[]
-                            {
-                                check.Name,
-                                string.Join(" · ", check.Details.Take(10).Prepend(check.Text)),
-                                check.Repair ?? "",
-                            }
-                        )
+                    DoctorChecks.CheckSystem(system, FollowUpCommands.Default).Select(CreateCheckRow)
                 ),
             ],
             ["method"] =
@@ -73,30 +64,26 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
                     "Figures",
                     "The inputs of the downtime estimates.",
                     ["What", "Availability", "Grade", "Source"],
-                    (targetAssessment.Availability?.Figures ?? []).Select(figure =>
-                        new[]
-                        {
-                            figure.What,
-                            DisplayText.FormatAvailability(figure.Percent),
-                            DisplayText.Describe(figure.Grade),
-                            figure.Source,
-                        }
-                    )
+                    (targetAssessment.Availability?.Figures ?? []).Select(CreateFigureRow)
                 ),
             ],
         };
 
+    private static string[] CreateCheckRow(SystemCheck check) =>
+        [check.Name, string.Join(" · ", check.Details.Take(10).Prepend(check.Text)), check.Repair ?? ""];
+
+    private static string[] CreateFigureRow(AvailabilityFigure figure) =>
+        [figure.What, DisplayText.FormatAvailability(figure.Percent), DisplayText.Describe(figure.Grade), figure.Source];
+
     private static PageTable CreateTable(string title, string note, string[] headers, IEnumerable<string[]> rows)
     {
-        var first = rows.Take(PageDataBuilder.MaxRows + 1).ToList();
-        return new(
-            title,
-            first.Count > PageDataBuilder.MaxRows
+        // One extra row is read to detect whether the table is truncated.
+        var firstRows = rows.Take(PageDataBuilder.MaxRows + 1).ToList();
+        var fullNote =
+            firstRows.Count > PageDataBuilder.MaxRows
                 ? $"{note} These are the first {PageDataBuilder.MaxRows}; the JSON result has all of them."
-                : note,
-            headers,
-            [.. first.Take(PageDataBuilder.MaxRows)]
-        );
+                : note;
+        return new(title, fullNote, headers, [.. firstRows.Take(PageDataBuilder.MaxRows)]);
     }
 
     private static string FormatPercent(decimal? share) => share is null ? "" : $"{share * 100:0}%";
@@ -105,76 +92,94 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
 
     private string DescribeEntryPoints(ImmutableArray<string> ids) => _services.Describe(ids);
 
-    private PageTable CreateFailureTable(string title, string note, Func<CommonFailureCause, bool> includesCause) =>
-        CreateTable(
-            title,
-            note,
-            ["Failure", "Down", "May be down", "Degraded"],
-            targetAssessment
-                .JointLosses.Where(loss => includesCause(loss.Cause))
-                .OrderByDescending(loss => loss.Stops.Length)
-                .Select(loss =>
-                    new[]
-                    {
-                        loss.Name,
-                        DescribeEntryPoints(loss.Stops) + (loss.OnlyWrites ? " (writes only)" : ""),
-                        DescribeEntryPoints(loss.MayStop),
-                        DescribeEntryPoints(loss.Degrades),
-                    }
-                )
-        );
+    private PageTable CreateFailureTable(string title, string note, Func<CommonFailureCause, bool> includesCause)
+    {
+        var failures = targetAssessment
+            .JointLosses.Where(failure => includesCause(failure.Cause))
+            .OrderByDescending(failure => failure.Stops.Length);
+        return CreateTable(title, note, ["Failure", "Down", "May be down", "Degraded"], failures.Select(CreateFailureRow));
+    }
 
-    private PageTable CreateLoadTable() =>
-        CreateTable(
+    private string[] CreateFailureRow(CommonCauseFailure failure) =>
+        [
+            failure.Name,
+            DescribeEntryPoints(failure.Stops) + (failure.OnlyWrites ? " (writes only)" : ""),
+            DescribeEntryPoints(failure.MayStop),
+            DescribeEntryPoints(failure.Degrades),
+        ];
+
+    private PageTable CreateLoadTable()
+    {
+        var loads = (targetAssessment.Capacity?.Groups ?? []).OrderBy(load => load.Margin ?? decimal.MaxValue);
+        return CreateTable(
             "Load after a failure",
             "The load is known if spof.yml sets a capacity, or an autoscaler has a target.",
             ["Component", "Load today", "Failure", "Load after", "Result"],
-            (targetAssessment.Capacity?.Groups ?? [])
-                .OrderBy(group => group.Margin ?? decimal.MaxValue)
-                .SelectMany(group =>
-                    group
-                        .Losses.Select(loss =>
-                            new[]
-                            {
-                                GetNodeName(group.ComponentId),
-                                FormatPercent(group.Utilisation),
-                                $"one {DisplayText.Describe(loss.Class)}: {loss.Lost} of {group.Instances}",
-                                FormatPercent(loss.Utilisation),
-                                loss.Verdict switch
-                                {
-                                    LoadOutcome.NoneLeft => "none is left",
-                                    LoadOutcome.Unknown => "unknown: " + loss.Reason,
-                                    var verdict => DisplayText.Describe(verdict),
-                                },
-                            }
-                        )
-                        .DefaultIfEmpty([GetNodeName(group.ComponentId), "", "", "", "unknown: " + group.UnknownReason])
-                )
+            loads.SelectMany(CreateLoadRows)
         );
+    }
+
+    private IEnumerable<string[]> CreateLoadRows(ComponentLoad load)
+    {
+        var componentName = GetNodeName(load.ComponentId);
+        if (load.Losses.IsEmpty)
+        {
+            yield return [componentName, "", "", "", "unknown: " + load.UnknownReason];
+        }
+
+        foreach (var afterFailure in load.Losses)
+        {
+            yield return
+            [
+                componentName,
+                FormatPercent(load.Utilisation),
+                $"one {DisplayText.Describe(afterFailure.Class)}: {afterFailure.Lost} of {load.Instances}",
+                FormatPercent(afterFailure.Utilisation),
+                DescribeLoadOutcome(afterFailure),
+            ];
+        }
+    }
+
+    private static string DescribeLoadOutcome(SurvivorLoad afterFailure) =>
+        afterFailure.Verdict switch
+        {
+            LoadOutcome.NoneLeft => "none is left",
+            LoadOutcome.Unknown => "unknown: " + afterFailure.Reason,
+            var outcome => DisplayText.Describe(outcome),
+        };
 
     private IEnumerable<ServiceEstimate> GetWorstEstimates() =>
         targetAssessment.Availability is { } availability ? WorstCaseAvailability.EstimateByService(target, availability) : [];
 
-    private PageTable CreateDowntimeTable() =>
-        CreateTable(
+    private PageTable CreateDowntimeTable()
+    {
+        // Reads and writes of a service share a row if they have the same estimate and the same SLO.
+        var rows =
+            from service in GetWorstEstimates()
+            from estimate in service.Modes
+            group estimate by (service.Name, estimate.Percent, Slo: service.EntryPoint.GetSlo(estimate.Mode)) into estimates
+            select CreateDowntimeRow(estimates.Key.Name, estimates.Key.Slo, [.. estimates]);
+        return CreateTable(
             "Downtime",
             "An estimate for the worst route of each service, from the figures on the Method tab. It excludes bad deployments, operator errors and overload.",
             ["Service", "Downtime a year", "Allowed by the SLO", "Main causes"],
-            from service in GetWorstEstimates()
-            from estimate in service.Modes
-            group estimate by (service.Name, estimate.Percent, Wanted: service.EntryPoint.GetSlo(estimate.Mode)) into same
-            let first = same.First()
-            select new[]
-            {
-                same.Key.Name + (same.Count() > 1 ? "" : $" ({DisplayText.Describe(first.Mode)})"),
-                FormatEstimatedDowntime(first),
-                FormatAllowedDowntime(same.Key.Wanted, first.Percent),
-                string.Join(
-                    ", ",
-                    first.Shares.Take(3).Select(share => $"{GetNodeName(share.NodeId)} {share.Criticality * 100:0}%")
-                ),
-            }
+            rows
         );
+    }
+
+    private string[] CreateDowntimeRow(string serviceName, double? sloPercent, EntryPointAvailability[] estimates)
+    {
+        var estimate = estimates[0];
+        var modeSuffix = estimates.Length > 1 ? "" : $" ({DisplayText.Describe(estimate.Mode)})";
+        var mainCauses = estimate.Shares.Take(3).Select(share => $"{GetNodeName(share.NodeId)} {share.Criticality * 100:0}%");
+        return
+        [
+            serviceName + modeSuffix,
+            FormatEstimatedDowntime(estimate),
+            FormatAllowedDowntime(sloPercent, estimate.Percent),
+            string.Join(", ", mainCauses),
+        ];
+    }
 
     private static string FormatEstimatedDowntime(EntryPointAvailability estimate) =>
         estimate.Percent is { } percent

@@ -19,17 +19,15 @@ public static class CodeQualityReport
             json.WriteString("description", SafeText.MakeSafe(finding.Message, 1000));
             json.WriteString("check_name", finding.RuleId);
             json.WriteString("fingerprint", finding.Fingerprint);
-            json.WriteString(
-                "severity",
-                finding.Level switch
-                {
-                    FindingLevel.Error => finding.Stops.Any(id => criticalEntryPoints.Contains((finding.TargetId, id)))
-                        ? "blocker"
-                        : "critical",
-                    FindingLevel.Warning => "major",
-                    _ => "minor",
-                }
-            );
+            var severity = finding.Level switch
+            {
+                FindingLevel.Error when finding.Stops.Any(id => criticalEntryPoints.Contains((finding.TargetId, id))) =>
+                    "blocker",
+                FindingLevel.Error => "critical",
+                FindingLevel.Warning => "major",
+                _ => "minor",
+            };
+            json.WriteString("severity", severity);
             json.WriteStartObject("location");
             json.WriteString("path", at.Path);
             json.WriteStartObject("lines");

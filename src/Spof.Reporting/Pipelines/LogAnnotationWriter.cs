@@ -16,36 +16,36 @@ public static class LogAnnotationWriter
         {
             var at = run.GetLocation(finding);
             var level = finding.Level == FindingLevel.Note ? "info" : SarifText.FormatSeverity(finding.Level);
-            output.WriteLine(
-                $"{SafeText.MakeSafe(at.Path, 1000)}({at.Line},{at.Column}): {level} {finding.RuleId}: {SafeText.MakeSafe(finding.Message, 1000).Replace('[', '(').Replace(']', ')')} [{system}]"
-            );
+            var path = SafeText.MakeSafe(at.Path, 1000);
+            var message = SafeText.MakeSafe(finding.Message, 1000).Replace('[', '(').Replace(']', ')');
+            output.WriteLine($"{path}({at.Line},{at.Column}): {level} {finding.RuleId}: {message} [{system}]");
         }
     }
 
     /// <summary>Writes errors and warnings as GitHub Actions workflow commands.</summary>
     public static void WriteGitHub(TextWriter output, Assessment assessment, RunContext run)
     {
-        foreach (
-            var same in GetNewFindings(assessment)
-                .Where(f => f.Level >= FindingLevel.Warning)
-                .GroupBy(f => SarifText.FormatSeverity(f.Level))
-        )
+        var findingsBySeverity = GetNewFindings(assessment)
+            .Where(f => f.Level >= FindingLevel.Warning)
+            .GroupBy(f => SarifText.FormatSeverity(f.Level));
+        foreach (var findings in findingsBySeverity)
         {
-            var shown =
-                same.Count() > MaxGitHubAnnotationsPerSeverity
+            // If not all findings fit, the last annotation is used to say how many were left out.
+            var shownCount =
+                findings.Count() > MaxGitHubAnnotationsPerSeverity
                     ? MaxGitHubAnnotationsPerSeverity - 1
                     : MaxGitHubAnnotationsPerSeverity;
-            foreach (var finding in same.Take(shown))
+            foreach (var finding in findings.Take(shownCount))
             {
                 var at = run.GetLocation(finding);
                 output.WriteLine(
-                    $"::{same.Key} file={EscapeProperty(at.Path)},line={at.Line},col={at.Column},title={EscapeProperty(ImpactText.GetTitle(finding))}::{EscapeData(finding.Message)}"
+                    $"::{findings.Key} file={EscapeProperty(at.Path)},line={at.Line},col={at.Column},title={EscapeProperty(ImpactText.GetTitle(finding))}::{EscapeData(finding.Message)}"
                 );
             }
 
-            if (same.Count() > shown)
+            if (findings.Count() > shownCount)
             {
-                output.WriteLine($"::{same.Key}::{same.Count() - shown} more in the summary");
+                output.WriteLine($"::{findings.Key}::{findings.Count() - shownCount} more in the summary");
             }
         }
 

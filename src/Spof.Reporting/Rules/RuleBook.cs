@@ -23,9 +23,10 @@ public static class RuleBook
     {
         var assembly = Assembly.GetExecutingAssembly();
         var pages = ImmutableSortedDictionary.CreateBuilder<string, RulePage>(StringComparer.Ordinal);
-        foreach (
-            var name in assembly.GetManifestResourceNames().Where(n => n.StartsWith(ResourcePrefix, StringComparison.Ordinal))
-        )
+        var resourceNames = assembly
+            .GetManifestResourceNames()
+            .Where(n => n.StartsWith(ResourcePrefix, StringComparison.Ordinal));
+        foreach (var name in resourceNames)
         {
             using var reader = new StreamReader(assembly.GetManifestResourceStream(name)!);
             var id = Path.GetFileNameWithoutExtension(name[ResourcePrefix.Length..]);

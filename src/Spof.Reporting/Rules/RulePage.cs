@@ -31,10 +31,14 @@ public sealed record RulePage(string Id, string Title, string Markdown, Immutabl
     /// <summary>
     /// The first default severity that the page names, such as "warning"; null if the severity depends on the impact.
     /// </summary>
-    public string? DefaultSeverity =>
-        FindProperty("Default severity")?.Split(' ', ';', ',', ':')[0].ToLowerInvariant() is { } word and not "depends"
-            ? word
-            : null;
+    public string? DefaultSeverity
+    {
+        get
+        {
+            var firstWord = FindProperty("Default severity")?.Split(' ', ';', ',', ':')[0].ToLowerInvariant();
+            return firstWord == "depends" ? null : firstWord;
+        }
+    }
 
     /// <summary>True if the IDE offers a code fix.</summary>
     public bool HasCodeFix => FindProperty("Code fix")?.StartsWith("yes", StringComparison.OrdinalIgnoreCase) == true;
@@ -47,6 +51,8 @@ public sealed record RulePage(string Id, string Title, string Markdown, Immutabl
         var sections = ImmutableDictionary.CreateBuilder<string, string>(StringComparer.OrdinalIgnoreCase);
         string? section = null;
         var text = new List<string>();
+
+        // The appended heading marker ends the last section.
         foreach (var line in lines.Append("## "))
         {
             if (!line.StartsWith("## ", StringComparison.Ordinal))

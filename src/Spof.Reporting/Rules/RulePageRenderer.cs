@@ -21,9 +21,9 @@ public sealed class RulePageRenderer(TextWriter output, TerminalStyle screen)
     /// <summary>Writes the page. Prose and tables are wrapped; code and single words are never broken.</summary>
     public void Write(string markdown)
     {
-        foreach (
-            var line in RenderBlocks(Markdig.Markdown.Parse(markdown, Pipeline), Math.Min(screen.Width, MaxWidth), isTight: false)
-        )
+        var document = Markdig.Markdown.Parse(markdown, Pipeline);
+        var lines = RenderBlocks(document, Math.Min(screen.Width, MaxWidth), isTight: false);
+        foreach (var line in lines)
         {
             output.WriteLine(line.TrimEnd());
         }
@@ -32,7 +32,8 @@ public sealed class RulePageRenderer(TextWriter output, TerminalStyle screen)
     private List<string> RenderBlocks(ContainerBlock blocks, int width, bool isTight)
     {
         var lines = new List<string>();
-        foreach (var rendered in blocks.Select(block => RenderBlock(block, width)).Where(rendered => rendered.Count > 0))
+        var nonEmptyBlocks = blocks.Select(block => RenderBlock(block, width)).Where(blockLines => blockLines.Count > 0);
+        foreach (var rendered in nonEmptyBlocks)
         {
             if (lines.Count > 0 && !isTight)
             {

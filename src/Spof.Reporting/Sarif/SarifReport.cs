@@ -4,8 +4,8 @@ using static Spof.Reporting.SarifText;
 namespace Spof.Reporting;
 
 /// <summary>
-/// Writes SARIF 2.1.0 for code scanning: one run, relative URIs, ranked results, fingerprints. Accepted findings are left out,
-/// because code scanning would open them again.
+/// Writes the findings as SARIF 2.1.0 for GitHub code scanning. Accepted findings are left out, because code scanning would
+/// show them as open alerts.
 /// </summary>
 public sealed class SarifReport
 {
@@ -128,7 +128,9 @@ public sealed class SarifReport
         _json.WriteStartArray("tags");
         _json.WriteStringValue("reliability");
         _json.WriteStringValue("spof");
-        _json.WriteStringValue(id is [_, _, _, _, '6' or '7', ..] ? "system" : "code");
+        // SPOF6xxx and SPOF7xxx are the rules about the deployment; all others are about code.
+        var isSystemRule = id is [_, _, _, _, '6' or '7', ..];
+        _json.WriteStringValue(isSystemRule ? "system" : "code");
         _json.WriteEndArray();
         _json.WriteEndObject();
         _json.WriteEndObject();
@@ -138,6 +140,7 @@ public sealed class SarifReport
     {
         _json.WriteStartArray("invocations");
         _json.WriteStartObject();
+        // With these exit codes, the scan ran to completion, whether or not the quality gate passed.
         _json.WriteBoolean("executionSuccessful", _options.ExitCode is 0 or 1 or 4);
         _json.WriteNumber("exitCode", _options.ExitCode);
         _json.WriteStartArray("toolExecutionNotifications");

@@ -11,8 +11,9 @@ internal static class ImpactText
     public static string DescribeRoutes(ServiceImpact service, int maxItems) =>
         service switch
         {
-            { Backends: [_, ..] backends } =>
-                $"{service.Name}: {(service.IsWhole ? "all " : "")}routes to {Phrases.FormatList(backends, maxItems)}",
+            { Backends: [_, ..] backends, IsWhole: true } =>
+                $"{service.Name}: all routes to {Phrases.FormatList(backends, maxItems)}",
+            { Backends: [_, ..] backends } => $"{service.Name}: routes to {Phrases.FormatList(backends, maxItems)}",
             { IsWhole: true } => service.Name,
             _ => $"{service.Name}: {Phrases.FormatList([.. service.Routes, .. service.Jobs], maxItems)}",
         };

@@ -45,16 +45,17 @@ internal sealed class ScanHeadline
             };
 
     /// <summary>Returns the counts of errors and warnings, such as "8 errors, 4 warnings"; empty when there are none.</summary>
-    public string FormatSeverityCounts() =>
-        string.Join(
-            ", ",
-            Findings
-                .GroupBy(f => f.Level)
-                .OrderByDescending(g => g.Key)
-                .Select(g =>
-                    Phrases.FormatCount(g.Count(), SarifText.FormatSeverity(g.Key), SarifText.FormatSeverity(g.Key) + "s")
-                )
-        );
+    public string FormatSeverityCounts()
+    {
+        var findingsBySeverity = Findings.GroupBy(f => f.Level).OrderByDescending(g => g.Key);
+        return string.Join(", ", findingsBySeverity.Select(FormatSeverityCount));
+    }
+
+    private static string FormatSeverityCount(IGrouping<FindingLevel, Finding> findings)
+    {
+        var severity = SarifText.FormatSeverity(findings.Key);
+        return Phrases.FormatCount(findings.Count(), severity, severity + "s");
+    }
 
     /// <summary>
     /// Returns the result in lower case and without a period, such as "12 single points of failure, 1 possible".

@@ -77,15 +77,12 @@ internal sealed class ServiceSummarizer
             d.Kind == DependencyKind.Possible || d is { Kind: DependencyKind.Required, ComponentId: null }
         );
         var listed = clauses.SelectMany(clause => clause.Names).ToHashSet(StringComparer.Ordinal);
-        AddClause(
-            clauses,
-            "unknown: may need",
-            [.. GetNames(possible.Where(d => !required.Contains(d.Name) || d.ComponentId is null)).Except(listed)]
-        );
+        var possibleNames = GetNames(possible.Where(d => !required.Contains(d.Name) || d.ComponentId is null));
+        AddClause(clauses, "unknown: may need", [.. possibleNames.Except(listed)]);
         string[] unknowns = [.. FindUnknowns(service)];
         if (clauses.Count == 0 && unknowns.Length == 0)
         {
-            // This service may be the unknown caller of an unreached component, so it is not reported as redundant.
+            // No caller was found for some components. This service may call one of them, so it is not reported as redundant.
             unknowns =
             [
                 .. _target
@@ -139,24 +136,31 @@ internal sealed class ServiceSummarizer
             route => route.Route.Kind?.IsBackground() == true,
             route => route.Dependencies.Where(d => d.Kind == DependencyKind.Required && IsPossibleSpof(d)).ToArray()
         );
-        var servesRequests = requiredByIsBackground.Contains(false);
-        RouteDependency[][] main = [.. requiredByIsBackground[!servesRequests]];
-        var common = main.Skip(1).Aggregate(main[0].AsEnumerable(), (shared, next) => [.. shared.Intersect(next)]).ToArray();
-        AddClause(clauses, "requires", GetNames(common));
 
-        var partial = main.SelectMany(d => d.Except(common))
-            .CountBy(d => d)
+        // The summary is about the routes that serve requests, or about the jobs if the service has only jobs.
+        var servesRequests = requiredByIsBackground.Contains(false);
+        RouteDependency[][] requiredPerRoute = [.. requiredByIsBackground[!servesRequests]];
+        var requiredByAll = requiredPerRoute
+            .Skip(1)
+            .Aggregate(requiredPerRoute[0].AsEnumerable(), (shared, next) => [.. shared.Intersect(next)])
+            .ToArray();
+        AddClause(clauses, "requires", GetNames(requiredByAll));
+
+        // Group the remaining dependencies by the number of routes that require them, the most widely used first.
+        var routeCountsByDependency = requiredPerRoute.SelectMany(d => d.Except(requiredByAll)).CountBy(d => d);
+        var othersByRouteCount = routeCountsByDependency
             .GroupBy(d => d.Value, d => d.Key)
             .OrderByDescending(d => d.Key)
             .ToArray();
         var noun = servesRequests ? "route" : "job";
-        var count = main.Count(dependencies => dependencies.Length > common.Length);
-        var areAlike = partial is [var only] && only.Key == count;
-        var subject = areAlike ? Phrases.FormatCount(count, noun, noun + "s") : $"some {noun}s";
-        var verb = areAlike && count == 1 ? "requires" : "require";
-        AddClause(clauses, $"{subject} {(common.Length > 0 ? "also" : verb)}", [.. partial.SelectMany(GetNames).Distinct()]);
+        var routeCountWithOthers = requiredPerRoute.Count(dependencies => dependencies.Length > requiredByAll.Length);
+        var haveSameDependencies = othersByRouteCount is [var only] && only.Key == routeCountWithOthers;
+        var subject = haveSameDependencies ? Phrases.FormatCount(routeCountWithOthers, noun, noun + "s") : $"some {noun}s";
+        var verb = haveSameDependencies && routeCountWithOthers == 1 ? "requires" : "require";
+        var predicate = requiredByAll.Length > 0 ? "also" : verb;
+        AddClause(clauses, $"{subject} {predicate}", [.. othersByRouteCount.SelectMany(GetNames).Distinct()]);
 
-        var onlyJobs = requiredByIsBackground[true].SelectMany(d => d).Except(main.SelectMany(d => d));
+        var onlyJobs = requiredByIsBackground[true].SelectMany(d => d).Except(requiredPerRoute.SelectMany(d => d));
         AddClause(clauses, clauses.Count > 0 ? "jobs also" : "jobs require", GetNames(onlyJobs));
         return clauses;
     }
@@ -168,13 +172,13 @@ internal sealed class ServiceSummarizer
     {
         var clauses = new List<SummaryClause>();
         var component = _components[service.Id];
-        if (
-            _findingsByNode[service.Id].Select(f => f.Finding).FirstOrDefault(f => f.Verdict == OutageCertainty.Certain) is
-            { } own
-        )
+        var serviceFinding = _findingsByNode[service.Id]
+            .Select(f => f.Finding)
+            .FirstOrDefault(f => f.Verdict == OutageCertainty.Certain);
+        if (serviceFinding is not null)
         {
             var risk = component.Instances.Min > 1 ? $"requires all {component.Instances.Min} instances" : "runs 1 instance";
-            clauses.Add(new(own.IsAccepted ? risk + " (accepted)" : risk, []));
+            clauses.Add(new(serviceFinding.IsAccepted ? risk + " (accepted)" : risk, []));
         }
         else if (
             component is { Instances.Min: 1, CanFail: true, Kind: not ComponentKind.Scheduler }
@@ -243,7 +247,7 @@ internal sealed class ServiceSummarizer
         || _components[id] is { Kind: ComponentKind.ThirdParty } or { CanFail: true, Instances.Min: null or 1 };
 
     /// <summary>
-    /// Returns the names of the dependencies that are not known to be redundant, in the order of their findings.
+    /// Returns the names of those dependencies that may be single points of failure, in the order of their findings.
     /// </summary>
     private string[] GetNames(IEnumerable<RouteDependency> dependencies) =>
         [

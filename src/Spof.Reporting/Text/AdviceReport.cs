@@ -57,9 +57,8 @@ public sealed class AdviceReport(
                 output.WriteWrapped("caveat    ", change.Caution);
             }
 
-            output.WriteLine(
-                $"{WrappedText.Indent}try       {screen.FormatFaint(SafeText.MakeSafe(commands.FormatFailCommand(GetUniqueNodeName(change), change.Id), 2000))}"
-            );
+            var failCommand = SafeText.MakeSafe(commands.FormatFailCommand(GetUniqueNodeName(change), change.Id), 2000);
+            output.WriteLine($"{WrappedText.Indent}try       {screen.FormatFaint(failCommand)}");
             output.WriteLine();
         }
 
@@ -104,10 +103,9 @@ public sealed class AdviceReport(
         output.WriteWrapped("costs     ", FormatNumber(effect.Cost));
         if (!effect.LeavesPairs.IsEmpty)
         {
-            output.WriteWrapped(
-                "remaining ",
-                $"{Phrases.FormatCount(effect.LeavesPairs.Length, "double failure", "double failures")}: {Phrases.FormatList(effect.LeavesPairs.Select(p => DescribeDoubleFailure(p)), 3)}"
-            );
+            var count = Phrases.FormatCount(effect.LeavesPairs.Length, "double failure", "double failures");
+            var examples = Phrases.FormatList(effect.LeavesPairs.Select(pair => DescribeDoubleFailure(pair)), maxShown: 3);
+            output.WriteWrapped("remaining ", $"{count}: {examples}");
         }
     }
 

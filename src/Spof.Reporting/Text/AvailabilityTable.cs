@@ -9,13 +9,8 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
     public void Write()
     {
         var targets = assessment
-            .System.AnalyzedTargets.Join(
-                assessment.Targets,
-                t => t.Id,
-                a => a.TargetId,
-                (t, a) => (Target: t, Answer: a.Availability)
-            )
-            .Where(t => t.Answer?.EntryPoints.Any(e => e.Percent is not null || e.HighestPercent is not null) == true)
+            .System.AnalyzedTargets.Join(assessment.Targets, t => t.Id, a => a.TargetId, (t, a) => (Target: t, a.Availability))
+            .Where(t => t.Availability?.EntryPoints.Any(e => e.Percent is not null || e.HighestPercent is not null) == true)
             .ToArray();
         foreach (var (target, availability) in targets)
         {
@@ -26,11 +21,11 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
     private void Write(DeploymentTarget target, AvailabilityAssessment availability, bool showsTargetId)
     {
         var isDetailed = detail >= TextDetail.Detailed;
-        output.WriteLine(
-            $"Availability{(showsTargetId ? " in " + SafeText.MakeSafe(target.Id) : "")}, estimated for the worst route of each service (component failures only)"
-        );
+        var targetSuffix = showsTargetId ? " in " + SafeText.MakeSafe(target.Id) : "";
+        output.WriteLine($"Availability{targetSuffix}, estimated for the worst route of each service (component failures only)");
         var rows = WorstCaseAvailability.EstimateByService(target, availability);
-        foreach (var row in rows.Take(isDetailed ? int.MaxValue : MaxServicesShown))
+        var maxRows = isDetailed ? int.MaxValue : MaxServicesShown;
+        foreach (var row in rows.Take(maxRows))
         {
             foreach (var estimate in SelectEstimates(row.Modes, isDetailed))
             {
@@ -54,7 +49,8 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
     )
     {
         var differ = modes.Select(m => (m.Percent, m.LowestPercent, m.HighestPercent)).Distinct().Count() > 1;
-        return (differ && isDetailed ? modes : modes.OrderBy(m => m.Percent ?? 0).Take(1)).Select(m => (m, differ));
+        var selected = differ && isDetailed ? modes : modes.OrderBy(m => m.Percent ?? 0).Take(1);
+        return selected.Select(m => (m, differ));
     }
 
     private void WriteRow(
@@ -121,7 +117,8 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
             return "";
         }
 
-        return $"; SLO {DisplayText.FormatAvailability(slo)}%{(estimatedPercent < slo ? " missed" : "")}";
+        var missedSuffix = estimatedPercent < slo ? " missed" : "";
+        return $"; SLO {DisplayText.FormatAvailability(slo)}%{missedSuffix}";
     }
 
     /// <summary>Returns a name such as "orders-db" or "zone a", or "host of orders" for a domain that no input names.</summary>
@@ -134,7 +131,8 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
             return name;
         }
 
-        return $"{DisplayText.Describe(share.Class)} {(component is null ? "" : "of ")}{name}";
+        var preposition = component is null ? "" : "of ";
+        return $"{DisplayText.Describe(share.Class)} {preposition}{name}";
     }
 
     private void WriteFigures(AvailabilityAssessment availability)

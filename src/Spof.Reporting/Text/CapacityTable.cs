@@ -11,16 +11,17 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
         StringComparer.Ordinal
     );
 
-    /// <summary>Writes the table. <paramref name="includeUnknown"/> adds the groups with an unknown load, and the reasons.</summary>
+    /// <summary>
+    /// Writes the table. With <paramref name="includeUnknown"/>, it also lists the components whose load is unknown, and why.
+    /// </summary>
     public void Write(bool includeUnknown)
     {
         // Groups with no instance left are skipped, because the findings already describe their failure.
         var known = capacity.Groups.Where(g => g.Verdict is not null and not LoadOutcome.NoneLeft).ToArray();
         if (known.Length > 0)
         {
-            output.WriteLine(
-                $"Load on the remaining instances after one failure{(capacity.LoadFactor == 1 ? "" : $", at {FormatUtilization(capacity.LoadFactor)} of the load")}"
-            );
+            var loadFactorSuffix = capacity.LoadFactor == 1 ? "" : $", at {FormatUtilization(capacity.LoadFactor)} of the load";
+            output.WriteLine($"Load on the remaining instances after one failure{loadFactorSuffix}");
             output.WriteLine($"  {"", -NameWidth} {"n", 5} {"before", 7} {"instance", 9} {"host", 6} {"zone", 6} {"spare", 7}");
             foreach (var group in known)
             {
@@ -30,9 +31,10 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
 
         if (includeUnknown)
         {
-            foreach (var same in capacity.Groups.Where(g => g.UnknownReason is not null).GroupBy(g => g.UnknownReason))
+            var groupsByReason = capacity.Groups.Where(g => g.UnknownReason is not null).GroupBy(g => g.UnknownReason);
+            foreach (var groups in groupsByReason)
             {
-                output.WriteWrapped("load unknown  ", $"{string.Join(", ", same.Select(GetGroupName))}: {same.Key}");
+                output.WriteWrapped("load unknown  ", $"{string.Join(", ", groups.Select(GetGroupName))}: {groups.Key}");
             }
         }
 
@@ -45,14 +47,15 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
     private void Write(ComponentLoad group, bool withReasons)
     {
         var name = GetGroupName(group);
-
+        var spareCapacity = group.Margin is { } margin ? FormatSignedPercent(margin) : "";
         output.WriteLine(
             $"  {name, -NameWidth} {group.Instances, 5} {FormatUtilization(group.Utilisation!.Value), 7} {FormatLoadAfterFailure(FailureClass.Instance), 9} "
-                + $"{FormatLoadAfterFailure(FailureClass.Host), 6} {FormatLoadAfterFailure(FailureClass.Zone), 6} {(group.Margin is { } margin ? FormatSignedPercent(margin) : ""), 7}  {DescribeLoadResult(group.Verdict!.Value)}"
+                + $"{FormatLoadAfterFailure(FailureClass.Host), 6} {FormatLoadAfterFailure(FailureClass.Zone), 6} {spareCapacity, 7}  {DescribeLoadResult(group.Verdict!.Value)}"
         );
-        foreach (var loss in withReasons ? group.Losses.Where(l => l.Reason is not null) : [])
+        var explainedFailures = withReasons ? group.Losses.Where(l => l.Reason is not null) : [];
+        foreach (var failure in explainedFailures)
         {
-            output.WriteWrapped("", $"{name}, one {DisplayText.Describe(loss.Class)}: {loss.Reason}");
+            output.WriteWrapped("", $"{name}, one {DisplayText.Describe(failure.Class)}: {failure.Reason}");
         }
 
         string FormatLoadAfterFailure(FailureClass failureClass) =>

@@ -64,9 +64,9 @@ internal sealed class CommonCauseFailureReport(TextWriter output, DeploymentTarg
         {
             if (entryPoints.Count > 0)
             {
-                parts.Add(
-                    $"{verb} {(entryPoints.Count == target.EntryPoints.Length && entryPoints.Count > 1 ? "all entry points" : _services.Describe(entryPoints))}"
-                );
+                var affectsAll = entryPoints.Count == target.EntryPoints.Length && entryPoints.Count > 1;
+                var affected = affectsAll ? "all entry points" : _services.Describe(entryPoints);
+                parts.Add($"{verb} {affected}");
             }
         }
     }

@@ -50,8 +50,11 @@ internal static class DisplayText
     public static string Describe(TargetRole role) => role == TargetRole.Development ? " (development, not analyzed)" : "";
 
     /// <summary>Returns a text such as "replicas: variable 'n' has no default (main.tf:4)".</summary>
-    public static string Describe(UnknownFact unknown) =>
-        $"{unknown.What}: {unknown.Reason}{(unknown.At is { } at ? $" ({at})" : "")}";
+    public static string Describe(UnknownFact unknown)
+    {
+        var location = unknown.At is { } position ? $" ({position})" : "";
+        return $"{unknown.What}: {unknown.Reason}{location}";
+    }
 
     /// <summary>
     /// Returns the address, its caller, why it is unresolved, up to three similar components, and its location.
@@ -59,17 +62,18 @@ internal static class DisplayText
     public static string Describe(UnlinkedEndpoint endpoint)
     {
         var near = endpoint.Candidates.IsEmpty ? "" : $"; similar: {Phrases.FormatList(endpoint.Candidates, 3)}";
-        return $"{endpoint.Text} ({endpoint.From}): {endpoint.Reason}{near}{(endpoint.Evidence.IsEmpty ? "" : $" ({endpoint.Evidence[^1].At})")}";
+        var location = endpoint.Evidence.IsEmpty ? "" : $" ({endpoint.Evidence[^1].At})";
+        return $"{endpoint.Text} ({endpoint.From}): {endpoint.Reason}{near}{location}";
     }
 
     /// <summary>Returns a text such as "11 projects from source, 1 project by --exact".</summary>
     public static string FormatProjectCounts(LoadSummary load) =>
         string.Join(
             ", ",
-            load.ProjectsByLoader.Select(l =>
-                $"{Phrases.FormatCount(l.Value, "project", "projects")} {(l.Key == "source" ? "from source" : "by --" + l.Key)}"
-            )
+            load.ProjectsByLoader.Select(l => $"{Phrases.FormatCount(l.Value, "project", "projects")} {DescribeLoader(l.Key)}")
         );
+
+    private static string DescribeLoader(string loader) => loader == "source" ? "from source" : "by --" + loader;
 
     /// <summary>
     /// Counts the manifests by format, most common first, as in "Kubernetes 12, Compose 1"; empty if there are none.
@@ -85,8 +89,11 @@ internal static class DisplayText
         );
 
     /// <summary>Returns a text such as "by team until 2027-03-31: planned (.spof/risks.yml:1)".</summary>
-    public static string Describe(Acceptance acceptance) =>
-        $"by {acceptance.Owner}{(acceptance.State == AcceptanceState.Accepted ? " until" : ", expired")} {acceptance.Until:yyyy-MM-dd}: {acceptance.Reason} ({acceptance.At})";
+    public static string Describe(Acceptance acceptance)
+    {
+        var datePrefix = acceptance.State == AcceptanceState.Accepted ? " until" : ", expired";
+        return $"by {acceptance.Owner}{datePrefix} {acceptance.Until:yyyy-MM-dd}: {acceptance.Reason} ({acceptance.At})";
+    }
 
     /// <summary>
     /// Returns a text such as "elsewhere, as checkov:CKV_AWS_157 (main.tf:12); this does not accept the finding".
@@ -105,8 +112,8 @@ internal static class DisplayText
         };
 
     /// <summary>
-    /// Returns the command that accepts a finding. A plain scan does not reproduce the findings of a merge or of a change, so
-    /// their command names the result file.
+    /// Returns the command that accepts a finding. By default, that command scans again to look up the finding. A plain scan does
+    /// not reproduce findings from a merge or from a comparison with a baseline, so for those the command reads the result file.
     /// </summary>
     public static string FormatAcceptCommand(Finding finding, SystemModel system)
     {

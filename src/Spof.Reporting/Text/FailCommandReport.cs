@@ -187,14 +187,17 @@ public sealed class FailCommandReport(
             select $"{GetName(step.ComponentId)} {verb} {GetName(step.CauseComponentId!)}{GetOwner(step.ComponentId)}"
         );
 
-    private void WriteUnresolvedCalls() =>
-        WriteSection(
-            "Unresolved addresses that may lead to it",
-            result
-                .UnknownEntryPoints.SelectMany(open => open.Calls)
-                .Distinct()
-                .Select(call => $"{call.Text} in {GetName(call.FromId)}: {call.Reason}{(call.At is { } at ? $" ({at})" : "")}")
-        );
+    private void WriteUnresolvedCalls()
+    {
+        var calls = result.UnknownEntryPoints.SelectMany(entryPoint => entryPoint.Calls).Distinct();
+        WriteSection("Unresolved addresses that may lead to it", calls.Select(DescribeUnresolvedCall));
+    }
+
+    private string DescribeUnresolvedCall(UnresolvedCall call)
+    {
+        var location = call.At is { } position ? $" ({position})" : "";
+        return $"{call.Text} in {GetName(call.FromId)}: {call.Reason}{location}";
+    }
 
     private void WriteRemainingInstances() =>
         WriteSection("Remaining instances", result.PartialFailures.Select(DescribeRemaining));
@@ -232,12 +235,14 @@ public sealed class FailCommandReport(
 
     private string DescribeFailedNode(string id)
     {
-        if (result.PartialFailures.FirstOrDefault(p => p.ComponentId == id) is not { } part)
+        var partialFailure = result.PartialFailures.FirstOrDefault(p => p.ComponentId == id);
+        if (partialFailure is null)
         {
             return GetName(id);
         }
 
-        return $"{part.FailedInstanceCount} of {(part.Instances.IsUnknown ? "the" : part.Instances)} instances of {GetName(id)}";
+        var total = partialFailure.Instances.IsUnknown ? "the" : partialFailure.Instances.ToString();
+        return $"{partialFailure.FailedInstanceCount} of {total} instances of {GetName(id)}";
     }
 
     private string GetOwner(string id) =>

@@ -81,8 +81,10 @@ internal sealed class FindingList
         var kind = DescribeKind(finding);
         var path = finding.PrimaryEvidence is { } place ? SafeText.MakeSafe(place.At.ToString(), 2000) : "";
         var padding = new string(' ', Math.Max(0, nameWidth - name.Length));
+        // The text between the name and the path, from most to least detailed: the aligned kind, the kind, or only a gap.
         string[] middles = [$"{padding}  {kind.PadRight(kindWidth)}  ", $"  {kind}  ", "  "];
-        if (middles.FirstOrDefault(middle => 2 + name.Length + middle.Length + path.Length <= _screen.Width) is { } fitting)
+        var fitting = middles.FirstOrDefault(middle => 2 + name.Length + middle.Length + path.Length <= _screen.Width);
+        if (fitting is not null)
         {
             return [$"{mark} {_screen.FormatBold(name)}{fitting}{_screen.FormatFaint(path)}".TrimEnd()];
         }

@@ -47,13 +47,7 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
         }
 
         var ownership = new OwnershipResolver(assessment.System);
-        WriteSection(
-            "Evidence",
-            finding.Chain.Select(e =>
-                $"{DisplayText.Describe(e.Layer), -8} {e.At}  {e.Text}{(e.How == EvidenceCertainty.Declared ? "" : $"  ({DisplayText.Describe(e.How)})")}{DisplayText.FormatOwnerSuffix(ownership.FindByPosition(e.At))}"
-            ),
-            wraps: false
-        );
+        WriteSection("Evidence", finding.Chain.Select(evidence => DescribeEvidence(evidence, ownership)), wraps: false);
         WriteSection("Unknown", finding.Unknowns.Select(DisplayText.Describe));
         WriteSection("Fix", [finding.Fix]);
         WriteSection(
@@ -69,6 +63,13 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
         WriteSection("How to accept", DescribeAcceptance(), wraps: false);
         output.WriteLine();
         output.WriteLine($"More: spof explain {finding.RuleId}");
+    }
+
+    private static string DescribeEvidence(Evidence evidence, OwnershipResolver ownership)
+    {
+        var certainty = evidence.How == EvidenceCertainty.Declared ? "" : $"  ({DisplayText.Describe(evidence.How)})";
+        var owner = DisplayText.FormatOwnerSuffix(ownership.FindByPosition(evidence.At));
+        return $"{DisplayText.Describe(evidence.Layer), -8} {evidence.At}  {evidence.Text}{certainty}{owner}";
     }
 
     private void WriteOtherServices(ServiceMap services)

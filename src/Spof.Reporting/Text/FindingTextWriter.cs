@@ -27,11 +27,11 @@ internal sealed class FindingTextWriter(TextWriter output, Assessment assessment
     {
         var component = _components.GetValueOrDefault((finding.TargetId, finding.NodeId));
         var kind = DescribeKind(finding, component);
-        var head =
-            $"{DisplayText.Describe(finding.Level), -5}  {SafeText.MakeSafe(finding.NodeName)}{(kind.Length > 0 ? $"  ({kind})" : "")}{FormatTargetSuffix(finding)}";
-        output.WriteLine(
-            head + new string(' ', Math.Max(2, HeadingWidth - head.Length - finding.RuleId.Length)) + finding.RuleId
-        );
+        var kindSuffix = kind.Length > 0 ? $"  ({kind})" : "";
+        var heading =
+            $"{DisplayText.Describe(finding.Level), -5}  {SafeText.MakeSafe(finding.NodeName)}{kindSuffix}{FormatTargetSuffix(finding)}";
+        var padding = new string(' ', Math.Max(2, HeadingWidth - heading.Length - finding.RuleId.Length));
+        output.WriteLine(heading + padding + finding.RuleId);
         output.WriteWrapped("", finding.Message);
         if (finding is { IsAboutFailure: true, Services: [_, _, ..] or [{ IsWhole: false }] })
         {

@@ -26,6 +26,7 @@ internal sealed class FixEffectDescriber(Assessment assessment)
         var savings = words.DescribeSavings(advice.Effect, 1);
         string[] others = [.. advice.Effect.Removes.Where(r => r != finding.NodeId).Select(words.GetName)];
         var also = others.Length > 0 ? $"; also resolves {Phrases.FormatList(others)}" : "";
-        return $"{(savings.Length > 0 ? savings : "an outage")} ({id}){also}";
+        var saved = savings.Length > 0 ? savings : "an outage";
+        return $"{saved} ({id}){also}";
     }
 }

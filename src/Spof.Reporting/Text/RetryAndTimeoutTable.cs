@@ -9,7 +9,10 @@ internal sealed class RetryAndTimeoutTable(TextWriter output, Assessment assessm
     private const int CallsWidth = 24;
     private const int TimeoutsWidth = 14;
 
-    /// <summary>Writes the services that have a problem or, with <paramref name="includeHealthy"/>, all that have any data.</summary>
+    /// <summary>
+    /// Writes the services that have a retry or timeout problem. With <paramref name="includeHealthy"/>, it also writes every
+    /// other service for which a timeout or repeated call was found.
+    /// </summary>
     public void Write(bool includeHealthy)
     {
         var isFirst = true;

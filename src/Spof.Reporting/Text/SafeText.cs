@@ -15,7 +15,8 @@ public static partial class SafeText
         if (text.Length > maxLength)
         {
             // Do not split a surrogate pair.
-            cut = text[..(maxLength - (char.IsHighSurrogate(text[maxLength - 2]) ? 2 : 1))] + "…";
+            var omittedForEllipsis = char.IsHighSurrogate(text[maxLength - 2]) ? 2 : 1;
+            cut = text[..(maxLength - omittedForEllipsis)] + "…";
         }
 
         if (cut.Contains("##", StringComparison.Ordinal) || cut.Contains("::", StringComparison.Ordinal))

@@ -29,7 +29,7 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, Fo
         string Describe(int most) => $"Analyzed: {Phrases.FormatList(sources, most)}, {size}";
     }
 
-    /// <summary>Returns one sentence for each gap in the result, the most important first.</summary>
+    /// <summary>Returns one sentence for each thing that the scan could not read or resolve, the most important first.</summary>
     public string[] GetGaps() =>
         [
             .. DescribeUnreadRepositories(),
@@ -59,7 +59,8 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, Fo
             );
         }
 
-        if (_system.Variants.FirstOrDefault(v => !v.Differences.IsEmpty) is { Differences: [var first, .. var more] } variant)
+        var variant = _system.Variants.FirstOrDefault(v => !v.Differences.IsEmpty);
+        if (variant is { Differences: [var first, .. var more] })
         {
             var rest = more.IsEmpty
                 ? ""
@@ -90,7 +91,8 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, Fo
                 .Select(e => e.At.Path)
                 .Distinct(),
         ];
-        var source = (files is [var only] ? only : GetCommonFolder(files)) switch
+        var manifestPath = files is [var only] ? only : GetCommonFolder(files);
+        var source = manifestPath switch
         {
             "" => target.Kind.ToString(),
             "templates" => "Helm chart",
@@ -150,7 +152,8 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, Fo
     private IEnumerable<string> DescribeUnreadDeployments()
     {
         var scope = _system.HasProductionDeployment ? "" : ", which deploys this system";
-        foreach (var format in _system.Gaps.Where(g => g.Deploys is not null).GroupBy(g => g.Deploys!))
+        var gapsByFormat = _system.Gaps.Where(g => g.Deploys is not null).GroupBy(g => g.Deploys!);
+        foreach (var format in gapsByFormat)
         {
             var reason = format.Any(g => g.Subject == GapSubject.Rendering) ? "Incomplete" : "Not read";
             yield return FormatListToFit([.. format.Select(g => g.At.Path).Distinct()], list =>

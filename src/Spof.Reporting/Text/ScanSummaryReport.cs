@@ -32,12 +32,8 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
         var serviceLines = services.Format(Math.Max(1, room - 1));
 
         List<string>[] blocks = [header, serviceLines, findingLines, footer];
-        output.WriteLine(
-            string.Join(
-                output.NewLine + output.NewLine,
-                blocks.Where(b => b.Count > 0).Select(b => string.Join(output.NewLine, b))
-            )
-        );
+        var blockTexts = blocks.Where(block => block.Count > 0).Select(block => string.Join(output.NewLine, block));
+        output.WriteLine(string.Join(output.NewLine + output.NewLine, blockTexts));
     }
 
     private List<string> FormatHeader(int serviceCount)
@@ -46,18 +42,13 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
         var lines = header.FormatTitle(serviceCount);
         var titleLines = lines.Count;
 
-        // A setting in spof.yml that has no effect changes the result, so it comes before the gaps.
-        var remarks = assessment
-            .System.Remarks.Select(remark => $"{(remark.IsError ? "! " : "")}{remark.At}: {remark.Text}")
-            .ToArray();
+        // Remarks about ignored settings in spof.yml come before the gaps, because the result differs from what the user intended.
+        var remarks = assessment.System.Remarks.Select(DescribeRemark).ToArray();
         var shownRemarks = AddSentencesThatFit(lines, remarks);
         if (shownRemarks < remarks.Length)
         {
-            lines.AddRange(
-                Wrap(
-                    $"{Phrases.FormatCount(remarks.Length - shownRemarks, "more remark", "more remarks")}: {commands.FormatScanCommand("-v", "normal")}"
-                )
-            );
+            var omitted = Phrases.FormatCount(remarks.Length - shownRemarks, "more remark", "more remarks");
+            lines.AddRange(Wrap($"{omitted}: {commands.FormatScanCommand("-v", "normal")}"));
         }
 
         var gaps = header.GetGaps();
@@ -73,13 +64,24 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
         return lines;
     }
 
+    private static string DescribeRemark(SettingRemark remark)
+    {
+        var marker = remark.IsError ? "! " : "";
+        return $"{marker}{remark.At}: {remark.Text}";
+    }
+
     /// <summary>Adds at least one sentence, and more up to <see cref="MaxGapLines"/> lines. Returns the number added.</summary>
     private int AddSentencesThatFit(List<string> lines, string[] sentences)
     {
         var limit = lines.Count + MaxGapLines;
         var count = 0;
-        foreach (var wrapped in sentences.Select(Wrap).TakeWhile(wrapped => count == 0 || lines.Count + wrapped.Count <= limit))
+        foreach (var sentence in sentences)
         {
+            var wrapped = Wrap(sentence);
+            if (count > 0 && lines.Count + wrapped.Count > limit)
+            {
+                break;
+            }
             lines.AddRange(wrapped);
             count++;
         }
@@ -101,17 +103,16 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
             lines.AddRange(WrappedText.Wrap("Fix first: ", fix.ToString(), screen.Width));
         }
 
-        var first = findings.FirstOrDefault(f => f.NodeId == fix?.Advice.NodeId)
-            ?? findings.FirstOrDefault(f => f.Class <= FailureClass.ThirdParty);
-        string[] next = [.. GetNextCommands(first ?? findings.FirstOrDefault())];
-        if (next.Length > 0)
+        var topFinding = findings.FirstOrDefault(f => f.NodeId == fix?.Advice.NodeId)
+            ?? findings.FirstOrDefault(f => f.Class <= FailureClass.ThirdParty)
+            ?? findings.FirstOrDefault();
+        string[] nextCommands = [.. GetNextCommands(topFinding)];
+        if (nextCommands.Length > 0)
         {
-            lines.Add(
-                SafeText.MakeSafe(
-                    Phrases.FormatToFit(screen.Width, next.Length, most => "Next: " + string.Join(" · ", next.Take(most))),
-                    2000
-                )
+            var line = Phrases.FormatToFit(screen.Width, nextCommands.Length, count =>
+                "Next: " + string.Join(" · ", nextCommands.Take(count))
             );
+            lines.Add(SafeText.MakeSafe(line, 2000));
         }
 
         return lines;

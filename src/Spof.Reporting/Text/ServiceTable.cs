@@ -69,12 +69,8 @@ internal sealed class ServiceTable
 
         if (count < _rows.Length)
         {
-            lines.Add(
-                SafeText.MakeSafe(
-                    $"  {Phrases.FormatCount(_rows.Length - count, "more service", "more services")}: {_commands.FormatRoutesCommand()}",
-                    2000
-                )
-            );
+            var omitted = Phrases.FormatCount(_rows.Length - count, "more service", "more services");
+            lines.Add(SafeText.MakeSafe($"  {omitted}: {_commands.FormatRoutesCommand()}", 2000));
         }
 
         return lines;

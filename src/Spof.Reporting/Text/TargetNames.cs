@@ -9,14 +9,14 @@ internal sealed class TargetNames
     {
         string[] ids = [.. system.AnalyzedTargets.Select(t => t.Id).Distinct()];
         HasMultipleTargets = ids.Length > 1;
-        _names = ids.ToDictionary(
-            id => id,
-            id =>
-                ids.Count(other => NodeNameResolver.GetLastSegment(other) == NodeNameResolver.GetLastSegment(id)) == 1
-                    ? NodeNameResolver.GetLastSegment(id)
-                    : id,
-            StringComparer.Ordinal
-        );
+        _names = ids.ToDictionary(id => id, ShortenIfUnique, StringComparer.Ordinal);
+
+        string ShortenIfUnique(string id)
+        {
+            var lastSegment = NodeNameResolver.GetLastSegment(id);
+            var isUnique = ids.Count(other => NodeNameResolver.GetLastSegment(other) == lastSegment) == 1;
+            return isUnique ? lastSegment : id;
+        }
     }
 
     public bool HasMultipleTargets { get; }

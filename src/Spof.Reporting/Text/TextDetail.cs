@@ -3,7 +3,7 @@ namespace Spof.Reporting;
 /// <summary>Specifies the verbosity of a text report.</summary>
 public enum TextDetail
 {
-    /// <summary>The one-screen summary, but only if there are open errors or warnings.</summary>
+    /// <summary>The one-screen summary, but only if there are errors or warnings that are not accepted risks.</summary>
     Quiet,
 
     /// <summary>The one-screen summary, with a brief entry for each finding.</summary>

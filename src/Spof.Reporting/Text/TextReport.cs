@@ -33,7 +33,8 @@ public sealed class TextReport(
         var isDetailed = detail >= TextDetail.Detailed;
         WriteSummary();
         var text = new FindingTextWriter(output, assessment, _commands);
-        foreach (var finding in open.Where(f => f.Level >= (isDetailed ? FindingLevel.Note : FindingLevel.Warning)))
+        var minimumSeverity = isDetailed ? FindingLevel.Note : FindingLevel.Warning;
+        foreach (var finding in open.Where(f => f.Level >= minimumSeverity))
         {
             text.Write(finding);
         }
@@ -93,7 +94,8 @@ public sealed class TextReport(
     }
 
     /// <summary>
-    /// Returns true for a single point of failure, including an instance whose loss overloads the rest, but no domain.
+    /// Returns true if the finding reports a component as a single point of failure. This includes an instance whose failure
+    /// overloads the remaining ones. Findings about a host, zone or region do not count.
     /// </summary>
     private static bool IsSinglePoint(Finding finding) =>
         finding.RuleId is "SPOF7001" or "SPOF7006"
@@ -117,14 +119,15 @@ public sealed class TextReport(
         }
     }
 
-    /// <summary>Writes the settings that have no effect. They are always shown, because they change the result.</summary>
+    /// <summary>
+    /// Writes the settings that were ignored. They are always shown, because the result may not be what the user intended.
+    /// </summary>
     private void WriteRemarks()
     {
         foreach (var remark in _system.Remarks)
         {
-            output.WriteLine(
-                $"{(remark.IsError ? "WARN" : "NOTE"), -5}  {SafeText.MakeSafe(remark.At.ToString())}  {SafeText.MakeSafe(remark.Text, 500)}"
-            );
+            var severity = remark.IsError ? "WARN" : "NOTE";
+            output.WriteLine($"{severity, -5}  {SafeText.MakeSafe(remark.At.ToString())}  {SafeText.MakeSafe(remark.Text, 500)}");
         }
 
         if (!_system.Remarks.IsEmpty)
@@ -194,9 +197,10 @@ public sealed class TextReport(
 
         var load = LoadSummary.FromProjects(_system.Projects);
         var reasons = load.SourceFallbacksByReason.Select(r => $"{r.Value} because {r.Key}").ToArray();
+        var reasonsSuffix = reasons.Length == 0 ? "" : $" ({string.Join(", ", reasons)})";
         output.WriteWrapped(
             "C#          ",
-            $"{DisplayText.FormatProjectCounts(load)}{(reasons.Length == 0 ? "" : $" ({string.Join(", ", reasons)})")}, "
+            $"{DisplayText.FormatProjectCounts(load)}{reasonsSuffix}, "
                 + $"{Phrases.FormatCount(load.Files, "file", "files")}; {Phrases.FormatCount(load.Calls, "call", "calls")} that may be remote: {load.CallsBound} bound, "
                 + $"{load.CallsMatchedByName} matched by name, {load.Calls - load.CallsBound - load.CallsMatchedByName} unresolved; "
                 + $"{_system.Coverage.EndpointsResolved} of {Phrases.FormatCount(_system.Coverage.Endpoints, "endpoint", "endpoints")} resolved; "

@@ -48,7 +48,8 @@ internal static class McpScanResultFilter
 
     private static void KeepMembers(JsonObject members, string[] names)
     {
-        foreach (var name in members.Select(member => member.Key).Except(names).ToArray())
+        var namesToRemove = members.Select(member => member.Key).Except(names).ToArray();
+        foreach (var name in namesToRemove)
         {
             members.Remove(name);
         }

@@ -30,19 +30,23 @@ internal sealed record McpToolDefinition(string Name, string Description, string
     /// <summary>Selects the structured content from the command's JSON. The default keeps all of it.</summary>
     public Func<JsonObject, JsonObject> SelectContent { get; init; } = document => document;
 
-    public JsonElement InputSchema =>
-        JsonElement.Parse(
-            new JsonObject
+    public JsonElement InputSchema
+    {
+        get
+        {
+            var properties = Inputs
+                .Append(CursorParameter)
+                .Select(input => KeyValuePair.Create<string, JsonNode?>(input.Name, CreateSchema(input)));
+            var requiredNames = Inputs.Where(input => input.IsRequired).Select(input => (JsonNode)input.Name);
+            var schema = new JsonObject
             {
                 ["type"] = "object",
-                ["properties"] = new JsonObject(
-                    Inputs
-                        .Append(CursorParameter)
-                        .Select(input => KeyValuePair.Create<string, JsonNode?>(input.Name, CreateSchema(input)))
-                ),
-                ["required"] = new JsonArray([.. Inputs.Where(input => input.IsRequired).Select(input => (JsonNode)input.Name)]),
-            }.ToJsonString()
-        );
+                ["properties"] = new JsonObject(properties),
+                ["required"] = new JsonArray([.. requiredNames]),
+            };
+            return JsonElement.Parse(schema.ToJsonString());
+        }
+    }
 
     private static JsonObject CreateSchema(McpToolParameter input)
     {
@@ -150,8 +154,9 @@ internal sealed class McpToolRunner(string path)
                 : [value.ToString()];
         }
 
-        // The command-line parser would treat such a value as an option or as a response file.
-        if (tool.Inputs.SelectMany(GetValues).Any(value => value is [] or ['-' or '@', ..]))
+        // The command-line parser would treat a value that starts with '-' as an option, and one with '@' as a response file.
+        var hasUnsafeValue = tool.Inputs.SelectMany(GetValues).Any(value => value is [] or ['-' or '@', ..]);
+        if (hasUnsafeValue)
         {
             return ("A value must not be empty or start with '-' or '@'.", null, true);
         }
@@ -182,7 +187,8 @@ internal sealed class McpToolRunner(string path)
         using var json = new StringWriter();
         using var errors = new StringWriter();
         var arguments = BuildArguments(tool.Inputs.Where(input => input.Option != FormatOption));
-        if (IsError(await CommandLine.RunAsync([.. arguments, FormatOption, "json"], json, errors, cancellationToken)))
+        var jsonExitCode = await CommandLine.RunAsync([.. arguments, FormatOption, "json"], json, errors, cancellationToken);
+        if (IsError(jsonExitCode))
         {
             return (errors.ToString(), null, true);
         }

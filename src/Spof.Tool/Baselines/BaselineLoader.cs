@@ -72,13 +72,13 @@ internal sealed class BaselineLoader(
         try
         {
             var request = createScanRequest(copy.Root);
-            return Directory.Exists(request.Folder)
-                ? new(
-                    BaselineBuilder.Build(await ScanPipeline.RunAsync(request, null, cancellationToken)),
-                    copy.Commit,
-                    request.Settings
-                )
-                : new(Baseline.Empty);
+            if (!Directory.Exists(request.Folder))
+            {
+                return new(Baseline.Empty);
+            }
+
+            var assessment = await ScanPipeline.RunAsync(request, null, cancellationToken);
+            return new(BaselineBuilder.Build(assessment), copy.Commit, request.Settings);
         }
         catch (Exception problem) when (problem is UserError or SettingsException)
         {

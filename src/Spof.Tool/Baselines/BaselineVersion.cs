@@ -11,8 +11,8 @@ namespace Spof.Tool.Baselines;
 internal sealed record BaselineVersion(Baseline Baseline, string? Commit = null, SpofSettings? Settings = null)
 {
     /// <summary>
-    /// Compares the working tree with this version. For a commit, it also finds what a change of <c>spof.yml</c> hides, and moves
-    /// each new finding to the changed line.
+    /// Compares the working tree with this version. If this version is a commit, it also finds the findings that an edit of
+    /// <c>spof.yml</c> hides, and reports each new finding at the nearest edited line.
     /// </summary>
     /// <param name="now">The result of <paramref name="request"/>.</param>
     /// <param name="request">The scan of the working tree.</param>
@@ -36,10 +36,11 @@ internal sealed record BaselineVersion(Baseline Baseline, string? Commit = null,
 
     private static IEnumerable<string> DescribeRelaxedGateSettings(SpofSettings before, SpofSettings now)
     {
-        var (earlierLevel, level) = (before.FailOnSeverity ?? FindingLevel.Error, now.FailOnSeverity ?? FindingLevel.Error);
-        if (earlierLevel != FindingLevel.None && (level == FindingLevel.None || level > earlierLevel))
+        var earlierSeverity = before.FailOnSeverity ?? FindingLevel.Error;
+        var severity = now.FailOnSeverity ?? FindingLevel.Error;
+        if (earlierSeverity != FindingLevel.None && (severity == FindingLevel.None || severity > earlierSeverity))
         {
-            yield return $"gate.failOn from {earlierLevel.ToString().ToLowerInvariant()} to {level.ToString().ToLowerInvariant()}";
+            yield return $"gate.failOn from {earlierSeverity.ToString().ToLowerInvariant()} to {severity.ToString().ToLowerInvariant()}";
         }
 
         if (now.MinimumCoverage < before.MinimumCoverage)
@@ -84,9 +85,7 @@ internal sealed record BaselineVersion(Baseline Baseline, string? Commit = null,
             );
         }
 
-        return compared with
-        {
-            Changes = compared.Changes! with { RelaxedSettings = [.. relaxed] },
-        };
+        var changes = compared.Changes! with { RelaxedSettings = [.. relaxed] };
+        return compared with { Changes = changes };
     }
 }

@@ -17,7 +17,7 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
     private const int MaxDistance = 15;
 
     /// <summary>
-    /// The maximum number of files to compare. Each takes two Git processes, and hosts show far fewer annotations.
+    /// The maximum number of files to compare. Each takes two Git processes, and Git hosts show far fewer annotations.
     /// </summary>
     private const int MaxFiles = 200;
 
@@ -39,14 +39,9 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
                 f => FindChangedLine(f.Chain.Prepend(f.PrimaryEvidence)) ?? FindChangedLine(GetCallEvidence(f)),
                 StringComparer.Ordinal
             );
-        return compared with
-        {
-            Findings = [.. compared.Findings.Select(Move)],
-            Changes = compared.Changes with
-            {
-                Findings = [.. compared.Changes.Findings.Select(c => c with { Now = c.Now is null ? null : Move(c.Now) })],
-            },
-        };
+        var movedChanges = compared.Changes.Findings.Select(c => c with { Now = c.Now is null ? null : Move(c.Now) });
+        var changes = compared.Changes with { Findings = [.. movedChanges] };
+        return compared with { Findings = [.. compared.Findings.Select(Move)], Changes = changes };
 
         // A finding's evidence shows only one caller, but the change may have added a different one.
         IEnumerable<Evidence> GetCallEvidence(Finding finding) =>
@@ -57,7 +52,7 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
     }
 
     /// <summary>
-    /// Adds the changed files that deploy something and are not read completely. Their effect is not in the result.
+    /// Records the edited deployment files that the scan could not read completely. The result does not show what those edits do.
     /// </summary>
     public Assessment AddUnreadEdits(Assessment compared)
     {
@@ -65,10 +60,8 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
             .System.Gaps.Where(g => g is { Kind: GapKind.Unread, Deploys: not null })
             .Select(g => g.At.Path)
             .Distinct();
-        return compared with
-        {
-            Changes = compared.Changes! with { UnreadEdits = [.. unread.Where(path => GetHunks(path).Length > 0)] },
-        };
+        var changes = compared.Changes! with { UnreadEdits = [.. unread.Where(path => GetHunks(path).Length > 0)] };
+        return compared with { Changes = changes };
     }
 
     [GeneratedRegex(@"^@@ \S+ \+(?<first>\d+)(,(?<count>\d+))? @@", RegexOptions.Multiline)]
@@ -82,7 +75,10 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
         return (first, first + Math.Max(count, 1) - 1);
     }
 
-    /// <summary>Compares copies outside the repository, so that none of its filters or diff drivers runs.</summary>
+    /// <summary>
+    /// Returns the Git diff of two texts. It compares temporary copies outside the repository, so that Git does not run the
+    /// filters or diff drivers that the repository configures.
+    /// </summary>
     private static string CompareTexts(string before, string now)
     {
         using var folder = new ScratchFolder("spof-diff-");

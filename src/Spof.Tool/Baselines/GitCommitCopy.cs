@@ -15,6 +15,8 @@ internal sealed class GitCommitCopy : IDisposable
     /// <summary>The maximum size of a copied Git-ignored file, in bytes. No parser accepts a larger file.</summary>
     private const int MaxIgnoredFileSize = 10 * 1024 * 1024;
 
+    /// <summary>The file mode with which Git marks a symbolic link in a tree.</summary>
+    private const string SymbolicLinkMode = "120000";
     private readonly ScratchFolder _temporary = new("spof-base-");
     private readonly List<(string Path, string Target)> _links = [];
     private readonly CancellationToken _cancellationToken;
@@ -119,7 +121,9 @@ internal sealed class GitCommitCopy : IDisposable
             );
         using var objects = Start(repository, "cat-file", "--batch");
         using var input = objects.StandardInput;
-        foreach (var entry in entries.Split('\0').Select(line => line.Split('\t', 2)))
+        // Each entry has the form "<mode> <type> <object id>\t<path>". The type "commit" marks a submodule.
+        var splitEntries = entries.Split('\0').Select(line => line.Split('\t', 2));
+        foreach (var entry in splitEntries)
         {
             if (
                 entry is not [var head, var relative]
@@ -143,7 +147,7 @@ internal sealed class GitCommitCopy : IDisposable
 
             var content = ReadObject(objects, name)
                 ?? throw new UserError($"The clone does not contain '{relative}' of {commit}. Clone without a filter.");
-            if (mode == "120000")
+            if (mode == SymbolicLinkMode)
             {
                 _links.Add((path, Encoding.UTF8.GetString(content)));
             }

@@ -46,13 +46,14 @@ internal static class AdviseCommand
                 }
                 else
                 {
-                    new AdviceReport(
+                    var report = new AdviceReport(
                         stdout,
                         target,
                         priceList.Unit,
                         source.GetFollowUpCommands(parsed),
                         source.Output.GetTerminalStyle(parsed)
-                    ).Write(advice, parsed.GetValue(top), plan);
+                    );
+                    report.Write(advice, parsed.GetValue(top), plan);
                 }
             }
 

@@ -69,14 +69,18 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
                 targetName is null ? t.Role == TargetRole.Judged : t.Id == targetName || t.Name == targetName
             )
             .ToArray();
-        return
-            NothingToAnalyzeException.FindReasonDeploymentCannotBeAnalyzed(assessment.System, selectedTargets, projectFileName)
-                is { } reason
-            ? throw new NothingToAnalyzeException(reason)
-            : assessment;
+        var reason = NothingToAnalyzeException.FindReasonDeploymentCannotBeAnalyzed(
+            assessment.System,
+            selectedTargets,
+            projectFileName
+        );
+        return reason is null ? assessment : throw new NothingToAnalyzeException(reason);
     }
 
-    /// <summary>Runs a complete default scan, for a command that removes the entries that the scan does not find.</summary>
+    /// <summary>
+    /// Runs a complete scan with the default options. Pruning commands use it: they delete the baseline or risk entries of
+    /// findings that the scan does not report, so a partial scan would delete entries that are still needed.
+    /// </summary>
     /// <exception cref="UserError">An option or an unread input could cause a finding to be missing.</exception>
     public async Task<Assessment> LoadCompleteAsync(ParseResult parsed, TextWriter stderr, CancellationToken cancellationToken)
     {
@@ -99,11 +103,11 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
         }
 
         var assessment = await LoadAsync(parsed, stderr, cancellationToken);
-        if (
+        var mayMissFindings =
             assessment.Basis == AssessmentBasis.TooLittle
             || assessment.System.Inputs.IsEmpty
-            || assessment.System.Gaps.Any(g => g.IsError)
-        )
+            || assessment.System.Gaps.Any(g => g.IsError);
+        if (mayMissFindings)
         {
             throw new UserError(
                 $"Nothing was removed, because some inputs are invalid or were not read. Run: {GetFollowUpCommands(parsed).FormatDoctorCommand()}"
@@ -129,9 +133,7 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
 
         using var progress = new ProgressLine(stderr, enabled: !Scan.IsSilent(parsed));
         var request = CreateScanRequest(parsed);
-        return (
-            await Scanning.ScanPipeline.RunAsync(request, progress, cancellationToken),
-            Path.GetFileName(request.ProjectFile)
-        );
+        var assessment = await Scanning.ScanPipeline.RunAsync(request, progress, cancellationToken);
+        return (assessment, Path.GetFileName(request.ProjectFile));
     }
 }

@@ -9,9 +9,16 @@ namespace Spof.Tool.Commands;
 /// <summary>Defines <c>spof baseline</c>, which records the current findings so that only new ones fail the gate.</summary>
 internal static class BaselineCommand
 {
-    public static Command Create(TextWriter stdout, TextWriter stderr)
+    public static Command Create(TextWriter stdout, TextWriter stderr) =>
+        new("baseline", "Record the current findings, so only new ones fail the gate")
+        {
+            DefineCreateCommand(stdout, stderr),
+            DefinePruneCommand(stdout, stderr),
+        };
+
+    private static Command DefineCreateCommand(TextWriter stdout, TextWriter stderr)
     {
-        var (createSource, pruneSource) = (new AssessmentSource(), new AssessmentSource());
+        var createSource = new AssessmentSource();
         var create = new Command(
             "create",
             $"Write the current findings to {BaselineLoader.DefaultBaselineFile}, or to the file that spof.yml names"
@@ -42,7 +49,12 @@ internal static class BaselineCommand
             );
             return (int)ExitCode.Passed;
         });
+        return create;
+    }
 
+    private static Command DefinePruneCommand(TextWriter stdout, TextWriter stderr)
+    {
+        var pruneSource = new AssessmentSource();
         var prune = new Command("prune", "Remove resolved findings from the baseline, so they fail the gate if they return");
         pruneSource.AddTo(prune);
         prune.SetActionWithTimeout(pruneSource.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
@@ -54,35 +66,35 @@ internal static class BaselineCommand
             );
             var file = pruneSource.CreateScanRequest(parsed).BaselineFile;
             var baseline = BaselineLoader.LoadFile(file);
-            var changes = BaselineComparison
-                .Compare(await pruneSource.LoadCompleteAsync(parsed, stderr, cancellationToken), baseline)
-                .Changes!;
+            var assessment = await pruneSource.LoadCompleteAsync(parsed, stderr, cancellationToken);
+            var changes = BaselineComparison.Compare(assessment, baseline).Changes!;
             BaselineFinding[] resolved =
             [
                 .. changes.Findings.Where(c => c.Kind == FindingChangeKind.Gone).Select(c => c.Before!),
             ];
             Write(file, baseline with { Findings = [.. baseline.Findings.Except(resolved)] });
-            var (shown, left) = (RepositoryFile.GetDisplayPath(file), baseline.Findings.Length - resolved.Length);
+            var displayPath = RepositoryFile.GetDisplayPath(file);
+            var remainingCount = baseline.Findings.Length - resolved.Length;
             if (pruneSource.Output.IsJson(parsed))
             {
                 JsonReports.Write(
                     stdout,
                     new()
                     {
-                        ["file"] = shown,
-                        ["findings"] = left,
+                        ["file"] = displayPath,
+                        ["findings"] = remainingCount,
                         ["removed"] = resolved.Length,
                     }
                 );
             }
             else
             {
-                stdout.WriteLine($"{shown}: {resolved.Length} removed, {left} left.");
+                stdout.WriteLine($"{displayPath}: {resolved.Length} removed, {remainingCount} left.");
             }
 
             return (int)ExitCode.Passed;
         });
-        return new("baseline", "Record the current findings, so only new ones fail the gate") { create, prune };
+        return prune;
     }
 
     public static void Write(string file, Baseline baseline) =>

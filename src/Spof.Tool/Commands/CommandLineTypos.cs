@@ -3,7 +3,7 @@ using System.CommandLine.Parsing;
 
 namespace Spof.Tool.Commands;
 
-/// <summary>Detects unknown options and commands, and suggests the closest known one.</summary>
+/// <summary>Detects options and commands that do not exist, and suggests the most similar existing one.</summary>
 internal static class CommandLineTypos
 {
     /// <summary>Returns the error message for an unknown option or command, or null if all of them exist.</summary>

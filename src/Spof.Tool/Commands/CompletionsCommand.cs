@@ -15,8 +15,11 @@ internal static class CompletionsCommand
         );
         var command = new Command("completions", "Print a shell completion script") { shell };
         command.SetAction(parsed =>
-            stdout.Write(Templates.Read("completions/spof." + (parsed.GetValue(shell) is var name and not "pwsh" ? name : "ps1")))
-        );
+        {
+            var shellName = parsed.GetValue(shell);
+            var extension = shellName == "pwsh" ? "ps1" : shellName;
+            stdout.Write(Templates.Read("completions/spof." + extension));
+        });
         return command;
     }
 }

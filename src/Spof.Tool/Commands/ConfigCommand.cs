@@ -43,12 +43,10 @@ internal static class ConfigCommand
                 where result is { Implicit: false }
                 let value = FormatOptionValue(result)
                 select (Key: GetSettingKey(option), Value: value, Origin: GetOptionOrigin(option, value));
-            var fromFile = FlattenYaml(
-                file is null
-                    ? null
-                    : YamlValues.ParseSingleDocument(RepositoryFile.GetDisplayPath(file), SettingsFile.Read(file, request.Root)),
-                ""
-            );
+            var settingsDocument = file is null
+                ? null
+                : YamlValues.ParseSingleDocument(RepositoryFile.GetDisplayPath(file), SettingsFile.Read(file, request.Root));
+            var fromFile = FlattenYaml(settingsDocument, key: "");
             var rows = fromOptions
                 .Concat(fromFile)
                 .Concat(DefaultSettings.Select(d => (d.Key, d.Value, Origin: "default")))

@@ -54,10 +54,8 @@ internal static class DiffCommand
                     stdout.WriteLine(ChangeReport.FormatJson(compared));
                     break;
                 case "md":
-                    new MarkdownReport(compared, new(CommandLine.Version, PathPrefix: request.FolderPathPrefix)).WriteComment(
-                        stdout,
-                        parsed.GetValue(when)
-                    );
+                    var runContext = new RunContext(CommandLine.Version, PathPrefix: request.FolderPathPrefix);
+                    new MarkdownReport(compared, runContext).WriteComment(stdout, parsed.GetValue(when));
                     break;
                 default:
                     ChangeReport.WriteText(

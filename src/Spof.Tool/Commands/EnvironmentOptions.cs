@@ -30,7 +30,7 @@ internal static class EnvironmentOptions
 
     private static bool CanSetFromEnvironment(Option option, ParseResult parsed)
     {
-        // PathOptions reads its own variable, because a path argument overrides it too.
+        // PathOptions reads this option's variable itself, because a positional path argument also overrides it.
         if (option.Name == PathOptions.OptionName)
         {
             return false;

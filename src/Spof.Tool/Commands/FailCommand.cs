@@ -61,24 +61,22 @@ internal static class FailCommand
                 }
 
                 var changed = FailureSimulator.ApplyFixes(system, target, fixIds);
-                if (failedNodes.Select(l => l.GetValidationError(changed)).FirstOrDefault(p => p is not null) is { } problem)
+                var validationError = failedNodes
+                    .Select(node => node.GetValidationError(changed))
+                    .FirstOrDefault(error => error is not null);
+                if (validationError is not null)
                 {
-                    problems.Add((target, problem));
+                    problems.Add((target, validationError));
+                    continue;
                 }
-                else
-                {
-                    results.Add(
-                        (
-                            target,
-                            FailureSimulator.SimulateFailure(
-                                system,
-                                target.Id,
-                                [.. failedNodes.Select(l => l.ToLostNode())],
-                                fixIds
-                            )
-                        )
-                    );
-                }
+
+                var simulation = FailureSimulator.SimulateFailure(
+                    system,
+                    target.Id,
+                    [.. failedNodes.Select(node => node.ToLostNode())],
+                    fixIds
+                );
+                results.Add((target, simulation));
             }
 
             // A problem with an analyzed target is an error, even if another target has a result.
@@ -110,10 +108,12 @@ internal static class FailCommand
                 {
                     var showsTarget =
                         results.Count > 1 || system.AnalyzedTargets.Skip(1).Any() || target.Role != TargetRole.Judged;
-                    new FailCommandReport(stdout, target, result, source.Output.GetTerminalStyle(parsed), new(assessment.System))
+                    var ownership = new OwnershipResolver(assessment.System);
+                    var report = new FailCommandReport(stdout, target, result, source.Output.GetTerminalStyle(parsed), ownership)
                     {
                         ShowsTarget = showsTarget,
-                    }.Write();
+                    };
+                    report.Write();
                 }
             }
 
@@ -127,8 +127,12 @@ internal static class FailCommand
         return command;
     }
 
-    private static bool SupportsAllFixes(SystemModel system, DeploymentTarget target, string[] fixIds) =>
-        !fixIds.Except(FailureSimulator.GetFixIds(system, target, NamedNode.GetAllInTarget(target).Select(n => n.Id))).Any();
+    private static bool SupportsAllFixes(SystemModel system, DeploymentTarget target, string[] fixIds)
+    {
+        var nodeIds = NamedNode.GetAllInTarget(target).Select(node => node.Id);
+        var supportedFixIds = FailureSimulator.GetFixIds(system, target, nodeIds);
+        return !fixIds.Except(supportedFixIds).Any();
+    }
 
     /// <summary>Returns the exit code for <c>--expect survive</c>, from the worst outcome in the analyzed targets.</summary>
     private static ExitCode GetSurvivalExitCode(List<(DeploymentTarget Target, FailureSimulationResult Result)> results)

@@ -69,13 +69,13 @@ internal static class FaultTreeCommand
                 new FaultTreeReport(stdout, solution, options.MaxOrder, parsed.GetValue(limit)).Write();
             }
 
-            var isComplete =
-                (solution.CutSets is not null || !options.ShouldFindCutSets)
-                && (
-                    solution.Probability is not null
-                    || !options.ShouldComputeProbability
-                    || tree.Events.Any(e => e.Probability is null)
-                );
+            // A missing probability is not an incomplete result if the model itself lacks the probability of an event.
+            var areCutSetsComplete = solution.CutSets is not null || !options.ShouldFindCutSets;
+            var isProbabilityComplete =
+                solution.Probability is not null
+                || !options.ShouldComputeProbability
+                || tree.Events.Any(e => e.Probability is null);
+            var isComplete = areCutSetsComplete && isProbabilityComplete;
             return Task.FromResult((int)(isComplete ? ExitCode.Passed : ExitCode.Incomplete));
         });
         return command;
@@ -101,7 +101,8 @@ internal static class FaultTreeCommand
                 throw new UserError($"{source}:{line}: {problem.Message}");
             }
 
-            throw new UserError($"{(files.Length == 1 ? source + ": " : "")}{problem.Message}");
+            var filePrefix = files.Length == 1 ? source + ": " : "";
+            throw new UserError($"{filePrefix}{problem.Message}");
         }
         finally
         {

@@ -40,27 +40,11 @@ internal static class FindingSearch
             .SelectMany(t => FailureSimulator.FindNodeIds(t, name), (t, id) => (Target: (string?)t.Id, Id: id))
             .ToHashSet();
         var entryPoints = targets
-            .SelectMany(
-                t =>
-                    t.EntryPoints.Where(e =>
-                        e.Id == name || e.Routes.Prepend(e.Name).Any(route => route == name || IsEntryPointMatch(route, name))
-                    ),
-                (t, e) => (Target: (string?)t.Id, e.Id)
-            )
+            .SelectMany(t => t.EntryPoints.Where(IsNamedEntryPoint), (t, e) => (Target: (string?)t.Id, e.Id))
             .ToHashSet();
         Finding[] found =
         [
-            .. assessment
-                .Findings.Where(f =>
-                    f.Level > FindingLevel.None
-                    && (
-                        ids.Contains((f.TargetId, f.NodeId))
-                        || f.NodeName == name
-                        || f.Services.Any(s => s.Name == name)
-                        || f.Stops.Any(e => entryPoints.Contains((f.TargetId, e)))
-                    )
-                )
-                .OrderBy(f => f.NodeName != name),
+            .. assessment.Findings.Where(f => f.Level > FindingLevel.None && IsRelated(f)).OrderBy(f => f.NodeName != name),
         ];
         if (found.Length > 0)
         {
@@ -81,5 +65,15 @@ internal static class FindingSearch
         }
 
         throw NodeSearch.CreateNotFoundError(targets, [name]);
+
+        bool IsNamedEntryPoint(EntryPoint entryPoint) =>
+            entryPoint.Id == name
+            || entryPoint.Routes.Prepend(entryPoint.Name).Any(route => route == name || IsEntryPointMatch(route, name));
+
+        bool IsRelated(Finding finding) =>
+            ids.Contains((finding.TargetId, finding.NodeId))
+            || finding.NodeName == name
+            || finding.Services.Any(service => service.Name == name)
+            || finding.Stops.Any(entryPointId => entryPoints.Contains((finding.TargetId, entryPointId)));
     }
 }

@@ -78,21 +78,22 @@ internal static class FleetCommand
                 {
                     throw new UserError("--jobs must be a positive number.");
                 }
-                var (all, work) = (RepositoryList.Read(parsed.GetValue(list)!), new FleetWorkFolder(parsed.GetValue(folder)!));
-                work.WriteRepositoryNames(all.Select(r => r.Name));
+
+                var repositories = RepositoryList.Read(parsed.GetValue(list)!);
+                var workFolder = new FleetWorkFolder(parsed.GetValue(folder)!);
+                workFolder.WriteRepositoryNames(repositories.Select(r => r.Name));
+                var forwardedArguments = new[] { scan.EnvironmentOption, scan.LimitFactor }.SelectMany(option =>
+                    parsed.GetValue(option) is { } value ? new[] { option.Name, value } : []
+                );
                 var worker = new FleetWorker(
-                    work,
-                    [
-                        .. new[] { scan.EnvironmentOption, scan.LimitFactor }.SelectMany(option =>
-                            parsed.GetValue(option) is { } value ? new[] { option.Name, value } : []
-                        ),
-                    ],
+                    workFolder,
+                    [.. forwardedArguments],
                     parsed.GetValue(limit) ?? DefaultTimeoutSeconds,
                     parsed.GetValue(resume)
                 );
                 var outcomes = new List<RepositoryScanOutcome>();
                 await Parallel.ForEachAsync(
-                    currentShard.SelectRepositories(all),
+                    currentShard.SelectRepositories(repositories),
                     new ParallelOptions { MaxDegreeOfParallelism = parallelism, CancellationToken = cancellationToken },
                     async (repository, stop) =>
                     {
@@ -128,23 +129,20 @@ internal static class FleetCommand
         var command = new Command("status", "Show the progress, the failures and the slowest repositories") { folder };
         command.SetAction(parsed =>
         {
-            var work = new FleetWorkFolder(parsed.GetValue(folder)!);
-            var all = (
-                work.ReadRepositoryNames()
-                ?? throw new UserError($"'{parsed.GetValue(folder)}' is not a work folder of 'spof fleet scan'.")
-            )
-                .Select(name => (Name: name, Status: work.ReadStatus(name)))
-                .ToArray();
+            var workFolder = new FleetWorkFolder(parsed.GetValue(folder)!);
+            var names = workFolder.ReadRepositoryNames()
+                ?? throw new UserError($"'{parsed.GetValue(folder)}' is not a work folder of 'spof fleet scan'.");
+            var all = names.Select(name => (Name: name, Status: workFolder.ReadStatus(name))).ToArray();
             var done = all.Where(r => r.Status is { Error: null }).OrderByDescending(r => r.Status!.Seconds).ToArray();
             var waiting = all.Count(r => r.Status is null);
             stdout.WriteLine(
                 $"{done.Length} of {all.Length} done, {all.Length - done.Length - waiting} failed, {waiting} not scanned"
             );
-            foreach (var (name, status) in all.Where(r => r.Status is not { Error: null }))
+            var failedOrUnscanned = all.Where(r => r.Status is not { Error: null });
+            foreach (var (name, status) in failedOrUnscanned)
             {
-                stdout.WriteLine(
-                    $"{(status is null ? "unscanned" : "failed"), -9}  {name}  {SafeText.MakeSafe(status?.Error ?? "")}".TrimEnd()
-                );
+                var state = status is null ? "unscanned" : "failed";
+                stdout.WriteLine($"{state, -9}  {name}  {SafeText.MakeSafe(status?.Error ?? "")}".TrimEnd());
             }
 
             foreach (var (name, status) in done.Take(SlowestRepositoriesShown))

@@ -33,7 +33,10 @@ internal static class GraphCommand
                     ? assessment.System.AnalyzedTargets
                     : assessment.System.Targets.Where(t => t.Id == targetName || t.Name == targetName),
             ];
-            var target = Array.FindAll(targets, t => focusNames.Length == 0 || !NodeSearch.FindAll(t, focusNames).IsEmpty) switch
+            var targetsWithFocus = Array.FindAll(targets, t =>
+                focusNames.Length == 0 || !NodeSearch.FindAll(t, focusNames).IsEmpty
+            );
+            var target = targetsWithFocus switch
             {
                 [] => throw NodeSearch.CreateNotFoundError(targets, focusNames),
                 [var only] => only,
@@ -41,18 +44,16 @@ internal static class GraphCommand
                     $"A graph shows one target. Select it with --target {string.Join(" or ", several.Select(t => t.Id))}."
                 ),
             };
-            stdout.Write(
-                GraphExport.Export(
-                    assessment,
-                    target,
-                    Enum.Parse<GraphFormat>(source.Output.GetFormat(parsed) ?? nameof(GraphFormat.Mermaid), ignoreCase: true),
-                    [.. NodeSearch.FindAll(target, focusNames).Select(node => node.Id)],
-                    parsed.GetValue(depth)
-                )
-                    ?? throw new UserError(
-                        $"The graph has more than {GraphExport.MaxMermaidEdges} edges, which is too many for Mermaid. Use --focus COMPONENT --depth N, or --format dot."
-                    )
+            var format = Enum.Parse<GraphFormat>(
+                source.Output.GetFormat(parsed) ?? nameof(GraphFormat.Mermaid),
+                ignoreCase: true
             );
+            string[] focusIds = [.. NodeSearch.FindAll(target, focusNames).Select(node => node.Id)];
+            var graphText = GraphExport.Export(assessment, target, format, focusIds, parsed.GetValue(depth))
+                ?? throw new UserError(
+                    $"The graph has more than {GraphExport.MaxMermaidEdges} edges, which is too many for Mermaid. Use --focus COMPONENT --depth N, or --format dot."
+                );
+            stdout.Write(graphText);
             return (int)ExitCode.Passed;
         });
         return command;

@@ -72,10 +72,8 @@ internal static class MergeCommand
                     CurrentProcess.MonitoredInstance
                 );
                 using var monitored = budget.StartMonitoring("merging fragments");
-                var (fragments, replacing) = (
-                    FragmentLoader.Read(parsed.GetValue(inputs)!, budget),
-                    FragmentLoader.Read(parsed.GetValue(changed) ?? [], budget)
-                );
+                var fragments = FragmentLoader.Read(parsed.GetValue(inputs)!, budget);
+                var replacing = FragmentLoader.Read(parsed.GetValue(changed) ?? [], budget);
                 var heads = fragments.Values.Concat(replacing.Values).Select(f => f.Head).ToArray();
                 foreach (var (name, fragment) in replacing)
                 {
@@ -99,10 +97,8 @@ internal static class MergeCommand
                     return (int)ExitCode.Passed;
                 }
 
-                var (settings, risks) = (
-                    ReadSettings(parsed.GetValue(config)),
-                    RisksFile.LoadForMergedSystem(parsed.GetValue(config), scan.GetScanDate(parsed))
-                );
+                var settings = ReadSettings(parsed.GetValue(config));
+                var risks = RisksFile.LoadForMergedSystem(parsed.GetValue(config), scan.GetScanDate(parsed));
                 var (renderedReports, gate) = await TimeoutRunner.RunAsync(
                     parsed.GetValue(scan.TimeoutOption),
                     limited => LargeStackThread.Start(() => MergeAndAnalyze(limited)),
@@ -113,7 +109,8 @@ internal static class MergeCommand
                 reports.Write(stdout, stderr);
                 if (!scan.IsSilent(parsed) || gate.Code != ExitCode.Passed)
                 {
-                    await stderr.WriteLineAsync($"{(gate.Code == ExitCode.NothingToAnalyze ? "spof" : "gate")}: {gate.Reason}");
+                    var label = gate.Code == ExitCode.NothingToAnalyze ? "spof" : "gate";
+                    await stderr.WriteLineAsync($"{label}: {gate.Reason}");
                 }
 
                 return (int)gate.Code;
@@ -122,7 +119,7 @@ internal static class MergeCommand
                 {
                     var (affected, needed) =
                         replacing.Count == 0 ? default : FragmentMerge.FindAffectedRepositories(heads, replacing.Keys, settings);
-                    // An unread repository does not list the names that it provides, so it is always included.
+                    // A repository that could not be read is always included, because it is unknown what it provides.
                     RepositoryFragment[] opened =
                     [
                         .. fragments
@@ -162,16 +159,12 @@ internal static class MergeCommand
                         ResultFile = targets.FirstOrDefault(t => t.IsResultFile)?.Path,
                         MergeArguments = [.. GetMergeArguments(parsed)],
                     };
-                    return (
-                        new(
-                            assessment,
-                            new(CommandLine.Version, (int)gateResult.Code, gateResult.Reason, level),
-                            outputs.CreateReportStyle(parsed, scan.GetTextDetail(parsed), next),
-                            targets,
-                            t => outputs.GetScreen(parsed, t, stdout, stderr)
-                        ),
-                        gateResult
+                    var runContext = new RunContext(CommandLine.Version, (int)gateResult.Code, gateResult.Reason, level);
+                    var style = outputs.CreateReportStyle(parsed, scan.GetTextDetail(parsed), next);
+                    var rendered = new RenderedReports(assessment, runContext, style, targets, t =>
+                        outputs.GetScreen(parsed, t, stdout, stderr)
                     );
+                    return (rendered, gateResult);
                 }
             }
         );

@@ -62,8 +62,9 @@ internal static class NodeSearch
             .SelectMany(t => FailureSimulator.GetFixIds(system, t, FindAll(t, failedNodes).Select(n => n.Id)))
             .Distinct()
             .ToArray();
+        var availableFixes = known.Length == 0 ? "none" : string.Join(", ", known);
         return new UserError(
-            $"No target supports all of the fixes {FormatQuotedList(fixIds)}. Fixes for the failed components: {(known.Length == 0 ? "none" : string.Join(", ", known))}."
+            $"No target supports all of the fixes {FormatQuotedList(fixIds)}. Fixes for the failed components: {availableFixes}."
         );
     }
 

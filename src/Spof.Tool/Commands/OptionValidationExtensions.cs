@@ -10,13 +10,19 @@ internal static class OptionValidationExtensions
     public static void RequireAtLeast<T>(this Option<T> option, int minimum) =>
         option.Validators.Add(result =>
         {
-            if (
-                result.Tokens is [var written]
-                && !(
-                    double.TryParse(written.Value, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number)
-                    && number >= minimum
-                )
-            )
+            if (result.Tokens is not [var token])
+            {
+                return;
+            }
+
+            var isNumber = double.TryParse(
+                token.Value,
+                NumberStyles.AllowDecimalPoint,
+                CultureInfo.InvariantCulture,
+                out var number
+            );
+            var isValid = isNumber && number >= minimum;
+            if (!isValid)
             {
                 result.AddError($"{option.Name} must be a number of at least {minimum}.");
             }

@@ -46,7 +46,8 @@ internal sealed class OutputOptions
             parsed.GetValue(_output) ?? [],
             Format.GetFormat(parsed) is { } name ? Enum.Parse<OutputFormat>(name, ignoreCase: true) : null
         );
-        foreach (var target in targets.Where(t => t.Path is not (OutputTarget.Stdout or OutputTarget.Stderr)))
+        var fileTargets = targets.Where(t => t.Path is not (OutputTarget.Stdout or OutputTarget.Stderr));
+        foreach (var target in fileTargets)
         {
             CommandLinePath.Validate(target.Path, root);
         }

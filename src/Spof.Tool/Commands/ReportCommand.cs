@@ -15,14 +15,8 @@ internal static class ReportCommand
         command.SetAction(parsed =>
         {
             var file = parsed.GetValue(result)!;
-            var style = outputs.CreateReportStyle(
-                parsed,
-                TextDetail.Minimal,
-                FollowUpCommands.Default with
-                {
-                    ResultFile = file,
-                }
-            );
+            var commands = FollowUpCommands.Default with { ResultFile = file };
+            var style = outputs.CreateReportStyle(parsed, TextDetail.Minimal, commands);
             using var reports = new RenderedReports(
                 AssessmentSource.ReadResult(file),
                 new(CommandLine.Version),

@@ -13,6 +13,9 @@ namespace Spof.Tool.Commands;
 /// <summary>The <c>spof risk</c> command, which accepts, lists, renews and prunes accepted risks.</summary>
 internal static class RiskCommand
 {
+    /// <summary>A placeholder position for values that come from the command line instead of a file.</summary>
+    private static readonly SourcePosition NoPosition = new(Path: "", Line: 1);
+
     public static Command Create(TextWriter stdout, TextWriter stderr) =>
         new("risk", "Accept a risk until an expiry date, and manage accepted risks")
         {
@@ -67,11 +70,9 @@ internal static class RiskCommand
             using var repositoryLock = parsed.GetValue(dryRun)
                 ? null
                 : await RepositoryFile.LockAsync(source.Scan.ResolvePaths(parsed).Root, stderr, cancellationToken);
-            var (request, isInline, scope) = (
-                source.CreateScanRequest(parsed),
-                parsed.GetValue(where) == "inline",
-                parsed.GetValue(entryPoints) ?? []
-            );
+            var request = source.CreateScanRequest(parsed);
+            var isInline = parsed.GetValue(where) == "inline";
+            var scope = parsed.GetValue(entryPoints) ?? [];
             var expiryDate = ParseExpiryDate(parsed.GetValue(until)!, request);
             var assessment = await source.LoadAsync(parsed, stderr, cancellationToken);
             var finding = SelectSingleFinding(
@@ -94,8 +95,8 @@ internal static class RiskCommand
             var acceptance = new DeclaredAcceptance(
                 GetRequiredText(owner),
                 GetRequiredText(reason),
-                $"{expiryDate:O}",
-                new("", 1)
+                Until: $"{expiryDate:O}",
+                NoPosition
             )
             {
                 Ticket = parsed.GetValue(ticket),
@@ -154,7 +155,8 @@ internal static class RiskCommand
             }
             else
             {
-                stdout.WriteLine($"{(isWritten ? "Added" : "Would add")} to {displayPath}:\n{added.TrimEnd()}");
+                var verb = isWritten ? "Added" : "Would add";
+                stdout.WriteLine($"{verb} to {displayPath}:\n{added.TrimEnd()}");
             }
 
             return (int)ExitCode.Passed;
@@ -294,12 +296,10 @@ internal static class RiskCommand
                 cancellationToken
             );
             var request = source.CreateScanRequest(parsed);
-            SettingRemark[] stale =
-            [
-                .. (await source.LoadCompleteAsync(parsed, stderr, cancellationToken))
-                    .System.Remarks.Where(r => r.IsStale)
-                    .OrderByDescending(r => r.At),
-            ];
+            var assessment = await source.LoadCompleteAsync(parsed, stderr, cancellationToken);
+
+            // Remove the entries from the bottom up, so that the line numbers of the remaining ones stay valid.
+            SettingRemark[] stale = [.. assessment.System.Remarks.Where(r => r.IsStale).OrderByDescending(r => r.At)];
             var edits = new List<(string File, int Line, bool IsRemoved)>();
             foreach (var at in stale.Select(remark => remark.At))
             {
@@ -331,9 +331,8 @@ internal static class RiskCommand
 
             foreach (var (file, line, isRemoved) in edits)
             {
-                stdout.WriteLine(
-                    $"{file}:{line}: {(isRemoved ? "removed" : "stale, but it shares its line with other text. Remove it by hand.")}"
-                );
+                var outcome = isRemoved ? "removed" : "stale, but it shares its line with other text. Remove it by hand.";
+                stdout.WriteLine($"{file}:{line}: {outcome}");
             }
 
             stdout.Write(stale.Length == 0 ? "No acceptance is stale." + stdout.NewLine : "");
@@ -364,7 +363,7 @@ internal static class RiskCommand
 
         try
         {
-            return RiskEntry.ParseExpiryDate($"{day:O}", new("", 1), request.Today);
+            return RiskEntry.ParseExpiryDate($"{day:O}", NoPosition, request.Today);
         }
         catch (SettingsException problem)
         {
@@ -377,14 +376,20 @@ internal static class RiskCommand
     /// Findings about a component of that name are preferred to findings that affect an entry point of that name. Warnings and
     /// errors are preferred to notes.
     /// </remarks>
-    private static Finding SelectSingleFinding(Finding[] found, string name) =>
-        found.GroupBy(f => (f.NodeName == name, f.Level >= FindingLevel.Warning)).MaxBy(same => same.Key)!.ToArray() switch
+    private static Finding SelectSingleFinding(Finding[] found, string name)
+    {
+        var findingsByPreference = found.GroupBy(f => (f.NodeName == name, f.Level >= FindingLevel.Warning));
+        var preferred = findingsByPreference.MaxBy(group => group.Key)!.ToArray();
+        if (preferred is [var only])
         {
-            [var only] => only,
-            var several => throw new UserError(
-                $"'{name}' matches {several.Length} findings. Use one of these fingerprints: {string.Join(", ", several.Take(8).Select(f => $"{f.Fingerprint[..8]} ({f.RuleId} {f.NodeName})"))}"
-            ),
-        };
+            return only;
+        }
+
+        var choices = preferred.Take(8).Select(f => $"{f.Fingerprint[..8]} ({f.RuleId} {f.NodeName})");
+        throw new UserError(
+            $"'{name}' matches {preferred.Length} findings. Use one of these fingerprints: {string.Join(", ", choices)}"
+        );
+    }
 
     /// <summary>Edits a file and restores its previous content unless <paramref name="verifyAsync"/> returns true.</summary>
     private static async Task EditFileWithRollbackAsync(
@@ -395,7 +400,9 @@ internal static class RiskCommand
         string failureReason
     )
     {
-        var (existed, before, isKept) = (File.Exists(file), RepositoryFile.Read(root, file), false);
+        var existed = File.Exists(file);
+        var before = RepositoryFile.Read(root, file);
+        var isKept = false;
         var changed = edit(before);
         using var undo = new ExitCleanup(Undo);
         RepositoryFile.Write(root, file, changed);

@@ -28,11 +28,12 @@ internal static class RoutesCommand
                 var services = system
                     .AnalyzedTargets.SelectMany(target => new ServiceMap(target).Services)
                     .Select(service => service.Name);
-                string[] known = [.. services.Union(projects.Where(p => !p.Entries.IsEmpty).Select(p => p.AssemblyName))];
+                var programs = projects.Where(p => !p.Entries.IsEmpty).Select(p => p.AssemblyName);
+                string[] availableNames = [.. services.Union(programs)];
                 var problem =
-                    known.Length == 0
+                    availableNames.Length == 0
                         ? "No program with routes, consumers or jobs was found."
-                        : $"No service or program is named '{wanted}'. The names are {Phrases.FormatList(known, maxShown: 20)}.";
+                        : $"No service or program is named '{wanted}'. The names are {Phrases.FormatList(availableNames, maxShown: 20)}.";
                 throw new UserError(problem + PathOptions.SuggestFolder(source.Scan.Input.GetNames(parsed)));
             }
 

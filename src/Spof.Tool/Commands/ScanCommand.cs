@@ -7,7 +7,10 @@ using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Commands;
 
-/// <summary>The <c>spof scan</c> command, which analyzes a repository, writes the reports and applies the gate.</summary>
+/// <summary>
+/// The <c>spof scan</c> command, which analyzes a repository, writes the reports and applies the quality gate (the pass or fail
+/// decision that sets the exit code).
+/// </summary>
 internal static class ScanCommand
 {
     public static Option<string?> CreateFailOnOption() =>
@@ -103,7 +106,8 @@ internal static class ScanCommand
 
                     if (!isSilent || gate.Code != ExitCode.Passed)
                     {
-                        toError.WriteLine($"{(gate.Code == ExitCode.NothingToAnalyze ? "spof" : "gate")}: {gate.Reason}");
+                        var prefix = gate.Code == ExitCode.NothingToAnalyze ? "spof" : "gate";
+                        toError.WriteLine($"{prefix}: {gate.Reason}");
                     }
                 }
 
@@ -146,7 +150,8 @@ internal static class ScanCommand
                     return (new RenderedReports(assessment, run, style, targets, GetScreen), gateResult);
                 }
 
-                // The output is cached only if it all goes to the console and no input can be outside the root.
+                // Output is cached only if it all goes to the console and the scan depends on no file outside the repository
+                // root.
                 bool CanCacheOutput() =>
                     detail != TextDetail.Diagnostic
                     && targets.All(t => t.Path is OutputTarget.Stdout or OutputTarget.Stderr && t.Format != OutputFormat.Opsa)

@@ -162,8 +162,9 @@ internal sealed class ScanOptions
 
     public Option<string?> LimitFactor { get; } = LimitFactorOption.Create();
 
-    /// <param name="output">The formats of the command; null for text and JSON.</param>
-    /// <param name="names">An optional or repeatable argument that precedes the path; null for none.</param>
+    /// <summary>Creates the options for one command.</summary>
+    /// <param name="output">The output formats that the command supports; null for text and JSON.</param>
+    /// <param name="names">An optional or repeatable argument before the path, such as a service name; null for none.</param>
     public ScanOptions(FormatOptions? output = null, Argument? names = null)
     {
         Input = new PathOptions(names);
@@ -171,13 +172,18 @@ internal sealed class ScanOptions
         VerbosityOption.AcceptOnlyFromAmong("q", "quiet", "m", "minimal", "n", "normal", "d", "detailed", "diag", "diagnostic");
         LoadFactorOption.Validators.Add(result =>
         {
-            if (
-                result.Tokens is [var written]
-                && !(
-                    decimal.TryParse(written.Value, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var factor)
-                    && factor <= 1000
-                )
-            )
+            if (result.Tokens is not [var token])
+            {
+                return;
+            }
+
+            var isNumber = decimal.TryParse(
+                token.Value,
+                NumberStyles.AllowDecimalPoint,
+                CultureInfo.InvariantCulture,
+                out var factor
+            );
+            if (!isNumber || factor > 1000)
             {
                 result.AddError("--load must be a factor from 0 to 1000, such as 0.8 for 80% of the load.");
             }
@@ -189,38 +195,37 @@ internal sealed class ScanOptions
     {
         Input.AddTo(command);
         Array.ForEach(Output.All, command.Options.Add);
-        foreach (
-            var option in new Option[]
-            {
-                RootOption,
-                ConfigOption,
-                NoConfigOption,
-                EnvironmentOption,
-                TargetOption,
-                HelmValuesOption,
-                HelmSetOption,
-                HelmSetStringOption,
-                HelmSetJsonOption,
-                HelmSetFileOption,
-                HelmSetLiteralOption,
-                TerraformVariableFilesOption,
-                TerraformVariablesOption,
-                TemplateParametersOption,
-                ExactEvaluationOption,
-                RestoreOption,
-                BinaryLogOption,
-                NoCacheOption,
-                NoRoutesOption,
-                IgnoreAcceptancesOption,
-                CurrentDateOption,
-                LoadFactorOption,
-                TimeoutOption,
-                LimitFactor,
-                VerbosityOption,
-                QuietOption,
-                NoLogoOption,
-            }
-        )
+        Option[] options =
+        [
+            RootOption,
+            ConfigOption,
+            NoConfigOption,
+            EnvironmentOption,
+            TargetOption,
+            HelmValuesOption,
+            HelmSetOption,
+            HelmSetStringOption,
+            HelmSetJsonOption,
+            HelmSetFileOption,
+            HelmSetLiteralOption,
+            TerraformVariableFilesOption,
+            TerraformVariablesOption,
+            TemplateParametersOption,
+            ExactEvaluationOption,
+            RestoreOption,
+            BinaryLogOption,
+            NoCacheOption,
+            NoRoutesOption,
+            IgnoreAcceptancesOption,
+            CurrentDateOption,
+            LoadFactorOption,
+            TimeoutOption,
+            LimitFactor,
+            VerbosityOption,
+            QuietOption,
+            NoLogoOption,
+        ];
+        foreach (var option in options)
         {
             command.Options.Add(option);
         }
@@ -238,14 +243,16 @@ internal sealed class ScanOptions
                 _ => TextDetail.Minimal,
             };
 
-    /// <summary>Determines whether progress and the closing gate line are suppressed.</summary>
+    /// <summary>Determines whether the progress line and the final "gate:" line of a passing scan are suppressed.</summary>
     public bool IsSilent(ParseResult parsed) => parsed.GetValue(NoLogoOption) || GetTextDetail(parsed) == TextDetail.Quiet;
 
     /// <summary>Determines whether diagnostic verbosity is requested, which adds details such as stack traces.</summary>
-    public static bool IsDiagnostic(ParseResult parsed) =>
-        parsed.CommandResult.Command.Options.OfType<Option<string>>().FirstOrDefault(o => o.Name == VerbosityName)
-            is { } verbosity
-        && parsed.GetValue(verbosity) is DiagnosticVerbosity or "diag";
+    public static bool IsDiagnostic(ParseResult parsed)
+    {
+        var stringOptions = parsed.CommandResult.Command.Options.OfType<Option<string>>();
+        var verbosity = stringOptions.FirstOrDefault(o => o.Name == VerbosityName);
+        return verbosity is not null && parsed.GetValue(verbosity) is DiagnosticVerbosity or "diag";
+    }
 
     /// <summary>Creates the follow-up commands that reports suggest, with the options that affect this scan's result.</summary>
     /// <param name="parsed">The command line.</param>
@@ -281,7 +288,8 @@ internal sealed class ScanOptions
             .Where(o => parsed.GetValue(o))
             .Select(o => (o.Name, (string?)null));
         var options = singleValueOptions.Concat(repeatableOptions).Concat(flags);
-        if (parsed.GetValue(LoadFactorOption) is var load and not 1m)
+        var load = parsed.GetValue(LoadFactorOption);
+        if (load != 1m)
         {
             options = options.Append((LoadFactorOption.Name, load.ToString(CultureInfo.InvariantCulture)));
         }
@@ -363,7 +371,8 @@ internal sealed class ScanOptions
                 : ReadConfigurationFile((file, from, upTo) => RisksFile.Load(file, from, upTo, today));
         }
 
-        // If the file of an earlier commit is invalid, the current file is used. Otherwise no change could fix the error.
+        // If the earlier revision's configuration file is invalid, the current file is used instead. Otherwise the comparison
+        // would also fail for the very change that fixes the file.
         T ReadConfigurationFile<T>(Func<string?, string, string, T> read)
         {
             try
@@ -457,7 +466,8 @@ internal sealed class ScanOptions
     }
 
     /// <summary>
-    /// Masks values of a chart or template that may be secrets. File names, small counts and Booleans are kept.
+    /// Masks the value in an assignment such as <c>--set key=value</c>, because it may be a secret. File names, Booleans and
+    /// numbers from 0 to 255 are kept.
     /// </summary>
     public static string MaskSecrets(string assignments)
     {
@@ -477,10 +487,18 @@ internal sealed class ScanOptions
         return isSafeToShow ? assignments : assignments.Split('=')[0] + "=…";
     }
 
-    private static string GetPathInScannedFolder(Option option, string path, string folder) =>
-        RequireExistingFile(path, option.Name) is var full && ScanRoot.IsSameOrUnder(folder, full)
-            ? Path.GetRelativePath(folder, full).Replace('\\', '/')
-            : throw new UserError($"{option.Name}: '{path}' is not in the scanned folder.");
+    /// <summary>Converts the file path that an option specifies to a path relative to the scanned folder.</summary>
+    /// <exception cref="UserError">The file does not exist or is outside the scanned folder.</exception>
+    private static string GetPathInScannedFolder(Option option, string path, string folder)
+    {
+        var fullPath = RequireExistingFile(path, option.Name);
+        if (!ScanRoot.IsSameOrUnder(folder, fullPath))
+        {
+            throw new UserError($"{option.Name}: '{path}' is not in the scanned folder.");
+        }
+
+        return Path.GetRelativePath(folder, fullPath).Replace('\\', '/');
+    }
 
     private static string RequireExistingFile(string path, string option) =>
         File.Exists(path) ? CommandLinePath.Validate(path) : throw new UserError($"{option}: '{path}' does not exist.");

@@ -16,13 +16,13 @@ internal static class TimeLimitOption
         };
         option.Validators.Add(result =>
         {
-            if (
-                result.Tokens is [var written]
-                && !(
-                    int.TryParse(written.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
-                    && seconds is > 0 and <= MaxSeconds
-                )
-            )
+            if (result.Tokens is not [var token])
+            {
+                return;
+            }
+
+            var isNumber = int.TryParse(token.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds);
+            if (!isNumber || seconds is <= 0 or > MaxSeconds)
             {
                 result.AddError($"--time-limit must be a number of seconds from 1 to {MaxSeconds}.");
             }

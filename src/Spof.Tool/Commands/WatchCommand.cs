@@ -74,9 +74,8 @@ internal static class WatchCommand
                             ChangeReport.WriteText(stdout, compared, screen, options.GetTextDetail(parsed));
                         }
 
-                        await stderr.WriteLineAsync(
-                            $"spof: {(compared.Changes.HasNothingToReport ? "no change" : "scanned")} ({time.Elapsed.TotalSeconds:0.0} s)"
-                        );
+                        var status = compared.Changes.HasNothingToReport ? "no change" : "scanned";
+                        await stderr.WriteLineAsync($"spof: {status} ({time.Elapsed.TotalSeconds:0.0} s)");
                     }
                     catch (Exception problem) when (problem is UserError or SettingsException or IOException)
                     {
@@ -101,10 +100,9 @@ internal static class WatchCommand
 
         void OnChange(object sender, FileSystemEventArgs change)
         {
+            var pathSegments = Path.GetRelativePath(root, change.FullPath).Split(Path.DirectorySeparatorChar);
             var isToolOutput =
-                Path.GetRelativePath(root, change.FullPath)
-                    .Split(Path.DirectorySeparatorChar)
-                    .Any(name => name is "bin" or "obj" || ToolFolderClassifier.IsAlwaysIgnored(name))
+                pathSegments.Any(name => name is "bin" or "obj" || ToolFolderClassifier.IsAlwaysIgnored(name))
                 || Path.GetExtension(change.FullPath) is ".log" or ".txt";
             if (!isToolOutput)
             {

@@ -21,8 +21,8 @@ internal sealed record ScanStatus(string? Key, double Seconds, string? Error);
 internal sealed partial class FleetJson : JsonSerializerContext;
 
 /// <summary>
-/// The folder that the workers of a fleet share. It contains the list of repository names and, for each repository, a folder with
-/// its fragment, log and status.
+/// The folder shared by the workers that scan a fleet (a list of repositories that are analyzed as one system). It contains the
+/// repository names and, for each repository, a folder with its fragment (the mergeable scan result), log and status.
 /// </summary>
 /// <remarks>Each file is written atomically and the status is written last, so a worker can be killed at any time.</remarks>
 internal sealed class FleetWorkFolder(string path)
@@ -76,19 +76,15 @@ internal sealed class FleetWorkFolder(string path)
     /// <summary>Deletes the previous result, so that a merge does not use it if the next scan never finishes.</summary>
     public void DeleteResult(string name)
     {
-        if (Directory.Exists(CommandLinePath.Validate(Path.Join(path, name))))
+        var repositoryFolder = Path.Join(path, name);
+        if (Directory.Exists(CommandLinePath.Validate(repositoryFolder)))
         {
-            Array.ForEach(
-                [
-                    GetStatusPath(name),
-                    GetFragmentPath(name),
-                    .. Directory.GetFiles(Path.Join(path, name), "*" + AtomicFileWriter.TemporaryExtension),
-                ],
-                File.Delete
-            );
+            var temporaryFiles = Directory.GetFiles(repositoryFolder, "*" + AtomicFileWriter.TemporaryExtension);
+            Array.ForEach([GetStatusPath(name), GetFragmentPath(name), .. temporaryFiles], File.Delete);
         }
     }
 
+    /// <summary>Writes the log, the fragment and, last, the status of a repository's scan.</summary>
     /// <exception cref="IOException">The disk is full or unavailable.</exception>
     public void SaveResult(string name, byte[] fragment, string log, ScanStatus status)
     {

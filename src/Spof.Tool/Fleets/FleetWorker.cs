@@ -41,11 +41,12 @@ internal sealed class FleetWorker(FleetWorkFolder workFolder, string[] options, 
         CancellationToken cancellationToken
     )
     {
-        var (time, log) = (Stopwatch.StartNew(), new StringWriter { NewLine = "\n" });
+        var stopwatch = Stopwatch.StartNew();
+        var log = new StringWriter { NewLine = "\n" };
         try
         {
-            string? key = null,
-                error = null;
+            string? key = null;
+            string? error = null;
             using var fragment = new MemoryStream();
             try
             {
@@ -60,26 +61,22 @@ internal sealed class FleetWorker(FleetWorkFolder workFolder, string[] options, 
             }
             catch (UserError problem)
             {
-                (key, error) = (null, problem.Message);
+                key = null;
+                error = problem.Message;
                 workFolder.DeleteResult(repository.Name);
-                FragmentFile.Write(
-                    fragment,
-                    [FragmentFile.Serialize(RepositoryFragment.CreateFailed(repository.Name, CommandLine.Version, error))]
-                );
+                var failure = RepositoryFragment.CreateFailed(repository.Name, CommandLine.Version, error);
+                FragmentFile.Write(fragment, [FragmentFile.Serialize(failure)]);
             }
 
-            workFolder.SaveResult(
-                repository.Name,
-                fragment.ToArray(),
-                log.ToString(),
-                new(key, Math.Round(time.Elapsed.TotalSeconds, 2), error)
-            );
-            return error is null
-                ? (
-                    RepositoryScanOutcome.Scanned,
-                    string.Create(CultureInfo.InvariantCulture, $"{time.Elapsed.TotalSeconds:0.0} s")
-                )
-                : (RepositoryScanOutcome.Failed, error);
+            var status = new ScanStatus(key, Math.Round(stopwatch.Elapsed.TotalSeconds, 2), error);
+            workFolder.SaveResult(repository.Name, fragment.ToArray(), log.ToString(), status);
+            if (error is not null)
+            {
+                return (RepositoryScanOutcome.Failed, error);
+            }
+
+            var duration = string.Create(CultureInfo.InvariantCulture, $"{stopwatch.Elapsed.TotalSeconds:0.0} s");
+            return (RepositoryScanOutcome.Scanned, duration);
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
         {
@@ -199,15 +196,13 @@ internal sealed class FleetWorker(FleetWorkFolder workFolder, string[] options, 
         try
         {
             process.StandardInput.Close();
-            var (said, answer) = (
-                process.StandardError.ReadToEndAsync(limited.Token),
-                process.StandardOutput.ReadToEndAsync(limited.Token)
-            );
+            var standardError = process.StandardError.ReadToEndAsync(limited.Token);
+            var standardOutput = process.StandardOutput.ReadToEndAsync(limited.Token);
             await process.WaitForExitAsync(limited.Token);
-            await log.WriteAsync(await said);
+            await log.WriteAsync(await standardError);
             cancellationToken.ThrowIfCancellationRequested();
             return process.ExitCode == 0
-                ? await answer
+                ? await standardOutput
                 : throw new UserError($"{failure} (exit code {process.ExitCode}; see its log)");
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
@@ -216,6 +211,7 @@ internal sealed class FleetWorker(FleetWorkFolder workFolder, string[] options, 
         }
     }
 
+    /// <summary>Starts a command with redirected streams and without Git prompts or <c>SPOF_</c> variables.</summary>
     /// <exception cref="IOException">The program cannot be started on this machine.</exception>
     private static Process StartProcess(string[] command, ScratchFolder? temporary)
     {
@@ -232,16 +228,15 @@ internal sealed class FleetWorker(FleetWorkFolder workFolder, string[] options, 
             },
         };
 
-        // A scan that is killed cannot delete its own temporary files.
+        // A scan that is killed cannot delete its temporary files, so it writes them to a folder that this process deletes.
         if (temporary is not null)
         {
             start.Environment[OperatingSystem.IsWindows() ? "TMP" : "TMPDIR"] = temporary.Path;
         }
 
         // Only the options may affect the result, because the cache key does not include environment variables.
-        foreach (
-            var variable in start.Environment.Keys.Where(name => name.StartsWith("SPOF_", StringComparison.Ordinal)).ToArray()
-        )
+        var spofVariables = start.Environment.Keys.Where(name => name.StartsWith("SPOF_", StringComparison.Ordinal)).ToArray();
+        foreach (var variable in spofVariables)
         {
             start.Environment.Remove(variable);
         }

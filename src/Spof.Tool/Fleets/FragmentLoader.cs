@@ -3,7 +3,7 @@ using Spof.Model.Json;
 
 namespace Spof.Tool.Fleets;
 
-/// <summary>Loads fragments from files and folders, one for each repository.</summary>
+/// <summary>Loads fragments (the mergeable scan results of single repositories) from files and folders.</summary>
 /// <remarks>Identical fragments count as one. A corrupt file counts as a repository that could not be read.</remarks>
 internal static class FragmentLoader
 {
@@ -12,11 +12,9 @@ internal static class FragmentLoader
     public static Dictionary<string, StoredFragment> Read(IEnumerable<string> paths, ScanBudget budget)
     {
         var all = new Dictionary<string, StoredFragment>(StringComparer.Ordinal);
-        foreach (
-            var repositoryFragments in paths
-                .SelectMany(path => ReadFileOrFolder(path, budget))
-                .GroupBy(f => f.Head.Repository, StringComparer.Ordinal)
-        )
+        var fragments = paths.SelectMany(path => ReadFileOrFolder(path, budget));
+        var repositories = fragments.GroupBy(f => f.Head.Repository, StringComparer.Ordinal);
+        foreach (var repositoryFragments in repositories)
         {
             // A successful scan takes precedence over failed attempts.
             var successful = repositoryFragments.Where(f => f.Head.Error is null).ToArray();
@@ -26,7 +24,8 @@ internal static class FragmentLoader
                 continue;
             }
 
-            if (!successful.Skip(1).All(f => f.JsonLines.Span.SequenceEqual(successful[0].JsonLines.Span)))
+            var areAllIdentical = successful.Skip(1).All(f => f.JsonLines.Span.SequenceEqual(successful[0].JsonLines.Span));
+            if (!areAllIdentical)
             {
                 throw new UserError(
                     $"Two different fragments are named '{repositoryFragments.Key}'. Pass one of them with --changed, or give each repository a unique name."
@@ -94,10 +93,9 @@ internal static class FragmentLoader
         }
         catch (Exception problem) when (problem is InvalidDataException or IOException or UnauthorizedAccessException)
         {
-            name ??=
-                Path.GetFileName(path) is var file && file.EndsWith(FragmentFile.Extension, StringComparison.Ordinal)
-                    ? file[..^FragmentFile.Extension.Length]
-                    : "";
+            var fileName = Path.GetFileName(path);
+            var hasFragmentExtension = fileName.EndsWith(FragmentFile.Extension, StringComparison.Ordinal);
+            name ??= hasFragmentExtension ? fileName[..^FragmentFile.Extension.Length] : "";
             if (!FragmentHeader.IsValidRepositoryName(name))
             {
                 throw new UserError($"'{path}' is not a fragment: {problem.Message}");

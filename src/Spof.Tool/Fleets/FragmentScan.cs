@@ -73,18 +73,12 @@ internal static class FragmentScan
             path => owners.GetOwners(new SourcePosition(path, 1).ToRepositoryRelative(request.FolderPathPrefix).Path)
         );
         var system = fragment.Body.System;
-        return FragmentFile.Serialize(
-            fragment with
-            {
-                Body = fragment.Body with
-                {
-                    System = system with
-                    {
-                        Gaps = [.. system.Gaps, .. catalogs.SelectMany(c => c.Gaps)],
-                        Remarks = assessment.System.Remarks.RemoveAll(r => r.IsStale),
-                    },
-                },
-            }
-        );
+        var completedSystem = system with
+        {
+            Gaps = [.. system.Gaps, .. catalogs.SelectMany(c => c.Gaps)],
+            Remarks = assessment.System.Remarks.RemoveAll(r => r.IsStale),
+        };
+        var body = fragment.Body with { System = completedSystem };
+        return FragmentFile.Serialize(fragment with { Body = body });
     }
 }

@@ -9,30 +9,33 @@ internal sealed class RepositoryContent
 {
     private readonly string _root;
 
-    /// <summary>The links and unreadable paths that were skipped. They are part of the key because a scan reports them.</summary>
+    /// <summary>
+    /// The symbolic links and unreadable paths that were skipped. They are part of the cache key because a scan reports them.
+    /// </summary>
     private readonly List<string> _skippedPaths = [];
 
+    /// <summary>Lists the files of a repository and reads its current Git commit.</summary>
     /// <param name="root">The full path of the repository root.</param>
     /// <param name="cancellationToken">Cancels the enumeration of the files.</param>
     public RepositoryContent(string root, CancellationToken cancellationToken)
     {
         _root = root;
-        var (gaps, synthesised, scanned) = (new List<Gap>(), new List<string>(), new ScanRoot(root));
-        var walk = new FolderWalker(scanned, gaps)
+        var gaps = new List<Gap>();
+        var cdkTemplates = new List<string>();
+        var scanRoot = new ScanRoot(root);
+        var walker = new FolderWalker(scanRoot, gaps)
         {
             IncludeHiddenFolders = true,
             OnFolderLink = (link, target) =>
-                _skippedPaths.Add($"{scanned.GetRelativePath(link)} {scanned.GetRelativePath(target)}"),
+                _skippedPaths.Add($"{scanRoot.GetRelativePath(link)} {scanRoot.GetRelativePath(target)}"),
             OnToolOutputFolder = (folder, entries) =>
-                synthesised.AddRange(ToolFolderClassifier.GetCdkTemplatePaths(folder, entries)),
+                cdkTemplates.AddRange(ToolFolderClassifier.GetCdkTemplatePaths(folder, entries)),
         };
-        Files =
-        [
-            .. walk.EnumerateFiles(root, cancellationToken)
-                .ToList()
-                .Concat(synthesised)
-                .Where(file => !file.EndsWith(Model.Json.FragmentFile.Extension, StringComparison.Ordinal)),
-        ];
+
+        // The walk fills cdkTemplates, so it must finish before that list is read.
+        var files = walker.EnumerateFiles(root, cancellationToken).ToList();
+        files.AddRange(cdkTemplates);
+        Files = [.. files.Where(file => !file.EndsWith(Model.Json.FragmentFile.Extension, StringComparison.Ordinal))];
         _skippedPaths.AddRange(gaps.Select(gap => gap.At.Path));
         Commit = Git.GetHeadCommit(root);
     }
@@ -53,20 +56,18 @@ internal sealed class RepositoryContent
             typeof(Linking.Linker),
             typeof(Analysis.SystemAnalyzer),
         }.Select(type => type.Assembly.ManifestModule.ModuleVersionId.ToString());
-        return Convert.ToHexStringLower(
-            SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', [.. tool, .. options, "", .. content])))
-        );
+
+        // The empty string separates the options from the content.
+        var keyText = string.Join('\0', [.. tool, .. options, "", .. content]);
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(keyText)));
     }
 
     /// <summary>Computes the cache key for these files. It does not depend on the root's location or on timestamps.</summary>
-    public string ComputeKey(IEnumerable<string> options) =>
-        ComputeKey(
-            options,
-            Files
-                .Select(file => $"{Path.GetRelativePath(_root, file).Replace('\\', '/')} {ComputeFileHash(file)}")
-                .Concat(_skippedPaths)
-                .Prepend(Commit)
-        );
+    public string ComputeKey(IEnumerable<string> options)
+    {
+        var fileHashes = Files.Select(file => $"{Path.GetRelativePath(_root, file).Replace('\\', '/')} {ComputeFileHash(file)}");
+        return ComputeKey(options, fileHashes.Concat(_skippedPaths).Prepend(Commit));
+    }
 
     /// <summary>Returns the SHA-256 hash of a file, or an empty string if the file cannot be opened.</summary>
     private static string ComputeFileHash(string file)

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Spof.Tool.Fleets;
 
-/// <summary>One repository of a fleet.</summary>
+/// <summary>One repository of a fleet, the list of repositories that <c>spof fleet</c> scans together.</summary>
 /// <param name="Name">The unique name of the repository in the fleet.</param>
 /// <param name="Source">The full path of a folder, or a Git URL to clone.</param>
 /// <param name="Size">The relative size, in any unit. It is used to balance the shards.</param>
@@ -19,6 +19,7 @@ internal sealed record ListedRepository(string Name, string Source, long Size)
 /// <summary>Reads a list of repositories with one <c>source[,name[,size]]</c> entry per line.</summary>
 internal static class RepositoryList
 {
+    /// <summary>Reads the repositories in a list file. Blank lines, comments and a header row are skipped.</summary>
     /// <param name="path">The list file. Relative folders in it are resolved against its location.</param>
     /// <exception cref="SettingsException">A line is invalid, or two repositories have the same name.</exception>
     /// <exception cref="UserError">The file does not exist or lists no repository.</exception>
@@ -27,14 +28,19 @@ internal static class RepositoryList
         var lines = File.Exists(path)
             ? File.ReadAllLines(CommandLinePath.Validate(path))
             : throw new UserError($"--repos: '{path}' does not exist.");
-        var (all, names) = (new List<ListedRepository>(), new HashSet<string>(StringComparer.OrdinalIgnoreCase));
-        foreach (var (number, line) in lines.Index().Where(l => l.Item.Trim() is not ("" or ['#', ..])))
+        var repositories = new List<ListedRepository>();
+        var names = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
+        foreach (var (index, line) in lines.Index())
         {
-            var (at, cells) = (
-                new SourcePosition(path, number + 1),
-                Array.ConvertAll(line.Split(','), cell => cell.Trim().Trim('"'))
-            );
-            if (all.Count == 0 && cells is ["source", "name", ..])
+            if (line.Trim() is "" or ['#', ..])
+            {
+                continue;
+            }
+
+            var position = new SourcePosition(path, index + 1);
+            var cells = Array.ConvertAll(line.Split(','), cell => cell.Trim().Trim('"'));
+            var isHeaderRow = repositories.Count == 0 && cells is ["source", "name", ..];
+            if (isHeaderRow)
             {
                 continue;
             }
@@ -50,7 +56,7 @@ internal static class RepositoryList
             if (cells.Length > 3 || hasInvalidSize)
             {
                 throw new SettingsException(
-                    at,
+                    position,
                     "a line must be 'source', 'source,name' or 'source,name,size', where size is a whole number"
                 );
             }
@@ -61,7 +67,7 @@ internal static class RepositoryList
             )
             {
                 throw new SettingsException(
-                    at,
+                    position,
                     "a URL must not contain a user, password or token, because the process list would show it; use a Git credential helper"
                 );
             }
@@ -69,20 +75,20 @@ internal static class RepositoryList
             if (!FragmentHeader.IsValidRepositoryName(name))
             {
                 throw new SettingsException(
-                    at,
+                    position,
                     "a name can contain only letters, digits, '.', '-', '_' and '/'; add a valid name after a comma"
                 );
             }
 
             if (!names.Add(name))
             {
-                throw new SettingsException(at, $"the name '{name}' is already used; add a unique name after a comma");
+                throw new SettingsException(position, $"the name '{name}' is already used; add a unique name after a comma");
             }
 
-            all.Add(new(name, source, Math.Clamp(size, 1, int.MaxValue)));
+            repositories.Add(new(name, source, Math.Clamp(size, 1, int.MaxValue)));
         }
 
-        return all.Count > 0 ? all : throw new UserError($"--repos: '{path}' does not list any repository.");
+        return repositories.Count > 0 ? repositories : throw new UserError($"--repos: '{path}' does not list any repository.");
     }
 
     /// <summary>Returns the last segment of a path or Git URL, without a <c>.git</c> suffix.</summary>

@@ -39,19 +39,11 @@ internal sealed record Shard(int Number, int Count)
             "auto" when scheduler.Index is null => throw new UserError(
                 $"--shard auto: No scheduler was detected. None of these variables is set: {string.Join(", ", SchedulerVariables.Select(e => e.Index))}."
             ),
-            "auto" => (
-                ParseNonNegativeInteger(getVariable(scheduler.Index))
-                    - (ParseNonNegativeInteger(scheduler.First) ?? ParseNonNegativeInteger(getVariable(scheduler.First)))
-                    + 1,
-                count
-                    ?? ParseNonNegativeInteger(scheduler.Count is null ? null : getVariable(scheduler.Count))
-                    ?? throw new UserError(
-                        $"--shard auto: The scheduler sets {scheduler.Index}, but not the number of shards. Add --shards."
-                    )
-            ),
+            "auto" => (GetScheduledShardNumber(), GetScheduledShardCount()),
             _ => text.Split('/') is [var i, var n] ? (ParseNonNegativeInteger(i), ParseNonNegativeInteger(n) ?? 0) : (null, 0),
         };
-        if (number >= 1 && number <= total && total <= MaxShardCount && (count ?? total) == total)
+        var agreesWithCount = count is null || count == total;
+        if (number >= 1 && number <= total && total <= MaxShardCount && agreesWithCount)
         {
             return new(number.Value, total);
         }
@@ -61,6 +53,20 @@ internal sealed record Shard(int Number, int Count)
                 ? $"--shard auto: {scheduler.Index} is out of range for {total} shards."
                 : $"--shard must be auto, or i/n with 1 <= i <= n <= {MaxShardCount}, such as 2/8. Use --shards only with auto."
         );
+
+        int? GetScheduledShardNumber()
+        {
+            var index = ParseNonNegativeInteger(getVariable(scheduler.Index));
+            var firstIndex = ParseNonNegativeInteger(scheduler.First) ?? ParseNonNegativeInteger(getVariable(scheduler.First));
+            return index - firstIndex + 1;
+        }
+
+        int GetScheduledShardCount() =>
+            count
+            ?? ParseNonNegativeInteger(scheduler.Count is null ? null : getVariable(scheduler.Count))
+            ?? throw new UserError(
+                $"--shard auto: The scheduler sets {scheduler.Index}, but not the number of shards. Add --shards."
+            );
     }
 
     /// <summary>Returns the repositories of this shard, largest first.</summary>
@@ -72,7 +78,8 @@ internal sealed record Shard(int Number, int Count)
         var shardsByLoad = new PriorityQueue<int, (long Load, int Number)>(
             Enumerable.Range(1, Count).Select(number => (number, (0L, number)))
         );
-        foreach (var repository in all.OrderByDescending(r => r.Size).ThenBy(r => r.Name, StringComparer.Ordinal))
+        var largestFirst = all.OrderByDescending(r => r.Size).ThenBy(r => r.Name, StringComparer.Ordinal);
+        foreach (var repository in largestFirst)
         {
             shardsByLoad.TryDequeue(out var number, out var priority);
             shardsByLoad.Enqueue(number, (priority.Load + repository.Size, number));

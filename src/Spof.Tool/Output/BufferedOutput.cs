@@ -150,25 +150,27 @@ internal sealed class BufferedOutput : IDisposable
         }
 
         /// <summary>
-        /// Creates a temporary file next to the destination, or returns null if that cannot be replaced safely.
+        /// Creates a temporary file next to the destination, or returns null if the destination cannot be replaced safely.
         /// </summary>
         /// <remarks>An existing destination of length 0 may be a device or a pipe.</remarks>
         private FileStream? TryCreateFileNextToDestination()
         {
-            if (
-                destinationPath is null
-                || new FileInfo(destinationPath)
-                    is not ({ Exists: false } or { Length: > 0 })
-                        or { LinkTarget: not null }
-                        or { Directory.Exists: false }
-                        or { IsReadOnly: true, Exists: true }
-            )
+            if (destinationPath is null || !CanReplaceSafely(new FileInfo(destinationPath)))
             {
                 return null;
             }
 
             PendingDestinationFile = new AtomicFileWriter(CommandLinePath.Validate(destinationPath), bufferSize: FileBufferSize);
             return PendingDestinationFile.Stream;
+        }
+
+        private static bool CanReplaceSafely(FileInfo destination)
+        {
+            var mayBeDeviceOrPipe = destination is { Exists: true, Length: 0 };
+            return !mayBeDeviceOrPipe
+                && destination.LinkTarget is null
+                && destination is not { Directory.Exists: false }
+                && destination is not { IsReadOnly: true, Exists: true };
         }
 
         private static FileStream CreateAnonymousTemporaryFile()

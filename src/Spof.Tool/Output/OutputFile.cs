@@ -9,6 +9,7 @@ namespace Spof.Tool.Output;
 /// </remarks>
 internal static class OutputFile
 {
+    /// <summary>Writes the content that a callback produces to a path, and creates the parent folder if it is missing.</summary>
     /// <exception cref="IOException">The path cannot be written.</exception>
     /// <exception cref="UserError">A symbolic link in the path points outside its repository.</exception>
     public static void Write(string path, Action<Stream> write)

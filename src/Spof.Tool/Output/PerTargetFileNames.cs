@@ -23,7 +23,8 @@ internal static class PerTargetFileNames
         var extension = path.EndsWith(OpenPsaExtension, StringComparison.OrdinalIgnoreCase)
             ? path[^OpenPsaExtension.Length..]
             : Path.GetExtension(path);
-        return $"{path[..^extension.Length]}.{name}{(collisionCount > 0 ? $"-{collisionCount + 1}" : "")}{extension}";
+        var collisionSuffix = collisionCount > 0 ? $"-{collisionCount + 1}" : "";
+        return $"{path[..^extension.Length]}.{name}{collisionSuffix}{extension}";
     }
 
     /// <summary>

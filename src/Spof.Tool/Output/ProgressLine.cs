@@ -19,6 +19,9 @@ internal sealed class ProgressLine(
     /// <summary>The number of columns that every terminal is assumed to have.</summary>
     private const int MinTerminalWidth = 80;
 
+    /// <summary>Moves the cursor to the start of the line and erases the line (an ANSI escape code).</summary>
+    private const string EraseLine = "\r\u001b[K";
+
     private static readonly TimeSpan InitialDelay = TimeSpan.FromSeconds(0.5);
     private static readonly TimeSpan RedirectedOutputInterval = TimeSpan.FromSeconds(10);
 
@@ -52,7 +55,8 @@ internal sealed class ProgressLine(
             if (_isTerminal)
             {
                 var text = FormatProgress(value);
-                stderr.Write($"\r\u001b[K{(text.Length < MinTerminalWidth ? text : text[..(MinTerminalWidth - 2)] + "…")}");
+                var visibleText = text.Length < MinTerminalWidth ? text : text[..(MinTerminalWidth - 2)] + "…";
+                stderr.Write(EraseLine + visibleText);
                 _isLineVisible = true;
             }
             else if (Elapsed - _lastRedirectedWriteTime >= RedirectedOutputInterval)
@@ -69,7 +73,7 @@ internal sealed class ProgressLine(
         {
             if (_isLineVisible)
             {
-                stderr.Write("\r\u001b[K");
+                stderr.Write(EraseLine);
                 _isLineVisible = false;
             }
         }
@@ -77,6 +81,9 @@ internal sealed class ProgressLine(
 
     public void Dispose() => Clear();
 
-    private static string FormatProgress(CodeProgress value) =>
-        $"Reading C#: {value.Done} of {value.Total} projects{(value.Slowest is { } slowest ? $", waiting for {SafeText.MakeSafe(slowest)}" : "")}";
+    private static string FormatProgress(CodeProgress value)
+    {
+        var waitingSuffix = value.Slowest is { } slowest ? $", waiting for {SafeText.MakeSafe(slowest)}" : "";
+        return $"Reading C#: {value.Done} of {value.Total} projects{waitingSuffix}";
+    }
 }

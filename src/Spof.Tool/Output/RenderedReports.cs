@@ -42,6 +42,7 @@ internal sealed class RenderedReports : IDisposable
         }
     }
 
+    /// <summary>Writes each rendered report to its file or console stream.</summary>
     /// <exception cref="UserError">An output could not be written. All other outputs have been written.</exception>
     public void Write(TextWriter stdout, TextWriter stderr)
     {
@@ -112,16 +113,16 @@ internal sealed class RenderedReports : IDisposable
     }
 
     /// <summary>
-    /// Renders one Open-PSA file per analyzed target. With several targets, each file name includes the target ID.
+    /// Renders one Open-PSA file per analyzed deployment. If there are several, each file name includes the deployment's ID.
     /// </summary>
     private void RenderFaultTrees(string path)
     {
         DeploymentTarget[] analyzedTargets = [.. _assessment.System.AnalyzedTargets];
         if (analyzedTargets.Length == 0 || (analyzedTargets.Length > 1 && path == OutputTarget.Stdout))
         {
-            _errors.Add(
-                $"An Open-PSA file holds one target, but {analyzedTargets.Length} were analyzed.{(analyzedTargets.Length > 1 ? $" Select one with --target {string.Join(" or ", analyzedTargets.Select(t => t.Id))}, or write to a file." : "")}"
-            );
+            var targetIds = string.Join(" or ", analyzedTargets.Select(t => t.Id));
+            var hint = analyzedTargets.Length > 1 ? $" Select one with --target {targetIds}, or write to a file." : "";
+            _errors.Add($"An Open-PSA file holds one target, but {analyzedTargets.Length} were analyzed.{hint}");
             return;
         }
 
@@ -129,12 +130,10 @@ internal sealed class RenderedReports : IDisposable
         {
             try
             {
-                _renderedOutputs.Add(
-                    (
-                        analyzedTargets.Length == 1 ? path : PerTargetFileNames.GetPathForTarget(path, target, analyzedTargets),
-                        BufferedOutput.Create(stream => OpenPsaWriter.Write(SystemFaultTree.FromTarget(target), stream))
-                    )
-                );
+                var targetPath =
+                    analyzedTargets.Length == 1 ? path : PerTargetFileNames.GetPathForTarget(path, target, analyzedTargets);
+                var content = BufferedOutput.Create(stream => OpenPsaWriter.Write(SystemFaultTree.FromTarget(target), stream));
+                _renderedOutputs.Add((targetPath, content));
             }
             catch (FaultTreeException problem)
             {

@@ -12,10 +12,13 @@ internal static class RepositoryFile
 
     /// <summary>Returns the full path of a file that must be inside the root.</summary>
     /// <exception cref="UserError">The path, or a symbolic link in it, points outside the root.</exception>
-    public static string RequireInsideRoot(string root, string path) =>
-        Path.GetFullPath(path) is var full && new ScanRoot(root).Contains(full)
-            ? full
+    public static string RequireInsideRoot(string root, string path)
+    {
+        var fullPath = Path.GetFullPath(path);
+        return new ScanRoot(root).Contains(fullPath)
+            ? fullPath
             : throw new UserError($"'{path}' is outside the repository root '{root}'.");
+    }
 
     /// <summary>Returns the text of a file, or an empty string if the file does not exist.</summary>
     /// <exception cref="UserError">The file is outside the root or is not UTF-8 encoded.</exception>
@@ -57,11 +60,10 @@ internal static class RepositoryFile
         );
 
     /// <summary>Returns the path relative to the current folder, or unchanged if it is outside that folder.</summary>
-    public static string GetDisplayPath(string path) =>
-        SafeText.MakeSafe(
-            Path.GetRelativePath(Directory.GetCurrentDirectory(), path) is var relative
-            && relative.StartsWith("..", StringComparison.Ordinal)
-                ? path
-                : relative
-        );
+    public static string GetDisplayPath(string path)
+    {
+        var relativePath = Path.GetRelativePath(Directory.GetCurrentDirectory(), path);
+        var isOutside = relativePath.StartsWith("..", StringComparison.Ordinal);
+        return SafeText.MakeSafe(isOutside ? path : relativePath);
+    }
 }

@@ -16,10 +16,9 @@ internal static class Terminal
         var isTerminal =
             (ReferenceEquals(output, Console.Out) && !Console.IsOutputRedirected)
             || (ReferenceEquals(output, Console.Error) && !Console.IsErrorRedirected);
-        return new TerminalStyle(
-            isTerminal ? GetConsoleWidth() : TerminalStyle.Plain.Width,
-            colorMode == "always" || (colorMode == "auto" && ShouldUseColor(isTerminal))
-        );
+        var width = isTerminal ? GetConsoleWidth() : TerminalStyle.Plain.Width;
+        var useColor = colorMode == "always" || (colorMode == "auto" && ShouldUseColor(isTerminal));
+        return new TerminalStyle(width, useColor);
     }
 
     // Per https://no-color.org and https://force-color.org, any non-empty value enables the variable.
@@ -52,12 +51,13 @@ internal static class Terminal
     {
         const int StandardOutput = -11;
         const uint EnableVirtualTerminalProcessing = 4;
-        return !OperatingSystem.IsWindows()
-            || (
-                GetStdHandle(StandardOutput) is var console
-                && GetConsoleMode(console, out var mode)
-                && SetConsoleMode(console, mode | EnableVirtualTerminalProcessing)
-            );
+        if (!OperatingSystem.IsWindows())
+        {
+            return true;
+        }
+
+        var console = GetStdHandle(StandardOutput);
+        return GetConsoleMode(console, out var mode) && SetConsoleMode(console, mode | EnableVirtualTerminalProcessing);
     }
 
     [DllImport("kernel32.dll")]

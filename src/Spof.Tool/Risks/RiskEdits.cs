@@ -24,26 +24,45 @@ internal static partial class RiskEdits
     /// <exception cref="UserError">The finding is not located in a manifest that supports comments.</exception>
     public static string FormatInlineComment(Finding finding, DeclaredAcceptance acceptance)
     {
-        var commentPrefix =
-            finding.PrimaryEvidence is not { Layer: EvidenceLayer.Manifest, At: var at } || at != at.GetPositionOnDisk()
-                ? null
-                : Path.GetExtension(at.Path).ToLowerInvariant() switch
-                {
-                    ".bicep" or ".cs" => "//",
-                    ".json" or ".template" => null,
-                    _ => "#",
-                };
-        if (commentPrefix is null)
+        if (FindInlineCommentPrefix(finding) is not { } commentPrefix)
         {
+            var attributeHint = finding.TargetId is null ? ", or add [AcceptSpof] there" : "";
             throw new UserError(
-                $"{finding.PrimaryEvidence?.At} does not support an inline acceptance. Omit --where{(finding.TargetId is null ? ", or add [AcceptSpof] there" : "")}."
+                $"{finding.PrimaryEvidence?.At} does not support an inline acceptance. Omit --where{attributeHint}."
             );
         }
 
-        return $"{commentPrefix} spof:accept {finding.RuleId} until={acceptance.Until} owner={QuoteIfNeeded(acceptance.Owner!)}{(acceptance.Ticket is null ? "" : " ticket=" + QuoteIfNeeded(acceptance.Ticket))} -- {SafeText.MakeSafe(acceptance.Reason!, 1000)}";
+        var owner = QuoteIfNeeded(acceptance.Owner!);
+        var ticket = acceptance.Ticket is null ? "" : " ticket=" + QuoteIfNeeded(acceptance.Ticket);
+        var reason = SafeText.MakeSafe(acceptance.Reason!, 1000);
+        return $"{commentPrefix} spof:accept {finding.RuleId} until={acceptance.Until} owner={owner}{ticket} -- {reason}";
 
-        static string QuoteIfNeeded(string text) =>
-            SafeText.MakeSafe(text).Replace('"', '\'') is var safe && safe.Contains(' ') ? $"\"{safe}\"" : safe;
+        static string QuoteIfNeeded(string text)
+        {
+            var safe = SafeText.MakeSafe(text).Replace('"', '\'');
+            return safe.Contains(' ') ? $"\"{safe}\"" : safe;
+        }
+    }
+
+    /// <summary>
+    /// Returns the comment marker of the manifest that contains a finding; null if no comment can be added there.
+    /// </summary>
+    private static string? FindInlineCommentPrefix(Finding finding)
+    {
+        if (
+            finding.PrimaryEvidence is not { Layer: EvidenceLayer.Manifest, At: var position }
+            || position != position.GetPositionOnDisk()
+        )
+        {
+            return null;
+        }
+
+        return Path.GetExtension(position.Path).ToLowerInvariant() switch
+        {
+            ".bicep" or ".cs" => "//",
+            ".json" or ".template" => null,
+            _ => "#",
+        };
     }
 
     /// <summary>
@@ -53,17 +72,21 @@ internal static partial class RiskEdits
     public static string ReplaceExpiryDate(string text, Acceptance acceptance, DateOnly until)
     {
         var start = text.Split('\n').Take(acceptance.At.Line - 1).Sum(line => line.Length + 1);
-        return
-            GetExpiryDateRegex().Match(text, Math.Min(start, text.Length)).Groups["day"] is var day
-            && day.Value == $"{acceptance.Until:O}"
-            ? $"{text[..day.Index]}{until:O}{text[(day.Index + day.Length)..]}"
-            : throw new UserError($"The expiry date was not found at {acceptance.At}. Change it by hand.");
+        var date = GetExpiryDateRegex().Match(text, Math.Min(start, text.Length)).Groups["day"];
+        if (date.Value != $"{acceptance.Until:O}")
+        {
+            throw new UserError($"The expiry date was not found at {acceptance.At}. Change it by hand.");
+        }
+
+        return $"{text[..date.Index]}{until:O}{text[(date.Index + date.Length)..]}";
     }
 
     /// <summary>Returns the text without the acceptance that starts at a line, or null if that line has other content.</summary>
     /// <param name="text">The text of the file.</param>
     /// <param name="line">The one-based line number.</param>
-    /// <param name="isRisksFile">True for <c>.spof/risks.yml</c>, whose items are acceptances. Other files only lose comments.</param>
+    /// <param name="isRisksFile">
+    /// True for <c>.spof/risks.yml</c>, where an acceptance is a list item. In other files, only a comment line is removed.
+    /// </param>
     public static string? RemoveAcceptance(string text, int line, bool isRisksFile)
     {
         var lines = text.Split('\n').ToList();
@@ -80,7 +103,8 @@ internal static partial class RiskEdits
         }
 
         lines.RemoveRange(line - 1, count);
-        return string.Join('\n', lines) + (lines.Count > 0 && lines.Count < line ? "\n" : "");
+        var removedLastLine = lines.Count > 0 && lines.Count < line;
+        return string.Join('\n', lines) + (removedLastLine ? "\n" : "");
     }
 
     [GeneratedRegex("""\buntil["']?\s*[:=]\s*["']?(?<day>\d{4}-\d\d-\d\d)""", RegexOptions.IgnoreCase)]

@@ -10,6 +10,7 @@ internal static class RisksReader
 {
     private const int MinFingerprintLength = 8;
 
+    /// <summary>Parses the text of a risks file.</summary>
     /// <param name="path">The path to show in messages.</param>
     /// <param name="text">The text of the file.</param>
     /// <param name="today">The date of the scan.</param>
@@ -64,11 +65,12 @@ internal static class RisksReader
             throw new SettingsException(node.At, "an entry needs either 'finding', or 'rule' and 'node'");
         }
 
-        return entry.Rule is { } rule && RuleBook.Find(rule) is null
-            ? throw new SettingsException(
-                node["rule"]!.At,
-                $"'rule': there is no rule '{rule}'{FormatSpellingSuggestion(rule, RuleBook.All.Select(p => p.Id))}"
-            )
-            : entry;
+        if (entry.Rule is { } rule && RuleBook.Find(rule) is null)
+        {
+            var suggestion = FormatSpellingSuggestion(rule, RuleBook.All.Select(p => p.Id));
+            throw new SettingsException(node["rule"]!.At, $"'rule': there is no rule '{rule}'{suggestion}");
+        }
+
+        return entry;
     }
 }

@@ -16,6 +16,7 @@ internal sealed class ConsoleOutputCache
     private readonly ScanResultCache _cache;
     private readonly CancellationToken _cancellationToken;
 
+    /// <summary>Opens the cache entry for one combination of paths, command line and tool build.</summary>
     /// <param name="cacheFolder">The folder of the cache.</param>
     /// <param name="paths">The scanned paths.</param>
     /// <param name="keyParts">The command line and all other values that affect the output.</param>

@@ -12,9 +12,11 @@ internal static class QualityGate
 
     /// <summary>Decides whether an assessment passes, fails or is inconclusive.</summary>
     /// <param name="assessment">The result of the scan.</param>
-    /// <param name="failOn">The lowest severity that fails the gate; <c>None</c> never fails.</param>
+    /// <param name="failOn">The lowest severity that fails the gate; with <c>None</c>, no finding fails it.</param>
     /// <param name="strict">True to reject inputs that were not fully read and settings that do not apply.</param>
-    /// <param name="enforceSlos">True to fail if an entry point misses its SLO, regardless of the severity of that finding.</param>
+    /// <param name="enforceSlos">
+    /// True to fail if an entry point misses its SLO, regardless of the severity of that finding.
+    /// </param>
     /// <param name="requestedProject">The solution or project that the user specified; null for a folder.</param>
     public static GateResult Evaluate(
         Assessment assessment,
@@ -24,23 +26,22 @@ internal static class QualityGate
         string? requestedProject = null
     )
     {
-        // The input that failed may contain anything, so this check comes before the one for "nothing to analyze".
-        if (
-            failOn != FindingLevel.None
-            && assessment.System.Gaps.FirstOrDefault(g => g is { IsInternalError: true, IsError: true }) is { } fault
-        )
+        // An input that crashed its reader may contain anything, so this check comes before the one for "nothing to analyze".
+        var internalError = assessment.System.Gaps.FirstOrDefault(g => g is { IsInternalError: true, IsError: true });
+        if (failOn != FindingLevel.None && internalError is not null)
         {
             return new GateResult(
                 ExitCode.Incomplete,
-                $"inconclusive: internal error in {SafeText.MakeSafe(fault.At.ToString())}"
+                $"inconclusive: internal error in {SafeText.MakeSafe(internalError.At.ToString())}"
             );
         }
 
-        if (failOn != FindingLevel.None && assessment.System.Gaps.FirstOrDefault(g => g.IsOverLimit) is { } stopped)
+        var overLimit = assessment.System.Gaps.FirstOrDefault(g => g.IsOverLimit);
+        if (failOn != FindingLevel.None && overLimit is not null)
         {
             return new GateResult(
                 ExitCode.Incomplete,
-                $"inconclusive: {SafeText.MakeSafe(stopped.At.Path)} exceeds a limit of the scan (--limit-factor)"
+                $"inconclusive: {SafeText.MakeSafe(overLimit.At.Path)} exceeds a limit of the scan (--limit-factor)"
             );
         }
 
@@ -68,19 +69,18 @@ internal static class QualityGate
         var coverage = assessment.System.Coverage;
         if (strict && coverage.InputsNotRead > 0)
         {
+            var subject = coverage.InputsNotRead == 1 ? "input was" : "inputs were";
             return new GateResult(
                 ExitCode.Incomplete,
-                $"{coverage.InputsNotRead} {(coverage.InputsNotRead == 1 ? "input was" : "inputs were")} not fully read (--strict; use -v d for the list)"
+                $"{coverage.InputsNotRead} {subject} not fully read (--strict; use -v d for the list)"
             );
         }
 
         var invalidSettingCount = assessment.System.Remarks.Count(r => r.IsError);
         if (strict && invalidSettingCount > 0)
         {
-            return new GateResult(
-                ExitCode.Incomplete,
-                $"{(invalidSettingCount == 1 ? "1 setting does" : $"{invalidSettingCount} settings do")} not apply (--strict)"
-            );
+            var subject = invalidSettingCount == 1 ? "1 setting does" : $"{invalidSettingCount} settings do";
+            return new GateResult(ExitCode.Incomplete, $"{subject} not apply (--strict)");
         }
 
         Finding[] open = [.. assessment.UnacceptedFindings.Where(f => !f.IsInBaseline)];
@@ -89,7 +89,7 @@ internal static class QualityGate
         var codeOnlySuffix = assessment.Basis == AssessmentBasis.CodeAlone ? ", code only: no deployment files were found" : "";
         var failure = new GateResult(ExitCode.GateFailed, string.Join("; ", reasons) + codeOnlySuffix);
 
-        // These findings are certain, so they fail the gate even if the scan is otherwise inconclusive.
+        // An outage or lost redundancy that the change causes is certain, so it fails the gate even if the scan is inconclusive.
         if (Array.Exists(open, f => f.RuleId is ChangeRuleIds.Outage or ChangeRuleIds.LostRedundancy && f.Level >= failOn))
         {
             return failure;
@@ -119,21 +119,21 @@ internal static class QualityGate
     private static IEnumerable<string> DescribeFailures(Finding[] open, FindingLevel failOn, bool enforceSlos, bool isCompared)
     {
         var prefix = isCompared ? "new " : "";
+        var failingFindings = open.Where(f => f.Level >= failOn && f.RuleId != ChangeRuleIds.NewUnknown);
+        var severityGroups = failingFindings.GroupBy(f => f.Level).OrderByDescending(same => same.Key);
         string[] counts =
         [
-            .. open.Where(f => f.Level >= failOn && f.RuleId != ChangeRuleIds.NewUnknown)
-                .GroupBy(f => f.Level)
-                .OrderByDescending(same => same.Key)
-                .Select(same =>
-                    Phrases.FormatCount(same.Count(), prefix + FormatSeverity(same.Key), $"{prefix}{FormatSeverity(same.Key)}s")
-                ),
+            .. severityGroups.Select(same =>
+                Phrases.FormatCount(same.Count(), prefix + FormatSeverity(same.Key), $"{prefix}{FormatSeverity(same.Key)}s")
+            ),
         ];
         if (counts.Length > 0)
         {
             yield return $"{string.Join(" and ", counts)} (fail-on {FormatSeverity(failOn)})";
         }
 
-        if (enforceSlos && open.Count(f => f.RuleId == MissedSloRuleId) is > 0 and var missed)
+        var missed = open.Count(f => f.RuleId == MissedSloRuleId);
+        if (enforceSlos && missed > 0)
         {
             yield return $"{Phrases.FormatCount(missed, "entry point misses its SLO", "entry points miss their SLOs")} (gate.budget)";
         }
@@ -142,10 +142,12 @@ internal static class QualityGate
     /// <summary>Returns why the findings cannot be trusted; null if they can.</summary>
     private static string? FindReasonToDistrustFindings(Assessment assessment, bool enforceSlos)
     {
-        if (assessment.System.AnalyzedTargets.FirstOrDefault(t => t.StandsInFor is not null) is { } local)
+        // A development setup was analyzed in place of the production deployment, whose files could not be read.
+        var fallbackTarget = assessment.System.AnalyzedTargets.FirstOrDefault(t => t.StandsInFor is not null);
+        if (fallbackTarget is not null)
         {
-            var form = local.Kind.IsApplicationModel ? "AppHost" : "Compose files";
-            return $"inconclusive: {local.StandsInFor} was not read (use --target to treat the {form} as production)";
+            var form = fallbackTarget.Kind.IsApplicationModel ? "AppHost" : "Compose files";
+            return $"inconclusive: {fallbackTarget.StandsInFor} was not read (use --target to treat the {form} as production)";
         }
 
         if (assessment.System.FindDependencyOnUnreadRepository() is { } need)
@@ -195,13 +197,20 @@ internal static class QualityGate
             .Where(e => e.Percent is not null)
             .Select(e => (e.TargetId, e.EntryPointId, e.Mode))
             .ToHashSet();
-        return assessment
-            .System.AnalyzedTargets.SelectMany(t => t.EntryPoints, (t, e) => (t.Id, EntryPoint: e))
-            .FirstOrDefault(e =>
-                new[] { OperationMode.Read, OperationMode.Write }.Any(m =>
-                    e.EntryPoint.GetSlo(m) is not null && !estimated.Contains((e.Id, e.EntryPoint.Id, m))
-                )
-            )
-            .EntryPoint;
+        foreach (var target in assessment.System.AnalyzedTargets)
+        {
+            foreach (var entryPoint in target.EntryPoints)
+            {
+                if (LacksEstimate(OperationMode.Read) || LacksEstimate(OperationMode.Write))
+                {
+                    return entryPoint;
+                }
+
+                bool LacksEstimate(OperationMode mode) =>
+                    entryPoint.GetSlo(mode) is not null && !estimated.Contains((target.Id, entryPoint.Id, mode));
+            }
+        }
+
+        return null;
     }
 }

@@ -8,18 +8,21 @@ using Spof.Tool.Settings;
 namespace Spof.Tool.Scanning;
 
 /// <summary>
-/// Runs a scan: reads code and manifests in parallel, links them, analyzes the system and applies the settings.
+/// Runs a scan: reads code and deployment manifests in parallel, links them into one dependency graph, analyzes that graph and
+/// applies the settings.
 /// </summary>
 internal static class ScanPipeline
 {
-    /// <summary>Runs a scan with a budget of its own.</summary>
+    /// <summary>Runs a scan with a new budget (its limits on steps, CPU time and memory).</summary>
     public static Task<Assessment> RunAsync(
         ScanRequest request,
         IProgress<CodeProgress>? progress,
         CancellationToken cancellationToken
     ) => RunAsync(request, request.CreateBudget(), progress, cancellationToken);
 
-    /// <summary>Runs a scan with a new budget that the caller continues to use, for example for the reports.</summary>
+    /// <summary>
+    /// Runs a scan with the caller's budget, which the caller can continue to use, for example for the reports.
+    /// </summary>
     public static async Task<Assessment> RunAsync(
         ScanRequest request,
         ScanBudget budget,
@@ -66,8 +69,8 @@ internal static class ScanPipeline
         var manifestModel = await manifests;
         if (!code.PackageCatalogues.IsEmpty)
         {
-            // Catalogs from packages are known only after the code is read. They are rare, so the first read does not wait
-            // for them.
+            // Catalogs that NuGet packages ship are found only by reading the code. They are rare, so the manifests are first
+            // read without them, and are read a second time here only if there are any.
             var catalogues = manifestOptions.Catalogs.AddRange(code.PackageCatalogues);
             manifestModel = ManifestReader.Read(manifestOptions with { Catalogs = catalogues }, cancellationToken);
         }
@@ -88,11 +91,13 @@ internal static class ScanPipeline
         const string Linking = "linking code and manifests";
         var linked = budget.Run(Linking, () => InternalErrors.RunPhase(Linking, () => link(code, manifestModel, options)));
         var system = getSystem(linked);
-        return request.Target is { } target && system.Targets.All(t => t.Role != TargetRole.Judged)
-            ? throw new UserError(
-                $"The target '{target}' does not exist. Found: {string.Join(", ", system.Targets.Select(t => t.Id).Concat(system.Variants.Select(v => v.Id)))}"
-            )
-            : linked;
+        if (request.Target is { } target && system.Targets.All(t => t.Role != TargetRole.Judged))
+        {
+            var availableIds = system.Targets.Select(t => t.Id).Concat(system.Variants.Select(v => v.Id));
+            throw new UserError($"The target '{target}' does not exist. Found: {string.Join(", ", availableIds)}");
+        }
+
+        return linked;
     }
 
     /// <summary>Throws if the requested environment is unknown. Otherwise a typo would silently select the default one.</summary>
@@ -197,8 +202,8 @@ internal static class ScanPipeline
     /// </summary>
     private static string GetSystemName(ScanRequest request, CodeModel code)
     {
-        var atTop = code.Solutions.Where(s => !s.Contains('/')).ToArray();
-        return Path.GetFileNameWithoutExtension(request.ProjectFile ?? (atTop.Length == 1 ? atTop[0] : null))
-            ?? Path.GetFileName(request.Folder);
+        var topLevelSolutions = code.Solutions.Where(s => !s.Contains('/')).ToArray();
+        var onlySolution = topLevelSolutions.Length == 1 ? topLevelSolutions[0] : null;
+        return Path.GetFileNameWithoutExtension(request.ProjectFile ?? onlySolution) ?? Path.GetFileName(request.Folder);
     }
 }

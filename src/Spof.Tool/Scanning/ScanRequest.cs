@@ -29,8 +29,10 @@ internal sealed record ScanRequest
     /// <summary>The date against which the expiry of accepted risks is checked.</summary>
     public DateOnly Today { get; init; }
 
+    /// <summary>The value of <c>--environment</c>, such as "Staging"; null if it was not specified.</summary>
     public string? Environment { get; init; }
 
+    /// <summary>The ID or name of the deployment that <c>--target</c> selects; null if it was not specified.</summary>
     public string? Target { get; init; }
 
     /// <summary>The maximum number of failures in a minimal cut set.</summary>
@@ -62,7 +64,7 @@ internal sealed record ScanRequest
     /// <summary>The scanned folder relative to the root, with a trailing slash; empty for the root itself.</summary>
     public string FolderPathPrefix => Folder == Root ? "" : Path.GetRelativePath(Root, Folder).Replace('\\', '/') + "/";
 
-    /// <summary>Creates the budget for one scan.</summary>
+    /// <summary>Creates the budget for one scan: its limits on steps, CPU time and memory.</summary>
     public ScanBudget CreateBudget() => new(LimitFactor, CurrentProcess.MonitoredInstance);
 
     /// <summary>Returns the text of a scanned file, or null if it does not exist or is outside the root.</summary>

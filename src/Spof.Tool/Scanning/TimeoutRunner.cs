@@ -6,6 +6,7 @@ internal static class TimeoutRunner
     /// <summary>The time that a canceled operation has to stop its child processes and delete its files.</summary>
     private static readonly TimeSpan DefaultGracePeriod = TimeSpan.FromSeconds(2);
 
+    /// <summary>Runs an operation on the thread pool and cancels it when the timeout expires.</summary>
     /// <param name="seconds">The timeout in seconds; null for none.</param>
     /// <param name="work">The operation. It must not write output that would be corrupt if the process is terminated.</param>
     /// <param name="cancellationToken">The token that is canceled when the user interrupts the command.</param>
@@ -30,9 +31,9 @@ internal static class TimeoutRunner
         using var limited = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limited.CancelAfter(TimeSpan.FromSeconds(limit));
         var isDone = new ManualResetEventSlim();
-        StartWatchdog(isDone, TimeSpan.FromSeconds(limit) + (grace ?? DefaultGracePeriod), () =>
-            (end ?? TerminateProcess)(new CommandTimeoutException(limit))
-        );
+        var watchdogTimeout = TimeSpan.FromSeconds(limit) + (grace ?? DefaultGracePeriod);
+        var terminate = end ?? TerminateProcess;
+        StartWatchdog(isDone, watchdogTimeout, () => terminate(new CommandTimeoutException(limit)));
         try
         {
             return await Task.Run(() => work(limited.Token), limited.Token);

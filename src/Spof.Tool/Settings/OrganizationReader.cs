@@ -3,7 +3,7 @@ using static Spof.Tool.Settings.YamlValues;
 
 namespace Spof.Tool.Settings;
 
-/// <summary>Parses the text of <c>org.yml</c>. As in <c>spof.yml</c>, an unknown key is an error.</summary>
+/// <summary>Parses <c>org.yml</c>, the settings of a multi-repository system. An unknown key is an error.</summary>
 internal static class OrganizationReader
 {
     /// <exception cref="SettingsException">The text is not valid YAML, or a key or value is invalid.</exception>
@@ -11,14 +11,17 @@ internal static class OrganizationReader
     {
         var root = ParseSingleDocument(path, text);
         ValidateKeys(root, "the file", "version", "system", "repositories", "joins");
-        return root?["version"] is { IntegerValue: not 1 } version
-            ? throw new SettingsException(version.At, "this version of spof supports only 'version: 1'")
-            : new()
-            {
-                SystemName = GetOptionalString(root, "system"),
-                Namespaces = [.. GetListItems(root, "repositories").Select(ParseNamespaceRule)],
-                Joins = [.. GetListItems(root, "joins").Select(ParseJoinRule)],
-            };
+        if (root?["version"] is { IntegerValue: not 1 } version)
+        {
+            throw new SettingsException(version.At, "this version of spof supports only 'version: 1'");
+        }
+
+        return new()
+        {
+            SystemName = GetOptionalString(root, "system"),
+            Namespaces = [.. GetListItems(root, "repositories").Select(ParseNamespaceRule)],
+            Joins = [.. GetListItems(root, "joins").Select(ParseJoinRule)],
+        };
     }
 
     private static NamespaceRule ParseNamespaceRule(YamlNode node)

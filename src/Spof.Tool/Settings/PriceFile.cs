@@ -3,7 +3,9 @@ using static Spof.Tool.Settings.YamlValues;
 
 namespace Spof.Tool.Settings;
 
-/// <summary>Reads the prices of fixes from a YAML file. An omitted price keeps its relative default.</summary>
+/// <summary>
+/// Reads the costs by which recommended fixes are compared. A price that the YAML file omits keeps its default.
+/// </summary>
 internal static class PriceFile
 {
     private const double MaxPrice = 1e9;

@@ -40,7 +40,7 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
     private const string AlreadyExistsMessage = "It already exists. Use --force to overwrite it.";
 
     /// <summary>The supported CI systems, each with the files that identify it, the template's path and the next step.</summary>
-    private static readonly (string Name, string[] Signs, string File, string Next)[] CiSystems =
+    private static readonly (string Name, string[] MarkerPaths, string TemplatePath, string NextStep)[] CiSystems =
     [
         ("gitlab", [".gitlab-ci.yml"], ".gitlab/spof.yml", "Add 'include: { local: .gitlab/spof.yml }' to .gitlab-ci.yml."),
         (
@@ -80,11 +80,8 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
 
         // The baseline comes first, so spof.yml never names a file that could not be written.
         BaselineCommand.Write(RepositoryFile.RequireInsideRoot(request.Root, file), BaselineBuilder.Build(assessment));
-        RepositoryFile.Write(
-            request.Root,
-            settings,
-            SettingsTemplate.AddBaselineSetting(RepositoryFile.Read(request.Root, settings))
-        );
+        var updatedSettings = SettingsTemplate.AddBaselineSetting(RepositoryFile.Read(request.Root, settings));
+        RepositoryFile.Write(request.Root, settings, updatedSettings);
         return new(
             SetupAction.Wrote,
             RepositoryFile.GetDisplayPath(file),
@@ -106,7 +103,7 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
     public SetupStep WritePipeline(string? ci)
     {
         var pipeline = Array.Find(CiSystems, p =>
-            ci is null ? p.Signs.Any(sign => Path.Exists(Path.Join(request.Root, sign))) : p.Name == ci
+            ci is null ? p.MarkerPaths.Any(marker => Path.Exists(Path.Join(request.Root, marker))) : p.Name == ci
         );
         if (pipeline.Name is null)
         {
@@ -115,10 +112,12 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
         }
 
         var scanned = Path.GetRelativePath(request.Root, request.ProjectFile ?? request.Folder).Replace('\\', '/');
+
+        // The template scans ".", which is replaced with the folder or project of this scan.
         var text = Templates
             .Read($"{pipeline.Name}/spof.yml")
             .Replace(": \".\"", $": \"{JsonEncodedText.Encode(scanned)}\"", StringComparison.Ordinal);
-        return CreateFile(Path.Join(request.Root, pipeline.File), text, pipeline.Next);
+        return CreateFile(Path.Join(request.Root, pipeline.TemplatePath), text, pipeline.NextStep);
     }
 
     /// <summary>Appends instructions for coding assistants to <c>AGENTS.md</c> if they are requested.</summary>
@@ -170,10 +169,10 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
     {
         try
         {
-            var root = JsonNode.Parse(
-                manifest.Length > 0 ? manifest.TrimStart('\uFEFF') : """{ "version": 1, "isRoot": true }"""
-            )!;
-            (root["tools"] ??= new JsonObject())[PackageId] = new JsonObject
+            var json = manifest.Length > 0 ? manifest.TrimStart('\uFEFF') : """{ "version": 1, "isRoot": true }""";
+            var root = JsonNode.Parse(json)!;
+            var tools = root["tools"] ??= new JsonObject();
+            tools[PackageId] = new JsonObject
             {
                 ["version"] = CommandLine.Version,
                 ["commands"] = new JsonArray((JsonNode)"spof"),

@@ -10,7 +10,9 @@ internal static class SettingsFile
     private static readonly string[] CandidateFileNames = ["spof.yml", "spof.yaml", Path.Combine(".config", "spof.yml")];
 
     /// <summary>Loads the settings, or returns the defaults if there is no configuration file.</summary>
-    /// <param name="explicitPath">The file that the user specified; null to search the folder and its parents up to the root.</param>
+    /// <param name="explicitPath">
+    /// The file that the user specified; null to search the folder and its parents up to the root.
+    /// </param>
     /// <param name="folder">The scanned folder.</param>
     /// <param name="root">The repository root.</param>
     /// <exception cref="UserError">The specified file is missing, or a symbolic link points outside the root.</exception>
@@ -48,7 +50,8 @@ internal static class SettingsFile
     {
         for (var at = folder; at is not null; at = at == root ? null : Path.GetDirectoryName(at))
         {
-            if (names.Select(name => Path.Combine(at, name)).FirstOrDefault(File.Exists) is { } found)
+            var found = names.Select(name => Path.Combine(at, name)).FirstOrDefault(File.Exists);
+            if (found is not null)
             {
                 return found;
             }

@@ -43,16 +43,18 @@ internal static class SettingsTemplate
     {
         const string Entry = "baseline: " + BaselineLoader.DefaultBaselineFile;
         var settings = ParseSingleDocument("spof.yml", text.TrimStart('\uFEFF'));
-        return settings?.Entries.FirstOrDefault(e => e.Key == "gate") switch
+        var gate = settings?.Entries.FirstOrDefault(e => e.Key == "gate");
+        if (gate is { Value.Entries: [var first, ..] } block && first.KeyPosition.Line > block.KeyPosition.Line)
         {
-            { Value.Entries: [var first, ..] } gate when first.KeyPosition.Line > gate.KeyPosition.Line => LineEdits.Insert(
-                text,
-                first.KeyPosition.Line,
-                Entry
-            ),
-            { Key: "gate" } => throw new UserError($"Add '{Entry}' under 'gate' in spof.yml, then run 'spof baseline create'."),
-            _ => LineEdits.Append(text, $"gate:\n  {Entry}\n"),
-        };
+            return LineEdits.Insert(text, first.KeyPosition.Line, Entry);
+        }
+
+        if (gate is { Key: "gate" })
+        {
+            throw new UserError($"Add '{Entry}' under 'gate' in spof.yml, then run 'spof baseline create'.");
+        }
+
+        return LineEdits.Append(text, $"gate:\n  {Entry}\n");
     }
 
     private static string FormatCommentedSection(string description, string key, IEnumerable<string> rows) =>

@@ -48,29 +48,28 @@ internal static class YamlValues
 
         if (node is not YamlMapping)
         {
-            throw new SettingsException(
-                node.At,
-                $"{name} must be a mapping with the {(allowedKeys.Length == 1 ? "key" : "keys")} {string.Join(", ", allowedKeys)}"
-            );
+            var noun = allowedKeys.Length == 1 ? "key" : "keys";
+            throw new SettingsException(node.At, $"{name} must be a mapping with the {noun} {string.Join(", ", allowedKeys)}");
         }
 
         foreach (var entry in node.Entries)
         {
             if (!allowedKeys.Contains(entry.Key, StringComparer.Ordinal))
             {
-                throw new SettingsException(
-                    entry.KeyPosition,
-                    $"unknown key '{entry.Key}'{FormatSpellingSuggestion(entry.Key, allowedKeys) ?? $"; valid keys: {string.Join(", ", allowedKeys)}"}"
-                );
+                var hint = FormatSpellingSuggestion(entry.Key, allowedKeys) ?? $"; valid keys: {string.Join(", ", allowedKeys)}";
+                throw new SettingsException(entry.KeyPosition, $"unknown key '{entry.Key}'{hint}");
             }
         }
     }
 
     /// <summary>Returns the entries of a mapping whose keys are chosen by the user; empty if the key is absent.</summary>
-    public static IReadOnlyList<YamlEntry> GetMappingEntries(YamlNode? parent, string key) =>
-        parent?[key] is var node && node is null or { IsNull: true } or YamlMapping
+    public static IReadOnlyList<YamlEntry> GetMappingEntries(YamlNode? parent, string key)
+    {
+        var node = parent?[key];
+        return node is null or { IsNull: true } or YamlMapping
             ? node?.Entries ?? []
             : throw CreateInvalidValueError(node, key, "a mapping");
+    }
 
     /// <summary>Returns a message suffix such as "; did you mean 'until'?", or null if no candidate is similar.</summary>
     public static string? FormatSpellingSuggestion(string text, IEnumerable<string> candidates)
@@ -104,10 +103,11 @@ internal static class YamlValues
         };
     }
 
-    public static string? GetOptionalString(YamlNode? parent, string key) =>
-        parent?[key] is var node && node is null or YamlScalar
-            ? node?.Text
-            : throw CreateInvalidValueError(node, key, "a string");
+    public static string? GetOptionalString(YamlNode? parent, string key)
+    {
+        var node = parent?[key];
+        return node is null or YamlScalar ? node?.Text : throw CreateInvalidValueError(node, key, "a string");
+    }
 
     public static string GetRequiredString(YamlNode node, string key) =>
         GetOptionalString(node, key) is { Length: > 0 } text

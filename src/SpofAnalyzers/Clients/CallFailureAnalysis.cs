@@ -19,24 +19,25 @@ internal sealed class CallFailureAnalysis(FactContext context, CancellationToken
 
         var contexts = GetCallerPathContexts(call, site.Failure);
         _contextsByCall.Add(call, contexts);
-        foreach (var use in contexts.SelectMany(c => c.EnclosingTryBlocks).Distinct())
+        var tryStatements = contexts.SelectMany(c => c.EnclosingTryBlocks).Distinct();
+        foreach (var use in tryStatements)
         {
             _callsByTryStatement.GetOrAddNew((use.Tree, use.Start)).Add((site.Location, use.Receiver));
         }
     }
 
     /// <summary>
-    /// Returns the call site with its failure handling filled in. A path without a fallback determines the result.
+    /// Returns the call site with its failure handling filled in. If the call is reached through several chains of callers,
+    /// the chains that let the failure escape determine the result.
     /// </summary>
     public ClientCallSite AnalyzeCallSite(ClientCallSite site, IOperation call)
     {
         var contexts = _contextsByCall[call];
-        var failing = contexts.Where(c => c.Outcome is CallOutcome.Propagates or CallOutcome.Rethrows).ToList();
-        failing = failing.Count > 0 ? failing : [.. contexts.Where(c => c.Outcome == CallOutcome.Unknown)];
-        var decisivePaths = failing.Count > 0 ? failing : contexts;
+        var decisivePaths = SelectLeastProtectedPaths(contexts);
         var primaryCalls = decisivePaths.Select(c => FindPrimaryCalls(c, site.Location)).ToList();
-        var primaryPaths = decisivePaths.Where((_, i) => primaryCalls[i] is null).ToList();
-        var outcomePath = primaryPaths.Count > 0 ? primaryPaths[0] : decisivePaths.FirstOrDefault();
+        var nonFallbackPaths = decisivePaths.Where((_, i) => primaryCalls[i] is null).ToList();
+        var isFallback = nonFallbackPaths.Count == 0;
+        var outcomePath = isFallback ? decisivePaths.FirstOrDefault() : nonFallbackPaths[0];
         var outcome = site.Outcome == CallOutcome.Unknown ? site.Outcome : outcomePath!.Outcome;
         IReadOnlyList<EnclosingTryStatement> bypassed =
             site.Failure == CallFailureMode.HttpClientErrors ? [] : [.. FindBypassedTryStatements(call, site.Failure)];
@@ -50,10 +51,25 @@ internal sealed class CallFailureAnalysis(FactContext context, CancellationToken
             IsInResiliencePipeline = decisivePaths.All(c => c.IsInResiliencePipeline),
             OuterResilience = resilience,
             HasTimeout = site.HasTimeout || contexts.All(c => c.HasTimeout),
-            IsFallback = primaryPaths.Count == 0,
-            PrimaryCallLocations = primaryPaths.Count == 0 ? [.. primaryCalls.SelectMany(f => f!).Distinct()] : [],
+            IsFallback = isFallback,
+            PrimaryCallLocations = isFallback ? [.. primaryCalls.SelectMany(calls => calls!).Distinct()] : [],
             Phase = CodePhase.GetPhaseInHostedService(call, context, cancellationToken) ?? UsePhase.Request,
         };
+    }
+
+    /// <summary>
+    /// Returns the caller paths on which a failure escapes, else those with an unknown outcome, else all paths.
+    /// </summary>
+    private static IReadOnlyList<CallFailureContext> SelectLeastProtectedPaths(IReadOnlyList<CallFailureContext> paths)
+    {
+        var escaping = paths.Where(c => c.Outcome is CallOutcome.Propagates or CallOutcome.Rethrows).ToList();
+        if (escaping.Count > 0)
+        {
+            return escaping;
+        }
+
+        var unknown = paths.Where(c => c.Outcome == CallOutcome.Unknown).ToList();
+        return unknown.Count > 0 ? unknown : paths;
     }
 
     /// <summary>Returns true unless the failure of a call certainly escapes on some path of callers.</summary>
@@ -73,7 +89,8 @@ internal sealed class CallFailureAnalysis(FactContext context, CancellationToken
             );
 
     /// <summary>
-    /// Returns the calls that must fail before this one is made: empty if they are unknown, null if there are none.
+    /// Returns the calls for which this call is the fallback. The list is empty if they are unknown, and null if it is no
+    /// fallback.
     /// </summary>
     private IReadOnlyList<Location>? FindPrimaryCalls(CallFailureContext callContext, Location callLocation)
     {
@@ -81,17 +98,14 @@ internal sealed class CallFailureAnalysis(FactContext context, CancellationToken
         {
             if (_callsByTryStatement.TryGetValue((use.Tree, use.Start), out var tried))
             {
-                // An interface call reaches all implementations, but two fields of that interface are different instances.
-                return
-                [
-                    .. tried
-                        .Where(t =>
-                            t.Call != callLocation
-                            || t.Receiver is null
-                            || CrossCompilationSymbolComparer.Instance.Equals(t.Receiver, use.Receiver)
-                        )
-                        .Select(t => t.Call),
-                ];
+                // A call through an interface is traced to every implementation, so a call can appear to be its own fallback.
+                // Such a match is dropped if the try block and the catch block use different receivers, such as two fields.
+                var primaryCalls = tried.Where(t =>
+                    t.Call != callLocation
+                    || t.Receiver is null
+                    || CrossCompilationSymbolComparer.Instance.Equals(t.Receiver, use.Receiver)
+                );
+                return [.. primaryCalls.Select(t => t.Call)];
             }
         }
 
@@ -120,7 +134,10 @@ internal sealed class CallFailureAnalysis(FactContext context, CancellationToken
         return outer!;
     }
 
-    /// <summary>Returns the try statements that have a fallback for the call's usual failure but do not catch this one.</summary>
+    /// <summary>
+    /// Returns the try statements that would handle an ordinary <c>HttpClient</c> exception from the call with a fallback, but
+    /// that do not catch the specified failure.
+    /// </summary>
     public IEnumerable<EnclosingTryStatement> FindBypassedTryStatements(IOperation call, CallFailureMode failure) =>
         GetCallerPathContexts(call, CallFailureMode.HttpClientErrors)
             .Zip(GetCallerPathContexts(call, failure), (usual, other) =>

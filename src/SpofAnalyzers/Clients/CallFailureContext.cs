@@ -4,7 +4,9 @@ namespace SpofAnalyzers.Clients;
 
 /// <summary>Describes how the failure of a call is handled along one path of callers.</summary>
 /// <param name="Outcome">The result when the call throws.</param>
-/// <param name="IsInResiliencePipeline">True if the call is retried or executed in a resilience pipeline somewhere on the path.</param>
+/// <param name="IsInResiliencePipeline">
+/// True if the call is retried or executed in a resilience pipeline somewhere on the path.
+/// </param>
 /// <param name="EnclosingTryBlocks">The try statements whose catch clauses the failure reaches, innermost first.</param>
 /// <param name="EnclosingCatchBlocks">The try statements in whose catch clauses the call is made, innermost first.</param>
 internal sealed record CallFailureContext(
@@ -72,7 +74,8 @@ internal sealed record CallFailureContext(
     public CallFailureContext CombineWithCaller(CallFailureContext caller)
     {
         var hasFallback = Outcome == CallOutcome.Substitutes;
-        var outcome = !hasFallback && caller.Outcome is CallOutcome.Substitutes or CallOutcome.Unknown ? caller.Outcome : Outcome;
+        var isDecidedByCaller = !hasFallback && caller.Outcome is CallOutcome.Substitutes or CallOutcome.Unknown;
+        var outcome = isDecidedByCaller ? caller.Outcome : Outcome;
         var resilience = OuterResilience;
         if (!hasFallback && caller.OuterResilience is not null)
         {

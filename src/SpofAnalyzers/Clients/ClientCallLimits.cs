@@ -36,20 +36,19 @@ internal sealed record ClientCallLimits(ResilienceFact Resilience, bool IsDefaul
         };
         var outerStrategies = calls.Select(c => c.OuterResilience).Distinct().ToList();
         var worstCase = outerStrategies.Count == 0 ? combined : outerStrategies.Select(WrapClient).Aggregate(CombineWorstCase);
-        return new(
-            worstCase,
+        var isDefaultTimeout =
             client.TimeoutSeconds is null
-                && clientTimeout == DefaultTimeoutSeconds
-                && combined.TotalTimeoutSeconds == DefaultTimeoutSeconds
-        );
+            && clientTimeout == DefaultTimeoutSeconds
+            && combined.TotalTimeoutSeconds == DefaultTimeoutSeconds;
+        return new(worstCase, isDefaultTimeout);
 
         ResilienceFact WrapClient(ResilienceFact? outer) => outer is null ? combined : outer.CombineNested(combined);
     }
 
     /// <summary>Returns the effective <c>Timeout</c> of a client in seconds, or null if it is unknown.</summary>
     /// <remarks>
-    /// The standard handlers set the timeout to infinite, overriding the client's registration. If they come from the client
-    /// defaults, the client's own timeout takes precedence.
+    /// <c>AddStandardResilienceHandler</c> and <c>AddStandardHedgingHandler</c> set the timeout to infinite, which overrides a
+    /// timeout in the client's registration. If <c>ConfigureHttpClientDefaults</c> adds them, the client's timeout wins instead.
     /// </remarks>
     private static double? GetClientTimeoutSeconds(ClientFact client)
     {

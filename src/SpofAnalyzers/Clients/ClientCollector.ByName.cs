@@ -3,7 +3,8 @@ using SpofAnalyzers.Resilience;
 namespace SpofAnalyzers.Clients;
 
 /// <content>
-/// Recognizes clients by name in calls that do not bind. Their resilience is unknown unless one statement has the whole setup.
+/// Recognizes clients by method and type names where Roslyn cannot resolve (bind) a call, usually because a package is missing.
+/// The resilience of such a client is unknown unless one statement contains its whole setup.
 /// </content>
 internal sealed partial class ClientCollector
 {
@@ -38,7 +39,7 @@ internal sealed partial class ClientCollector
         var kind = method.StartsWith("AddRefit", StringComparison.Ordinal) ? ClientKind.Refit : kindByTypes;
         var builder = GetOrAddRegisteredClient(name, kind, new ClientRegistration(operation, _context, Path: null));
         builder.IsMatchedByName = true;
-        builder.IsOwnedByCallingProject = false; // Calling projects report only registrations that bind.
+        builder.IsOwnedByCallingProject = false; // A project that calls this setup code cannot see an unbound registration in it.
         builder.CanTrackUsage = false;
         builder.IsGrpc |= method == "AddGrpcClient";
         if (!IsKnownToLackResilience(call))
@@ -87,11 +88,10 @@ internal sealed partial class ClientCollector
     {
         var chainedCalls = GetBuilderChain(registration).ToList();
         var names = chainedCalls.SelectMany(link => link.ArgumentList.DescendantNodes()).OfType<SimpleNameSyntax>();
-        return chainedCalls[chainedCalls.Count - 1].Parent is ExpressionStatementSyntax
-            && chainedCalls
-                .Skip(1)
-                .Select(SyntaxNameIndex.GetSimpleName)
-                .All(name => ResilienceNames.IsNeutralSetup(name) || name == "ConfigurePrimaryHttpMessageHandler")
+        var isWholeStatement = chainedCalls[chainedCalls.Count - 1].Parent is ExpressionStatementSyntax;
+        var builderMethods = chainedCalls.Skip(1).Select(SyntaxNameIndex.GetSimpleName);
+        return isWholeStatement
+            && builderMethods.All(name => ResilienceNames.IsNeutralSetup(name) || name == "ConfigurePrimaryHttpMessageHandler")
             && !names.Any(name => MayAddResilience(name.Identifier.ValueText));
 
         static bool MayAddResilience(string name) =>
@@ -212,7 +212,7 @@ internal sealed partial class ClientCollector
     }
 
     /// <summary>
-    /// Adds a call of a known client that does not bind, typically because an argument's type is generated or missing.
+    /// Adds an unbound call on an already collected client. Typically an argument's type is generated or missing.
     /// </summary>
     private bool TryAddUnboundCallOfKnownClient(ExpressionSyntax expression, UnboundNameMatcher match)
     {
@@ -253,7 +253,7 @@ internal sealed partial class ClientCollector
     }
 
     /// <summary>
-    /// Adds an unbound call of an unknown client. It requires an absolute HTTP URL, to rule out unrelated methods.
+    /// Adds an unbound call whose client was not found. The call must have an absolute HTTP URL, to rule out unrelated methods.
     /// </summary>
     private bool TryAddUnboundCallOfUnknownClient(ExpressionSyntax expression, UnboundNameMatcher match)
     {

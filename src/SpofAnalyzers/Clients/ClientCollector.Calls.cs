@@ -131,11 +131,8 @@ internal sealed partial class ClientCollector
     {
         foreach (var builder in _builders.Where(d => d.Kind == ClientKind.Refit))
         {
-            foreach (
-                var method in builder
-                    .Types.SelectMany(t => t.GetMembers().OfType<IMethodSymbol>())
-                    .Where(m => m.MethodKind == MethodKind.Ordinary)
-            )
+            var members = builder.Types.SelectMany(t => t.GetMembers().OfType<IMethodSymbol>());
+            foreach (var method in members.Where(m => m.MethodKind == MethodKind.Ordinary))
             {
                 var attributes = method
                     .GetAttributes()
@@ -156,7 +153,7 @@ internal sealed partial class ClientCollector
                         isUnsafe,
                         outcome,
                         IsInResiliencePipeline: false,
-                        null,
+                        Address: null,
                         call.Syntax.GetLocation()
                     );
                     AddCall(builder, site with { Failure = failure, HasTimeout = attributes.Contains("TimeoutAttribute") }, call);
@@ -188,7 +185,7 @@ internal sealed partial class ClientCollector
                         IsUnsafeHttpMethod: true,
                         CallOutcome.Propagates,
                         IsInResiliencePipeline: false,
-                        null,
+                        Address: null,
                         call.GetLocation()
                     );
                     var hasDeadline = call.ArgumentList.DescendantTokens().Any(token => token.ValueText == "deadline");
@@ -206,13 +203,14 @@ internal sealed partial class ClientCollector
     private void AnalyzeFailureHandling()
     {
         var analysis = new CallFailureAnalysis(_context, _cancellationToken);
-        foreach (var (builder, index, call) in _calls.Where(c => !c.Draft.IsOwnedByCallingProject))
+        var reportedCalls = _calls.Where(c => !c.Builder.IsOwnedByCallingProject);
+        foreach (var (builder, index, call) in reportedCalls)
         {
             analysis.AddCall(call, builder.Calls[index]);
         }
 
         var unused = new UnusedClassFinder(_context, _trees, _cancellationToken);
-        foreach (var (builder, index, call) in _calls.Where(c => !c.Draft.IsOwnedByCallingProject))
+        foreach (var (builder, index, call) in reportedCalls)
         {
             builder.Calls[index] = analysis.AnalyzeCallSite(builder.Calls[index], call) with
             {

@@ -11,11 +11,13 @@ internal sealed partial class ClientCollector
     private const string GrpcChannelTypeName = "Grpc.Net.Client.GrpcChannel";
     private const string RestServiceTypeName = "Refit.RestService";
 
-    private void VisitRegistration(IInvocationOperation call) => VisitRegistration(new ClientRegistration(call, _context, null));
+    private void VisitRegistration(IInvocationOperation call) =>
+        VisitRegistration(new ClientRegistration(call, _context, Path: null));
 
     private void VisitRegistration(ClientRegistration registration)
     {
-        var (call, context) = ((IInvocationOperation)registration.Call, registration.Context);
+        var call = (IInvocationOperation)registration.Call;
+        var context = registration.Context;
         var method = call.TargetMethod;
         var type = method.GetDeclaringClass();
         var clientType = method.TypeArguments.FirstOrDefault() is { } argument
@@ -110,30 +112,32 @@ internal sealed partial class ClientCollector
                 break;
             case IInvocationOperation { TargetMethod: { Name: "ForAddress" } method } channel
                 when _context.IsType(method.ContainingType, GrpcChannelTypeName):
-                var draft = AddClient(
-                    new ClientFactBuilder(channel.GetContainingTypeName(), ClientKind.AdHoc, channel.GetNameLocation())
-                    {
-                        IsGrpc = true,
-                    },
-                    channel
-                );
-                draft.GeneratedClients.UnionWith(FindGeneratedClients(channel));
-                if (channel.Arguments.FindArgument("address") is { } address)
-                {
-                    draft.Addresses.Add(ValueFlow.ResolveAddress(address, _context, _cancellationToken));
-                }
-
-                if (channel.Arguments.FindArgument("channelOptions") is { } options)
-                {
-                    draft.Resilience = GrpcRetries.Read(options, _context, _cancellationToken);
-                }
-
+                AddGrpcChannelCreation(channel);
                 break;
             case IInvocationOperation { TargetMethod: { Name: "For" } method } rest
                 when _context.IsType(method.ContainingType, RestServiceTypeName)
                     && method.TypeArguments.FirstOrDefault() is INamedTypeSymbol contract:
                 AddRefitCreation(rest, contract);
                 break;
+        }
+    }
+
+    private void AddGrpcChannelCreation(IInvocationOperation channel)
+    {
+        var builder = new ClientFactBuilder(channel.GetContainingTypeName(), ClientKind.AdHoc, channel.GetNameLocation())
+        {
+            IsGrpc = true,
+        };
+        AddClient(builder, channel);
+        builder.GeneratedClients.UnionWith(FindGeneratedClients(channel));
+        if (channel.Arguments.FindArgument("address") is { } address)
+        {
+            builder.Addresses.Add(ValueFlow.ResolveAddress(address, _context, _cancellationToken));
+        }
+
+        if (channel.Arguments.FindArgument("channelOptions") is { } options)
+        {
+            builder.Resilience = GrpcRetries.Read(options, _context, _cancellationToken);
         }
     }
 
@@ -153,6 +157,8 @@ internal sealed partial class ClientCollector
             creation
         );
         _buildersByCreation[new(creation.Syntax.SyntaxTree, creation.Syntax.SpanStart)] = builder;
+
+        // In `new OrdersApi(new HttpClient())`, the calls that OrdersApi makes belong to this client.
         if (
             creation.GetParentSkippingConversions()
                 is IArgumentOperation { Parent: IObjectCreationOperation { Type: INamedTypeSymbol user } }

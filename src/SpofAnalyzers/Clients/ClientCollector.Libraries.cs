@@ -5,11 +5,10 @@ internal sealed partial class ClientCollector
 {
     private void VisitRegistrationsInReferencedProjects()
     {
-        foreach (
-            var (node, path) in _setupPaths.FindInReferencedProjects(tree =>
-                GetCandidateExpressions<InvocationExpressionSyntax>(tree, m => m.Registrations).OfType<SyntaxNode>()
-            )
-        )
+        var registrations = _setupPaths.FindInReferencedProjects(tree =>
+            GetCandidateExpressions<InvocationExpressionSyntax>(tree, m => m.Registrations).OfType<SyntaxNode>()
+        );
+        foreach (var (node, path) in registrations)
         {
             if (_bodies.GetOperation(node, _cancellationToken) is IInvocationOperation call)
             {

@@ -30,38 +30,33 @@ internal sealed partial class ClientCollector
             {
                 IsDevelopmentOnly = Array.TrueForAll(calls, DevelopmentOnlyCode.IsDevelopmentOnly),
                 IsMatchedByName = Array.TrueForAll(calls, c => c is not IInvocationOperation),
-                Resilience =
-                    library.Defaults is { } defaults && defaults.AreInEffect(_context, _cancellationToken)
-                        ? unknownResilience with
-                        {
-                            HasRetry = true,
-                            Retries = defaults.Retries,
-                        }
-                        : unknownResilience,
+                Resilience = unknownResilience,
             };
+            if (library.Defaults is { } defaults && defaults.AreInEffect(_context, _cancellationToken))
+            {
+                builder.Resilience = unknownResilience with { HasRetry = true, Retries = defaults.Retries };
+            }
             builder.Addresses.Add(ResolveVendorAddress(library, vendor, builder.Location));
             _builders.Add(builder);
             foreach (var call in calls)
             {
                 var method = SyntaxNameIndex.GetSimpleName((InvocationExpressionSyntax)call.Syntax)!;
-                AddCall(
-                    builder,
-                    new(
-                        method,
-                        Vendor.MayChangeState(method),
-                        CallOutcome.Propagates,
-                        IsInResiliencePipeline: false,
-                        null,
-                        call.Syntax.GetLocation()
-                    ),
-                    call
+                var site = new ClientCallSite(
+                    method,
+                    Vendor.MayChangeState(method),
+                    CallOutcome.Propagates,
+                    IsInResiliencePipeline: false,
+                    Address: null,
+                    call.Syntax.GetLocation()
                 );
+                AddCall(builder, site, call);
             }
         }
     }
 
     /// <summary>
-    /// Returns true if an Aspire integration creates all clients of a library, so its connection has the address.
+    /// Returns true if an Aspire integration creates all clients of a library. The address then comes from the connection name
+    /// that is passed to the integration, and not from the vendor's built-in endpoint.
     /// </summary>
     private bool IsConfiguredByAspireIntegration(Library library)
     {
@@ -177,23 +172,32 @@ internal sealed partial class ClientCollector
             .GroupBy(a => (a.Source, a.Key, a.Text))
             .Select(g => g.First())
             .ToArray();
-        return configured.Length switch
+        if (configured.Length == 1)
         {
-            0
-                when vendor.OtherHostClientType is { } type
-                    && Array.Exists(trees, t => SyntaxNameIndex.Get(t, _cancellationToken).GetObjectCreations(type).Count > 0) =>
-                AddressFact.CreateUnknown($"'{type}' is given an address, but its library could not be resolved", location),
-            0 => new AddressFact
-            {
-                Source = AddressSource.Literal,
-                Text = "https://" + vendor.Host,
-                Location = location,
-            },
-            1 => configured[0],
-            _ => AddressFact.CreateUnknown(
+            return configured[0];
+        }
+
+        if (configured.Length > 1)
+        {
+            return AddressFact.CreateUnknown(
                 $"clients of {vendor.Name} are configured with different addresses",
                 configured[0].Location
-            ),
+            );
+        }
+
+        if (vendor.OtherHostClientType is { } type && Array.Exists(trees, tree => CreatesInstance(tree, type)))
+        {
+            return AddressFact.CreateUnknown($"'{type}' is given an address, but its library could not be resolved", location);
+        }
+
+        return new AddressFact
+        {
+            Source = AddressSource.Literal,
+            Text = "https://" + vendor.Host,
+            Location = location,
         };
+
+        bool CreatesInstance(SyntaxTree tree, string typeName) =>
+            SyntaxNameIndex.Get(tree, _cancellationToken).GetObjectCreations(typeName).Count > 0;
     }
 }

@@ -14,7 +14,7 @@ internal sealed partial class ClientCollector
     private readonly List<ClientFactBuilder> _builders = [];
     private readonly Dictionary<string, ClientFactBuilder> _buildersByName = new(StringComparer.Ordinal);
     private readonly Dictionary<ClientOrigin.Creation, ClientFactBuilder> _buildersByCreation = [];
-    private readonly List<(ClientFactBuilder Draft, int Index, IOperation Call)> _calls = [];
+    private readonly List<(ClientFactBuilder Builder, int Index, IOperation Call)> _calls = [];
     private readonly List<ClientFactBuilder> _clientsOfUnknownOrigin = [];
     private readonly Dictionary<SyntaxTree, HttpMentions> _mentionsByTree = [];
     private readonly HashSet<string> _requestedNames = new(StringComparer.Ordinal);
@@ -32,13 +32,16 @@ internal sealed partial class ClientCollector
         _nameMatcher = UnboundNameMatcher.CreateIfEnabled(context, cancellationToken);
     }
 
-    /// <summary>The names that this compilation passes to <c>CreateClient</c>; complete after <see cref="CollectClients"/>.</summary>
+    /// <summary>
+    /// The names that this compilation passes to <c>CreateClient</c>; complete after <see cref="CollectClients"/>.
+    /// </summary>
     public RequestedClientNames RequestedNames => new(_requestedNames, _hasComputedRequestedName);
 
     /// <summary>Returns true for the name of a method that registers or creates a client.</summary>
     public static bool IsRegistrationOrCreationMethod(string method) =>
         HttpMentions.IsRegistrationMethod(method) || HttpMentions.IsConstructionMethod(method);
 
+    /// <summary>Finds the registrations, constructions and calls of all clients, and builds one fact per client.</summary>
     /// <param name="includeVendorSdks">True to include the calls of vendor SDKs, which no analyzer rule checks.</param>
     public FactExtractionResult<ClientFact> CollectClients(bool includeVendorSdks)
     {
@@ -75,13 +78,9 @@ internal sealed partial class ClientCollector
 
         var defaults = ReadDefaults();
         AnalyzeFailureHandling();
-        var uses = new ClientUsageClassifier(_context, RequestedNames, _cancellationToken);
-        return new(
-            [.. _builders.Select(d => d.Build(defaults, uses.ClassifyUsage(d)))],
-            _candidateCount,
-            _boundCount,
-            _matchedByNameCount
-        );
+        var usageClassifier = new ClientUsageClassifier(_context, RequestedNames, _cancellationToken);
+        var clients = _builders.Select(builder => builder.Build(defaults, usageClassifier.ClassifyUsage(builder)));
+        return new([.. clients], _candidateCount, _boundCount, _matchedByNameCount);
     }
 
     /// <summary>Reads the settings that <c>ConfigureHttpClientDefaults</c> applies to all clients of the factory.</summary>
@@ -90,7 +89,9 @@ internal sealed partial class ClientCollector
     /// <summary>Visits the candidate expressions of one kind in all files, and counts them.</summary>
     /// <param name="getPositions">Selects the positions of the candidate names in a file.</param>
     /// <param name="visitBound">Handles a candidate that binds.</param>
-    /// <param name="tryMatchUnbound">Handles a candidate that does not bind, and returns whether it was recognized by name.</param>
+    /// <param name="tryMatchUnbound">
+    /// Handles a candidate that does not bind, and returns whether it was recognized by name.
+    /// </param>
     private void VisitCandidates<TSyntax, TOperation>(
         Func<HttpMentions, IReadOnlyList<int>> getPositions,
         Action<TOperation> visitBound,
@@ -110,7 +111,8 @@ internal sealed partial class ClientCollector
                 }
 
                 if (
-                    _bodies.GetOperation(expression, _cancellationToken) is TOperation and not IInvalidOperation and var operation
+                    _bodies.GetOperation(expression, _cancellationToken) is TOperation operation
+                    && operation is not IInvalidOperation
                 )
                 {
                     _boundCount++;

@@ -15,7 +15,7 @@ internal enum ClientKind
     Library,
 }
 
-/// <summary>Represents one HTTP or gRPC client, merged from all registrations and call sites with the same key.</summary>
+/// <summary>Represents one HTTP or gRPC client, merged from all registrations and call sites that refer to it.</summary>
 internal sealed record ClientFact
 {
     /// <summary>The client name, typed client, Refit interface, or the type that constructs an ad hoc client.</summary>
@@ -69,6 +69,7 @@ internal sealed record ClientFact
     /// <summary>Whether the client is created only in development (<c>IsDevelopment()</c>, <c>#if DEBUG</c>).</summary>
     public bool IsDevelopmentOnly { get; init; }
 
+    /// <summary>Whether any code requests or injects the registered client.</summary>
     public ClientUse Use { get; init; } = ClientUse.Used;
 
     /// <summary>Whether a call that creates the client or sets its address did not bind and was recognized by name.</summary>
@@ -85,7 +86,9 @@ internal sealed record ClientFact
 /// <param name="Method">The name of the called method, such as <c>GetAsync</c>.</param>
 /// <param name="IsUnsafeHttpMethod">True for POST, PUT, PATCH, DELETE, or a request whose HTTP method is unknown.</param>
 /// <param name="Outcome">The result when the call throws.</param>
-/// <param name="IsInResiliencePipeline">True if a resilience pipeline or policy executes the call, or an enclosing loop retries it.</param>
+/// <param name="IsInResiliencePipeline">
+/// True if a resilience pipeline or policy executes the call, or an enclosing loop retries it.
+/// </param>
 /// <param name="Address">The absolute address of the call; null if it is relative to the client's base address.</param>
 /// <param name="Location">The location of the call.</param>
 internal sealed record ClientCallSite(
@@ -119,7 +122,8 @@ internal sealed record ClientCallSite(
         Outcome is CallOutcome.Propagates or CallOutcome.Rethrows && UnusedContainingTypeName is null;
 
     /// <summary>
-    /// The phase of the call: startup in a hosted service's start methods, background in its others, else request.
+    /// When the call runs: at startup in a hosted service's start methods, in the background in its other methods, and
+    /// otherwise during a request.
     /// </summary>
     public UsePhase Phase { get; init; } = UsePhase.Request;
 

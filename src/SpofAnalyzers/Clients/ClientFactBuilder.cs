@@ -19,7 +19,7 @@ internal sealed class ClientFactBuilder(string name, ClientKind kind, Location l
     /// </summary>
     public bool IsFromFactory { get; set; }
 
-    /// <summary>False for a name that is used but registered elsewhere.</summary>
+    /// <summary>False for a client that is requested by name but not registered in this project.</summary>
     public bool IsRegistered { get; set; } = true;
 
     /// <summary>
@@ -59,11 +59,12 @@ internal sealed class ClientFactBuilder(string name, ClientKind kind, Location l
     public Location? ExternalRegistration { get; init; }
 
     /// <summary>
-    /// Whether the client is reported by the projects that call its setup method. It is tracked here only so that its calls
-    /// are not attributed to another client.
+    /// Whether the client is registered in a setup method that other projects call, so that those projects report it. This
+    /// project tracks it only so that its calls are not attributed to another client.
     /// </summary>
     public bool IsOwnedByCallingProject { get; set; }
 
+    /// <inheritdoc cref="ClientFact.IsMatchedByName"/>
     public bool IsMatchedByName { get; set; }
 
     /// <summary>The simple names of the client's types. A generated gRPC client may be known only by its name.</summary>
@@ -105,7 +106,10 @@ internal sealed class ClientFactBuilder(string name, ClientKind kind, Location l
         };
     }
 
-    /// <summary>Returns the last known address, because the configuration delegates of a client run in order.</summary>
+    /// <summary>
+    /// Returns the last base address that could be resolved, because later configuration delegates overwrite earlier ones.
+    /// Without one, returns the first absolute address of a call, or else an unknown address.
+    /// </summary>
     private AddressFact GetEffectiveAddress() =>
         Addresses.FindLast(a => a.Source != AddressSource.Unknown)
         ?? Calls.Find(c => c.Address is not null)?.Address

@@ -9,27 +9,27 @@ internal abstract record ClientOrigin
     /// <summary>A call such as <c>factory.CreateClient("name")</c>.</summary>
     public sealed record Named(string Name) : ClientOrigin;
 
-    /// <summary>A parameter of a constructor or method of the type, as for a typed client.</summary>
+    /// <summary>
+    /// A client that <paramref name="Type"/> receives as a constructor or method parameter, like a typed client.
+    /// </summary>
     public sealed record Injected(INamedTypeSymbol Type) : ClientOrigin;
 
     /// <summary>Returns the origins of a value, such as both arms of a conditional; none if it cannot be traced.</summary>
-    public static IEnumerable<ClientOrigin> FindAll(
-        IOperation? value,
-        FactContext context,
-        CancellationToken cancellationToken
-    ) =>
-        value is null
-            ? []
-            : ValueFlow
-                .SearchOrigins(
-                    [value],
-                    source => Classify(source, context, cancellationToken) is not null,
-                    context,
-                    cancellationToken
-                )
-                .GetNodes()
-                .Select(source => Classify(source, context, cancellationToken))
-                .OfType<ClientOrigin>();
+    public static IEnumerable<ClientOrigin> FindAll(IOperation? value, FactContext context, CancellationToken cancellationToken)
+    {
+        if (value is null)
+        {
+            return [];
+        }
+
+        var origins = ValueFlow.SearchOrigins(
+            [value],
+            source => Classify(source, context, cancellationToken) is not null,
+            context,
+            cancellationToken
+        );
+        return origins.GetNodes().Select(source => Classify(source, context, cancellationToken)).OfType<ClientOrigin>();
+    }
 
     private static ClientOrigin? Classify(IOperation value, FactContext context, CancellationToken cancellationToken) =>
         value switch

@@ -56,11 +56,8 @@ internal sealed class ClientSetupReader(FactContext context, CancellationToken c
 
     public void AddTypes(ClientFactBuilder builder, IInvocationOperation registration)
     {
-        foreach (
-            var type in registration
-                .TargetMethod.TypeArguments.Select(context.Arguments.SubstituteTypeParameter)
-                .OfType<INamedTypeSymbol>()
-        )
+        var typeArguments = registration.TargetMethod.TypeArguments.Select(context.Arguments.SubstituteTypeParameter);
+        foreach (var type in typeArguments.OfType<INamedTypeSymbol>())
         {
             builder.Types.Add(type.OriginalDefinition);
         }
@@ -91,23 +88,14 @@ internal sealed class ClientSetupReader(FactContext context, CancellationToken c
         }
     }
 
+    /// <summary>
+    /// Reads the settings in a configuration delegate and in the methods to which it passes an <c>HttpClient</c>.
+    /// </summary>
     private void ReadBody(ClientFactBuilder builder, IOperation body)
     {
-        var bodies = Callees
-            .Get(context)
-            .Search(
-                [body],
-                code =>
-                    code.GetOperationsInSameFunction()
-                        .OfType<IInvocationOperation>()
-                        .Where(call =>
-                            call.Arguments.Any(a =>
-                                context.IsType(a.Value.UnwrapConversionsAndAwaits().Type, HttpClientMethods.HttpClientTypeName)
-                            )
-                        ),
-                cancellationToken
-            );
-        foreach (var assignment in bodies.GetNodes().SelectMany(b => b.DescendantsAndSelf()).OfType<ISimpleAssignmentOperation>())
+        var bodies = Callees.Get(context).Search([body], FindCallsPassingHttpClient, cancellationToken);
+        var assignments = bodies.GetNodes().SelectMany(b => b.DescendantsAndSelf()).OfType<ISimpleAssignmentOperation>();
+        foreach (var assignment in assignments)
         {
             Read(builder, assignment);
         }
@@ -119,6 +107,12 @@ internal sealed class ClientSetupReader(FactContext context, CancellationToken c
             );
         }
     }
+
+    private IEnumerable<IInvocationOperation> FindCallsPassingHttpClient(IOperation body) =>
+        body.GetOperationsInSameFunction().OfType<IInvocationOperation>().Where(call => call.Arguments.Any(IsHttpClient));
+
+    private bool IsHttpClient(IArgumentOperation argument) =>
+        context.IsType(argument.Value.UnwrapConversionsAndAwaits().Type, HttpClientMethods.HttpClientTypeName);
 
     /// <summary>Records an assignment to the address or timeout of a client. Other assignments are ignored.</summary>
     public void Read(ClientFactBuilder builder, ISimpleAssignmentOperation assignment)

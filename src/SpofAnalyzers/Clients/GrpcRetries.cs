@@ -8,19 +8,20 @@ internal static class GrpcRetries
     /// <summary>The default of <c>GrpcChannelOptions.MaxRetryAttempts</c>, which caps the attempts of every policy.</summary>
     private const int DefaultMaxRetryAttempts = 5;
 
+    /// <summary>Returns the resilience that the options of a gRPC channel configure.</summary>
     /// <param name="options">The options of the channel, or the delegate that sets them.</param>
     /// <param name="context">The analysis context.</param>
     /// <param name="cancellationToken">Cancels the search.</param>
     public static ResilienceFact Read(IOperation options, FactContext context, CancellationToken cancellationToken)
     {
         var sources = SourceOperations.Get(context);
-        var body = sources.GetDelegateBody(options, cancellationToken)
-            ?? (
-                options.UnwrapConversionsAndAwaits() is ILocalReferenceOperation local
-                    ? sources.GetInitializer(local.Local, cancellationToken)
-                    : null
-            )
-            ?? options;
+        var body = sources.GetDelegateBody(options, cancellationToken);
+        if (body is null && options.UnwrapConversionsAndAwaits() is ILocalReferenceOperation local)
+        {
+            body = sources.GetInitializer(local.Local, cancellationToken);
+        }
+
+        body ??= options;
         // A custom HttpClient has its own timeout and handlers.
         var resilience = body.FindPropertyAssignments("HttpClient").FirstOrDefault() is { } client
             ? ResilienceCombination.CreateUnknown(client.Syntax.GetLocation())
@@ -58,13 +59,9 @@ internal static class GrpcRetries
     )
     {
         var parts = ValueFlow.SearchSubexpressions(assignment.Value, context, cancellationToken);
-        if (
-            parts
-                .GetNodes()
-                .OfType<IObjectCreationOperation>()
-                .FirstOrDefault(c => c.Type?.Name is "RetryPolicy" or "HedgingPolicy") is
-            { } policy
-        )
+        var creations = parts.GetNodes().OfType<IObjectCreationOperation>();
+        var policy = creations.FirstOrDefault(c => c.Type?.Name is "RetryPolicy" or "HedgingPolicy");
+        if (policy is not null)
         {
             return ReadPolicy(policy);
         }

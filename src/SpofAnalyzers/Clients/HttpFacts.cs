@@ -3,6 +3,7 @@ namespace SpofAnalyzers.Clients;
 /// <summary>Finds and caches the HTTP and gRPC clients of a compilation.</summary>
 internal static class HttpFacts
 {
+    /// <summary>Finds the clients in the specified files, including those of vendor SDKs.</summary>
     /// <param name="context">The analysis context.</param>
     /// <param name="trees">The files to search. The caller excludes generated files.</param>
     /// <param name="cancellationToken">Cancels the search.</param>
@@ -26,7 +27,7 @@ internal static class HttpFacts
 
     /// <summary>Returns the clients that a registration or construction creates.</summary>
     /// <remarks>
-    /// All non-generated files are searched once per context, because any of them may have a call or a default.
+    /// The first call searches all non-generated files, because any of them may call the client or configure client defaults.
     /// </remarks>
     public static IEnumerable<ClientFact> GetClientsCreatedBy(
         IOperation operation,
@@ -54,11 +55,8 @@ internal static class HttpFacts
             if (cache.Clients is null)
             {
                 SyntaxTree[] trees = [.. context.Compilation.SyntaxTrees.Where(context.IsNonGenerated)];
-                cache.Clients = CreateClientSet(
-                    new ClientCollector(context, trees, cancellationToken).CollectClients(includeVendorSdks: false),
-                    context,
-                    trees
-                );
+                var clients = new ClientCollector(context, trees, cancellationToken).CollectClients(includeVendorSdks: false);
+                cache.Clients = CreateClientSet(clients, context, trees);
             }
 
             return cache.Clients;

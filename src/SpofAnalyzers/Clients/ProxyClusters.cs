@@ -22,6 +22,9 @@ internal static class ProxyClusters
             [.. destinations]
         );
 
+    /// <summary>
+    /// Returns the <c>{section}:Clusters:{cluster}</c> prefix of a destination address key; null for other keys.
+    /// </summary>
     private static string? GetClusterKey(string key)
     {
         var parts = key.Split(':');

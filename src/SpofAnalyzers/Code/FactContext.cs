@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace SpofAnalyzers.Code;
 
 /// <summary>
-/// Provides cached information about a compilation to fact extractors: known types, semantic models, configuration values and
-/// options. This type is thread-safe.
+/// Provides cached information about a compilation to the code that extracts facts (clients, connections and state) from it:
+/// type lookups, semantic models, configuration values and options. This type is thread-safe.
 /// </summary>
 internal sealed class FactContext
 {
@@ -16,10 +16,13 @@ internal sealed class FactContext
     private readonly FactContext _root;
     private readonly Lazy<HashSet<string>> _referencedAssemblies;
 
+    /// <summary>Creates the context for one compilation.</summary>
     /// <param name="compilation">The compilation to analyze.</param>
     /// <param name="configuration">The values of the project's configuration files.</param>
     /// <param name="options">The user's analyzer settings.</param>
-    /// <param name="users">For a library, the compilations that may run in its process; see <see cref="RelatedCompilations"/>.</param>
+    /// <param name="users">
+    /// For a library, the compilations that may run in its process; see <see cref="RelatedCompilations"/>.
+    /// </param>
     public FactContext(
         Compilation compilation,
         ConfigurationView configuration,
@@ -39,19 +42,18 @@ internal sealed class FactContext
 
     private FactContext(FactContext parent, ArgumentBindings arguments)
     {
-        (_types, _caches, _models, _root) = (parent._types, parent._caches, parent._models, parent._root);
-        (_referencedAssemblies, ReferencedPackageIds, RequestedMajorVersions) = (
-            parent._referencedAssemblies,
-            parent.ReferencedPackageIds,
-            parent.RequestedMajorVersions
-        );
-        (Compilation, Configuration, Options, Sources, Arguments) = (
-            parent.Compilation,
-            parent.Configuration,
-            parent.Options,
-            parent.Sources,
-            arguments
-        );
+        _types = parent._types;
+        _caches = parent._caches;
+        _models = parent._models;
+        _root = parent._root;
+        _referencedAssemblies = parent._referencedAssemblies;
+        ReferencedPackageIds = parent.ReferencedPackageIds;
+        RequestedMajorVersions = parent.RequestedMajorVersions;
+        Compilation = parent.Compilation;
+        Configuration = parent.Configuration;
+        Options = parent.Options;
+        Sources = parent.Sources;
+        Arguments = arguments;
     }
 
     public Compilation Compilation { get; }
@@ -75,13 +77,16 @@ internal sealed class FactContext
     /// </summary>
     public IReadOnlyCollection<string>? ReferencedPackageIds { get; init; }
 
-    /// <summary>The major versions that the project requests for packages that were substituted by another version.</summary>
+    /// <summary>
+    /// The major versions that the project file requests for packages that were not available in that version, so that another
+    /// version was used for the analysis.
+    /// </summary>
     public IReadOnlyList<(string Id, int Major)> RequestedMajorVersions { get; init; } = [];
 
     /// <summary>The files of the compilation that are not generated. If null, the file name decides.</summary>
     public ISet<SyntaxTree>? NonGeneratedTrees { get; init; }
 
-    /// <summary>Returns false for a generated file, which contains no facts.</summary>
+    /// <summary>Returns false for a generated file, from which no facts are extracted.</summary>
     public bool IsNonGenerated(SyntaxTree tree) =>
         _root.NonGeneratedTrees is { } written && Compilation.ContainsSyntaxTree(tree)
             ? written.Contains(tree)
@@ -89,7 +94,8 @@ internal sealed class FactContext
 
     /// <summary>Returns the major version of a library at run time.</summary>
     /// <remarks>
-    /// A requested version of its package or a related one (<c>Npgsql.DependencyInjection</c>) takes precedence.
+    /// The version that the project requests for the library's package, or for a related one (<c>Npgsql.DependencyInjection</c>
+    /// for <c>Npgsql</c>), takes precedence over the version of the assembly that is analyzed.
     /// </remarks>
     public int GetMajorVersion(IAssemblySymbol library) =>
         RequestedMajorVersions

@@ -21,6 +21,7 @@ internal sealed class RelatedCompilations
     private readonly Lazy<Compilation[]> _others;
     private readonly Lazy<Compilation[]> _referencing;
 
+    /// <summary>Creates the set of compilations that are related to one compilation.</summary>
     /// <param name="compilation">The analyzed compilation.</param>
     /// <param name="users">
     /// All source compilations that may run in one process with a library; empty for an executable, or if they are unknown.
@@ -38,7 +39,7 @@ internal sealed class RelatedCompilations
     /// <summary>The compilations that the analyzed one references.</summary>
     public IReadOnlyCollection<Compilation> ReferencedCompilations => GetReferencedCompilations(_compilation);
 
-    /// <summary>The known compilations that reference the analyzed one.</summary>
+    /// <summary>The compilations that reference the analyzed one; empty if the creator of this object supplied none.</summary>
     public IReadOnlyList<Compilation> ReferencingCompilations => _referencing.Value;
 
     /// <summary>Whether these compilations contain all callers of the members that the analyzed one declares.</summary>

@@ -16,12 +16,14 @@ internal static class AwsServiceEndpoints
             return null;
         }
 
-        return $"{service}.{name}.amazonaws.com{(name.StartsWith("cn-", StringComparison.Ordinal) ? ".cn" : "")}";
+        var chinaSuffix = name.StartsWith("cn-", StringComparison.Ordinal) ? ".cn" : "";
+        return $"{service}.{name}.amazonaws.com{chinaSuffix}";
     }
 
     /// <summary>Creates the address of a service whose region is unknown.</summary>
     /// <remarks>
-    /// It is overridden by <c>AWS_ENDPOINT_URL</c> or, for a client from dependency injection, by <c>AWS:ServiceURL</c>.
+    /// The address is the generic host of the service, unless <c>AWS_ENDPOINT_URL</c> or, for a client from dependency injection,
+    /// <c>AWS:ServiceURL</c> is set.
     /// </remarks>
     public static AddressFact CreateAddressWithUnknownRegion(ClientApi api, Location location)
     {
@@ -91,6 +93,9 @@ internal static class AwsServiceEndpoints
         || name.EndsWith("options", StringComparison.OrdinalIgnoreCase)
         || name.EndsWith("settings", StringComparison.OrdinalIgnoreCase);
 
+    /// <summary>
+    /// Converts a field name such as <c>EUWest1</c> to <c>eu-west-1</c>; null if the text is not a region name.
+    /// </summary>
     private static string? NormalizeRegionName(string region)
     {
         if (region.IndexOf('-') > 0)

@@ -1,6 +1,8 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>Resolves the address of a <see cref="LibraryModels"/> client by tracing its arguments and settings.</summary>
+/// <summary>
+/// Resolves the address of a client that <see cref="LibraryModels"/> describes, by tracing its arguments and settings.
+/// </summary>
 internal sealed class ClientAddressResolver(ClientApi api, FactContext context, CancellationToken cancellationToken)
 {
     private readonly FlowWalk _walk = new();
@@ -24,7 +26,10 @@ internal sealed class ClientAddressResolver(ClientApi api, FactContext context, 
         return ResolveFromSettings(settings) ?? ResolveFromBindCall(lambda);
     }
 
-    /// <summary>Returns true if creating an instance of the settings type counts as a separate connection.</summary>
+    /// <summary>
+    /// Returns true if the library models treat the creation of this settings type as a connection. A client that receives such
+    /// settings is then not recorded as a second connection.
+    /// </summary>
     public static bool IsConnectionSettingsType(ITypeSymbol type, LibraryModels models) =>
         type is INamedTypeSymbol { InstanceConstructors: [var constructor, ..] }
         && models.FindConnectionApi(constructor) is not null;
@@ -105,15 +110,13 @@ internal sealed class ClientAddressResolver(ClientApi api, FactContext context, 
 
     private AddressFact? ResolveFromObject(IOperation value)
     {
-        if (
-            value is IFieldReferenceOperation or IPropertyReferenceOperation
-            && MemberWrites
-                .Get(context)
-                .GetSingleValue(((IMemberReferenceOperation)value).Member.OriginalDefinition, cancellationToken)
-                is { } written
-        )
+        if (value is IFieldReferenceOperation or IPropertyReferenceOperation)
         {
-            return ResolveValue(written);
+            var member = ((IMemberReferenceOperation)value).Member.OriginalDefinition;
+            if (MemberWrites.Get(context).GetSingleValue(member, cancellationToken) is { } assignedValue)
+            {
+                return ResolveValue(assignedValue);
+            }
         }
 
         var origin = ObjectPropertyValues.FromExpression(value).Origin;
@@ -129,7 +132,7 @@ internal sealed class ClientAddressResolver(ClientApi api, FactContext context, 
 
     /// <summary>
     /// Resolves the address from the object's address properties. Returns null if there is none, or if the object is an argument
-    /// that counts as a separate connection.
+    /// whose creation is recorded as a connection of its own (see <see cref="IsConnectionSettingsType"/>).
     /// </summary>
     private AddressFact? ResolveFromSettings(IOperation value, bool isClientItself)
     {
@@ -246,7 +249,8 @@ internal sealed class ClientAddressResolver(ClientApi api, FactContext context, 
     /// <summary>Returns the value of the key in a dictionary initializer, or null.</summary>
     private static IOperation? FindDictionaryValue(IOperation? origin, string key)
     {
-        foreach (var entry in (origin as IObjectCreationOperation)?.Initializer?.Initializers.AsEnumerable() ?? [])
+        var entries = (origin as IObjectCreationOperation)?.Initializer?.Initializers.AsEnumerable() ?? [];
+        foreach (var entry in entries)
         {
             var (name, value) = entry switch
             {

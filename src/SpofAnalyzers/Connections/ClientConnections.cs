@@ -7,8 +7,8 @@ namespace SpofAnalyzers.Connections;
 internal static class ClientConnections
 {
     /// <summary>
-    /// Returns the connection that the operation creates, or null if the address is set on an object that counts as a separate
-    /// connection.
+    /// Returns the connection that the operation creates. Returns null if the address is set on a settings object, because the
+    /// connection is then recorded where that object is created.
     /// </summary>
     public static ConnectionCreation? FindConnection(
         IOperation operation,

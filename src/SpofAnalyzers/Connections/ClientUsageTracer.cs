@@ -52,7 +52,7 @@ internal sealed class ClientUsageTracer(FactContext context, CancellationToken c
                     _ => true,
                 };
             case IAssignmentOperation:
-                return false; // The variable gets another value.
+                return false; // The variable is the target of the assignment, so it is overwritten and not read.
             case IPropertyReferenceOperation { Parent: ISimpleAssignmentOperation set } property when set.Target == property:
                 return false;
             case IArgumentOperation { Parent: IObjectCreationOperation { Type: { } wrapper } creation }:
@@ -142,17 +142,18 @@ internal sealed class ClientUsageTracer(FactContext context, CancellationToken c
 
         foreach (var declaration in member.ContainingType.DeclaringSyntaxReferences)
         {
-            foreach (var name in declaration.GetSyntax(cancellationToken).DescendantNodes().OfType<IdentifierNameSyntax>())
+            var names = declaration.GetSyntax(cancellationToken).DescendantNodes().OfType<IdentifierNameSyntax>();
+            foreach (var name in names)
             {
-                if (
-                    name.Identifier.ValueText == member.Name
-                    && name.Parent is not NameColonSyntax
-                    && (
-                        SourceOperations.Get(context).GetOperation(SyntaxNameIndex.GetMemberAccessOrSelf(name), cancellationToken)
-                            is not { } reference
-                        || IsValueUsed(reference)
-                    )
-                )
+                if (name.Identifier.ValueText != member.Name || name.Parent is NameColonSyntax)
+                {
+                    continue;
+                }
+
+                var reference = SourceOperations
+                    .Get(context)
+                    .GetOperation(SyntaxNameIndex.GetMemberAccessOrSelf(name), cancellationToken);
+                if (reference is null || IsValueUsed(reference))
                 {
                     return true;
                 }

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>Finds the hosts that a configuration file directs the program to call.</summary>
+/// <summary>Finds the remote hosts that the values of a configuration file name.</summary>
 internal static class ConfigurationFileHosts
 {
     /// <summary>Words in the last key segment that indicate the program's own public address.</summary>

@@ -3,7 +3,7 @@ using SpofAnalyzers.Resilience;
 namespace SpofAnalyzers.Connections;
 
 /// <summary>
-/// Finds connections to databases, caches and brokers. One operation yields at most one fact, in the analyzers and in the tool.
+/// Finds connections to databases, caches and brokers. The analyzers and the <c>spof</c> tool share this code.
 /// </summary>
 internal static class ConnectionExtractor
 {
@@ -155,28 +155,25 @@ internal static class ConnectionExtractor
     {
         foreach (var api in models.GetMethodModels(SyntaxNameIndex.GetSimpleName(call)!))
         {
-            var isMeant =
-                api.Form != ApiMemberKind.StaticMethod
-                || call.Expression switch
-                {
-                    MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax name } => name.Identifier.ValueText
-                        == api.ReceiverTypeNames[0],
-                    MemberAccessExpressionSyntax { Expression: MemberAccessExpressionSyntax member } => member
-                        .Name
-                        .Identifier
-                        .ValueText == api.ReceiverTypeNames[0],
-                    SimpleNameSyntax => FileWordFilter
-                        .Get(call.SyntaxTree, cancellationToken)
-                        .MayMention(api.ReceiverTypeNames[0]),
-                    _ => false,
-                };
-            if (api.CreatesConnection && isMeant)
+            if (api.CreatesConnection && (api.Form != ApiMemberKind.StaticMethod || MayBeCalledOn(api.ReceiverTypeNames[0])))
             {
                 return true;
             }
         }
 
         return false;
+
+        bool MayBeCalledOn(string typeName) =>
+            call.Expression switch
+            {
+                MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax name } => name.Identifier.ValueText == typeName,
+                MemberAccessExpressionSyntax { Expression: MemberAccessExpressionSyntax member } => member
+                    .Name
+                    .Identifier
+                    .ValueText == typeName,
+                SimpleNameSyntax => FileWordFilter.Get(call.SyntaxTree, cancellationToken).MayMention(typeName),
+                _ => false,
+            };
     }
 
     /// <summary>
@@ -195,7 +192,7 @@ internal static class ConnectionExtractor
     /// </summary>
     public static ConnectionFact? TryCreateFact(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         FindConnection(operation, context, cancellationToken) is { } made
-            ? CreateFact(made, null, null, context, cancellationToken)
+            ? CreateFact(made, path: null, uses: null, context, cancellationToken)
             : null;
 
     private static ConnectionCreation? FindConnection(
@@ -250,30 +247,28 @@ internal static class ConnectionExtractor
     {
         foreach (var argument in arguments)
         {
-            var isText =
-                (
-                    argument.Parameter?.Type.SpecialType == SpecialType.System_String
-                    && api.Address.Parameters.Contains(argument.Parameter.Name)
-                ) || argument.Parameter?.Type.Name is "NpgsqlConnectionStringBuilder" or "Uri";
-            if (
-                isText
-                && argument.ArgumentKind != ArgumentKind.DefaultValue
-                && argument.Value.ConstantValue is not { HasValue: true, Value: null or "" }
-            )
+            var parameter = argument.Parameter;
+            var isAddressParameter =
+                (parameter?.Type.SpecialType == SpecialType.System_String && api.Address.Parameters.Contains(parameter.Name))
+                || parameter?.Type.Name is "NpgsqlConnectionStringBuilder" or "Uri";
+            var hasValue =
+                argument.ArgumentKind != ArgumentKind.DefaultValue
+                && argument.Value.ConstantValue is not { HasValue: true, Value: null or "" };
+            if (isAddressParameter && hasValue)
             {
                 return new(api, ValueFlow.ResolveAddress(argument.Value, context, cancellationToken), [], operation);
             }
         }
 
         // If a DbConnection or data source is passed, the connection is recorded where that object is created.
-        return
-            new ClientAddressResolver(api, context, cancellationToken).ResolveClientAddress(operation, [.. arguments])
-                is { } address
-            ? new(api, address, [], operation)
-            : null;
+        var address = new ClientAddressResolver(api, context, cancellationToken).ResolveClientAddress(operation, [.. arguments]);
+        return address is null ? null : new(api, address, Options: [], operation);
     }
 
-    /// <summary>Aspire: <c>builder.AddNpgsqlDbContext&lt;T&gt;("db")</c> reads <c>ConnectionStrings:db</c>.</summary>
+    /// <summary>
+    /// Returns the connection of an Aspire integration that takes a name. For example,
+    /// <c>builder.AddNpgsqlDbContext&lt;T&gt;("db")</c> reads <c>ConnectionStrings:db</c>.
+    /// </summary>
     private static ConnectionCreation? FindConnectionFromName(
         IInvocationOperation call,
         ClientApi api,
@@ -291,14 +286,10 @@ internal static class ConnectionExtractor
 
         var name = ValueFlow.GetText(argument.Value, context, cancellationToken);
         var location = argument.Value.Syntax.GetLocation();
-        return new(
-            api,
-            name is null
-                ? AddressFact.CreateUnknown("the connection name is computed at run time", location)
-                : CreateAddressFromName(api, name, location),
-            [],
-            call
-        );
+        var address = name is null
+            ? AddressFact.CreateUnknown("the connection name is computed at run time", location)
+            : CreateAddressFromName(api, name, location);
+        return new(api, address, Options: [], call);
     }
 
     /// <summary>Returns the address that an Aspire integration uses for a connection name or service name.</summary>
@@ -317,6 +308,7 @@ internal static class ConnectionExtractor
                 Location = location,
             };
 
+    /// <summary>Creates the fact for a connection by analyzing the code around the operation that creates it.</summary>
     /// <param name="made">The operation that creates the connection, with its address.</param>
     /// <param name="path">The call path that leads to the connection from another project, or null.</param>
     /// <param name="uses">The usage analysis, or null to skip the analysis of phase, failure handling and limits.</param>
@@ -340,12 +332,7 @@ internal static class ConnectionExtractor
             : UsePhase.Request;
         phase |= api.Library.IsRequiredAtStartup ? UsePhase.Startup : 0;
         var name = contextType?.Name ?? ConnectionNames.GetDisplayName(operation, api.Server, address);
-        var failsStartup =
-            phase.HasFlag(UsePhase.Startup)
-            && !(
-                ConnectionPhase.FindOpeningOperation(operation) is { } opening
-                && CallProtection.MayBeHandled(opening, context, cancellationToken)
-            );
+        var failsStartup = phase.HasFlag(UsePhase.Startup) && !MayHandleOpeningFailure(operation, context, cancellationToken);
         var failsCaller = uses is not null
             ? ConnectionOutageAnalysis.IsCallerFailedByOutage(operation, api, contextType, context, cancellationToken)
             : null;
@@ -372,6 +359,10 @@ internal static class ConnectionExtractor
         };
         return uses?.AddUsage(fact, operation, contextType) ?? fact;
     }
+
+    private static bool MayHandleOpeningFailure(IOperation creation, FactContext context, CancellationToken cancellationToken) =>
+        ConnectionPhase.FindOpeningOperation(creation) is { } opening
+        && CallProtection.MayBeHandled(opening, context, cancellationToken);
 }
 
 /// <summary>Represents an operation that creates a connection, before the surrounding code is analyzed.</summary>

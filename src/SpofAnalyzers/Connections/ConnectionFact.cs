@@ -40,8 +40,8 @@ internal sealed record ConnectionFact
     public ClientUse Use { get; init; }
 
     /// <summary>
-    /// The simple names of the types through which other code can obtain the client. Empty if the client is known to be used, or
-    /// if no other code can obtain it.
+    /// The simple names of the types through which another project could obtain a client that this project does not use. Empty
+    /// if this project uses the client, or if no other code can obtain it.
     /// </summary>
     public IReadOnlyCollection<string> TypeNames { get; init; } = [];
 

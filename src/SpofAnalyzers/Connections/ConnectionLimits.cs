@@ -32,6 +32,7 @@ internal sealed record ConnectionLimits(int? Retries, double? CommandTimeoutSeco
         int? retries = null;
         if (options.Contains(ClientOptions.RetryOnFailure))
         {
+            // Some drivers do not retry a lost connection unless the code adds its error number.
             retries = server.Driver?.UnretriedConnectionErrorNumber is null ? DefaultRetries : 0;
         }
 

@@ -82,7 +82,7 @@ internal static class ConnectionNames
             return type!.Name;
         }
 
-        // A key that merely may override a known host does not identify the connection.
+        // With an unknown reason, the key is only an optional override (such as AWS:ServiceURL) and makes a poor name.
         var keyName = address.UnknownReason is null ? GetNameFromKey(address.Key) : null;
         return keyName ?? server.Name;
     }

@@ -72,15 +72,12 @@ internal sealed class ConnectionOutageAnalysis
         var candidates = 0;
         foreach (var tree in GetTreesInSearchOrder(calls.ReceiverTypeNames, cancellationToken))
         {
-            foreach (var call in calls.MethodNames.SelectMany(n => SyntaxNameIndex.Get(tree, cancellationToken).GetCalls(n)))
+            var namedCalls = calls.MethodNames.SelectMany(n => SyntaxNameIndex.Get(tree, cancellationToken).GetCalls(n));
+            foreach (var call in namedCalls)
             {
                 if (
                     call.Expression is not MemberAccessExpressionSyntax { Expression: var target }
-                    || (
-                        target is IdentifierNameSyntax variable
-                        && DeclaredTypeLookup.FindDeclaredTypeName(variable) is { } type
-                        && !calls.ReceiverTypeNames.Contains(type)
-                    )
+                    || IsDeclaredAsOtherType(target, calls)
                 )
                 {
                     continue;
@@ -115,6 +112,12 @@ internal sealed class ConnectionOutageAnalysis
 
         return analyzedUses > 0 && !isUndecided ? false : null;
     }
+
+    /// <summary>Returns true if the syntax alone shows that a receiver is not one of the client types.</summary>
+    private static bool IsDeclaredAsOtherType(ExpressionSyntax receiver, ServerCalls calls) =>
+        receiver is IdentifierNameSyntax variable
+        && DeclaredTypeLookup.FindDeclaredTypeName(variable) is { } type
+        && !calls.ReceiverTypeNames.Contains(type);
 
     /// <summary>
     /// Returns the files that mention a receiver type first. They are the most likely to have an unhandled call, which ends the

@@ -12,11 +12,14 @@ internal static class ConnectionPhase
     )
     {
         var phase = GetPhaseFromCreationSite(operation, contextType, options, context, cancellationToken);
-        return
-            phase.HasFlag(UsePhase.Request)
-            && TypeReferencePhase.InferPhase(operation, contextType, context, cancellationToken) is { } used
-            ? (phase & ~UsePhase.Request) | used
-            : phase;
+        if (!phase.HasFlag(UsePhase.Request))
+        {
+            return phase;
+        }
+
+        // The request phase is only the default. The places that reference the client's type may show a more exact one.
+        var inferredPhase = TypeReferencePhase.InferPhase(operation, contextType, context, cancellationToken);
+        return inferredPhase is null ? phase : (phase & ~UsePhase.Request) | inferredPhase.Value;
     }
 
     private static UsePhase GetPhaseFromCreationSite(
@@ -38,11 +41,10 @@ internal static class ConnectionPhase
         if (opening is null)
         {
             // A client that connects on first use is needed in the phase of the code that owns it.
-            return
+            var isCreatedInBackground =
                 operation is IObjectCreationOperation
-                && CodePhase.GetPhase(operation, context, cancellationToken) == UsePhase.Background
-                ? UsePhase.Background
-                : UsePhase.Request;
+                && CodePhase.GetPhase(operation, context, cancellationToken) == UsePhase.Background;
+            return isCreatedInBackground ? UsePhase.Background : UsePhase.Request;
         }
 
         var phase = CodePhase.GetPhase(opening, context, cancellationToken);

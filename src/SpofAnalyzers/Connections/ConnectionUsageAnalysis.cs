@@ -162,16 +162,13 @@ internal sealed class ConnectionUsageAnalysis(
         return holders.IsUsed(operation) ? null : AddIndirectConsumers(holders.ExposedTypeNames);
     }
 
-    private IReadOnlyCollection<string> AddIndirectConsumers(IReadOnlyCollection<string> types) =>
-        [
-            .. types
-                .Concat(
-                    context
-                        .Options.Models.Libraries.Where(l => l.Services is [var service, ..] && types.Contains(service))
-                        .SelectMany(l => l.ServiceConsumers)
-                )
-                .Distinct(),
-        ];
+    /// <summary>Adds the types that use one of the services internally, according to the library models.</summary>
+    private IReadOnlyCollection<string> AddIndirectConsumers(IReadOnlyCollection<string> types)
+    {
+        var libraries = context.Options.Models.Libraries.Where(l => l.Services is [var service, ..] && types.Contains(service));
+        var consumers = libraries.SelectMany(l => l.ServiceConsumers);
+        return [.. types.Concat(consumers).Distinct()];
+    }
 
     /// <summary>Returns the names of the <c>DbContext</c> and of the service that it is registered as.</summary>
     private static IReadOnlyCollection<string> GetDbContextServiceNames(IOperation operation, INamedTypeSymbol contextType) =>

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>Looks up the known values of an address and classifies its hosts.</summary>
+/// <summary>Looks up the values that an address has in code or configuration files, and classifies its hosts.</summary>
 internal static class ConnectionValues
 {
     /// <summary>

@@ -69,11 +69,8 @@ internal static class EndpointSinks
         var sinks = new List<EndpointSink>();
         foreach (var tree in trees)
         {
-            foreach (
-                var node in FindCandidates(tree, context.Options.Models, cancellationToken)
-                    .OrderBy(n => n.SpanStart)
-                    .ThenByDescending(n => n.Span.Length)
-            )
+            var candidates = FindCandidates(tree, context.Options.Models, cancellationToken);
+            foreach (var node in candidates.OrderBy(n => n.SpanStart).ThenByDescending(n => n.Span.Length))
             {
                 if (
                     sources.GetOperation(node, cancellationToken) is { } operation
@@ -95,11 +92,11 @@ internal static class EndpointSinks
     )
     {
         var names = SyntaxNameIndex.Get(tree, cancellationToken);
-        return models
-            .MethodNames.SelectMany(names.GetCalls)
-            .Concat<ExpressionSyntax>(models.TypeNames.SelectMany(names.GetObjectCreations))
-            .Concat(names.GetObjectCreations(""))
-            .Concat(models.PropertyNames.SelectMany(names.GetAssignments));
+        var calls = models.MethodNames.SelectMany(names.GetCalls);
+        var namedCreations = models.TypeNames.SelectMany(names.GetObjectCreations);
+        var targetTypedCreations = names.GetObjectCreations(name: "");
+        var assignments = models.PropertyNames.SelectMany(names.GetAssignments);
+        return calls.Concat<ExpressionSyntax>(namedCreations).Concat(targetTypedCreations).Concat(assignments);
     }
 
     private static EndpointSink? FindSinkInCall(
@@ -128,9 +125,12 @@ internal static class EndpointSinks
     /// </summary>
     private static IOperation? FindAddressArgument(ClientApi api, ImmutableArray<IArgumentOperation> arguments)
     {
-        foreach (
-            var parameterName in api.TakesConnectionOrServiceName || api.Server == Server.FileShare ? [] : api.Address.Parameters
-        )
+        if (api.TakesConnectionOrServiceName || api.Server == Server.FileShare)
+        {
+            return null;
+        }
+
+        foreach (var parameterName in api.Address.Parameters)
         {
             if (arguments.FindArgument(parameterName) is { } value)
             {

@@ -48,18 +48,7 @@ internal sealed class ExecutionStrategyScopes
     /// <summary>Returns true if the operation is in a strategy's lambda, or in a method that such a lambda may call.</summary>
     public bool MayContain(IOperation operation)
     {
-        if (
-            _canRunUnknownCode
-            || operation
-                .GetAncestors()
-                .OfType<IAnonymousFunctionOperation>()
-                .Select(l => l.GetReceivingCall())
-                .OfType<IInvocationOperation>()
-                .Any(receiver =>
-                    _wrapperMethodNames.Contains(receiver.TargetMethod.Name)
-                    || (ExecuteMethodNames.Contains(receiver.TargetMethod.Name) && IsExecutionStrategyCall(receiver))
-                )
-        )
+        if (_canRunUnknownCode || IsInLambdaPassedToStrategy(operation))
         {
             return true;
         }
@@ -73,6 +62,16 @@ internal sealed class ExecutionStrategyScopes
         }
 
         return false;
+    }
+
+    private bool IsInLambdaPassedToStrategy(IOperation operation)
+    {
+        var enclosingLambdas = operation.GetAncestors().OfType<IAnonymousFunctionOperation>();
+        var receivingCalls = enclosingLambdas.Select(lambda => lambda.GetReceivingCall()).OfType<IInvocationOperation>();
+        return receivingCalls.Any(call =>
+            _wrapperMethodNames.Contains(call.TargetMethod.Name)
+            || (ExecuteMethodNames.Contains(call.TargetMethod.Name) && IsExecutionStrategyCall(call))
+        );
     }
 
     public static bool IsExecutionStrategyCall(IInvocationOperation call) =>
@@ -134,7 +133,10 @@ internal sealed class ExecutionStrategyScopes
         return mayBeCalledByLibrary ? null : method.Name;
     }
 
-    /// <summary>Records the enclosing method as a wrapper if the call forwards its delegate, and returns its calls.</summary>
+    /// <summary>
+    /// If a strategy call only forwards a delegate parameter of its enclosing method, records that method as a wrapper and
+    /// returns the calls to it.
+    /// </summary>
     private List<IInvocationOperation> FindWrapperCalls(
         IInvocationOperation run,
         FactContext context,

@@ -5,11 +5,8 @@ internal static class FailoverOptionReader
 {
     public static IEnumerable<string> ReadFromOperation(IOperation operation, FactContext context)
     {
-        foreach (
-            var argument in operation is IInvocationOperation call
-                ? call.Arguments
-                : ((IObjectCreationOperation)operation).Arguments
-        )
+        var arguments = operation is IInvocationOperation call ? call.Arguments : ((IObjectCreationOperation)operation).Arguments;
+        foreach (var argument in arguments)
         {
             if (ObjectPropertyValues.GetLambda(argument.Value) is { } lambda)
             {
@@ -129,8 +126,8 @@ internal static class FailoverOptionReader
     }
 
     /// <summary>
-    /// Returns true for a data source before Npgsql 10, which does not accept the server role in a multi-host connection string.
-    /// Tested with 8.0.0, 9.0.2 and 10.0.3. <c>NpgsqlConnection</c> accepts the role in all of them.
+    /// Returns true for a data source before Npgsql 10, which does not accept the server role (<c>Target Session Attributes</c>)
+    /// in a multi-host connection string. Tested with 8.0.0, 9.0.2 and 10.0.3. <c>NpgsqlConnection</c> always accepts it.
     /// </summary>
     private static bool IsRoleInConnectionStringUnsupported(IOperation operation, FactContext context)
     {

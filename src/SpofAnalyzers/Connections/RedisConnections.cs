@@ -43,7 +43,7 @@ internal static class RedisConnections
 
     /// <summary>
     /// Resolves <c>o => o.Configuration = text</c> and <c>o => o.ConfigurationOptions = options</c>. Returns null if the lambda
-    /// only extends settings made elsewhere, or uses a multiplexer that counts as a separate connection.
+    /// only extends settings made elsewhere, or uses a multiplexer, which is recorded as a connection where it is created.
     /// </summary>
     private static AddressFact? ResolveFromLambda(
         IAnonymousFunctionOperation lambda,
@@ -147,12 +147,13 @@ internal static class RedisConnections
         }
 
         var facts = adds.Select(a => ValueFlow.ResolveAddress(a.Arguments[0].Value, context, cancellationToken)).ToList();
-        return facts.All(f => f is { Source: AddressSource.Literal, Text: not null })
-            ? facts[0] with
-            {
-                Text = string.Join(",", facts.Select((f, i) => f.Text + FormatPortSuffix(adds[i]))),
-            }
-            : facts.FirstOrDefault(f => f.Key is not null) ?? facts[0];
+        if (facts.All(f => f is { Source: AddressSource.Literal, Text: not null }))
+        {
+            var endpoints = facts.Select((f, i) => f.Text + FormatPortSuffix(adds[i]));
+            return facts[0] with { Text = string.Join(",", endpoints) };
+        }
+
+        return facts.FirstOrDefault(f => f.Key is not null) ?? facts[0];
     }
 
     private static string FormatPortSuffix(IInvocationOperation add) =>

@@ -55,11 +55,8 @@ internal sealed class RetryingDbContexts
         var found = new HashSet<ISymbol>(SymbolEqualityComparer.Default);
         foreach (var tree in context.Compilation.SyntaxTrees)
         {
-            foreach (
-                var declaration in tree.GetRoot(cancellationToken)
-                    .DescendantNodes(n => n is not BaseMethodDeclarationSyntax)
-                    .OfType<ClassDeclarationSyntax>()
-            )
+            var nodes = tree.GetRoot(cancellationToken).DescendantNodes(n => n is not BaseMethodDeclarationSyntax);
+            foreach (var declaration in nodes.OfType<ClassDeclarationSyntax>())
             {
                 if (
                     declaration.BaseList is not null

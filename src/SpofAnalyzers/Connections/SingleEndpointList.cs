@@ -14,7 +14,9 @@ internal sealed record SingleEndpointList(
 {
     public string Host => Endpoint.Host;
 
-    /// <summary>Reads an array or a delimited string of endpoints. Returns null if it is unknown or has more than one.</summary>
+    /// <summary>
+    /// Reads an array or a delimited string of endpoints. Returns null unless it has one endpoint that names a single machine.
+    /// </summary>
     public static SingleEndpointList? Read(
         IOperation value,
         ConnectionProvider provider,

@@ -38,6 +38,7 @@ internal sealed class StartupConnectionUses
         }
     }
 
+    /// <summary>Whether startup code requests a Redis multiplexer from the container without handling its failure.</summary>
     public bool IsMultiplexerResolved { get; }
 
     public static StartupConnectionUses GetOrCreate(FactContext context, CancellationToken cancellationToken) =>

@@ -35,7 +35,8 @@ internal static class TypeReferencePhase
         }
 
         var isUsed = false;
-        foreach (var mention in context.Compilation.SyntaxTrees.SelectMany(t => FindTypeReferences(names, t, cancellationToken)))
+        var mentions = context.Compilation.SyntaxTrees.SelectMany(t => FindTypeReferences(names, t, cancellationToken));
+        foreach (var mention in mentions)
         {
             if (IsInHostedService(mention, context, cancellationToken))
             {

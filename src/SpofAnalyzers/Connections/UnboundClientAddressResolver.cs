@@ -1,6 +1,8 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>Resolves the address of a <see cref="LibraryModels"/> client whose call does not bind to a symbol.</summary>
+/// <summary>
+/// Resolves the address of a client that <see cref="LibraryModels"/> describes, from a call that Roslyn cannot bind.
+/// </summary>
 internal sealed class UnboundClientAddressResolver(
     UnboundNameMatcher match,
     FactContext context,
@@ -8,8 +10,8 @@ internal sealed class UnboundClientAddressResolver(
 )
 {
     /// <summary>
-    /// Returns the address of an object creation. Returns null for settings without an address, and for a client whose settings
-    /// count as a separate connection.
+    /// Returns the address of an object creation. Returns null for settings without an address, and for a client that receives a
+    /// settings object, because the connection is then recorded where that object is created.
     /// </summary>
     public AddressFact? ResolveFromCreation(BaseObjectCreationExpressionSyntax creation, ClientApi api)
     {
@@ -60,12 +62,11 @@ internal sealed class UnboundClientAddressResolver(
     {
         if (api.TypeArgument is { } type)
         {
-            return
+            var hasExpectedTypeArgument =
                 call.Expression
                     is MemberAccessExpressionSyntax { Name: GenericNameSyntax { TypeArgumentList.Arguments: [var argument] } }
-                && SyntaxNameIndex.GetSimpleName(argument) == type
-                ? AwsServiceEndpoints.ResolveAddressFromSyntax(call, api, Resolve)
-                : null;
+                && SyntaxNameIndex.GetSimpleName(argument) == type;
+            return hasExpectedTypeArgument ? AwsServiceEndpoints.ResolveAddressFromSyntax(call, api, Resolve) : null;
         }
 
         if (

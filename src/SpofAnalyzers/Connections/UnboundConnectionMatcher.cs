@@ -50,8 +50,8 @@ internal sealed class UnboundConnectionMatcher(
     }
 
     /// <summary>
-    /// Returns true for known library code that creates no connection: a client whose settings hold the address, or a call on a
-    /// client that is created elsewhere.
+    /// Returns true for code of a modeled library that creates no connection: a client whose settings hold the address, or a call
+    /// on a client that is created elsewhere.
     /// </summary>
     public bool IsRecognized(SyntaxNode node)
     {
@@ -93,19 +93,20 @@ internal sealed class UnboundConnectionMatcher(
             : null;
     }
 
-    private (ClientApi Api, AddressFact Address)? MatchConnection(SyntaxNode node) =>
-        node switch
+    private (ClientApi Api, AddressFact Address)? MatchConnection(SyntaxNode node)
+    {
+        if (node is InvocationExpressionSyntax call)
         {
-            BaseObjectCreationExpressionSyntax creation when MatchConstructor(creation) is { } api => ResolveCreationAddress(
-                creation,
-                api
-            )
-                is { } address
-                ? (api, address)
-                : null,
-            InvocationExpressionSyntax call => MatchCall(call),
-            _ => null,
-        };
+            return MatchCall(call);
+        }
+
+        if (node is not BaseObjectCreationExpressionSyntax creation || MatchConstructor(creation) is not { } api)
+        {
+            return null;
+        }
+
+        return ResolveCreationAddress(creation, api) is { } address ? (api, address) : null;
+    }
 
     private ClientApi? MatchConstructor(BaseObjectCreationExpressionSyntax creation)
     {
@@ -165,9 +166,20 @@ internal sealed class UnboundConnectionMatcher(
         var receiver = api.ReceiverTypeNames[0];
         if (api.Form == ApiMemberKind.StaticMethod)
         {
-            return UnboundNameMatcher.GetReceiverExpression(call) is { } type
-                && ((type as MemberAccessExpressionSyntax)?.Name ?? type).ToString() == receiver
-                && match.IsTypeInNamespaces(type, [api.Owners[0].Substring(0, api.Owners[0].Length - receiver.Length - 1)]);
+            if (UnboundNameMatcher.GetReceiverExpression(call) is not { } type)
+            {
+                return false;
+            }
+
+            var typeName = (type as MemberAccessExpressionSyntax)?.Name ?? type;
+            if (typeName.ToString() != receiver)
+            {
+                return false;
+            }
+
+            // The owner of a static method is the full name of its type, "{namespace}.{type name}".
+            var namespaceName = api.Owners[0].Substring(0, api.Owners[0].Length - receiver.Length - 1);
+            return match.IsTypeInNamespaces(type, [namespaceName]);
         }
 
         return match.MayCallMethod(call, api.ReceiverTypeNames, api.Matches)

@@ -1,11 +1,20 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>Derives the dependencies of an entry point from the outages that affect it.</summary>
+/// <summary>
+/// Derives the dependencies of an entry point from its outages, that is, from the effects that the failure of each remote call
+/// has on it.
+/// </summary>
 internal static class EntryDependencyCollector
 {
+    /// <summary>
+    /// The maximum number of setting combinations to report for one dependency. With more, no setting is listed.
+    /// </summary>
     private const int MaxConjunctions = 16;
 
-    /// <summary>Returns the dependencies of the entry point, or null if it turns out to do no work of its own.</summary>
+    /// <summary>
+    /// Returns the dependencies of the entry point. Returns null for a hosted service's start method that leaves no work running,
+    /// and for an unreached class that has no dependencies.
+    /// </summary>
     public static EntryPointAnalysisResult? Collect(ProgramEntryPoint entry, ExceptionFlow flow)
     {
         var host = entry.Scope.Graph.HostCondition;
@@ -45,43 +54,39 @@ internal static class EntryDependencyCollector
             dependencies.AddRange(GetAspireHealthCheckDependencies(entry, flow.GetOutages(checks), dependencies));
         }
 
-        return new(
-            entry,
-            [
-                .. dependencies
-                    .OrderByDescending(dependency => dependency.Strength)
-                    .ThenBy(dependency => dependency.Dependency.Id, StringComparer.Ordinal),
-            ],
-            [.. unresolved.Distinct()]
-        );
+        var strongestFirst = dependencies
+            .OrderByDescending(dependency => dependency.Strength)
+            .ThenBy(dependency => dependency.Dependency.Id, StringComparer.Ordinal);
+        return new(entry, [.. strongestFirst], [.. unresolved.Distinct()]);
     }
 
     private static List<EntryDependency> GetAspireHealthCheckDependencies(
         ProgramEntryPoint entry,
         IReadOnlyDictionary<Outage, OutageDetails> outages,
         List<EntryDependency> others
-    ) =>
-        [
-            .. outages
-                .Where(pair =>
-                    pair.Key.Dependency is { } checkedServer
-                    && !others.Exists(other =>
-                        other.Strength == CallDependencyStrength.Hard && other.Dependency.Equals(checkedServer)
-                    )
-                )
-                .Select(pair =>
-                    ClassifyOutage(
-                        entry,
-                        pair.Key,
-                        pair.Value with
-                        {
-                            Condition = pair.Value.Condition.Assume(entry.Scope.Graph.HostCondition),
-                        }
-                    )
-                )
-                .SelectMany(finding => MergeCandidates(entry, [finding]))
-                .Select(dependency => dependency with { IsOnlyInAspireHealthCheck = true }),
-        ];
+    )
+    {
+        var dependencies = new List<EntryDependency>();
+        foreach (var pair in outages)
+        {
+            if (pair.Key.Dependency is not { } checkedServer || IsAlreadyHardDependency(checkedServer))
+            {
+                continue;
+            }
+
+            var details = pair.Value with { Condition = pair.Value.Condition.Assume(entry.Scope.Graph.HostCondition) };
+            var candidate = ClassifyOutage(entry, pair.Key, details);
+            foreach (var dependency in MergeCandidates(entry, [candidate]))
+            {
+                dependencies.Add(dependency with { IsOnlyInAspireHealthCheck = true });
+            }
+        }
+
+        return dependencies;
+
+        bool IsAlreadyHardDependency(RemoteDependency server) =>
+            others.Exists(other => other.Strength == CallDependencyStrength.Hard && other.Dependency.Equals(server));
+    }
 
     private static DependencyCandidate ClassifyOutage(ProgramEntryPoint entry, Outage outage, OutageDetails details)
     {
@@ -115,7 +120,8 @@ internal static class EntryDependencyCollector
     }
 
     /// <summary>
-    /// Merges the candidates for one dependency, strongest first. Omits a candidate if stronger ones cover all its settings.
+    /// Merges the candidates for one dependency, strongest first. A candidate is omitted if stronger ones already apply under
+    /// every combination of settings under which it applies.
     /// </summary>
     private static IEnumerable<EntryDependency> MergeCandidates(ProgramEntryPoint entry, List<DependencyCandidate> findings)
     {
@@ -128,17 +134,15 @@ internal static class EntryDependencyCollector
             var reason = condition.GetVariables().FirstOrDefault(variable => variable.Kind != VariableKind.Setting)?.Reason
                 ?? ExceptionFlow.FallbackCallReason;
             candidates.Add(best.WithCondition(condition.GetCertainSettings()));
-            candidates.Add(
-                group.Key == CallDependencyStrength.Hard
-                    ? best.WithCondition(condition.GetPossibleSettings()).WithUnknownStrength(reason)
-                    : best.WithCondition(condition.GetPossibleSettings())
-            );
+            var possible = best.WithCondition(condition.GetPossibleSettings());
+            candidates.Add(group.Key == CallDependencyStrength.Hard ? possible.WithUnknownStrength(reason) : possible);
         }
 
         var covered = Condition.False;
         foreach (var finding in candidates.OrderByDescending(candidate => candidate.Strength))
         {
-            if (!finding.Details.Condition.And(covered.Not()).IsFalse)
+            var uncovered = finding.Details.Condition.And(covered.Not());
+            if (!uncovered.IsFalse)
             {
                 covered = covered.Or(finding.Details.Condition);
                 foreach (var dependency in ExpandByCondition(entry, finding))
@@ -149,6 +153,7 @@ internal static class EntryDependencyCollector
         }
     }
 
+    /// <summary>Returns one dependency for each combination of settings under which the candidate applies.</summary>
     private static IEnumerable<EntryDependency> ExpandByCondition(ProgramEntryPoint entry, DependencyCandidate finding)
     {
         var conjunctions = finding.Details.Condition.GetConjunctions().Take(MaxConjunctions + 1).ToList();
@@ -158,6 +163,8 @@ internal static class EntryDependencyCollector
                 finding.Strength == CallDependencyStrength.Hard
                     ? finding.WithUnknownStrength("it depends on many settings")
                     : finding;
+
+            // One empty conjunction: the dependency is reported once, without required settings.
             conjunctions =
             [
                 [],

@@ -43,7 +43,10 @@ internal static class HandlerInvoker
                     }
             );
 
-    /// <summary>Creates an instance of the type and marks it as escaped, because the framework can set its properties.</summary>
+    /// <summary>
+    /// Creates an instance of the type. It is marked as escaped (changeable by code that is not analyzed), because the framework
+    /// can set its properties.
+    /// </summary>
     public static Value CreateInstance(ClosedType type, CallScope scope, bool isWorker = false)
     {
         var value = type.IsConcrete ? scope.Graph.Services.Activate(type, scope) : scope.Graph.Services.Resolve(type, scope);
@@ -79,17 +82,11 @@ internal static class HandlerInvoker
                 var parameters = function is MethodGroup { Call: { Receiver: not null, Method.IsExtensionMethod: true } }
                     ? function.Method.Parameters.Skip(1)
                     : function.Method.Parameters;
-                EnumerateResult(
-                    inner.Invoke(
-                        function,
-                        [
-                            .. parameters.Select(parameter =>
-                                ResolveParameter(parameter, scope.Types.Close(parameter.Type, bindings), inner)
-                            ),
-                        ]
-                    ),
-                    inner
+                var arguments = parameters.Select(parameter =>
+                    ResolveParameter(parameter, scope.Types.Close(parameter.Type, bindings), inner)
                 );
+                var result = inner.Invoke(function, [.. arguments]);
+                EnumerateResult(result, inner);
             }
 
             return Value.Unknown;
@@ -118,10 +115,10 @@ internal static class HandlerInvoker
             return Value.NextStep;
         }
 
-        if (
-            type.IsSource
-            && MemberLookup.FindByName(type, "BindAsync").FirstOrDefault(binder => binder.Method.IsStatic) is { } bind
-        )
+        var bind = type.IsSource
+            ? MemberLookup.FindByName(type, "BindAsync").FirstOrDefault(binder => binder.Method.IsStatic)
+            : null;
+        if (bind is not null)
         {
             scope.CallMethod(Value.Unknown, bind);
         }

@@ -10,7 +10,7 @@ internal sealed record MessageFact(bool IsSent, IReadOnlyList<string> Names, Syn
     public string? NameSettingKey { get; init; }
 }
 
-/// <summary>Finds the queues, topics and message types that an evaluated program uses.</summary>
+/// <summary>Finds the queues, topics and message types that a program uses, from the calls in its call graph.</summary>
 internal static class MessageFactFinder
 {
     private const string QueueDeclareMethodName = "QueueDeclare";
@@ -72,8 +72,8 @@ internal static class MessageFactFinder
         var messageType = call.TypeArguments.FirstOrDefault()
             ?? (call[0] as Instance)?.Type
             ?? call.Arguments.FirstOrDefault()?.Type;
-        var name = destination?.AsString
-            ?? (messageType is { IsSource: true } or { IsMissing: true } && destination is not Setting ? messageType.Name : null);
+        var isNamedAfterMessageType = messageType is { IsSource: true } or { IsMissing: true } && destination is not Setting;
+        var name = destination?.AsString ?? (isNamedAfterMessageType ? messageType!.Name : null);
         if (name is null)
         {
             return new(model.IsSent, [], call.Syntax) { NameSettingKey = (destination as Setting)?.Key };

@@ -41,13 +41,11 @@ internal static class ProgramAnalysis
         graph.Dispatcher.Delegates.ResolvePendingInvocations();
 
         var flow = new ExceptionFlow(graph);
-        return
-        [
-            .. (adjustEntries?.Invoke(entries) ?? entries)
-                .Select(entry => entry with { Condition = entry.Condition.Assume(graph.HostCondition).GetPossibleSettings() })
-                .Where(entry => !entry.Condition.IsFalse)
-                .Select(entry => EntryDependencyCollector.Collect(entry, flow))
-                .OfType<EntryPointAnalysisResult>(),
-        ];
+        var adjustedEntries = adjustEntries?.Invoke(entries) ?? entries;
+        var possibleEntries = adjustedEntries
+            .Select(entry => entry with { Condition = entry.Condition.Assume(graph.HostCondition).GetPossibleSettings() })
+            .Where(entry => !entry.Condition.IsFalse);
+        var results = possibleEntries.Select(entry => EntryDependencyCollector.Collect(entry, flow));
+        return [.. results.OfType<EntryPointAnalysisResult>()];
     }
 }

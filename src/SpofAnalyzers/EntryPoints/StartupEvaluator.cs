@@ -46,6 +46,8 @@ internal sealed class StartupEvaluator : IIntrinsic
 
         EvaluateModules(graph, scope);
         graph.RunDeferred();
+
+        // If no call that starts the host was found, assume that the host always starts.
         graph.HostCondition = graph.HostCondition.IsFalse ? Condition.True : graph.HostCondition;
         graph.Services.AssumeHostStarted(graph.HostCondition);
         return scope is null ? null : new(EntryCategory.Startup, "start-up", scope);
@@ -83,12 +85,9 @@ internal sealed class StartupEvaluator : IIntrinsic
         {
             // A command-line parser runs only one command. Only the command that starts the host counts as startup.
             var variable = new ConditionVariable(VariableKind.Choice, "command", "it depends on the command-line arguments");
-            scope
-                .WithCondition(
-                    Condition.CreateEqualityTest(variable, $"{call.Syntax.SyntaxTree.FilePath}:{call.Syntax.SpanStart}")
-                )
-                .WithCallbackMode()
-                .Invoke(command);
+            var commandId = $"{call.Syntax.SyntaxTree.FilePath}:{call.Syntax.SpanStart}";
+            var commandScope = scope.WithCondition(Condition.CreateEqualityTest(variable, commandId));
+            commandScope.WithCallbackMode().Invoke(command);
             return Value.Unknown;
         }
 
@@ -103,7 +102,9 @@ internal sealed class StartupEvaluator : IIntrinsic
             ? LibraryCalls.CreateResult(origin with { Name = type.Name }, type, scope)
             : Value.Unknown;
 
-    /// <summary>Evaluates unreached configuration methods that a framework or reflection can call.</summary>
+    /// <summary>
+    /// Evaluates the configuration methods that <c>Main</c> does not reach but a framework or reflection may call.
+    /// </summary>
     private static void EvaluateModules(CallGraph graph, CallScope? main)
     {
         var hasHost = !graph.HostCondition.IsFalse;

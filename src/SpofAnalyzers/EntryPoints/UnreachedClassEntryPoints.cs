@@ -77,20 +77,21 @@ internal static class UnreachedClassEntryPoints
 
     /// <summary>Returns false if the class cannot obtain a client, which avoids binding classes such as mappings.</summary>
     private static bool CanUseServices(ClosedType type, CallGraph graph) =>
-        type
-            .Symbol.GetMembers()
-            .Any(member =>
-                member switch
-                {
-                    IMethodSymbol { MethodKind: MethodKind.Constructor, IsImplicitlyDeclared: false } constructor =>
-                        constructor.Parameters.Any(CanBeService),
-                    IMethodSymbol method => method.IsAsync
-                        || method.Parameters.Any(p =>
-                            graph.Types.Close(p.Type, null) is { } used && graph.Services.CanInferValue(used)
-                        ),
-                    _ => member.GetAttributes().Any(attribute => attribute.IsOrDerivesFrom("Inject")),
-                }
-            );
+        type.Symbol.GetMembers().Any(member => CanReceiveService(member, graph));
+
+    private static bool CanReceiveService(ISymbol member, CallGraph graph)
+    {
+        return member switch
+        {
+            IMethodSymbol { MethodKind: MethodKind.Constructor, IsImplicitlyDeclared: false } constructor =>
+                constructor.Parameters.Any(CanBeService),
+            IMethodSymbol method => method.IsAsync || method.Parameters.Any(CanBeInjected),
+            _ => member.GetAttributes().Any(attribute => attribute.IsOrDerivesFrom("Inject")),
+        };
+
+        bool CanBeInjected(IParameterSymbol parameter) =>
+            graph.Types.Close(parameter.Type, bindings: null) is { } type && graph.Services.CanInferValue(type);
+    }
 
     private static bool CanBeService(IParameterSymbol parameter) =>
         parameter.Type is { IsValueType: false, SpecialType: SpecialType.None };
@@ -99,13 +100,10 @@ internal static class UnreachedClassEntryPoints
     {
         var scope = graph.CreateScope(type.Symbol.GetSyntax());
         var instance = HandlerInvoker.CreateInstance(type, scope);
-        foreach (
-            var method in MemberLookup
-                .GetMethods(type)
-                .Where(candidate =>
-                    candidate.Method.MethodKind is MethodKind.Ordinary or MethodKind.ExplicitInterfaceImplementation
-                )
-        )
+        var methods = MemberLookup
+            .GetMethods(type)
+            .Where(candidate => candidate.Method.MethodKind is MethodKind.Ordinary or MethodKind.ExplicitInterfaceImplementation);
+        foreach (var method in methods)
         {
             HandlerInvoker.CallWithInjection(instance, method, scope);
         }

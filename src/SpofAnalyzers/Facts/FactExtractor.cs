@@ -11,6 +11,7 @@ namespace SpofAnalyzers.Facts;
 /// </summary>
 internal static class FactExtractor
 {
+    /// <summary>Finds the clients, connections, addresses and in-memory state in the specified files.</summary>
     /// <param name="context">The compilation context.</param>
     /// <param name="trees">The syntax trees to search. The caller excludes generated files.</param>
     /// <param name="cancellationToken">The cancellation token.</param>

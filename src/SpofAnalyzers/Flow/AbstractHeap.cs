@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
-/// Reads and writes the fields and auto-properties of source classes. Bodies are not evaluated in the order in which they run,
-/// so a member that can change after startup is never assumed to keep a value.
+/// Models the fields and auto-properties of classes that are declared in source. The analysis does not evaluate method bodies
+/// in the order in which they run, so a member that can change after startup is never assumed to keep a value.
 /// </summary>
 internal sealed class AbstractHeap(CallGraph graph)
 {
@@ -24,7 +24,10 @@ internal sealed class AbstractHeap(CallGraph graph)
         if (instance.Section is null && !instance.IsPlaceholder)
         {
             instance.Section = section;
-            foreach (var name in instance.Members.Keys.Where(name => !name.Contains('.')).ToList())
+
+            // Only properties are bound. The keys of fields contain a dot.
+            var propertyNames = instance.Members.Keys.Where(name => !name.Contains('.')).ToList();
+            foreach (var name in propertyNames)
             {
                 instance.Members[name] = instance.Members[name].Map(value => OverrideWithSetting(value, section.GetChild(name)));
             }
@@ -37,6 +40,9 @@ internal sealed class AbstractHeap(CallGraph graph)
     public Instance GetStatics(ClosedType type) =>
         _statics.GetOrAdd(type, _ => new(type) { IsSingleton = true, IsPinned = true });
 
+    /// <summary>
+    /// Returns the value of a member. If other code may change the member, the result includes an unknown value.
+    /// </summary>
     /// <param name="instance">The object.</param>
     /// <param name="member">A field, event or auto-property.</param>
     /// <param name="owner">The closed type that declares the member.</param>
@@ -51,7 +57,8 @@ internal sealed class AbstractHeap(CallGraph graph)
 
         var stored = instance.FindMember(GetMemberKey(member)) ?? Value.Unassigned;
         var value = stored.Map(option => option == Value.Unassigned ? ReadInitialValue(instance, member, owner, scope) : option);
-        if (value.IsUnknown || value.GetOptions().Any(option => option.Value is Setting or Instance { Connection: not null }))
+        var holdsSettingOrClient = value.GetOptions().Any(option => option.Value is Setting or Instance { Connection: not null });
+        if (value.IsUnknown || holdsSettingOrClient)
         {
             return value;
         }
@@ -71,7 +78,10 @@ internal sealed class AbstractHeap(CallGraph graph)
         Write(instance, GetMemberKey(member), call, scope);
     }
 
-    /// <summary>Assigns a member. The old value remains possible unless the assignment certainly runs first.</summary>
+    /// <summary>
+    /// Assigns a member. The old value is replaced only if the assignment certainly runs before any read, as in an object
+    /// initializer or a constructor. Otherwise both values remain possible.
+    /// </summary>
     public static void Write(Instance instance, string key, EvaluatedCall call, CallScope scope)
     {
         if (instance.IsPlaceholder)
@@ -166,7 +176,7 @@ internal sealed class AbstractHeap(CallGraph graph)
 
     private Value RunInitialization(CallingContext context, Instance instance, CallScope scope)
     {
-        // The code does not run at this point, so the handlers around it do not apply.
+        // An initializer does not really run at the read that triggers its evaluation, so the catch clauses there do not apply.
         var detached = scope with { StartupCondition = null, Point = null, Mode = CallMode.Callback, IsFilter = false };
         detached = instance.IsSingleton
             ? detached.WithMaxStrength(CallDependencyStrength.Start, SingletonInitializationReason)
@@ -188,7 +198,7 @@ internal sealed class AbstractHeap(CallGraph graph)
             return false;
         }
 
-        // Counters change through operators and ref arguments, which the index of mutations does not cover.
+        // A number may change through ++ or a ref argument, which GetMutations does not find.
         if (value is Constant { Content: not (string or bool) } && !instance.IsFailureResult)
         {
             return true;

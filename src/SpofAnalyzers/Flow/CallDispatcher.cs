@@ -1,6 +1,8 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Resolves calls: to source methods by virtual dispatch, and to all other methods by library models.</summary>
+/// <summary>
+/// Finds and evaluates the target of a call: a method in source by virtual dispatch, and any other method by its library model.
+/// </summary>
 internal sealed class CallDispatcher(CallGraph graph)
 {
     public const string UnknownClassReason = "the implementing class could not be determined";
@@ -91,8 +93,9 @@ internal sealed class CallDispatcher(CallGraph graph)
             return Value.Unknown;
         }
 
-        var own = _lastCall.Callee?.Context!.Body.Method?.Parameters.ElementAtOrDefault(parameter.Ordinal);
-        return _lastCall.Output ?? (own is null ? null : _lastCall.Callee!.ExitState?[own]) ?? Value.Unknown;
+        var calleeParameter = _lastCall.Callee?.Context!.Body.Method?.Parameters.ElementAtOrDefault(parameter.Ordinal);
+        var assignedValue = calleeParameter is null ? null : _lastCall.Callee!.ExitState?[calleeParameter];
+        return _lastCall.Output ?? assignedValue ?? Value.Unknown;
     }
 
     /// <summary>Supplies the value of the <c>out</c> parameter of a library call.</summary>
@@ -200,9 +203,8 @@ internal sealed class CallDispatcher(CallGraph graph)
         {
             var owner = group.Count == 1 ? group[0] : FindTargets(call, group[0]).FirstOrDefault()?.Owner;
             var receiver = graph.Types.GetPlaceholder(owner is { IsSource: true } ? owner : group[0], isExact: group.Count == 1);
-            results.Add(
-                new(DispatchOnClass(call with { Receiver = receiver }, receiver, group[0], scope.WithCondition(choice)), choice)
-            );
+            var result = DispatchOnClass(call with { Receiver = receiver }, receiver, group[0], scope.WithCondition(choice));
+            results.Add(new(result, choice));
         }
 
         return Union.Create(results);
@@ -222,16 +224,17 @@ internal sealed class CallDispatcher(CallGraph graph)
             member = MemberLookup.FindValueMember(type, call.Name);
         }
 
-        var declaring = graph.Types.Close(member?.ContainingType.OriginalDefinition, null);
-        if (
-            declaring is { IsSource: true, IsInterface: false }
-            && type.Supertypes.FirstOrDefault(declaring.HasSameDefinitionAs) is { } owner
-        )
+        var declaringType = graph.Types.Close(member?.ContainingType.OriginalDefinition, bindings: null);
+        var owner = declaringType is { IsSource: true, IsInterface: false }
+            ? type.Supertypes.FirstOrDefault(declaringType.HasSameDefinitionAs)
+            : null;
+        if (owner is not null)
         {
             return AccessMember(call, instance, member!, owner, scope);
         }
 
-        // A cast has excluded this object, or the call goes to a base class of a library.
+        // The object does not have the member. Either it cannot be the receiver (a cast in the code rules it out), or the
+        // member belongs to a base class from a library.
         var isExcluded = call.DeclaringType is { IsSource: true } && targets.Count == 0 && instance.Connection is null;
         return isExcluded ? Value.Unknown : LibraryCalls.Evaluate(call, scope);
     }
@@ -289,16 +292,14 @@ internal sealed class CallDispatcher(CallGraph graph)
         }
 
         var target = ((MethodGroup)function).Call;
-        return target is { Receiver: null, Method.IsExtensionMethod: true }
-            ? Dispatch(
-                target with
-                {
-                    Receiver = call[0],
-                    Arguments = EvaluatedCall.CreateArguments(call.ArgumentValues.Skip(1)),
-                },
-                scope
-            )
-            : Dispatch(target with { Arguments = EvaluatedCall.CreateArguments(call.ArgumentValues) }, scope);
+        if (target is { Receiver: null, Method.IsExtensionMethod: true })
+        {
+            // The delegate's first argument is the receiver of the extension method.
+            var remainingArguments = EvaluatedCall.CreateArguments(call.ArgumentValues.Skip(1));
+            return Dispatch(target with { Receiver = call[0], Arguments = remainingArguments }, scope);
+        }
+
+        return Dispatch(target with { Arguments = EvaluatedCall.CreateArguments(call.ArgumentValues) }, scope);
     }
 
     private void RunConstructor(EvaluatedCall call, ClosedType type, CallScope scope)
@@ -318,9 +319,9 @@ internal sealed class CallDispatcher(CallGraph graph)
             }
         }
 
-        if (
-            graph.Program.GetBody(constructor)?.Graph.OriginalOperation is not IConstructorBodyOperation { Initializer: not null }
-        )
+        var body = graph.Program.GetBody(constructor)?.Graph.OriginalOperation;
+        var callsOtherConstructor = body is IConstructorBodyOperation { Initializer: not null };
+        if (!callsOtherConstructor)
         {
             RunImplicitBaseConstructor(instance, type, call.Syntax, scope);
         }
@@ -330,17 +331,18 @@ internal sealed class CallDispatcher(CallGraph graph)
 
     private void RunImplicitBaseConstructor(Instance instance, ClosedType type, SyntaxNode syntax, CallScope scope)
     {
-        if (
-            type.BaseType is { IsSource: true, Symbol: INamedTypeSymbol symbol } baseType
-            && symbol.InstanceConstructors.FirstOrDefault(candidate => MemberLookup.AcceptsArgumentCount(candidate, 0))
-                is { } constructor
-        )
+        if (type.BaseType is not { IsSource: true, Symbol: INamedTypeSymbol symbol } baseType)
         {
-            RunConstructor(
-                new(CallKind.Method, constructor.Name, syntax) { Method = constructor, Receiver = instance },
-                baseType,
-                scope
-            );
+            return;
+        }
+
+        var constructor = symbol.InstanceConstructors.FirstOrDefault(candidate =>
+            MemberLookup.AcceptsArgumentCount(candidate, 0)
+        );
+        if (constructor is not null)
+        {
+            var call = new EvaluatedCall(CallKind.Method, constructor.Name, syntax) { Method = constructor, Receiver = instance };
+            RunConstructor(call, baseType, scope);
         }
     }
 
@@ -381,7 +383,8 @@ internal sealed class CallDispatcher(CallGraph graph)
 
         Value FindArgument(IParameterSymbol parameter)
         {
-            // An override can rename a parameter. Only the argument of an unbound call can have a name and a wrong position.
+            // The name is tried first, because a named argument of an unbound call can be at the wrong position. The position is
+            // the fallback, because an override can rename a parameter.
             var canMatchByName = call.Method?.MethodKind != MethodKind.DelegateInvoke;
             var argument = call.Arguments.FirstOrDefault(candidate => canMatchByName && candidate.Name == parameter.Name);
             argument ??= call.Arguments.FirstOrDefault(candidate => candidate.Position == parameter.Ordinal - offset);

@@ -24,9 +24,12 @@ internal sealed class CallGraph
     private int _nodeCount;
     private int _depth;
 
+    /// <summary>Creates an empty call graph.</summary>
     /// <param name="program">The source code.</param>
     /// <param name="dependencies">The clients and connections that fact extraction found.</param>
-    /// <param name="maxSteps">The limit on evaluated operations. Bodies beyond it are unresolved.</param>
+    /// <param name="maxSteps">
+    /// The limit on evaluated operations. After that, each further body counts as an unresolved call.
+    /// </param>
     public CallGraph(SourceProgram program, DependencyTable dependencies, long maxSteps = InterpreterLimits.DefaultMaxSteps)
     {
         _maxSteps = maxSteps;
@@ -71,7 +74,9 @@ internal sealed class CallGraph
     /// <summary>The models of library calls, in the order in which they are tried.</summary>
     public List<IIntrinsic> Intrinsics { get; }
 
-    /// <summary>The library calls of startup code, and the observed calls of all other code.</summary>
+    /// <summary>
+    /// The library calls of startup code, and the calls elsewhere whose names are in <see cref="CallLog.ObservedNames"/>.
+    /// </summary>
     public CallLog Log { get; } = new();
 
     /// <summary>The condition under which startup code starts the host. It is false until such a call is found.</summary>
@@ -98,8 +103,11 @@ internal sealed class CallGraph
     /// <summary>Returns true if a body has been evaluated in some context.</summary>
     public bool HasReached(MethodBody body) => _usages.ContainsKey(body);
 
-    /// <summary>Creates a node for work that a framework does, and returns the scope from which it makes calls.</summary>
-    public CallScope CreateScope(SyntaxNode location) => new(this, new(++_nodeCount, null), location);
+    /// <summary>
+    /// Creates a node that has no method body, for calls that a framework makes (such as calling a route handler). Returns the
+    /// scope from which those calls are made.
+    /// </summary>
+    public CallScope CreateScope(SyntaxNode location) => new(this, new CallNode(++_nodeCount, context: null), location);
 
     /// <summary>Adds an edge to a body, and evaluates the body unless that was done for an equal context.</summary>
     public CallNode EnterBody(CallingContext context, CallScope scope)
@@ -122,7 +130,7 @@ internal sealed class CallGraph
             }
         }
 
-        // Most callees have no edges, and neither the exception flow nor the memory needs an edge to them.
+        // An evaluated callee without edges makes no remote call. Most callees are like that, so omitting the edge saves memory.
         if (node.Edges.Count > 0 || !node.IsEvaluated)
         {
             scope.AddEdge(node);
@@ -184,7 +192,7 @@ internal sealed class CallGraph
     private void Evaluate(CallScope scope, BodyUsage usage)
     {
         Program.CancellationToken.ThrowIfCancellationRequested();
-        if (Types.Close(scope.Node.Context!.Body.Method?.ContainingType.OriginalDefinition, null) is { } type)
+        if (Types.Close(scope.Node.Context!.Body.Method?.ContainingType.OriginalDefinition, bindings: null) is { } type)
         {
             ReachedTypes.Add(type.Definition);
         }
@@ -214,8 +222,8 @@ internal sealed class CallGraph
         public Stack<CallingContext> Activations { get; } = [];
 
         /// <summary>
-        /// Returns the recursion depth of a call to the body. A pipeline of closures does not count as recursion: each step calls
-        /// a shorter chain than it received, so the calls terminate.
+        /// Returns the recursion depth of a call to the body. A pipeline of nested closures, such as middleware, does not count
+        /// as recursion: each step passes on fewer nested closures than it received, so the calls terminate.
         /// </summary>
         public int CountRecursion(CallingContext context)
         {

@@ -13,7 +13,10 @@ internal sealed class CallLog
     /// <summary>The calls of startup code.</summary>
     public IReadOnlyList<EvaluatedCall> StartupCalls => _startup;
 
-    /// <summary>Logs a call of startup code or with an observed name. Returns the call with its path condition.</summary>
+    /// <summary>
+    /// Logs a call if startup code makes it or its name is in <see cref="ObservedNames"/>. Returns the call, with its path
+    /// condition set if it was logged.
+    /// </summary>
     public EvaluatedCall Add(EvaluatedCall call, CallScope scope)
     {
         if (call.Kind == CallKind.Get || !(scope.IsStartup || ObservedNames.Contains(call.Name)))

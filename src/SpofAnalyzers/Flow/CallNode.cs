@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Flow;
 /// <summary>Specifies the effect of an unavailable dependency, weakest first. A path is as strong as its weakest edge.</summary>
 internal enum CallDependencyStrength
 {
-    /// <summary>The dependency is called once, and the result is kept.</summary>
+    /// <summary>The dependency is called only once, for example to create a singleton, and the result is kept.</summary>
     Start,
 
     /// <summary>The caller continues without the dependency.</summary>
@@ -18,9 +18,13 @@ internal enum CallDependencyStrength
     Hard,
 }
 
-/// <summary>Represents a method body with its abstract input values. Equal contexts share one call-graph node.</summary>
+/// <summary>
+/// Represents a method body with what is known about its receiver, type arguments and arguments. Equal contexts share one
+/// call-graph node.
+/// </summary>
 internal sealed record CallingContext(MethodBody Body, Value This, TypeBinding? Types, ValueList<Value> Arguments)
 {
+    /// <summary>The variables that a lambda or local function captures, with their values.</summary>
     public ValueList<(ISymbol, Value)> Captures { get; init; } = ValueList<(ISymbol, Value)>.Empty;
 
     /// <summary>The condition under which startup code reaches the body; null outside of startup code.</summary>
@@ -73,14 +77,16 @@ internal enum CallMode
     Background,
 }
 
-/// <summary>Represents a method body in one calling context, or framework work such as creating a service.</summary>
+/// <summary>
+/// Represents a method body in one calling context, or calls that a framework makes, as when it creates a service.
+/// </summary>
 internal sealed class CallNode(int id, CallingContext? context)
 {
     private Dictionary<(SyntaxNode, string, int), Instance>? _allocations;
 
     public int Id { get; } = id;
 
-    /// <summary>The body and its inputs; null for work that a framework does.</summary>
+    /// <summary>The body and its inputs; null for a node whose calls a framework makes.</summary>
     public CallingContext? Context { get; } = context;
 
     public List<CallEdge> Edges { get; } = [];
@@ -101,7 +107,8 @@ internal sealed class CallNode(int id, CallingContext? context)
     public Dictionary<(SyntaxNode, string, int), Instance> Allocations => _allocations ??= [];
 
     /// <summary>
-    /// Ends the evaluation. Of the duplicate edges from revisited blocks, keeps the last, which has the final state.
+    /// Ends the evaluation. A block that was evaluated several times added duplicate edges; the last has the final state and is
+    /// kept.
     /// </summary>
     public void Complete()
     {

@@ -1,6 +1,9 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Represents the origin of calls. It supplies the path condition and receives the call-graph edges.</summary>
+/// <summary>
+/// Represents the place from which calls are made. It supplies the path condition (the condition under which the code runs) and
+/// receives the call-graph edges.
+/// </summary>
 /// <param name="Graph">The call graph.</param>
 /// <param name="Node">The caller.</param>
 /// <param name="Location">The source location of the edges.</param>
@@ -29,10 +32,12 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
     /// <summary>Identifies the iteration of an unrolled loop; 0 elsewhere.</summary>
     public int Iteration { get; init; }
 
+    /// <inheritdoc cref="CallEdge.Point"/>
     public FlowPoint? Point { get; init; }
 
     public CallMode Mode { get; init; }
 
+    /// <summary>The maximum strength of a dependency that is called from this scope.</summary>
     public CallDependencyStrength MaxStrength { get; init; } = CallDependencyStrength.Hard;
 
     public string? StrengthLimitReason { get; init; }
@@ -61,7 +66,7 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
             return evaluate(value, this);
         }
 
-        // The caller has tested for null, or it fails for a reason that is not an outage.
+        // A null alternative is skipped: either the code checks for null first, or it fails for a reason other than an outage.
         var results = new List<GuardedValue>();
         foreach (var option in union.Options.Where(option => option.Value != Value.Null))
         {
@@ -84,9 +89,11 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
         EvaluateForEachAlternative(receiver, (option, scope) =>
         {
             var methods = option is Instance { Type: { } type } ? MemberLookup.FindByName(type, name) : [];
-            return Union.Create([
-                .. methods.Select(method => new GuardedValue(scope.CallMethod(option, method, getArgument), Condition.True)),
-            ]);
+            var results = methods.Select(method => new GuardedValue(
+                scope.CallMethod(option, method, getArgument),
+                Condition.True
+            ));
+            return Union.Create([.. results]);
         });
 
     /// <summary>
@@ -102,7 +109,8 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
         var arguments = method.Method.Parameters.Select(parameter =>
             getArgument?.Invoke(parameter, Types.Close(parameter.Type, method.Owner.Bindings)) ?? Value.Unknown
         );
-        return Graph.EnterBody(new(body, receiver, method.Owner.Bindings, new(arguments)), this).Result;
+        var context = new CallingContext(body, receiver, method.Owner.Bindings, new ValueList<Value>(arguments));
+        return Graph.EnterBody(context, this).Result;
     }
 
     /// <summary>Returns the object that a call creates. Evaluating the call again yields the same object.</summary>

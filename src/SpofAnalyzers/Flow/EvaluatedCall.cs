@@ -61,7 +61,10 @@ internal sealed record EvaluatedCall(CallKind Kind, string Name, SyntaxNode Synt
     /// <summary>True for a call through <c>dynamic</c>.</summary>
     public bool IsDynamic { get; init; }
 
-    /// <summary>True if this call is recorded as the origin of a callback's argument, not of the call's result.</summary>
+    /// <summary>
+    /// True if this call is recorded as the origin of a callback's parameter and not of the call's result. In
+    /// <c>app.Map("/a", branch => …)</c>, it is true for the origin of <c>branch</c>.
+    /// </summary>
     public bool IsCallback { get; init; }
 
     /// <summary>False for a <c>base</c> call.</summary>

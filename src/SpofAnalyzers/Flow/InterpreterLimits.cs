@@ -2,7 +2,7 @@ namespace SpofAnalyzers.Flow;
 
 /// <summary>
 /// Defines the limits that make the interpreter terminate. Exceeding a limit loses precision or yields an unknown result, but
-/// never drops a call.
+/// never drops a call. To "widen" a value is to replace it with a less precise one, so that more calls share a calling context.
 /// </summary>
 internal static class InterpreterLimits
 {

@@ -93,7 +93,9 @@ internal static class CustomHealthEndpoints
         && RouteAttributes.Contains(SyntaxNameIndex.GetSimpleName(attribute.Name))
         && arguments.Any(a => IsHealthPathLiteral(a.Expression));
 
-    /// <summary>Returns true for names such as <c>HealthController</c>, <c>PingEndpoint</c> or <c>HealthCheckMiddleware</c>.</summary>
+    /// <summary>
+    /// Returns true for names such as <c>HealthController</c>, <c>PingEndpoint</c> or <c>HealthCheckMiddleware</c>.
+    /// </summary>
     private static bool IsHealthEndpointTypeName(string name) =>
         HealthTypeWords.Any(s => name.IndexOf(s, StringComparison.Ordinal) >= 0)
         && EndpointTypeSuffixes.Any(k => name.EndsWith(k, StringComparison.Ordinal));

@@ -36,12 +36,9 @@ internal static class DependencyHealthChecks
             }
 
             var names = SyntaxNameIndex.Get(tree, cancellationToken);
-            foreach (
-                var call in names
-                    .CallNames.Where(n => n.StartsWith("Add", StringComparison.Ordinal))
-                    .SelectMany(names.GetCalls)
-                    .OrderBy(c => c.SpanStart)
-            )
+            var addMethodNames = names.CallNames.Where(name => name.StartsWith("Add", StringComparison.Ordinal));
+            var callsInSourceOrder = addMethodNames.SelectMany(names.GetCalls).OrderBy(call => call.SpanStart);
+            foreach (var call in callsInSourceOrder)
             {
                 if (
                     context.GetSemanticModel(tree).GetOperation(call, cancellationToken) is IInvocationOperation operation

@@ -42,7 +42,9 @@ internal static class ExternalEndpointSetup
         "NLog",
     ];
 
-    /// <summary>The framework methods that web applications call many times. They are skipped because binding them is costly.</summary>
+    /// <summary>
+    /// The framework methods that web applications call many times. They are skipped because binding them is costly.
+    /// </summary>
     private static readonly HashSet<string> CommonFrameworkMethods = new(StringComparer.Ordinal)
     {
         "MapGet",

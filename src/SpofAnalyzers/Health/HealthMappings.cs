@@ -22,7 +22,9 @@ internal static class HealthMappings
             ? path
             : null;
 
-    /// <summary>Returns true if the call, or a call in its chain of single callers, runs only in the Development environment.</summary>
+    /// <summary>
+    /// Returns true if the call, or a call in its chain of single callers, runs only in the Development environment.
+    /// </summary>
     public static bool IsDevelopmentOnly(IOperation call, FactContext context, CancellationToken cancellationToken) =>
         Callers.Get(context).SearchOnlyCallers(call, cancellationToken).Any(DevelopmentOnlyCode.IsDevelopmentOnly) == true;
 }

@@ -34,7 +34,10 @@ internal enum AddressKind
     RabbitMqFactory,
 }
 
-/// <summary>Describes where a member receives its address. Each list is in order of preference and also applies to nested settings objects.</summary>
+/// <summary>
+/// Describes where a member receives its address. Each list is in order of preference and also applies to nested settings
+/// objects.
+/// </summary>
 /// <param name="Form">How the address is determined.</param>
 /// <param name="Parameters">Names of parameters.</param>
 /// <param name="Properties">Names of properties of the client or its settings.</param>
@@ -49,7 +52,8 @@ internal sealed record AddressModel(AddressKind Form, string[] Parameters, strin
 /// <param name="Library">The library. It has a server.</param>
 /// <param name="Form">The kind of member.</param>
 /// <param name="Owners">
-/// The namespace of a constructed type, otherwise the types. A type without a namespace matches only if the library declares the member.
+/// For a constructor, the namespace of the constructed type; otherwise, the types that the member is used on. A type that is
+/// written without a namespace matches only if the member is declared in one of the library's packages.
 /// </param>
 /// <param name="Name">The name of the member, or the simple name of the constructed type.</param>
 internal sealed record ClientApi(Library Library, ApiMemberKind Form, string[] Owners, string Name)
@@ -69,7 +73,9 @@ internal sealed record ClientApi(Library Library, ApiMemberKind Form, string[] O
     /// <summary>False if the member only sets the address of a client that is created elsewhere.</summary>
     public bool CreatesConnection { get; init; }
 
-    /// <summary>True if the member creates a connection only when it receives an address. Otherwise, a later call supplies one.</summary>
+    /// <summary>
+    /// True if the member creates a connection only when it receives an address. Otherwise, a later call supplies one.
+    /// </summary>
     public bool IsAddressOptional { get; init; }
 
     public Server Server => Library.Server!;
@@ -106,10 +112,14 @@ internal sealed record ClientApi(Library Library, ApiMemberKind Form, string[] O
             return false;
         }
 
-        return Form == ApiMemberKind.InstanceMethod
-            ? IsReceiver((member as IMethodSymbol)?.GetReceiverParameter()?.Type ?? type, member.ContainingAssembly)
-                && (TypeArgument is null || ((IMethodSymbol)member).TypeArguments.Any(a => a.Name == TypeArgument))
-            : type.HasFullName(Owners[0]);
+        if (Form != ApiMemberKind.InstanceMethod)
+        {
+            return type.HasFullName(Owners[0]);
+        }
+
+        var receiverType = (member as IMethodSymbol)?.GetReceiverParameter()?.Type ?? type;
+        return IsReceiver(receiverType, member.ContainingAssembly)
+            && (TypeArgument is null || ((IMethodSymbol)member).TypeArguments.Any(argument => argument.Name == TypeArgument));
     }
 
     private bool IsReceiver(ITypeSymbol type, IAssemblySymbol declaring)
@@ -118,10 +128,14 @@ internal sealed record ClientApi(Library Library, ApiMemberKind Form, string[] O
         {
             for (var i = 0; i < Owners.Length; i++)
             {
-                if (
-                    at.Name == ReceiverTypeNames[i]
-                    && (Owners[i].Length == at.Name.Length ? Library.MatchesPackage(declaring.Name) : at.HasFullName(Owners[i]))
-                )
+                if (at.Name != ReceiverTypeNames[i])
+                {
+                    continue;
+                }
+
+                var isOwnerUnqualified = Owners[i].Length == at.Name.Length;
+                var isMatch = isOwnerUnqualified ? Library.MatchesPackage(declaring.Name) : at.HasFullName(Owners[i]);
+                if (isMatch)
                 {
                     return true;
                 }

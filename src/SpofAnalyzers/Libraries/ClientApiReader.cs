@@ -7,7 +7,9 @@ internal static class ClientApiReader
 
     private static readonly string[] MemberProperties = ["constructor", "method", "staticMethod", "property"];
 
-    /// <summary>Returns one item for each member that the library lists. Errors are reported through <paramref name="fields"/>.</summary>
+    /// <summary>
+    /// Returns one item for each member that the library lists. Errors are reported through <paramref name="fields"/>.
+    /// </summary>
     public static List<ClientApi> Read(JsonFields fields, Library library)
     {
         var apis = new List<ClientApi>();
@@ -85,7 +87,9 @@ internal static class ClientApiReader
         };
     }
 
-    /// <summary>Reads the listed members. Only a method can have several owners. The owner of a constructor is its namespace.</summary>
+    /// <summary>
+    /// Reads the listed members. Only a method can have several owners. The owner of a constructor is its namespace.
+    /// </summary>
     private static IEnumerable<MemberGroup> ReadGroups(JsonFields fields, ApiMemberKind form) =>
         form switch
         {

@@ -18,7 +18,10 @@ internal static class ClientOptions
     /// <summary>The code passes a list of hosts.</summary>
     public const string HostList = "hostList";
 
-    /// <summary>The code requests a server role, so the data source throws if the connection string also names one.</summary>
+    /// <summary>
+    /// The code requests a server role, such as primary or standby. The data source then throws if the connection string also
+    /// specifies a role.
+    /// </summary>
     public const string RoleInCode = ConnectionUse.RoleInCodeOption;
 
     /// <summary>Connecting succeeds without a server. The client connects when the server becomes available.</summary>

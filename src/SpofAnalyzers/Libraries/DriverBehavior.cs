@@ -10,8 +10,8 @@ internal enum HostListSupport
     Failover,
 
     /// <summary>
-    /// The client tries the next host only if the first refuses the connection. A host that is powered off or unresponsive uses up
-    /// the shared timeout, so every attempt fails.
+    /// The client tries the next host only if the first refuses the connection. A host that is powered off or unresponsive uses
+    /// up the shared timeout, so every attempt fails.
     /// </summary>
     OnlyAfterRefusal,
 }
@@ -23,20 +23,22 @@ internal enum HostListSupport
 /// <param name="MeasuredVersions">The library and the versions that were measured, on Linux with .NET 10.</param>
 internal sealed record DriverBehavior(string MeasuredVersions)
 {
-    /// <summary>The default command timeout (infinite if there is none) and the name of its setting, or null if unknown.</summary>
+    /// <summary>
+    /// The default command timeout (infinite if there is none) and the name of its setting, or null if unknown.
+    /// </summary>
     public (double Seconds, string Name)? CommandTimeout { get; init; }
 
     /// <summary>
-    /// The default time until connecting to an unresponsive or powered-off host fails, and the name of its setting. Null if it has not
-    /// been measured.
+    /// The default time until connecting to an unresponsive or powered-off host fails, and the name of its setting. Null if it
+    /// has not been measured.
     /// </summary>
     public (double Seconds, string Name)? ConnectTimeout { get; init; }
 
     public HostListSupport HostList { get; init; }
 
     /// <summary>
-    /// The error number of a lost connection, if the EF Core retry strategy does not retry it by default. Null if lost connections
-    /// are retried.
+    /// The error number of a lost connection, if the EF Core retry strategy does not retry it by default. Null if lost
+    /// connections are retried.
     /// </summary>
     public int? UnretriedConnectionErrorNumber { get; init; }
 }

@@ -1,6 +1,8 @@
 namespace Spof.Libraries;
 
-/// <summary>The model of a library: one item of <c>libraries</c> in a model file. <c>docs/models.md</c> describes the format.</summary>
+/// <summary>
+/// The model of a library: one item of <c>libraries</c> in a model file. <c>docs/models.md</c> describes the format.
+/// </summary>
 internal sealed class Library
 {
     /// <summary>The JSON text that defines the model. Caches use it to detect changes.</summary>
@@ -12,10 +14,15 @@ internal sealed class Library
     /// <summary>Substrings of the names of its packages and assemblies, and of packages that depend on it.</summary>
     public string[] Packages { get; init; } = [];
 
-    /// <summary>Packages that make no remote call that a request requires. An ID includes all IDs that extend it after a dot.</summary>
+    /// <summary>
+    /// Packages that make no remote call on which a request depends. A package ID also covers the IDs below it: <c>A</c> covers
+    /// <c>A.B</c>.
+    /// </summary>
     public string[] LocalPackages { get; init; } = [];
 
-    /// <summary>Namespaces that belong to this library only. A file that uses it imports one of them or a nested namespace.</summary>
+    /// <summary>
+    /// Namespaces that belong to this library only. A file that uses it imports one of them or a nested namespace.
+    /// </summary>
     public string[] Namespaces { get; init; } = [];
 
     /// <summary>The members that create a connection or set the address of a client.</summary>
@@ -24,7 +31,10 @@ internal sealed class Library
     /// <summary>True if at least one member creates a connection.</summary>
     public bool HasClients => Apis.Any(api => api.CreatesConnection);
 
-    /// <summary>The calls that require the server. Null if it is required when the connection opens, or if that is unknown.</summary>
+    /// <summary>
+    /// The calls that require the server. Null if the server is already required to open the connection, or if the calls are
+    /// unknown.
+    /// </summary>
     public ServerCalls? RemoteCalls { get; init; }
 
     /// <summary>The calls that report an outage in their result instead of throwing. Null if there are none.</summary>
@@ -33,7 +43,10 @@ internal sealed class Library
     /// <summary>The methods that connect immediately, with the full names of their declaring or base types.</summary>
     public MemberGroup[] ConnectMethods { get; init; } = [];
 
-    /// <summary>Full names, without arity, of the exceptions that remote calls throw when the server refuses the connection. Empty if unknown.</summary>
+    /// <summary>
+    /// Full names, without arity, of the exceptions that remote calls throw when the server refuses the connection. Empty if
+    /// unknown.
+    /// </summary>
     public string[] Exceptions { get; init; } = [];
 
     /// <summary>Names of client members that make no remote call and return plain data.</summary>
@@ -48,7 +61,9 @@ internal sealed class Library
     /// <summary>Names of the enumeration members that, as an argument, make a remote call ignore its failure.</summary>
     public string[] FireAndForgetFlags { get; init; } = [];
 
-    /// <summary>Names of the methods that require the database when they are called on a context type of the application.</summary>
+    /// <summary>
+    /// Names of the methods that require the database when they are called on a context type of the application.
+    /// </summary>
     public string[] ContextCalls { get; init; } = [];
 
     /// <summary>The methods that name a queue or topic.</summary>
@@ -60,7 +75,7 @@ internal sealed class Library
     /// <summary>True if the library connects while the host starts, so the host cannot start without the server.</summary>
     public bool IsRequiredAtStartup { get; init; }
 
-    /// <summary>True if only a new instance requires the server, because the library keeps its first response.</summary>
+    /// <summary>True if the library caches its first response, so only a newly started process requires the server.</summary>
     public bool IsCachedAfterFirstUse { get; init; }
 
     /// <summary>The vendor whose API the library calls by default. Null if code supplies the address.</summary>
@@ -75,13 +90,19 @@ internal sealed class Library
     /// <summary>Explains why the strength of the dependency is unknown. Null if the calls in the code determine it.</summary>
     public string? UnknownStrengthReason { get; init; }
 
-    /// <summary>Type and method names that appear wherever code uses the server, directly or indirectly. Empty if unknown.</summary>
+    /// <summary>
+    /// Type and method names that appear wherever code uses the server, directly or indirectly. Empty if unknown.
+    /// </summary>
     public string[] UsageNames { get; init; } = [];
 
-    /// <summary>Simple names of the services that the <c>Add…</c> methods register. If empty, a registered client counts as used.</summary>
+    /// <summary>
+    /// Simple names of the services that the <c>Add…</c> methods register. If empty, a registered client counts as used.
+    /// </summary>
     public string[] Services { get; init; } = [];
 
-    /// <summary>Types and methods that resolve the services themselves, so that the application does not have to name them.</summary>
+    /// <summary>
+    /// Types and methods that resolve the services themselves, so that the application does not have to name them.
+    /// </summary>
     public string[] ServiceConsumers { get; init; } = [];
 
     /// <summary>Simple names of other types whose members use the connection, such as a channel or a collection.</summary>
@@ -123,7 +144,9 @@ internal sealed record MessageCall(string Method, bool IsSent, string[] Paramete
 /// <summary>A registration after which types of a library use a connection that is created elsewhere.</summary>
 /// <param name="Methods">Names of the registration methods. A call that receives an address of its own does not count.</param>
 /// <param name="Types">Simple names of the types that use the connection.</param>
-/// <param name="Service">The full name of the service that has the connection. Null for the context that a type argument names.</param>
+/// <param name="Service">
+/// The full name of the service that has the connection. Null for the context that a type argument names.
+/// </param>
 internal sealed record SharedConnection(string[] Methods, string[] Types, string? Service);
 
 /// <summary>A health check that a library adds without a call to <c>AddHealthChecks</c>.</summary>
@@ -131,7 +154,9 @@ internal sealed record SharedConnection(string[] Methods, string[] Types, string
 /// <param name="Tags">The tags of the check.</param>
 internal sealed record ImplicitHealthCheck(string[] Methods, string[] Tags);
 
-/// <summary>A library that dispatches messages to handlers in the same process. Type names are full names without arity.</summary>
+/// <summary>
+/// A library that dispatches messages to handlers in the same process. Type names are full names without arity.
+/// </summary>
 /// <param name="Dispatchers">The types that accept a message.</param>
 /// <param name="Handlers">The interfaces of request handlers. The first type argument is the message.</param>
 /// <param name="NotificationHandlers">The interfaces of notification handlers. The first type argument is the message.</param>
@@ -165,6 +190,8 @@ internal enum EntryPointKind
 /// <param name="Kind">The trigger.</param>
 internal sealed record EntryPointModel(string? BaseType, string? Attribute, string[] Methods, EntryPointKind Kind)
 {
-    /// <summary>The library that declares the entry point. A consumer requires its server, or any broker if it has none.</summary>
+    /// <summary>
+    /// The library that declares the entry point. A consumer requires its server, or any broker if it has none.
+    /// </summary>
     public required Library Library { get; init; }
 }

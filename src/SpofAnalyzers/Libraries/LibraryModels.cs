@@ -1,8 +1,8 @@
 namespace Spof.Libraries;
 
 /// <summary>
-/// An immutable set of library models, indexed by member name so that only calls with a known name are bound. If several models
-/// describe one member, the earlier one wins.
+/// An immutable set of library models. They are indexed by member name, so that only calls with a matching name need semantic
+/// analysis. If several models describe one member, the earlier one wins.
 /// </summary>
 internal sealed class LibraryModels
 {
@@ -107,7 +107,9 @@ internal sealed class LibraryModels
     /// <summary>Names of the properties that hold the address of a constructed client.</summary>
     public HashSet<string> AddressProperties { get; }
 
-    /// <summary>Maps each Aspire <c>Enrich…DbContext</c> method to the <c>Add…DbContext</c> integration whose features it adds.</summary>
+    /// <summary>
+    /// Maps each Aspire <c>Enrich…DbContext</c> method to the <c>Add…DbContext</c> integration whose features it adds.
+    /// </summary>
     public IReadOnlyDictionary<string, ClientApi> IntegrationsByEnrichMethod { get; }
 
     /// <summary>Maps the name of each method that adds a health check to the server that it checks.</summary>
@@ -125,7 +127,9 @@ internal sealed class LibraryModels
     /// <summary>The methods that connect immediately, by method name.</summary>
     public ILookup<string, ConnectCall> ConnectCalls { get; }
 
-    /// <summary>Returns these models with additional ones that take precedence. A definition that is already present is skipped.</summary>
+    /// <summary>
+    /// Returns these models with additional ones that take precedence. A definition that is already present is skipped.
+    /// </summary>
     public LibraryModels With(IEnumerable<Library> libraries)
     {
         var definitions = new HashSet<string>(Custom.Select(library => library.Definition), StringComparer.Ordinal);
@@ -162,7 +166,10 @@ internal sealed class LibraryModels
 
     /// <summary>Returns the simple names of the types through which code uses a connection.</summary>
     /// <param name="server">The server of the connection.</param>
-    /// <param name="member">The simple name of the method or type that creates it. An unknown name selects all libraries of the server.</param>
+    /// <param name="member">
+    /// The simple name of the method or type that creates the connection. If no model has this name, all libraries of the server
+    /// are used.
+    /// </param>
     public IReadOnlyCollection<string> GetClientTypeNames(Server server, string member)
     {
         ClientApi[] apis = [.. GetMethodModels(member).Concat(GetConstructorModels(member)).Where(api => api.Server == server)];
@@ -180,7 +187,7 @@ internal sealed class LibraryModels
         return [.. used.Concat(constructed).Concat(factories).Concat(derived).Distinct()];
     }
 
-    /// <summary>Returns true if a model states that a package makes no remote call that a request requires.</summary>
+    /// <summary>Returns true if a model specifies that a package makes no remote call on which a request depends.</summary>
     public bool IsLocalPackage(string id) =>
         Libraries
             .SelectMany(library => library.LocalPackages)
@@ -189,7 +196,9 @@ internal sealed class LibraryModels
     /// <summary>Returns true if a call on a type with this simple name still succeeds without its server, only slower.</summary>
     public bool IsDegradingCall(string type, string method) => ContainsCall(_degradingCalls, type, method);
 
-    /// <summary>Returns true if a call on a type with this simple name reports an outage in its result instead of throwing.</summary>
+    /// <summary>
+    /// Returns true if a call on a type with this simple name reports an outage in its result instead of throwing.
+    /// </summary>
     public bool ReturnsFailure(string type, string method) => ContainsCall(_errorResultCalls, type, method);
 
     private static bool ContainsCall(ServerCalls[] all, string type, string method)
@@ -276,9 +285,10 @@ internal sealed class LibraryModels
         {
             foreach (var group in library.ConnectMethods)
             {
-                calls.AddRange(
-                    group.Types.SelectMany(type => group.Names.Select(name => new ConnectCall(type, name, library.Server!)))
+                var groupCalls = group.Types.SelectMany(type =>
+                    group.Names.Select(name => new ConnectCall(type, name, library.Server!))
                 );
+                calls.AddRange(groupCalls);
             }
         }
 

@@ -1,6 +1,8 @@
 namespace Spof.Libraries;
 
-/// <summary>Converts the <c>libraries</c> array of a model file. <c>schema/spof-catalogue.schema.json</c> defines the format.</summary>
+/// <summary>
+/// Converts the <c>libraries</c> array of a model file. <c>schema/spof-catalogue.schema.json</c> defines the format.
+/// </summary>
 internal static class LibraryReader
 {
     /// <summary>Reads the libraries of a file. A library with an error is left out, and the others are kept.</summary>
@@ -10,7 +12,9 @@ internal static class LibraryReader
     public static List<Library> Read(JsonValue root, string text, List<JsonError> errors) =>
         CatalogFormat.ReadModels(root, "libraries", errors, fields => ReadLibrary(fields, text));
 
-    /// <summary>Reads members that are written as <c>"Type.Member"</c>, as <c>{ "type": …, "name": … }</c>, or as an array of these.</summary>
+    /// <summary>
+    /// Reads members that are written as <c>"Type.Member"</c>, as <c>{ "type": …, "name": … }</c>, or as an array of these.
+    /// </summary>
     public static MemberGroup[] ReadMembers(JsonFields fields, string name)
     {
         var groups = new List<MemberGroup>();
@@ -88,6 +92,7 @@ internal static class LibraryReader
 
     private static Library ReadLibrary(JsonFields fields, string text)
     {
+        // The notes are for people. Reading them only marks the property as recognized.
         fields.GetString("notes");
         var library = new Library
         {

@@ -2,7 +2,7 @@ namespace Spof.Libraries;
 
 /// <summary>
 /// Describes the default retries and timeouts of a library when its server refuses connections, returns 503 or does not respond.
-/// The values were measured unless the source says otherwise, and other versions may differ.
+/// The values were measured, unless <see cref="MeasuredVersion"/> names another source. Other versions may differ.
 /// </summary>
 /// <param name="MeasuredVersion">The library and the version that was measured, on Linux with .NET 10.</param>
 /// <param name="Retries">The number of times that a request is retried.</param>
@@ -13,8 +13,12 @@ internal sealed record SdkDefaults(string MeasuredVersion, int Retries, params s
     public double? AttemptSeconds { get; init; }
 
     /// <summary>Returns true if no source file of the program mentions a name that can override the defaults.</summary>
-    public bool AreInEffect(FactContext context, CancellationToken cancellationToken) =>
-        !context
-            .Compilation.SyntaxTrees.Concat(context.Sources.OtherCompilations.SelectMany(o => o.SyntaxTrees))
-            .Any(tree => Array.Exists(OverridingNames, word => FileWordFilter.Get(tree, cancellationToken).MayMention(word)));
+    public bool AreInEffect(FactContext context, CancellationToken cancellationToken)
+    {
+        var otherTrees = context.Sources.OtherCompilations.SelectMany(compilation => compilation.SyntaxTrees);
+        return !context.Compilation.SyntaxTrees.Concat(otherTrees).Any(MayOverrideDefaults);
+
+        bool MayOverrideDefaults(SyntaxTree tree) =>
+            Array.Exists(OverridingNames, name => FileWordFilter.Get(tree, cancellationToken).MayMention(name));
+    }
 }

@@ -2,7 +2,7 @@ namespace Spof.Libraries;
 
 internal enum ServerKind
 {
-    /// <summary>A service that, judging by its protocol, stores no state for its callers.</summary>
+    /// <summary>A service that is not a data store, cache or broker, such as an HTTP API or a mail server.</summary>
     Service,
     Database,
     Cache,
@@ -11,7 +11,9 @@ internal enum ServerKind
     ObjectStore,
 }
 
-/// <summary>Represents a server product or protocol that clients connect to. The static fields list the built-in servers.</summary>
+/// <summary>
+/// Represents a server product or protocol that clients connect to. The static fields list the built-in servers.
+/// </summary>
 /// <param name="Name">The name that is used in results and IDs.</param>
 /// <param name="Product">The display name of the product, or null if the protocol does not identify one.</param>
 /// <param name="Kind">The category of the product.</param>
@@ -154,6 +156,8 @@ internal sealed record Server(
     );
     public static readonly Server KeyVault = Register(new("KeyVault", "Key Vault", ServerKind.Service));
     public static readonly Server LanguageModel = Register(new("LanguageModel", null, ServerKind.Service));
+
+    /// <summary>A database whose product is unknown.</summary>
     public static readonly Server Database = Register(new("Database", "database", ServerKind.Database));
     public static readonly Server Minio = Register(
         new("Minio", "MinIO", ServerKind.ObjectStore) { CompatibleServerNames = ["S3"] }
@@ -186,7 +190,9 @@ internal sealed record Server(
     /// <summary>The AWS service prefix, which clients combine with the region to form the host name. Null outside AWS.</summary>
     public string? AwsEndpointPrefix { get; init; }
 
-    /// <summary>True for SQL Server, PostgreSQL and MySQL, whose drivers take their failover settings from the connection string.</summary>
+    /// <summary>
+    /// True for SQL Server, PostgreSQL and MySQL, whose drivers take their failover settings from the connection string.
+    /// </summary>
     public bool IsRelational =>
         ConnectionStringFormat is ConnectionProvider.SqlServer or ConnectionProvider.PostgreSql or ConnectionProvider.MySql;
 

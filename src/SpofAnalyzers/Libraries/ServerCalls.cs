@@ -17,6 +17,7 @@ internal sealed class ServerCalls
 {
     private readonly MemberGroup[] _groups;
 
+    /// <summary>Initializes the set from the two kinds of calls that a library model lists.</summary>
     /// <param name="calls">The calls that send a request.</param>
     /// <param name="receiveCalls">The calls that wait for messages or tasks.</param>
     public ServerCalls(MemberGroup[] calls, MemberGroup[] receiveCalls)
@@ -31,8 +32,8 @@ internal sealed class ServerCalls
     public string[] ReceiverTypeNames { get; }
 
     /// <summary>
-    /// The names of the methods that wait for messages or tasks. There is no fallback for a message that is not received, so catching
-    /// their exceptions does not soften the dependency.
+    /// The names of the methods that wait for messages or tasks. There is no fallback for a message that is not received, so
+    /// catching their exceptions does not soften the dependency.
     /// </summary>
     public string[] ReceiveMethodNames { get; }
 

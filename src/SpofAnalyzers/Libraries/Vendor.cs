@@ -3,7 +3,9 @@ namespace Spof.Libraries;
 /// <summary>Represents the vendor whose API a library calls when no address is configured.</summary>
 /// <param name="Name">The name of the vendor.</param>
 /// <param name="Host">The default host of the API.</param>
-/// <param name="ClientTypeSuffixes">The name suffixes of the types whose methods send requests. Empty if calls are not analyzed.</param>
+/// <param name="ClientTypeSuffixes">
+/// The name suffixes of the types whose methods send requests. Empty if calls are not analyzed.
+/// </param>
 internal sealed record Vendor(string Name, string Host, params string[] ClientTypeSuffixes)
 {
     /// <summary>The name prefixes of methods that change no state at the vendor.</summary>
@@ -41,7 +43,9 @@ internal sealed record Vendor(string Name, string Host, params string[] ClientTy
     /// <summary>The client type that always calls a host other than the vendor's, or null if there is none.</summary>
     public string? OtherHostClientType { get; init; }
 
-    /// <summary>Returns true for a client method that makes a network call: it is asynchronous or has an <c>Async</c> variant.</summary>
+    /// <summary>
+    /// Returns true for a client method that makes a network call: it is asynchronous or has an <c>Async</c> variant.
+    /// </summary>
     public bool IsRemoteCall(IMethodSymbol method, Library library)
     {
         var type = method.ContainingType;
@@ -59,7 +63,9 @@ internal sealed record Vendor(string Name, string Host, params string[] ClientTy
     public bool IsClientType(string type) =>
         Array.Exists(ClientTypeSuffixes, end => type.EndsWith(end, StringComparison.Ordinal));
 
-    /// <summary>Returns true if a method with this name may make a network call. This cheap check avoids binding other calls.</summary>
+    /// <summary>
+    /// Returns true if a method with this name may make a network call. This cheap check avoids binding other calls.
+    /// </summary>
     public static bool MayBeRemoteCall(string method) =>
         method.EndsWith("Async", StringComparison.Ordinal)
         || !MayChangeState(method)

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Resilience;
 
 /// <summary>
-/// Follows a client builder to every call that receives it: along the chain, through locals, out of the method that returns
-/// it, and into the methods that take it, where their source is known.
+/// Finds every call that receives a builder such as <c>IHttpClientBuilder</c>. The builder is followed along a fluent chain,
+/// through locals, out of the method that returns it, and into the methods that take it, if their source is available.
 /// </summary>
 internal sealed class BuilderChain
 {
@@ -13,7 +13,10 @@ internal sealed class BuilderChain
     private readonly HashSet<IOperation> _seen = [];
     private readonly List<BuilderCall> _calls = [];
 
-    /// <summary>The call of the outermost wrapper method that is being followed, or null outside wrappers.</summary>
+    /// <summary>
+    /// While the builder is followed into helper methods that take it as an argument, the call of the outermost helper;
+    /// otherwise, null.
+    /// </summary>
     private IInvocationOperation? _wrapper;
 
     /// <summary>The calls of the methods that returned the builder, innermost first.</summary>
@@ -172,8 +175,12 @@ internal sealed class BuilderChain
 /// <summary>Represents a call that receives a client builder.</summary>
 /// <param name="Call">The call.</param>
 /// <param name="HasSourceBody">True if the body of the called method is in source and is also followed.</param>
-/// <param name="SetupCall">The call in the setup code of this client: the call itself, or the wrapper call that leads to it.</param>
-/// <param name="ReturningCalls">The calls of the methods that returned the builder on the way to this call, innermost first.</param>
+/// <param name="SetupCall">
+/// The call in the setup code of this client: the call itself, or the wrapper call that leads to it.
+/// </param>
+/// <param name="ReturningCalls">
+/// The calls of the methods that returned the builder on the way to this call, innermost first.
+/// </param>
 internal readonly record struct BuilderCall(
     IInvocationOperation Call,
     bool HasSourceBody,

@@ -1,6 +1,8 @@
 namespace SpofAnalyzers.Resilience;
 
-/// <summary>Represents the exceptions that a call throws while its server is unavailable. They determine which catch clauses apply.</summary>
+/// <summary>
+/// Represents the exceptions that a call throws while its server is unavailable. They determine which catch clauses apply.
+/// </summary>
 internal sealed class CallFailureMode
 {
     private const int FirstRefitVersionThatWrapsExceptions = 11;
@@ -14,7 +16,9 @@ internal sealed class CallFailureMode
     public static CallFailureMode HttpClientErrors { get; } =
         new("System.Net.Http.HttpRequestException", "Refit.ApiException", "Grpc.Core.RpcException");
 
-    /// <summary>The exception in which Refit wraps any failure. Measured with 16.4.0; version 9.0 throws the original exception.</summary>
+    /// <summary>
+    /// The exception in which Refit wraps any failure. Measured with 16.4.0; version 9.0 throws the original exception.
+    /// </summary>
     public static CallFailureMode RefitWrapped { get; } = new("Refit.ApiRequestException");
 
     public static CallFailureMode PollyTimeout { get; } = new("Polly.Timeout.TimeoutRejectedException");
@@ -23,7 +27,9 @@ internal sealed class CallFailureMode
 
     public string FirstExceptionName => Exceptions[0].Substring(Exceptions[0].LastIndexOf('.') + 1);
 
-    /// <summary>Returns the exceptions of a Refit interface method, based on the referenced version and the Refit settings.</summary>
+    /// <summary>
+    /// Returns the exceptions of a Refit interface method, based on the referenced version and the Refit settings.
+    /// </summary>
     public static CallFailureMode GetForRefit(FactContext context, CancellationToken cancellationToken)
     {
         if (context.GetTypeByMetadataName(RefitWrapped.Exceptions[0]) is not { } wrapper)
@@ -41,7 +47,9 @@ internal sealed class CallFailureMode
         return hasCustomFactory ? HttpClientErrors : RefitWrapped;
     }
 
-    /// <summary>Returns the failure of a call that needs a server. The library that declares the method selects the exceptions.</summary>
+    /// <summary>
+    /// Returns the exceptions of a call to a database, cache or broker, from the model of the library that declares the method.
+    /// </summary>
     public static CallFailureMode GetForServerCall(IOperation call, FactContext context)
     {
         var assembly = Callees.GetTargets(call).FirstOrDefault()?.ContainingAssembly?.Name ?? "";

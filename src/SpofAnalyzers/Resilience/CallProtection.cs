@@ -9,16 +9,21 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
     /// <summary>The try statements whose catch clauses an exception of the call reaches, innermost first.</summary>
     public IReadOnlyList<ITryOperation> EnclosingTryStatements { get; init; } = [];
 
-    /// <summary>The try statements whose catch clauses contain the call, innermost first. It runs only after they have failed.</summary>
+    /// <summary>
+    /// The try statements whose catch clauses contain the call, innermost first. The call runs only after their try blocks have
+    /// failed.
+    /// </summary>
     public IReadOnlyList<ITryOperation> FailedTryStatements { get; init; } = [];
 
     /// <inheritdoc cref="FailedCallResult.FallbackResult"/>
     public Value? FailureResult { get; init; }
 
-    /// <summary>True if the call is retried, or runs in a pipeline that is not known to be empty.</summary>
+    /// <summary>True if the call is retried, or runs in a pipeline that has, or may have, a resilience strategy.</summary>
     public bool HasRetryOrPipeline => IsRetried || Pipeline is { IsPresentOrUnknown: true };
 
-    /// <summary>True if the pipeline has, or may have, a timeout. A retry does not count, because the first attempt can hang.</summary>
+    /// <summary>
+    /// True if the pipeline has, or may have, a timeout. A retry does not count, because the first attempt can hang.
+    /// </summary>
     public bool MayHaveTimeout => Pipeline is { IsPresentOrUnknown: true, HasTimeout: not false };
 
     public static CallProtection Analyze(IOperation call, FactContext context, CancellationToken cancellationToken) =>
@@ -31,16 +36,24 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         CancellationToken cancellationToken
     ) => Analyze(call, failure, context, new FlowWalk(), cancellationToken);
 
-    /// <summary>Returns the outcome of a call that needs a database, cache or broker. Only the handlers of its own function count.</summary>
-    public static CallOutcome GetOutcomeOfServerCall(IOperation call, FactContext context, CancellationToken cancellationToken) =>
-        LocalExceptionFlow.GetTryStatements(call).Any()
-            ? LocalExceptionFlow
-                .Get(context)
-                .AnalyzeException(call, CallFailureMode.GetForServerCall(call, context).Exceptions, cancellationToken)
-                .Outcome
-            : CallOutcome.Propagates;
+    /// <summary>
+    /// Returns what happens if a call to a database, cache or broker fails. Only the catch clauses of the calling function count.
+    /// </summary>
+    public static CallOutcome GetOutcomeOfServerCall(IOperation call, FactContext context, CancellationToken cancellationToken)
+    {
+        if (!LocalExceptionFlow.GetTryStatements(call).Any())
+        {
+            return CallOutcome.Propagates;
+        }
 
-    /// <summary>Returns true unless the failure of a call that needs a server certainly fails its function.</summary>
+        var exceptionFlow = LocalExceptionFlow.Get(context);
+        var exceptions = CallFailureMode.GetForServerCall(call, context).Exceptions;
+        return exceptionFlow.AnalyzeException(call, exceptions, cancellationToken).Outcome;
+    }
+
+    /// <summary>
+    /// Returns true if the calling function handles, or may handle, a failed call to a database, cache or broker.
+    /// </summary>
     public static bool MayBeHandled(IOperation call, FactContext context, CancellationToken cancellationToken) =>
         GetOutcomeOfServerCall(call, context, cancellationToken) is CallOutcome.Substitutes or CallOutcome.Unknown;
 
@@ -118,9 +131,10 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
             var result = LocalExceptionFlow.Get(context).AnalyzeException(site, failure.Exceptions, cancellationToken);
             var statements = LocalExceptionFlow.GetTryStatements(site).ToList();
             var isSettled = result is { Outcome: CallOutcome.Substitutes, Handlers: [_, ..] };
-            attempts.AddRange(
-                isSettled ? statements.Take(statements.IndexOf((ITryOperation)result.Handlers.Last().Parent!) + 1) : statements
-            );
+            var reachedCount = isSettled
+                ? statements.IndexOf((ITryOperation)result.Handlers.Last().Parent!) + 1
+                : statements.Count;
+            attempts.AddRange(statements.Take(reachedCount));
             if (isSettled && DequeuedWork.IsSkipped(site, result.Handlers.Last()))
             {
                 outcome = CallOutcome.Unknown;
@@ -147,14 +161,19 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
             };
     }
 
-    /// <summary>Returns true for a <c>foreach</c> loop without an early exit. Such a loop processes items and does not retry.</summary>
+    /// <summary>
+    /// Returns true for a <c>foreach</c> loop without an early exit. Such a loop processes items and does not retry.
+    /// </summary>
     private static bool VisitsEveryItem(ILoopOperation loop) =>
         loop is IForEachLoopOperation
         && !loop
             .Body.GetOperationsInSameFunction()
             .Any(o => o is IReturnOperation or IBranchOperation { BranchKind: BranchKind.Break });
 
-    /// <summary>Returns true if the lambda completes before the statement does. An endpoint or a registration runs it later.</summary>
+    /// <summary>
+    /// Returns true if the call runs its lambda before the statement ends. A call that maps an endpoint or registers a service
+    /// does not.
+    /// </summary>
     private static bool RunsLambdaInline(IInvocationOperation executor) =>
         IsTask(executor.Type)
             ? IsAwaitedOrSynchronous(executor)
@@ -214,7 +233,9 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
     public static bool IsTask(ITypeSymbol? type) =>
         type?.Name is "Task" or "ValueTask" or "ConfiguredTaskAwaitable" && type.IsInNamespace("System");
 
-    /// <summary>Returns the resilience that an invocation adds to the delegate that it receives, or null if none is visible.</summary>
+    /// <summary>
+    /// Returns the resilience that an invocation adds to the delegate that it receives, or null if none is visible.
+    /// </summary>
     private static ResilienceFact? ReadExecutor(
         IInvocationOperation executor,
         CallFailureMode failure,
@@ -263,11 +284,16 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         return hasResilienceName && !IsUnrelatedFrameworkType(type);
     }
 
-    /// <summary>Returns true for framework types, such as routing and authorization, where "policy" and "fallback" mean other things.</summary>
+    /// <summary>
+    /// Returns true for framework types, such as those of routing and authorization, where "policy" and "fallback" mean other
+    /// things.
+    /// </summary>
     private static bool IsUnrelatedFrameworkType(ITypeSymbol type) =>
         type.IsInNamespace("Microsoft") && !type.Name.StartsWith("Resilien", StringComparison.Ordinal);
 
-    /// <summary>Returns the resilience that a method in source puts around its delegate parameter, or null if it adds none.</summary>
+    /// <summary>
+    /// Returns the resilience that a method in source puts around its delegate parameter, or null if it adds none.
+    /// </summary>
     private static ResilienceFact? ReadWrapper(
         IOperation body,
         CallFailureMode failure,
@@ -291,7 +317,7 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
             }
             else if (forwardsDelegate && ReadExecutor(call, failure, context, walk, cancellationToken) is { } executed)
             {
-                around = new CallProtection(CallOutcome.Propagates, false, executed);
+                around = new CallProtection(CallOutcome.Propagates, IsRetried: false, executed);
             }
             else
             {
@@ -301,16 +327,14 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
             var sum = around.Pipeline;
             if (around.IsRetried)
             {
-                sum = (sum ?? ResilienceFact.None).CombineNested(
-                    (ResilienceCombination.OtherStrategy with { HasRetry = true }).WithLocation(call.Syntax.GetLocation())
-                );
+                var retry = ResilienceCombination.OtherStrategy with { HasRetry = true };
+                sum = (sum ?? ResilienceFact.None).CombineNested(retry.WithLocation(call.Syntax.GetLocation()));
             }
 
             if (around.Outcome == CallOutcome.Substitutes)
             {
-                sum = (sum ?? ResilienceFact.None).CombineNested(
-                    (ResilienceCombination.OtherStrategy with { HasFallback = true }).WithLocation(call.Syntax.GetLocation())
-                );
+                var fallback = ResilienceCombination.OtherStrategy with { HasFallback = true };
+                sum = (sum ?? ResilienceFact.None).CombineNested(fallback.WithLocation(call.Syntax.GetLocation()));
             }
 
             if (sum is not null)

@@ -2,7 +2,9 @@ namespace SpofAnalyzers.Resilience;
 
 /// <summary>Represents the effect of one call in a builder chain on the resilience of an HTTP client.</summary>
 /// <param name="AddedResilience">The resilience that the call adds, or null if it adds none.</param>
-/// <param name="RemovesAllHandlers">True for <c>RemoveAllResilienceHandlers</c>, which also removes the handlers of the defaults.</param>
+/// <param name="RemovesAllHandlers">
+/// True for <c>RemoveAllResilienceHandlers</c>, which also removes the handlers that <c>ConfigureHttpClientDefaults</c> added.
+/// </param>
 internal readonly record struct ChainResilience(ResilienceFact? AddedResilience, bool RemovesAllHandlers)
 {
     private const string ResilienceExtensions = "Microsoft.Extensions.DependencyInjection.ResilienceHttpClientBuilderExtensions";
@@ -30,12 +32,12 @@ internal readonly record struct ChainResilience(ResilienceFact? AddedResilience,
 
         if (context.IsType(type, PollyExtensions))
         {
-            return new(ReadPollyExtensionCall(member, context, cancellationToken), false);
+            return new(ReadPollyExtensionCall(member, context, cancellationToken), RemovesAllHandlers: false);
         }
 
         if (context.IsType(type, BuilderExtensions))
         {
-            return new(ReadMessageHandlerCall(member, context, cancellationToken), false);
+            return new(ReadMessageHandlerCall(member, context, cancellationToken), RemovesAllHandlers: false);
         }
 
         // Calls that are chained to a standard handler only configure that handler.
@@ -46,13 +48,15 @@ internal readonly record struct ChainResilience(ResilienceFact? AddedResilience,
         var isNamed =
             context.Options.ResilienceMethods.Contains(method.Name)
             || (!isReadable && !configures && ResilienceNames.SuggestsResilience(method.Name));
-        return isNamed ? new(ResilienceCombination.CreateUnknown(member.Syntax.GetLocation()), false) : default;
+        return isNamed
+            ? new(ResilienceCombination.CreateUnknown(member.Syntax.GetLocation()), RemovesAllHandlers: false)
+            : default;
     }
 
     /// <summary>Returns the effect of a call in a builder chain. The effect is unknown if the chain was cut short.</summary>
     public static ChainResilience Read(BuilderCall member, FactContext context, CancellationToken cancellationToken) =>
         member.IsCutShort
-            ? new(ResilienceCombination.CreateUnknown(member.Call.Syntax.GetLocation()), false)
+            ? new(ResilienceCombination.CreateUnknown(member.Call.Syntax.GetLocation()), RemovesAllHandlers: false)
             : Read(member.Call, member.HasSourceBody, context, cancellationToken);
 
     private static ChainResilience ReadResilienceExtensionCall(
@@ -61,28 +65,29 @@ internal readonly record struct ChainResilience(ResilienceFact? AddedResilience,
         CancellationToken cancellationToken
     )
     {
-        var here = member.Syntax.GetLocation();
+        var location = member.Syntax.GetLocation();
         return member.TargetMethod.Name switch
         {
-            "AddStandardResilienceHandler" => new(
-                ApplyConfiguration(ResilienceCombination.StandardHandler, member, context, cancellationToken).WithLocation(here),
-                false
-            ),
-            "AddStandardHedgingHandler" => new(
-                ApplyConfiguration(ResilienceCombination.StandardHedgingHandler, member, context, cancellationToken)
-                    .WithLocation(here),
-                false
-            ),
+            "AddStandardResilienceHandler" => AddStandardHandler(ResilienceCombination.StandardHandler),
+            "AddStandardHedgingHandler" => AddStandardHandler(ResilienceCombination.StandardHedgingHandler),
             "AddResilienceHandler" when member.Arguments.FindArgument("configure") is { } configure => new(
                 PipelineReader.ReadDelegate(configure, context, cancellationToken),
-                false
+                RemovesAllHandlers: false
             ),
-            "RemoveAllResilienceHandlers" => new(null, true),
+            "RemoveAllResilienceHandlers" => new(AddedResilience: null, RemovesAllHandlers: true),
             _ => default,
         };
+
+        ChainResilience AddStandardHandler(ResilienceFact defaults)
+        {
+            var configured = ApplyConfiguration(defaults, member, context, cancellationToken);
+            return new(configured.WithLocation(location), RemovesAllHandlers: false);
+        }
     }
 
-    /// <summary>Returns the defaults of a standard handler, overridden by its configuration section and options delegates.</summary>
+    /// <summary>
+    /// Returns the defaults of a standard handler, overridden by its configuration section and options delegates.
+    /// </summary>
     private static ResilienceFact ApplyConfiguration(
         ResilienceFact standard,
         IInvocationOperation member,
@@ -232,13 +237,16 @@ internal readonly record struct ChainResilience(ResilienceFact? AddedResilience,
             return ResilienceCombination.CreateUnknown(function.Syntax.GetLocation());
         }
 
-        return SourceOperations.GetReturnedValues(body).Any()
-            ? HandlerReader.ReadReturned(function, context, cancellationToken)
-            : body.Descendants()
-                .OfType<IObjectCreationOperation>()
-                .Where(c => context.IsOrInherits(c.Type, "System.Net.Http.DelegatingHandler"))
-                .Aggregate(ResilienceFact.None, (sum, handler) =>
-                    sum.CombineNested(HandlerReader.Read(handler, context, cancellationToken))
-                );
+        if (SourceOperations.GetReturnedValues(body).Any())
+        {
+            return HandlerReader.ReadReturned(function, context, cancellationToken);
+        }
+
+        var createdHandlers = body.Descendants()
+            .OfType<IObjectCreationOperation>()
+            .Where(creation => context.IsOrInherits(creation.Type, "System.Net.Http.DelegatingHandler"));
+        return createdHandlers.Aggregate(ResilienceFact.None, (combined, handler) =>
+            combined.CombineNested(HandlerReader.Read(handler, context, cancellationToken))
+        );
     }
 }

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Resilience;
 
 /// <summary>
-/// Detects, by name only, whether a program ends some calls before the client timeout: with an expiring token, a request timeout or
-/// a command timeout. The affected calls are not identified, so all client timeouts then become upper bounds.
+/// Detects, by name only, whether a program ends some calls before the client timeout: with an expiring token, a request timeout
+/// or a command timeout. The affected calls are not identified, so all client timeouts then become upper bounds.
 /// </summary>
 internal static class CustomDeadlines
 {

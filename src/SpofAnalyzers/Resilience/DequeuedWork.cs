@@ -3,14 +3,17 @@ using SpofAnalyzers.State;
 namespace SpofAnalyzers.Resilience;
 
 /// <summary>
-/// Recognizes catch clauses that drop a work item from a queue or message. A clause that only logs the failure skips the item, and
-/// the next iteration processes a different one, so this is neither a retry nor a fallback.
+/// Recognizes catch clauses that drop a work item from a queue or message. A clause that only logs the failure skips the item,
+/// and the next iteration processes a different one, so this is neither a retry nor a fallback.
 /// </summary>
 internal static class DequeuedWork
 {
     private static readonly string[] MessageHandlerInterfaces = [.. MessageConsumers.Interfaces, "ICapSubscribe"];
 
-    /// <summary>Returns true if a failure of the call drops the current work item, and the code does not show whether that matters.</summary>
+    /// <summary>
+    /// Returns true if the catch clause drops the current work item when the call fails. Whether losing the item matters cannot
+    /// be determined from the code.
+    /// </summary>
     public static bool IsSkipped(IOperation call, ICatchClauseOperation handler) =>
         handler.Parent is ITryOperation attempt
         && !handler.Handler.HasAwait()
@@ -18,8 +21,8 @@ internal static class DequeuedWork
         && IsLastStepOfWork(attempt, call);
 
     /// <summary>
-    /// Returns true if the body returns a value or assigns outside its own locals. After a failure, an older value or one from the
-    /// catch clause then serves as the fallback.
+    /// Returns true if the body returns a value or assigns outside its own locals. After a failure, an older value or one from
+    /// the catch clause then serves as the fallback.
     /// </summary>
     private static bool ProducesResult(IBlockOperation body) =>
         body.GetOperationsInSameFunction()
@@ -27,13 +30,14 @@ internal static class DequeuedWork
                 o switch
                 {
                     IReturnOperation { ReturnedValue: not null } => true,
-                    IAssignmentOperation { Target: var target } => !(
-                        target.UnwrapConversionsAndAwaits() is ILocalReferenceOperation { Local: var local }
-                        && local.DeclaringSyntaxReferences.Any(r => body.Syntax.Span.Contains(r.Span))
-                    ),
+                    IAssignmentOperation { Target: var target } => !IsLocalDeclaredIn(body, target),
                     _ => false,
                 }
             );
+
+    private static bool IsLocalDeclaredIn(IBlockOperation body, IOperation target) =>
+        target.UnwrapConversionsAndAwaits() is ILocalReferenceOperation { Local: var local }
+        && local.DeclaringSyntaxReferences.Any(declaration => body.Syntax.Span.Contains(declaration.Span));
 
     private static bool IsLastStepOfWork(IOperation attempt, IOperation call)
     {
@@ -50,9 +54,8 @@ internal static class DequeuedWork
             }
         }
 
-        return attempt
-                .GetEnclosingSymbol()
-                ?.ContainingType?.AllInterfaces.Any(i => Array.IndexOf(MessageHandlerInterfaces, i.Name) >= 0) == true;
+        var containingType = attempt.GetEnclosingSymbol()?.ContainingType;
+        return containingType?.AllInterfaces.Any(contract => Array.IndexOf(MessageHandlerInterfaces, contract.Name) >= 0) == true;
 
         // Task.Delay and Task.Yield only wait for the next iteration and do not process the item.
         static bool ContinuesProcessing(IOperation next) =>

@@ -57,31 +57,26 @@ internal static class HandlerReader
         FactContext context,
         FlowWalk walk,
         CancellationToken cancellationToken
-    ) =>
-        ValueFlow
-            .SearchOrigins(values, _ => false, context, cancellationToken)
-            .ReadOrigins(
-                origin =>
-                    origin switch
-                    {
-                        IObjectCreationOperation { Type: { } type } creation => ReadHandlerCreation(
-                            creation,
-                            type,
-                            context,
-                            walk,
-                            cancellationToken
-                        ),
-                        IInvocationOperation { TargetMethod.Name: "GetRequiredService" or "GetService", Type: { } type } => Read(
-                            type,
-                            origin.Syntax.GetLocation(),
-                            context,
-                            cancellationToken
-                        ),
-                        _ => ResilienceCombination.CreateUnknown(origin.Syntax.GetLocation()),
-                    },
-                use,
-                walk
-            );
+    )
+    {
+        var origins = ValueFlow.SearchOrigins(values, _ => false, context, cancellationToken);
+        return origins.ReadOrigins(ReadOrigin, use, walk);
+
+        ResilienceFact ReadOrigin(IOperation origin)
+        {
+            if (origin is IObjectCreationOperation { Type: { } createdType } creation)
+            {
+                return ReadHandlerCreation(creation, createdType, context, walk, cancellationToken);
+            }
+
+            if (origin is IInvocationOperation { TargetMethod.Name: "GetRequiredService" or "GetService", Type: { } serviceType })
+            {
+                return Read(serviceType, origin.Syntax.GetLocation(), context, cancellationToken);
+            }
+
+            return ResilienceCombination.CreateUnknown(origin.Syntax.GetLocation());
+        }
+    }
 
     private static ResilienceFact ReadHandlerCreation(
         IObjectCreationOperation creation,
@@ -100,32 +95,28 @@ internal static class HandlerReader
         else if (context.IsType(type, "Refit.HttpRetryHandler"))
         {
             // Measured with Refit 16.4.0: it sends four requests for a GET and one for a POST.
-            own = (
-                creation.Arguments.IsEmpty
-                    ? ResilienceCombination.RetryWithUnknownCount with
-                    {
-                        Retries = 3,
-                        SkipsUnsafeMethods = true,
-                    }
-                    : ResilienceCombination.RetryWithUnknownCount
-            ).WithLocation(here);
+            var retry = ResilienceCombination.RetryWithUnknownCount;
+            if (creation.Arguments.IsEmpty)
+            {
+                retry = retry with { Retries = 3, SkipsUnsafeMethods = true };
+            }
+
+            own = retry.WithLocation(here);
         }
         else
         {
             own = Read(type, here, context, cancellationToken);
         }
 
-        var inner = creation
-            .FindPropertyAssignments("InnerHandler")
-            .Select(a => a.Value)
-            .Concat(
-                creation
-                    .Arguments.Select(a => a.Value)
-                    .Where(v => context.IsOrInherits(v.UnwrapConversionsAndAwaits().Type, "System.Net.Http.HttpMessageHandler"))
+        var assignedHandlers = creation.FindPropertyAssignments("InnerHandler").Select(assignment => assignment.Value);
+        var passedHandlers = creation
+            .Arguments.Select(argument => argument.Value)
+            .Where(value => context.IsOrInherits(value.UnwrapConversionsAndAwaits().Type, "System.Net.Http.HttpMessageHandler"));
+        return assignedHandlers
+            .Concat(passedHandlers)
+            .Aggregate(own, (combined, handler) =>
+                combined.CombineNested(ReadAlternatives([handler], handler, context, walk, cancellationToken))
             );
-        return inner.Aggregate(own, (sum, handler) =>
-            sum.CombineNested(ReadAlternatives([handler], handler, context, walk, cancellationToken))
-        );
     }
 
     private static IEnumerable<IMethodSymbol> GetSendOverridesInSource(ITypeSymbol handler, FactContext context)

@@ -2,10 +2,18 @@ namespace SpofAnalyzers.Resilience;
 
 /// <summary>Represents a call in a builder chain that adds a message handler to a client.</summary>
 /// <param name="Call">The call.</param>
-/// <param name="SetupCall">The call in the setup code of the client: the call itself, or the wrapper call that leads to it.</param>
-/// <param name="ReturningCalls">The calls of the methods that returned the builder on the way to this call, innermost first.</param>
-/// <param name="AddedResilience">The resilience that the handler adds; <see cref="ResilienceFact.None"/> for other handlers.</param>
-/// <param name="IsServiceDiscovery">True for <c>AddServiceDiscovery</c>, which replaces a service name with an instance address.</param>
+/// <param name="SetupCall">
+/// The call in the setup code of the client: the call itself, or the wrapper call that leads to it.
+/// </param>
+/// <param name="ReturningCalls">
+/// The calls of the methods that returned the builder on the way to this call, innermost first.
+/// </param>
+/// <param name="AddedResilience">
+/// The resilience that the handler adds; <see cref="ResilienceFact.None"/> for other handlers.
+/// </param>
+/// <param name="IsServiceDiscovery">
+/// True for <c>AddServiceDiscovery</c>, which replaces a service name with an instance address.
+/// </param>
 internal sealed record HandlerStep(
     IInvocationOperation Call,
     IInvocationOperation SetupCall,
@@ -26,14 +34,14 @@ internal sealed record HandlerStep(
     public bool ResendsRequests =>
         AddedResilience.HasHedging == true || (AddedResilience.HasRetry == true && AddedResilience.Retries != 0);
 
-    /// <summary>The maximum number of requests that the handler sends for one call, or null if unknown.</summary>
+    /// <summary>The maximum number of requests for one call, or null if unknown. Hedging sends two by default.</summary>
     public int? MaxAttempts =>
         AddedResilience.HasHedging == true && AddedResilience.HasRetry != true ? 2 : AddedResilience.Retries + 1;
 
     /// <summary>
-    /// Returns true if this handler, which is added first, is always present together with <paramref name="inner"/>. That holds if one
-    /// member adds both, or if this one is added in a method that returns the builder to the code that adds the other. Handlers from
-    /// another branch or member may be alternatives.
+    /// Returns true if this handler, which is added first, is always present together with <paramref name="inner"/>. That holds
+    /// if one member adds both, or if this one is added in a method that returns the builder to the code that adds the other.
+    /// Handlers from another branch or member may be alternatives.
     /// </summary>
     public bool AlwaysWraps(HandlerStep inner)
     {
@@ -67,12 +75,12 @@ internal sealed record HandlerStep(
         );
     }
 
-    private static SyntaxNode? GetContainingMemberSyntax(SyntaxNode node) =>
-        node.Ancestors().FirstOrDefault(a => a is GlobalStatementSyntax or MemberDeclarationSyntax)
-            is { } member
-                and not GlobalStatementSyntax
-            ? member
-            : node.SyntaxTree.GetRoot();
+    /// <summary>Returns the member that contains the node, or the whole file if the node is in top-level statements.</summary>
+    private static SyntaxNode? GetContainingMemberSyntax(SyntaxNode node)
+    {
+        var member = node.Ancestors().FirstOrDefault(ancestor => ancestor is GlobalStatementSyntax or MemberDeclarationSyntax);
+        return member is null or GlobalStatementSyntax ? node.SyntaxTree.GetRoot() : member;
+    }
 
     /// <summary>Applies a builder call to a list of handlers: adds its handler, or removes the handlers that it clears.</summary>
     public static void ApplyBuilderCall(

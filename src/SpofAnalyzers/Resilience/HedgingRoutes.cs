@@ -1,11 +1,15 @@
 namespace SpofAnalyzers.Resilience;
 
-/// <summary>Represents the hosts that a hedging handler calls instead of the client's address, each a fallback for the previous.</summary>
+/// <summary>
+/// Represents the hosts that a hedging handler calls instead of the client's address, each a fallback for the previous.
+/// </summary>
 /// <param name="Hosts">One host per endpoint group, in source order.</param>
 /// <param name="UnknownReason">The reason why the hosts or their failover order are unknown, or null if they are known.</param>
 internal sealed record HedgingRoutes(IReadOnlyList<AddressFact> Hosts, string? UnknownReason)
 {
-    /// <summary>Returns the routes that a builder call configures, or null if it configures none and all attempts go to one host.</summary>
+    /// <summary>
+    /// Returns the routes that a builder call configures, or null if it configures none and all attempts go to one host.
+    /// </summary>
     public static HedgingRoutes? Read(IInvocationOperation member, FactContext context, CancellationToken cancellationToken)
     {
         if (
@@ -43,12 +47,11 @@ internal sealed record HedgingRoutes(IReadOnlyList<AddressFact> Hosts, string? U
     private static HedgingRoutes Read(IOperation groups, FactContext context, CancellationToken cancellationToken)
     {
         var hosts = new List<AddressFact>();
-        foreach (
-            var group in groups
-                .GetOperationsInSameFunction()
-                .OfType<IObjectCreationOperation>()
-                .Where(c => c.Type?.Name is "UriEndpointGroup" or "WeightedUriEndpointGroup")
-        )
+        var groupCreations = groups
+            .GetOperationsInSameFunction()
+            .OfType<IObjectCreationOperation>()
+            .Where(creation => creation.Type?.Name is "UriEndpointGroup" or "WeightedUriEndpointGroup");
+        foreach (var group in groupCreations)
         {
             var addresses = group
                 .FindPropertyAssignments("Uri")

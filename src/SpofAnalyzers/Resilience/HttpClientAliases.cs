@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Resilience;
 
 /// <summary>
-/// Finds the global aliases and subclasses of <c>HttpClient</c>, through which a file can use the type without naming it. Matching
-/// is by syntax only, so it can include unrelated types.
+/// Finds the global aliases and subclasses of <c>HttpClient</c>, through which a file can use the type without naming it.
+/// Matching is by syntax only, so it can include unrelated types.
 /// </summary>
 internal sealed class HttpClientAliases
 {
@@ -12,17 +12,17 @@ internal sealed class HttpClientAliases
 
     private HttpClientAliases(FactContext context, CancellationToken cancellationToken)
     {
-        foreach (
-            var tree in context
-                .Sources.ReferencedCompilations.Append(context.Compilation)
-                .SelectMany(c => c.SyntaxTrees)
-                .Where(t => FileWordFilter.Get(t, cancellationToken).MayMention(HttpClientTypeName))
-        )
+        var candidateTrees = context
+            .Sources.ReferencedCompilations.Append(context.Compilation)
+            .SelectMany(compilation => compilation.SyntaxTrees)
+            .Where(tree => FileWordFilter.Get(tree, cancellationToken).MayMention(HttpClientTypeName));
+        foreach (var tree in candidateTrees)
         {
-            foreach (
-                var node in tree.GetRoot(cancellationToken)
-                    .DescendantNodes(n => n is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax or TypeDeclarationSyntax)
-            )
+            var declarations = tree.GetRoot(cancellationToken)
+                .DescendantNodes(parent =>
+                    parent is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax or TypeDeclarationSyntax
+                );
+            foreach (var node in declarations)
             {
                 if (
                     node is UsingDirectiveSyntax { Alias.Name.Identifier.ValueText: var alias, Name: { } target } directive

@@ -66,8 +66,8 @@ internal sealed class HttpMentions
     public IReadOnlyList<int> DefaultsCalls { get; }
 
     /// <summary>
-    /// The position of a name that can change the handlers of every client, such as <c>IHttpMessageHandlerBuilderFilter</c>. Null if
-    /// there is none, or if the file does not mention resilience.
+    /// The position of a name that can change the handlers of every client, such as <c>IHttpMessageHandlerBuilderFilter</c>. Null
+    /// if there is none, or if the file does not mention resilience.
     /// </summary>
     public int? HandlerFilterPosition { get; }
 
@@ -86,7 +86,9 @@ internal sealed class HttpMentions
         return Cache.GetValue(tree, _ => read);
     }
 
-    /// <summary>Returns the mentions in a file, including aliases of <c>HttpClient</c>. With aliases, the result is not cached.</summary>
+    /// <summary>
+    /// Returns the mentions in a file, including aliases of <c>HttpClient</c>. With aliases, the result is not cached.
+    /// </summary>
     public static HttpMentions Get(SyntaxTree tree, HttpClientAliases names, CancellationToken cancellationToken) =>
         names.HasAliasOrSubclass ? Read(tree, names, cancellationToken) : Get(tree, cancellationToken);
 
@@ -103,13 +105,11 @@ internal sealed class HttpMentions
             return None;
         }
 
-        var scan = new HttpTokenScanner(
-            mentionsResilience,
-            names,
+        var mentionsClient =
             names is not null
-                || text.IndexOf("HttpClient", StringComparison.Ordinal) >= 0
-                || text.IndexOf("CreateClient", StringComparison.Ordinal) >= 0
-        );
+            || text.IndexOf("HttpClient", StringComparison.Ordinal) >= 0
+            || text.IndexOf("CreateClient", StringComparison.Ordinal) >= 0;
+        var scan = new HttpTokenScanner(mentionsResilience, names, mentionsClient);
         foreach (var token in tree.GetRoot(cancellationToken).DescendantTokens())
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -206,7 +206,10 @@ internal sealed class HttpMentions
             }
         }
 
-        /// <summary>Returns true if the expression may create an <c>HttpClient</c>. This includes a <c>new()</c> that needs binding.</summary>
+        /// <summary>
+        /// Returns true if the expression may create an <c>HttpClient</c>. This includes a <c>new()</c> whose type the syntax
+        /// does not show.
+        /// </summary>
         private bool MayCreateClient(SyntaxNode? creation) =>
             creation switch
             {

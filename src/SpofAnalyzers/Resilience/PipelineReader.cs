@@ -11,7 +11,9 @@ internal static class PipelineReader
             ? ReadBody(body, context, new FlowWalk(), cancellationToken)
             : ResilienceCombination.CreateUnknown(configure.Syntax.GetLocation());
 
-    /// <summary>Returns the strategies that are added to a <c>ResiliencePipelineBuilder</c>, in a call chain or through a local.</summary>
+    /// <summary>
+    /// Returns the strategies that are added to a <c>ResiliencePipelineBuilder</c>, in a call chain or through a local.
+    /// </summary>
     public static ResilienceFact ReadBuilder(
         IOperation builder,
         FactContext context,
@@ -108,7 +110,9 @@ internal static class PipelineReader
         return sum;
     }
 
-    /// <summary>Returns the invocations in execution order. The first call of a chain comes first, although it is nested deepest.</summary>
+    /// <summary>
+    /// Returns the invocations in execution order. The first call of a chain comes first, although it is nested deepest.
+    /// </summary>
     private static IEnumerable<IInvocationOperation> GetCallsInExecutionOrder(IEnumerable<IOperation> operations) =>
         operations.OfType<IInvocationOperation>().OrderBy(i => i.GetNameLocation().SourceSpan.Start);
 

@@ -28,7 +28,7 @@ internal static class PolicyReader
         return ReadAlternatives(SourceOperations.GetReturnedValues(body), function, context, walk, cancellationToken);
     }
 
-    /// <summary>Reads a policy as a step of a walk that has already started.</summary>
+    /// <summary>Reads a policy from within another query, whose <see cref="FlowWalk"/> limits the recursion.</summary>
     public static ResilienceFact Read(
         IOperation value,
         FactContext context,
@@ -42,36 +42,31 @@ internal static class PolicyReader
         FactContext context,
         FlowWalk walk,
         CancellationToken cancellationToken
-    ) =>
-        ValueFlow
-            .SearchOrigins(values, IsPollyMember, context, cancellationToken)
-            .ReadOrigins(
-                origin =>
-                    origin switch
-                    {
-                        IInvocationOperation call when IsPollyMember(call) => ReadStrategy(
-                            call,
-                            context,
-                            walk,
-                            cancellationToken
-                        ),
-                        IMemberReferenceOperation { Member.Name: "Empty" } when IsPollyMember(origin) => ResilienceFact.None,
-                        IDelegateCreationOperation or IAnonymousFunctionOperation => ReadReturned(
-                            origin,
-                            context,
-                            walk,
-                            cancellationToken
-                        ),
-                        _ => ResilienceCombination.CreateUnknown(origin.Syntax.GetLocation()),
-                    },
-                use,
-                walk
-            );
+    )
+    {
+        var origins = ValueFlow.SearchOrigins(values, IsPollyMember, context, cancellationToken);
+        return origins.ReadOrigins(ReadOrigin, use, walk);
 
-    private static bool IsPollyMember(IOperation value) =>
-        (
-            (value as IInvocationOperation)?.TargetMethod ?? (value as IMemberReferenceOperation)?.Member
-        )?.ContainingType.IsInNamespace("Polly") == true;
+        ResilienceFact ReadOrigin(IOperation origin) =>
+            origin switch
+            {
+                IInvocationOperation call when IsPollyMember(call) => ReadStrategy(call, context, walk, cancellationToken),
+                IMemberReferenceOperation { Member.Name: "Empty" } when IsPollyMember(origin) => ResilienceFact.None,
+                IDelegateCreationOperation or IAnonymousFunctionOperation => ReadReturned(
+                    origin,
+                    context,
+                    walk,
+                    cancellationToken
+                ),
+                _ => ResilienceCombination.CreateUnknown(origin.Syntax.GetLocation()),
+            };
+    }
+
+    private static bool IsPollyMember(IOperation value)
+    {
+        var member = (value as IInvocationOperation)?.TargetMethod ?? (value as IMemberReferenceOperation)?.Member;
+        return member?.ContainingType.IsInNamespace("Polly") == true;
+    }
 
     private static ResilienceFact ReadStrategy(
         IInvocationOperation invocation,
@@ -138,13 +133,14 @@ internal static class PolicyReader
     }
 
     /// <summary>
-    /// Returns the retry count, or null if it is unknown. The count is an argument, the length of a list of delays, or an argument of a
-    /// helper such as <c>Backoff.DecorrelatedJitterBackoffV2(…, retryCount: 5)</c>.
+    /// Returns the retry count, or null if it is unknown. The count is an argument, the length of a list of delays, or an
+    /// argument of a helper such as <c>Backoff.DecorrelatedJitterBackoffV2(…, retryCount: 5)</c>.
     /// </summary>
     private static int? GetRetryCount(IInvocationOperation retry)
     {
         if (retry.TargetMethod.Parameters.All(p => p.Name is not ("retryCount" or "sleepDurations")))
         {
+            // The overloads without a count retry once.
             return 1;
         }
 

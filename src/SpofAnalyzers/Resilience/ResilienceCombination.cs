@@ -22,7 +22,10 @@ internal static class ResilienceCombination
             TotalTimeoutSeconds = seconds,
         };
 
-    /// <summary>The standard handler: four attempts of 10 s each within 30 s, breaker, rate limiter; no fallback.</summary>
+    /// <summary>
+    /// The defaults of <c>AddStandardResilienceHandler</c>: up to four attempts of 10 seconds each within 30 seconds in total, a
+    /// circuit breaker and a rate limiter. It has no fallback.
+    /// </summary>
     public static ResilienceFact StandardHandler { get; } =
         OtherStrategy with
         {
@@ -34,7 +37,10 @@ internal static class ResilienceCombination
             TotalTimeoutSeconds = 30,
         };
 
-    /// <summary>The standard hedging handler: a second attempt after 2 s, 10 s for each, breaker per endpoint; no fallback.</summary>
+    /// <summary>
+    /// The defaults of <c>AddStandardHedgingHandler</c>: a second attempt starts after 2 seconds, each attempt has 10 seconds,
+    /// and each endpoint has a circuit breaker. It has no fallback.
+    /// </summary>
     public static ResilienceFact StandardHedgingHandler { get; } =
         OtherStrategy with
         {
@@ -93,7 +99,10 @@ internal static class ResilienceCombination
         return sum ?? CreateUnknown(use.Syntax.GetLocation());
     }
 
-    /// <summary>Reads each origin of a value and combines them as alternatives. A search that is cut short adds an unknown one.</summary>
+    /// <summary>
+    /// Reads the resilience of each expression that a value can come from, and combines the results as alternatives. If the
+    /// search reached its limit, an unknown alternative is added.
+    /// </summary>
     public static ResilienceFact ReadOrigins(
         this FlowSearch<IOperation> origins,
         Func<IOperation, ResilienceFact> read,

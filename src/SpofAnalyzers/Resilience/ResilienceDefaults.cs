@@ -1,8 +1,9 @@
 namespace SpofAnalyzers.Resilience;
 
 /// <summary>
-/// Finds the resilience that applies to every client of <c>IHttpClientFactory</c>. It comes from <c>ConfigureHttpClientDefaults</c>,
-/// in this project or in the setup methods that it calls. A setup method without source counts if its name suggests such defaults.
+/// Finds the resilience that applies to every client of <c>IHttpClientFactory</c>. It comes from
+/// <c>ConfigureHttpClientDefaults</c>, in this project or in the setup methods that it calls. A setup method without source
+/// counts if its name suggests such defaults.
 /// </summary>
 internal static class ResilienceDefaults
 {
@@ -30,11 +31,8 @@ internal static class ResilienceDefaults
         {
             if (HttpMentions.Get(tree, cancellationToken).HandlerFilterPosition is { } hook)
             {
-                found.AddFact(
-                    ResilienceCombination.CreateUnknown(
-                        Location.Create(tree, tree.GetRoot(cancellationToken).FindToken(hook).Span)
-                    )
-                );
+                var filterToken = tree.GetRoot(cancellationToken).FindToken(hook);
+                found.AddFact(ResilienceCombination.CreateUnknown(Location.Create(tree, filterToken.Span)));
             }
 
             foreach (var invocation in FindCandidateCalls(tree, context, cancellationToken))
@@ -88,12 +86,11 @@ internal static class ResilienceDefaults
             }
         }
 
-        foreach (
-            var node in context
-                .Sources.ReferencedCompilations.SelectMany(l => l.SyntaxTrees)
-                .SelectMany(t => FindCandidateCalls(t, context, cancellationToken))
-                .Where(IsConfigureDefaultsCall)
-        )
+        var callsInLibraries = context
+            .Sources.ReferencedCompilations.SelectMany(library => library.SyntaxTrees)
+            .SelectMany(tree => FindCandidateCalls(tree, context, cancellationToken))
+            .Where(IsConfigureDefaultsCall);
+        foreach (var node in callsInLibraries)
         {
             if (paths.RunsIndependentlyOfOtherProjects(node))
             {
@@ -195,7 +192,8 @@ internal static class ResilienceDefaults
     }
 
     /// <summary>
-    /// Returns true for Microsoft and Polly assemblies. Their setup methods, such as <c>AddResiliencePipeline</c>, do not affect clients.
+    /// Returns true for Microsoft and Polly assemblies. Their setup methods, such as <c>AddResiliencePipeline</c>, do not affect
+    /// clients.
     /// </summary>
     private static bool IsKnownLibrary(IMethodSymbol method)
     {
@@ -218,14 +216,7 @@ internal static class ResilienceDefaults
             return ResilienceCombination.CreateUnknown(configure.Syntax.GetLocation());
         }
 
-        if (
-            body.Descendants()
-                .Any(o =>
-                    o is IInvalidOperation { Syntax: InvocationExpressionSyntax unbound }
-                    && SyntaxNameIndex.GetSimpleName(unbound) is { } name
-                    && ResilienceNames.SuggestsResilience(name)
-                )
-        )
+        if (body.Descendants().Any(IsUnboundResilienceCall))
         {
             return ResilienceCombination.CreateUnknown(configure.Syntax.GetLocation());
         }
@@ -247,6 +238,11 @@ internal static class ResilienceDefaults
 
         return sum;
     }
+
+    private static bool IsUnboundResilienceCall(IOperation operation) =>
+        operation is IInvalidOperation { Syntax: InvocationExpressionSyntax call }
+        && SyntaxNameIndex.GetSimpleName(call) is { } name
+        && ResilienceNames.SuggestsResilience(name);
 
     private static IParameterSymbol? GetFirstParameter(IOperation function) =>
         function switch

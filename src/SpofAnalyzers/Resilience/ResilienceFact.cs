@@ -41,7 +41,9 @@ internal sealed record ResilienceFact
     /// <summary>True if POST, PUT, PATCH and DELETE requests are not retried.</summary>
     public bool SkipsUnsafeMethods { get; init; }
 
-    /// <summary>True if resilience is present or cannot be ruled out, as with an external wrapper. Rules then report nothing.</summary>
+    /// <summary>
+    /// True if resilience is present or cannot be ruled out, as with an external wrapper. Rules then report nothing.
+    /// </summary>
     public bool IsPresentOrUnknown { get; init; }
 
     public IReadOnlyList<Location> Locations { get; init; } = [];

@@ -22,7 +22,7 @@ internal static class ResilienceNames
     /// <summary>Returns true for names such as <c>AddServiceDefaults</c> and <c>AddContosoServiceDefaults</c>.</summary>
     public static bool IsServiceDefaults(string name) => name.IndexOf("ServiceDefaults", StringComparison.Ordinal) >= 0;
 
-    /// <summary>Returns true for a method of a client builder that protects no call.</summary>
+    /// <summary>Returns true for a method of a client builder that is known to add no resilience.</summary>
     public static bool IsNeutralSetup(string? method) =>
         method
             is "AddServiceDiscovery"

@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace SpofAnalyzers.Resilience;
 
-/// <summary>Reads the retry budgets of Microsoft.Extensions.Http.Resilience 11, which limit the retries per call under load.</summary>
+/// <summary>
+/// Reads the retry budgets of Microsoft.Extensions.Http.Resilience 11, which limit the retries per call under load.
+/// </summary>
 internal static class RetryBudgets
 {
     /// <summary>The default retries per call. Measured with 11.0.1: 20 concurrent calls send 22 requests.</summary>
@@ -13,10 +15,8 @@ internal static class RetryBudgets
     /// <summary>Returns the retry ratio that setup code assigns to the options, or null if it enables no budget.</summary>
     public static double? GetRatioFromSetupCode(IOperation setup)
     {
-        if (
-            setup.FindPropertyAssignments("RetryRatio").LastOrDefault(a => !DevelopmentOnlyCode.IsDevelopmentOnly(a)) is
-            { } assignment
-        )
+        var ratioAssignments = setup.FindPropertyAssignments("RetryRatio");
+        if (ratioAssignments.LastOrDefault(candidate => !DevelopmentOnlyCode.IsDevelopmentOnly(candidate)) is { } assignment)
         {
             return assignment.Value.ConstantValue.Value as double? ?? DefaultRatio;
         }
@@ -55,7 +55,9 @@ internal static class RetryBudgets
             .LastOrDefault(ratio => ratio is not null);
     }
 
-    /// <summary>Returns the retry ratio in the section of a standard handler, or null if the library version has no budgets.</summary>
+    /// <summary>
+    /// Returns the retry ratio in the section of a standard handler, or null if the library version has no budgets.
+    /// </summary>
     public static double? GetRatioFromSection(IOperation section, FactContext context, CancellationToken cancellationToken) =>
         context.GetTypeByMetadataName("Microsoft.Extensions.Http.Resilience.HttpRetryBudgetOptions") is null
             ? null

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.State;
 
-/// <summary>Detects methods that store an argument, such as <c>room.Join(player)</c>, and do not only read it.</summary>
+/// <summary>Detects methods that keep an argument, such as <c>room.Join(player)</c>, instead of only reading it.</summary>
 internal static class ArgumentStorageDetector
 {
     /// <summary>

@@ -1,8 +1,9 @@
 namespace SpofAnalyzers.State;
 
 /// <content>
-/// Detects collections of simple keys and flags. A set of processed message IDs has the same type as a set of messages that were
-/// logged once, so only the name shows that it affects later requests. Such findings are therefore informational.
+/// Detects collections of simple keys and flags by their names. A set of processed message IDs, which later requests rely on, has
+/// the same type as a set that only prevents repeated log messages. Because only the name tells them apart, such findings are
+/// informational.
 /// </content>
 internal sealed partial class CriticalStateClassifier
 {

@@ -91,13 +91,19 @@ internal sealed partial class CriticalStateClassifier
     private static bool IsPerConnectionValue(StateUse insertion, StateMember member) =>
         IsKeyedByConnectionId(insertion) && IsTokenLikeType(member.Container!.ElementType);
 
-    /// <summary>Returns true if a function can produce the entry itself, as a pool does when it opens a connection.</summary>
-    private bool IsCreatedOnMiss(StateUse insertion, IReadOnlyList<StateUse> uses) =>
-        InsertionClassifier.ClassifyInsertion(insertion, StateShape.Map, GetFlowAnalysis(insertion.Body).Origins, uses)
-            is InsertedDataKind.Memoized
-                or InsertedDataKind.Copy
-        && !insertion.Values.Any(value =>
-            value.UnwrapConversionsAndAwaits() is IParameterReferenceOperation
-            || StateContainer.FromType(value.UnwrapConversionsAndAwaits().Type ?? owner) is not null
+    /// <summary>Returns true if the inserting code can create the entry itself, as a pool does when it opens a connection.</summary>
+    private bool IsCreatedOnMiss(StateUse insertion, IReadOnlyList<StateUse> uses)
+    {
+        var dataKind = InsertionClassifier.ClassifyInsertion(
+            insertion,
+            StateShape.Map,
+            GetFlowAnalysis(insertion.Body).Origins,
+            uses
         );
+        return dataKind is InsertedDataKind.Memoized or InsertedDataKind.Copy && !insertion.Values.Any(IsParameterOrCollection);
+
+        bool IsParameterOrCollection(IOperation value) =>
+            value.UnwrapConversionsAndAwaits() is IParameterReferenceOperation
+            || StateContainer.FromType(value.UnwrapConversionsAndAwaits().Type ?? owner) is not null;
+    }
 }

@@ -9,7 +9,9 @@ internal sealed partial class CriticalStateClassifier
     /// <summary>The words that identify a counter that only limits log output.</summary>
     private static readonly string[] LogWords = ["Log", "Logger", "Logging", "Once"];
 
-    /// <summary>The words that identify caches, statistics, throttling, settings or test doubles. They lower the tier.</summary>
+    /// <summary>
+    /// The words that identify caches, statistics, throttling, settings or test doubles. State with such a name gets tier B at most.
+    /// </summary>
     private static readonly string[] AuxiliaryDataWords =
     [
         "Notifier",
@@ -125,7 +127,8 @@ internal sealed partial class CriticalStateClassifier
         || insertions.All(i => IsInUncalledSetupMethod(i.Use));
 
     /// <summary>
-    /// Returns true if the inserting function uses the previous value, as an auction does and a cache does not.
+    /// Returns true if the inserting method also reads and uses the previous value. An auction that compares a new bid with the
+    /// current one does so, and a cache does not.
     /// </summary>
     private static bool UsesPreviousValue(StateUse insertion, IReadOnlyList<StateUse> uses) =>
         uses.Any(u => u.IsLookup && u.IsRetrievedValueUsed && u.Scope == insertion.Scope);
@@ -190,8 +193,11 @@ internal sealed partial class CriticalStateClassifier
         )
         {
             var end = at + word.Length;
-            end += end < name.Length && name[end] == 's' ? 1 : 0;
-            if ((at == 0 || name[at - 1] == '_' || char.IsUpper(name[at])) && (end == name.Length || !char.IsLower(name[end])))
+            var hasPluralSuffix = end < name.Length && name[end] == 's';
+            end += hasPluralSuffix ? 1 : 0;
+            var startsWord = at == 0 || name[at - 1] == '_' || char.IsUpper(name[at]);
+            var endsWord = end == name.Length || !char.IsLower(name[end]);
+            if (startsWord && endsWord)
             {
                 return true;
             }

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.State;
 
 /// <summary>
-/// Determines which members of a type are critical in-process state and assigns their tier. The conditions are documented in
-/// <c>docs/rules/SPOF4001.md</c>.
+/// Determines which members of a type hold critical in-process state, which is data that a restart would lose. Each gets a tier:
+/// A for strong evidence, B for weaker evidence. The conditions are documented in <c>docs/rules/SPOF4001.md</c>.
 /// </summary>
 internal sealed partial class CriticalStateClassifier(
     INamedTypeSymbol owner,
@@ -177,7 +177,8 @@ internal sealed partial class CriticalStateClassifier(
         };
 
     /// <summary>
-    /// Returns the insertions that run in production between startup and shutdown, the best one to report first.
+    /// Returns the insertions that run in production between startup and shutdown. The first is the clearest one to report: adding
+    /// an item ranks before modifying one, and original data before data accumulated from another store.
     /// </summary>
     private (StateUse Use, InsertedDataKind Content)[] GetRuntimeInsertions(
         List<(StateUse Use, InsertedDataKind Content)> insertions
@@ -234,16 +235,17 @@ internal sealed partial class CriticalStateClassifier(
         container.Shape == StateShape.Map && DomainTypeClassifier.IsNumericType(container.ElementType);
 
     /// <summary>Returns true if a function that takes items also creates them, which indicates an object pool.</summary>
-    private static bool IsObjectPool(IReadOnlyList<StateUse> removals, ITypeSymbol element) =>
-        removals.Any(r =>
-            r.Scope.Descendants()
-                .OfType<IObjectCreationOperation>()
-                .Any(c => SymbolEqualityComparer.Default.Equals(c.Type, DomainTypeClassifier.UnwrapNullable(element)))
+    private static bool IsObjectPool(IReadOnlyList<StateUse> removals, ITypeSymbol element)
+    {
+        var creations = removals.SelectMany(removal => removal.Scope.Descendants().OfType<IObjectCreationOperation>());
+        return creations.Any(creation =>
+            SymbolEqualityComparer.Default.Equals(creation.Type, DomainTypeClassifier.UnwrapNullable(element))
         );
+    }
 
     /// <summary>
-    /// Returns true if the use is in a setup method of the owner that has no known callers. Other projects presumably call it
-    /// during startup.
+    /// Returns true if the use is in a setup method of the analyzed type, such as <c>Register…</c>, that no analyzed code calls.
+    /// Other projects presumably call it during startup.
     /// </summary>
     private bool IsInUncalledSetupMethod(StateUse use) =>
         SymbolEqualityComparer.Default.Equals(use.Body.Owner.ContainingType, owner)
@@ -274,7 +276,7 @@ internal sealed partial class CriticalStateClassifier(
             return false;
         }
 
-        // A private helper counts if every caller writes to a store.
+        // An insertion in a private helper is also backed by a store if every caller of the helper writes to one.
         var calls = Callers.Get(index.Context).FindKnownCalls(method, cancellationToken);
         return calls.Count > 0 && calls.All(c => WriteThroughDetector.ContainsPersistenceCall(Callbacks.GetScope(c)));
     }

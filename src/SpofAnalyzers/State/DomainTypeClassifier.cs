@@ -168,11 +168,9 @@ internal sealed class DomainTypeClassifier(FactContext context)
         type switch
         {
             IArrayTypeSymbol array => [array.ElementType],
-            INamedTypeSymbol { IsTupleType: true, TupleElements: var elements } => ContainsNoInfrastructure(
-                elements.Select(e => e.Type)
-            )
-                ? elements.Select(e => e.Type)
-                : [],
+            INamedTypeSymbol { IsTupleType: true, TupleElements: var elements }
+                when ContainsNoInfrastructure(elements.Select(e => e.Type)) => elements.Select(e => e.Type),
+            INamedTypeSymbol { IsTupleType: true } => [],
             INamedTypeSymbol named when !IsApplicationType(named) && IsContainer(named) => named.TypeArguments,
             _ => [],
         };
@@ -213,12 +211,8 @@ internal sealed class DomainTypeClassifier(FactContext context)
             }
 
             // The private fields of a metadata type may not be visible, so check its properties instead.
-            if (
-                !t.Locations.Any(l => l.IsInSource)
-                && t.GetMembers()
-                    .OfType<IPropertySymbol>()
-                    .Any(p => !p.IsStatic && IsInfrastructureMemberType(UnwrapNullable(p.Type)))
-            )
+            var isMetadataType = !t.Locations.Any(l => l.IsInSource);
+            if (isMetadataType && HasInfrastructureProperty(t))
             {
                 return false;
             }
@@ -226,6 +220,9 @@ internal sealed class DomainTypeClassifier(FactContext context)
 
         return true;
     }
+
+    private static bool HasInfrastructureProperty(ITypeSymbol type) =>
+        type.GetMembers().OfType<IPropertySymbol>().Any(p => !p.IsStatic && IsInfrastructureMemberType(UnwrapNullable(p.Type)));
 
     /// <summary>Returns true for any infrastructure type except <c>object</c>, which can be either a payload or a lock.</summary>
     private static bool IsInfrastructureMemberType(ITypeSymbol type) =>

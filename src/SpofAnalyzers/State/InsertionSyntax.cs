@@ -1,6 +1,9 @@
 namespace SpofAnalyzers.State;
 
-/// <summary>Checks by syntax whether a name may be the target of an insertion, so read-only tables need no binding.</summary>
+/// <summary>
+/// Checks, from syntax alone, whether code may add to the collection that a name refers to. This avoids the cost of semantic
+/// analysis for lookup tables that are only read.
+/// </summary>
 internal static class InsertionSyntax
 {
     public static bool MayInsert(IdentifierNameSyntax name)
@@ -56,20 +59,21 @@ internal static class InsertionSyntax
     private static SyntaxNode GetMemberExpression(IdentifierNameSyntax name)
     {
         SyntaxNode node = SyntaxNameIndex.GetMemberAccessOrSelf(name);
-        while (
-            node.Parent
-                is ParenthesizedExpressionSyntax
-                    or PostfixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.SuppressNullableWarningExpression }
-            || (
-                node.Parent
-                    is AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.CoalesceAssignmentExpression } lazyInitialization
-                && lazyInitialization.Left == node
-            )
-        )
+        while (node.Parent is { } parent && EvaluatesToSameObject(parent, node))
         {
-            node = node.Parent;
+            node = parent;
         }
 
         return node;
     }
+
+    private static bool EvaluatesToSameObject(SyntaxNode parent, SyntaxNode child) =>
+        parent switch
+        {
+            ParenthesizedExpressionSyntax => true,
+            PostfixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.SuppressNullableWarningExpression } => true,
+            AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.CoalesceAssignmentExpression } lazyInitialization =>
+                lazyInitialization.Left == child,
+            _ => false,
+        };
 }

@@ -42,11 +42,11 @@ internal sealed class LocalDataFlow
                     : ArgumentStorageDetector.StoresAnArgument(call.TargetMethod);
                 if (storesArguments)
                 {
-                    return (
-                        instance,
-                        call.Arguments.Select(a => a.Value)
-                            .Where(v => v.UnwrapConversions().Type is { } type && DomainTypeClassifier.CanCarryCallerData(type))
+                    var argumentValues = call.Arguments.Select(a => a.Value);
+                    var dataValues = argumentValues.Where(v =>
+                        v.UnwrapConversions().Type is { } type && DomainTypeClassifier.CanCarryCallerData(type)
                     );
+                    return (instance, dataValues);
                 }
 
                 return null;

@@ -9,33 +9,35 @@ internal sealed record StateContainer(StateShape Shape, ITypeSymbol? KeyType, IT
     private const string GenericCollectionsNamespace = "System.Collections.Generic";
     private const string ConcurrentCollectionsNamespace = "System.Collections.Concurrent";
 
-    /// <summary>The mutable .NET collections by simple name. <c>Element</c> is the index of the element type argument.</summary>
-    private static readonly Dictionary<string, (string Namespace, int Arity, StateShape Shape, int Element)> KnownCollections =
-        new(StringComparer.Ordinal)
-        {
-            ["Dictionary"] = (GenericCollectionsNamespace, 2, StateShape.Map, 1),
-            ["IDictionary"] = (GenericCollectionsNamespace, 2, StateShape.Map, 1),
-            ["SortedDictionary"] = (GenericCollectionsNamespace, 2, StateShape.Map, 1),
-            ["SortedList"] = (GenericCollectionsNamespace, 2, StateShape.Map, 1),
-            ["OrderedDictionary"] = (GenericCollectionsNamespace, 2, StateShape.Map, 1),
-            ["ConcurrentDictionary"] = (ConcurrentCollectionsNamespace, 2, StateShape.Map, 1),
-            ["List"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
-            ["IList"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
-            ["ICollection"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
-            ["HashSet"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
-            ["SortedSet"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
-            ["ISet"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
-            ["LinkedList"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
-            ["Queue"] = (GenericCollectionsNamespace, 1, StateShape.Queue, 0),
-            ["Stack"] = (GenericCollectionsNamespace, 1, StateShape.Queue, 0),
-            ["PriorityQueue"] = (GenericCollectionsNamespace, 2, StateShape.Queue, 0),
-            ["ConcurrentQueue"] = (ConcurrentCollectionsNamespace, 1, StateShape.Queue, 0),
-            ["ConcurrentStack"] = (ConcurrentCollectionsNamespace, 1, StateShape.Queue, 0),
-            ["ConcurrentBag"] = (ConcurrentCollectionsNamespace, 1, StateShape.Queue, 0),
-            ["BlockingCollection"] = (ConcurrentCollectionsNamespace, 1, StateShape.Queue, 0),
-            ["IProducerConsumerCollection"] = (ConcurrentCollectionsNamespace, 1, StateShape.Queue, 0),
-            ["Channel"] = ("System.Threading.Channels", 1, StateShape.Queue, 0),
-        };
+    /// <summary>The mutable .NET collections by simple name. <c>ElementIndex</c> is the index of the element type argument.</summary>
+    private static readonly Dictionary<
+        string,
+        (string Namespace, int Arity, StateShape Shape, int ElementIndex)
+    > KnownCollections = new(StringComparer.Ordinal)
+    {
+        ["Dictionary"] = (GenericCollectionsNamespace, 2, StateShape.Map, 1),
+        ["IDictionary"] = (GenericCollectionsNamespace, 2, StateShape.Map, 1),
+        ["SortedDictionary"] = (GenericCollectionsNamespace, 2, StateShape.Map, 1),
+        ["SortedList"] = (GenericCollectionsNamespace, 2, StateShape.Map, 1),
+        ["OrderedDictionary"] = (GenericCollectionsNamespace, 2, StateShape.Map, 1),
+        ["ConcurrentDictionary"] = (ConcurrentCollectionsNamespace, 2, StateShape.Map, 1),
+        ["List"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
+        ["IList"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
+        ["ICollection"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
+        ["HashSet"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
+        ["SortedSet"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
+        ["ISet"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
+        ["LinkedList"] = (GenericCollectionsNamespace, 1, StateShape.List, 0),
+        ["Queue"] = (GenericCollectionsNamespace, 1, StateShape.Queue, 0),
+        ["Stack"] = (GenericCollectionsNamespace, 1, StateShape.Queue, 0),
+        ["PriorityQueue"] = (GenericCollectionsNamespace, 2, StateShape.Queue, 0),
+        ["ConcurrentQueue"] = (ConcurrentCollectionsNamespace, 1, StateShape.Queue, 0),
+        ["ConcurrentStack"] = (ConcurrentCollectionsNamespace, 1, StateShape.Queue, 0),
+        ["ConcurrentBag"] = (ConcurrentCollectionsNamespace, 1, StateShape.Queue, 0),
+        ["BlockingCollection"] = (ConcurrentCollectionsNamespace, 1, StateShape.Queue, 0),
+        ["IProducerConsumerCollection"] = (ConcurrentCollectionsNamespace, 1, StateShape.Queue, 0),
+        ["Channel"] = ("System.Threading.Channels", 1, StateShape.Queue, 0),
+    };
 
     /// <summary>Returns true if a generic type with this simple name may be a mutable collection and is worth binding.</summary>
     public static bool IsKnownCollectionName(string simpleName) => KnownCollections.ContainsKey(simpleName);
@@ -46,19 +48,28 @@ internal sealed record StateContainer(StateShape Shape, ITypeSymbol? KeyType, IT
     public static StateContainer? FromType(ITypeSymbol type) =>
         type switch
         {
-            IArrayTypeSymbol { Rank: 1 } array => new(StateShape.List, null, array.ElementType),
-            INamedTypeSymbol { IsGenericType: true } named
-                when KnownCollections.TryGetValue(named.Name, out var known)
-                    && known.Arity == named.Arity
-                    && named.ContainingType is null
-                    && HasNamespaceName(named.ContainingNamespace, known.Namespace) => new(
-                known.Shape,
-                known.Shape == StateShape.Map ? named.TypeArguments[0] : null,
-                named.TypeArguments[known.Element]
-            ),
+            IArrayTypeSymbol { Rank: 1 } array => new(StateShape.List, KeyType: null, array.ElementType),
+            INamedTypeSymbol { IsGenericType: true } named => FromGenericType(named),
             _ => null,
         };
 
+    private static StateContainer? FromGenericType(INamedTypeSymbol type)
+    {
+        if (!KnownCollections.TryGetValue(type.Name, out var collection) || collection.Arity != type.Arity)
+        {
+            return null;
+        }
+
+        if (type.ContainingType is not null || !HasNamespaceName(type.ContainingNamespace, collection.Namespace))
+        {
+            return null;
+        }
+
+        var keyType = collection.Shape == StateShape.Map ? type.TypeArguments[0] : null;
+        return new(collection.Shape, keyType, type.TypeArguments[collection.ElementIndex]);
+    }
+
+    /// <summary>Compares a namespace with a dotted name, from the last segment to the first, without allocating a string.</summary>
     private static bool HasNamespaceName(INamespaceSymbol? symbol, string name)
     {
         var end = name.Length;
@@ -77,6 +88,7 @@ internal sealed record StateContainer(StateShape Shape, ITypeSymbol? KeyType, IT
             end = start - 1;
         }
 
+        // The first segment starts at index 0, so a complete match leaves the end at -1.
         return end == -1;
     }
 }

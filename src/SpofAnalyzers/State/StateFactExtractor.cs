@@ -149,18 +149,19 @@ internal static class StateFactExtractor
             bodies.AddRange(index.FindBodiesOutsideType(type, nonPrivateNames, cancellationToken));
         }
 
-        return candidates
-            .Select(c => classifier.AnalyzeUses(c, bodies))
-            .OfType<StateFact>()
-            .GroupBy(f => f.Member, SymbolEqualityComparer.Default)
-            .Select(g =>
-                g.First() with
-                {
-                    RegisteringAssemblies = g.Key!.IsStatic
-                        ? []
-                        : index.GetExternalRegisteringAssemblies(type, cancellationToken),
-                }
-            );
+        var facts = candidates.Select(c => classifier.AnalyzeUses(c, bodies)).OfType<StateFact>();
+
+        // A generic type that is registered with several type arguments yields the same member more than once.
+        var firstFactPerMember = facts.GroupBy(f => f.Member, SymbolEqualityComparer.Default).Select(group => group.First());
+        return firstFactPerMember.Select(AddRegisteringAssemblies);
+
+        StateFact AddRegisteringAssemblies(StateFact fact) =>
+            fact with
+            {
+                RegisteringAssemblies = fact.Member.IsStatic
+                    ? []
+                    : index.GetExternalRegisteringAssemblies(type, cancellationToken),
+            };
     }
 
     private static HashSet<string> GetNames(IEnumerable<StateMember> members) => GetNames(members.Select(m => m.Symbol));

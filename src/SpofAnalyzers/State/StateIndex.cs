@@ -4,8 +4,8 @@ namespace SpofAnalyzers.State;
 
 /// <summary>
 /// Provides compilation-wide lookups for state analysis: which types are singletons, and which code mentions a member. Results
-/// are computed on demand and cached in the context. Names are checked in file summaries before binding. This type is
-/// thread-safe.
+/// are computed on demand and cached in the context. A file is analyzed semantically only if its text contains the name that is
+/// searched for. This type is thread-safe.
 /// </summary>
 internal sealed class StateIndex
 {
@@ -47,18 +47,20 @@ internal sealed class StateIndex
     /// Returns the names of the assemblies that register a library's type as a singleton. Returns an empty list if the library
     /// registers the type itself.
     /// </summary>
-    public IReadOnlyList<string> GetExternalRegisteringAssemblies(INamedTypeSymbol type, CancellationToken cancellationToken) =>
-        IsMarkedSingleton(type) || GetSingletons(Context.Compilation, cancellationToken).ContainsKey(type.OriginalDefinition)
-            ? []
-            :
-            [
-                .. Context
-                    .Sources.ReferencingCompilations.Where(user =>
-                        user.SyntaxTrees.Any(t => FileWordFilter.Get(t, cancellationToken).MayMention(type.Name))
-                        && GetSingletons(user, cancellationToken).ContainsKey(type.OriginalDefinition)
-                    )
-                    .Select(user => user.Assembly.Name),
-            ];
+    public IReadOnlyList<string> GetExternalRegisteringAssemblies(INamedTypeSymbol type, CancellationToken cancellationToken)
+    {
+        if (IsMarkedSingleton(type) || GetSingletons(Context.Compilation, cancellationToken).ContainsKey(type.OriginalDefinition))
+        {
+            return [];
+        }
+
+        var registeringCompilations = Context.Sources.ReferencingCompilations.Where(RegistersTypeAsSingleton);
+        return [.. registeringCompilations.Select(compilation => compilation.Assembly.Name)];
+
+        bool RegistersTypeAsSingleton(Compilation compilation) =>
+            compilation.SyntaxTrees.Any(t => FileWordFilter.Get(t, cancellationToken).MayMention(type.Name))
+            && GetSingletons(compilation, cancellationToken).ContainsKey(type.OriginalDefinition);
+    }
 
     /// <summary>
     /// Returns the member names that appear syntactically as the target of an insertion. Searches the type for all
@@ -114,12 +116,10 @@ internal sealed class StateIndex
         var declarations = type.DeclaringSyntaxReferences;
         foreach (var tree in FindTreesThatMayMention(type, names, cancellationToken))
         {
-            var spans = declarations.Where(r => r.SyntaxTree == tree).Select(r => r.Span).ToArray();
-            foreach (
-                var body in BindBodiesThatMention(tree.GetRoot(cancellationToken), names, cancellationToken, n =>
-                    !spans.Any(s => s.Contains(n.Span))
-                )
-            )
+            var declarationSpans = declarations.Where(r => r.SyntaxTree == tree).Select(r => r.Span).ToArray();
+            bool IsOutsideType(SyntaxNode node) => !declarationSpans.Any(span => span.Contains(node.Span));
+
+            foreach (var body in BindBodiesThatMention(tree.GetRoot(cancellationToken), names, cancellationToken, IsOutsideType))
             {
                 yield return body;
             }

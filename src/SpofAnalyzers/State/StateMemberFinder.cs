@@ -16,12 +16,10 @@ internal static class StateMemberFinder
     public static IEnumerable<TypeDeclarationSyntax> FindCandidateTypeDeclarations(SyntaxNode root)
     {
         var aliases = FindContainerAliases(root);
-        foreach (
-            var type in root.DescendantNodes(n =>
-                    n is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax or TypeDeclarationSyntax
-                )
-                .OfType<TypeDeclarationSyntax>()
-        )
+        var declarations = root.DescendantNodes(n =>
+            n is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax or TypeDeclarationSyntax
+        );
+        foreach (var type in declarations.OfType<TypeDeclarationSyntax>())
         {
             foreach (var member in type.Members)
             {
@@ -83,7 +81,7 @@ internal static class StateMemberFinder
                 IsMutableStaticField(field) && content.FindDomainType(DomainTypeClassifier.UnwrapNullable(field.Type)) is not null
             )
             {
-                yield return new StateMember(symbol, field.Type, null);
+                yield return new StateMember(symbol, field.Type, Container: null);
             }
         }
     }

@@ -6,8 +6,10 @@ namespace SpofAnalyzers.State;
 /// <param name="Body">The code body that contains the use.</param>
 internal sealed record StateUse(ContainerOperation Kind, IOperation Site, CodeBody Body)
 {
+    /// <summary>The dictionary key or array index that the use accesses, or null if it has none.</summary>
     public IOperation? Key { get; init; }
 
+    /// <summary>The values that the use stores.</summary>
     public IReadOnlyList<IOperation> Values { get; init; } = [];
 
     /// <summary>True if the use modifies an item that is already stored, as in <c>_carts[id].Items.Add(item)</c>.</summary>
@@ -223,10 +225,14 @@ internal static class StateUseFinder
     }
 
     /// <summary>Returns true if the value is computed from the member, directly or through a local.</summary>
-    private static bool DependsOnMember(IOperation value, ISymbol member, LocalDataFlow flow) =>
-        new FlowSearch<IOperation>([value], part =>
-            part is ILocalReferenceOperation local ? flow.GetAssignedValues(local.Local) : part.ChildOperations
-        ).Any(part => part is IMemberReferenceOperation reference && IsReferenceTo(reference, member)) == true;
+    private static bool DependsOnMember(IOperation value, ISymbol member, LocalDataFlow flow)
+    {
+        var sources = new FlowSearch<IOperation>([value], GetSources);
+        return sources.Any(source => source is IMemberReferenceOperation reference && IsReferenceTo(reference, member)) == true;
+
+        IEnumerable<IOperation> GetSources(IOperation operation) =>
+            operation is ILocalReferenceOperation local ? flow.GetAssignedValues(local.Local) : operation.ChildOperations;
+    }
 
     /// <summary>
     /// Returns the modifications of an item that was retrieved from the container, directly or through a local.
@@ -304,20 +310,19 @@ internal static class StateUseFinder
         }
     }
 
-    private static bool IsUsedBeyondReturn(ILocalSymbol local, CodeBody body) =>
-        body
-            .Operations.SelectMany(o => o.DescendantsAndSelf())
-            .OfType<ILocalReferenceOperation>()
-            .Any(r =>
-                SymbolEqualityComparer.Default.Equals(r.Local, local)
-                && !r.IsDeclaration
-                && GetOutermostEquivalentExpression(r).Parent
-                    is IPropertyReferenceOperation
-                        or IFieldReferenceOperation
-                        or IBinaryOperation
-                        or IWithOperation
-                        or IInvocationOperation
-            );
+    private static bool IsUsedBeyondReturn(ILocalSymbol local, CodeBody body)
+    {
+        var references = body.Operations.SelectMany(o => o.DescendantsAndSelf()).OfType<ILocalReferenceOperation>();
+        var uses = references.Where(r => SymbolEqualityComparer.Default.Equals(r.Local, local) && !r.IsDeclaration);
+        return uses.Any(use =>
+            GetOutermostEquivalentExpression(use).Parent
+                is IPropertyReferenceOperation
+                    or IFieldReferenceOperation
+                    or IBinaryOperation
+                    or IWithOperation
+                    or IInvocationOperation
+        );
+    }
 
     private static bool IsInCondition(IOperation operation)
     {
@@ -349,20 +354,22 @@ internal static class StateUseFinder
     /// </summary>
     private static IOperation GetOutermostEquivalentExpression(IOperation operation)
     {
-        while (
-            operation.Parent is IConversionOperation
-            || (operation.Parent is ICoalesceAssignmentOperation coalesceAssignment && coalesceAssignment.Target == operation)
-            || (
-                operation.Parent is IPropertyReferenceOperation { Property: { Name: "Writer" or "Reader" } } channelEnd
-                && channelEnd.Instance == operation
-                && channelEnd.Type is { } type
-                && ContainerOperations.IsChannelReaderOrWriter(type)
-            )
-        )
+        while (operation.Parent is { } parent && RefersToSameContainer(parent, operation))
         {
-            operation = operation.Parent;
+            operation = parent;
         }
 
         return operation;
     }
+
+    private static bool RefersToSameContainer(IOperation parent, IOperation child) =>
+        parent switch
+        {
+            IConversionOperation => true,
+            ICoalesceAssignmentOperation lazyInitialization => lazyInitialization.Target == child,
+            IPropertyReferenceOperation { Property.Name: "Writer" or "Reader", Type: { } type } channelEnd => channelEnd.Instance
+                == child
+                && ContainerOperations.IsChannelReaderOrWriter(type),
+            _ => false,
+        };
 }

@@ -16,6 +16,11 @@ internal sealed class ValueOriginTracer(LocalDataFlow flow)
         return origin;
     }
 
+    /// <summary>Adds the sources of an expression to <paramref name="origin"/>.</summary>
+    /// <param name="operation">The expression.</param>
+    /// <param name="path">The members that are accessed on the expression, such as <c>.Customer.Id</c>. Empty if none are.</param>
+    /// <param name="isIndirect">True if the expression reaches the traced value only as an input of a method call.</param>
+    /// <param name="origin">Receives the sources.</param>
     private void Walk(IOperation? operation, string path, bool isIndirect, ValueOrigin origin)
     {
         switch (operation)
@@ -190,6 +195,10 @@ internal sealed class ValueOriginTracer(LocalDataFlow flow)
             || type.Name == "Parallel"
         );
 
+    /// <summary>
+    /// Returns true for a .NET method that only converts or selects data, such as <c>ToString</c> or <c>Where</c>. Its result counts
+    /// as the unchanged input.
+    /// </summary>
     private static bool IsPassThroughMethod(IMethodSymbol method)
     {
         var type = method.ContainingType;

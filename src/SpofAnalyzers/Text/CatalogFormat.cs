@@ -1,7 +1,8 @@
 namespace Spof.Text;
 
 /// <summary>
-/// The top level of a catalog file. The code reader and the manifest reader each read their own sections of it.
+/// Parses the top level of a catalog, a JSON file that describes libraries and infrastructure to the analyzers. The analyzers of
+/// source code and of deployment manifests each read their own sections of it.
 /// </summary>
 internal static class CatalogFormat
 {
@@ -73,7 +74,7 @@ internal static class CatalogFormat
         return models;
     }
 
-    /// <summary>Formats an error for a gap.</summary>
+    /// <summary>Formats an error as the message of a gap, which tells the user that an input could not be read.</summary>
     /// <param name="error">The error.</param>
     /// <param name="package">The ID of the package that contains the catalog, or null.</param>
     public static string DescribeError(JsonError error, string? package) =>

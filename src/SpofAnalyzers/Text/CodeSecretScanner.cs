@@ -113,8 +113,8 @@ internal static class CodeSecretScanner
             return line;
         }
 
-        // "cancellationToken: ct" is not a secret. If it is the only match, broker names are shown and other literals stay
-        // masked.
+        // "cancellationToken: ct" looks like a secret key but is not one. If nothing else in the line looks secret, queue and exchange
+        // names stay visible. All other literals are still masked.
         var canShowBrokerNames =
             !hasSecretUrlOrAccessKey && !SecretPairScanner.ContainsSecretPair(line.Replace("cancellationToken:", "cancel:"));
         var result = new System.Text.StringBuilder(line.Length);

@@ -105,15 +105,14 @@ internal static class ConnectionStringParser
             Provider = provider,
             Endpoints = endpoints,
             Options = options,
-            CommandTimeoutSeconds = int.TryParse(
-                keywords.GetFirstValue("commandtimeout", "defaultcommandtimeout"),
-                NumberStyles.None,
-                CultureInfo.InvariantCulture,
-                out var seconds
-            )
-                ? seconds
-                : null,
+            CommandTimeoutSeconds = ReadCommandTimeoutSeconds(keywords),
         };
+    }
+
+    private static int? ReadCommandTimeoutSeconds(ConnectionKeywords keywords)
+    {
+        var text = keywords.GetFirstValue("commandtimeout", "defaultcommandtimeout");
+        return int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds) ? seconds : null;
     }
 
     private static ConnectionProvider InferProvider(ConnectionKeywords keywords)
@@ -293,13 +292,8 @@ internal static class ConnectionStringParser
             var host = account + ".blob." + (keywords["endpointsuffix"] ?? "core.windows.net");
             if (HostPortParser.IsHost(host))
             {
-                endpoints.Add(
-                    new ParsedEndpoint(
-                        HostClassifier.Normalize(host),
-                        null,
-                        keywords["defaultendpointsprotocol"]?.ToLowerInvariant()
-                    )
-                );
+                var scheme = keywords["defaultendpointsprotocol"]?.ToLowerInvariant();
+                endpoints.Add(new ParsedEndpoint(HostClassifier.Normalize(host), Port: null, scheme));
             }
         }
     }

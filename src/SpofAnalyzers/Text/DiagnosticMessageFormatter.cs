@@ -3,8 +3,8 @@ using System.Globalization;
 namespace Spof.Text;
 
 /// <summary>
-/// Keeps the message of a code rule within <see cref="MaxLength"/> without cutting a name. The first sentence of a message
-/// states the problem, the last one the action, and those in between the consequence.
+/// Keeps a diagnostic message within <see cref="MaxLength"/> without cutting a name. The first sentence of a message states the
+/// problem, the last one the recommended action, and those in between the consequence.
 /// </summary>
 internal static class DiagnosticMessageFormatter
 {

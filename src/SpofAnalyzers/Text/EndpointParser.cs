@@ -28,7 +28,7 @@ internal static class EndpointParser
             {
                 Form = AddressForm.Uri,
                 Provider = provider,
-                Endpoints = [new(HostClassifier.Normalize(machine), null, "smb")],
+                Endpoints = [new(HostClassifier.Normalize(machine), Port: null, Scheme: "smb")],
             };
         }
 

@@ -80,7 +80,8 @@ internal static class FailoverOptionParser
             "true" or "yes" or "on" => name,
             "no" or "off" => name + "=false",
             "readonly" => name + "=readOnly",
-            var other => name + "=" + (compactName is "servicename" or "replicaset" ? value.Trim() : other),
+            _ when compactName is "servicename" or "replicaset" => name + "=" + value.Trim(),
+            var lowercaseValue => name + "=" + lowercaseValue,
         };
         if (setting.Length <= 80 && setting.All(c => char.IsLetterOrDigit(c) || c is '=' or '-' or '_' or '.'))
         {

@@ -200,12 +200,12 @@ internal static class HostClassifier
         {
             // The zone of an IPv6 address also has a percent sign: fe80::1%eth0.
             var zone = name.IndexOf('%');
-            return !(
+            var isIPv6WithZone =
                 zone > 0
                 && name.IndexOfAny(PlaceholderCharacters) == zone
                 && name.IndexOf(':') >= 0
-                && IsIpAddress(name.Substring(0, zone))
-            );
+                && IsIpAddress(name.Substring(0, zone));
+            return !isIPv6WithZone;
         }
 
         foreach (var word in PlaceholderWords)

@@ -3,18 +3,31 @@ namespace Spof.Text;
 /// <summary>The category of a host name or IP address, as determined from its text.</summary>
 internal enum HostClass
 {
+    /// <summary>The host is empty.</summary>
     None,
+
+    /// <summary>Text that is meant to be replaced, such as <c>${DB_HOST}</c> or <c>changeme</c>.</summary>
     Placeholder,
+
+    /// <summary>The machine that runs the program, such as <c>localhost</c> or <c>host.docker.internal</c>.</summary>
     Loopback,
+
+    /// <summary>An address on which a server listens on all interfaces, such as <c>0.0.0.0</c>.</summary>
     BindAny,
     LinkLocal,
+
+    /// <summary>A name or address that is reserved for examples, such as <c>example.com</c>.</summary>
     Documentation,
     Multicast,
     PrivateIp,
     PublicIp,
+
+    /// <summary>A name without dots, such as <c>db</c>.</summary>
     SingleLabel,
     KubernetesService,
     Consul,
+
+    /// <summary>A name with a conventional private suffix, such as <c>.local</c> or <c>.corp</c>.</summary>
     Internal,
 
     /// <summary>
@@ -22,9 +35,17 @@ internal enum HostClass
     /// (<c>catalog.api</c>), a service in a namespace (<c>db.orders</c>) and a directory domain (<c>sql01.contoso.loc</c>).
     /// </summary>
     PrivateName,
+
+    /// <summary>A public name in a domain of the organization that owns the analyzed code.</summary>
     Own,
+
+    /// <summary>A third-party service, such as a payment or email provider.</summary>
     Saas,
+
+    /// <summary>A managed cloud service, which provides failover behind a single name.</summary>
     CloudManaged,
+
+    /// <summary>Any other name with a public top-level domain.</summary>
     PublicName,
 }
 

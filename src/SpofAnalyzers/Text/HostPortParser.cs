@@ -9,7 +9,8 @@ namespace Spof.Text;
 internal static class HostPortParser
 {
     /// <summary>
-    /// Returns the host and optional port, or null if the text is not a host. Such text may be part of a secret.
+    /// Returns the host and optional port, or null if the text is not a valid host. Invalid text is never returned, because it may
+    /// be part of a secret.
     /// </summary>
     public static (string Host, int? Port)? ParseHostAndPort(string text)
     {

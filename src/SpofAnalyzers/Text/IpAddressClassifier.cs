@@ -46,7 +46,8 @@ internal static class IpAddressClassifier
             return HostClass.LinkLocal;
         }
 
-        if (bytes[0] == 0x20 && bytes[1] == 0x01 && bytes[2] == 0x0d && bytes[3] == 0xb8)
+        var isDocumentationRange = bytes[0] == 0x20 && bytes[1] == 0x01 && bytes[2] == 0x0d && bytes[3] == 0xb8; // 2001:db8::/32
+        if (isDocumentationRange)
         {
             return HostClass.Documentation;
         }
@@ -56,6 +57,7 @@ internal static class IpAddressClassifier
             return HostClass.Multicast;
         }
 
-        return (bytes[0] & 0xfe) == 0xfc ? HostClass.PrivateIp : HostClass.PublicIp;
+        var isUniqueLocalRange = (bytes[0] & 0xfe) == 0xfc; // fc00::/7
+        return isUniqueLocalRange ? HostClass.PrivateIp : HostClass.PublicIp;
     }
 }

@@ -251,7 +251,7 @@ internal sealed class JsonReader
             'n' => '\n',
             'r' => '\r',
             't' => '\t',
-            _ => '\0',
+            _ => '\0', // Not a single-character escape.
         };
         if (unescaped != '\0')
         {

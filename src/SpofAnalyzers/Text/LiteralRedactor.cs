@@ -74,6 +74,9 @@ internal static class LiteralRedactor
     /// Redacts the leading text of an interpolated or concatenated string. An incomplete URI authority is masked if it may be
     /// user information whose <c>@</c> comes later.
     /// </summary>
+    /// <param name="text">The constant text at the start of the string.</param>
+    /// <param name="isWhole">True if the text is the entire string, so that nothing follows it.</param>
+    /// <param name="isName">True if the surrounding code shows that the string is a name, such as that of a queue.</param>
     public static string RedactLeadingText(string text, bool isWhole, bool isName)
     {
         var scheme = UriEndpointParser.GetSchemePrefixLength(text, 0);
@@ -144,14 +147,12 @@ internal static class LiteralRedactor
             }
             else
             {
-                var isShown =
+                var keyword = NameTokenizer.ToLowerAlphanumeric(piece.Substring(0, equals));
+                var isSafeToShow =
                     value.Length == 0
                     || IsBooleanOrSmallNumber(value)
-                    || (
-                        LocationKeywords.Contains(NameTokenizer.ToLowerAlphanumeric(piece.Substring(0, equals)))
-                        && IsHostOrDatabaseName(value)
-                    );
-                shown.Append(piece, 0, equals + 1).Append(isShown ? Redaction.RedactText(value) : Redaction.Mask);
+                    || (LocationKeywords.Contains(keyword) && IsHostOrDatabaseName(value));
+                shown.Append(piece, 0, equals + 1).Append(isSafeToShow ? Redaction.RedactText(value) : Redaction.Mask);
             }
         }
 

@@ -6,7 +6,7 @@ internal static class NameTokenizer
     public static List<string> SplitIntoWords(string name)
     {
         var words = new List<string>();
-        var start = -1;
+        var start = -1; // The start of the current word, or -1 between words.
         for (var i = 0; i < name.Length; i++)
         {
             var c = name[i];

@@ -19,7 +19,8 @@ internal static class OracleDataSourceParser
         }
 
         var service = slash < 0 ? null : text.Substring(slash + 1);
-        foreach (var piece in (slash < 0 ? text : text.Substring(0, slash)).Split(','))
+        var hostList = slash < 0 ? text : text.Substring(0, slash);
+        foreach (var piece in hostList.Split(','))
         {
             if (HostPortParser.ParseHostAndPort(piece) is var (host, port))
             {
@@ -35,13 +36,8 @@ internal static class OracleDataSourceParser
         {
             if (GetParameterValue(source, "HOST", at) is { } text && HostPortParser.ParseHostAndPort(text) is var (host, _))
             {
-                endpoints.Add(
-                    new ParsedEndpoint(
-                        host,
-                        HostPortParser.ParsePort(GetParameterValue(source, "PORT", at) ?? ""),
-                        Database: service
-                    )
-                );
+                var port = HostPortParser.ParsePort(GetParameterValue(source, "PORT", at) ?? "");
+                endpoints.Add(new ParsedEndpoint(host, port, Database: service));
             }
         }
 

@@ -80,6 +80,7 @@ internal static class Redaction
         "mode",
     };
 
+    /// <summary>The words that make a following "key" a secret, as in <c>ApiKey</c> or <c>SigningKey</c>.</summary>
     private static readonly HashSet<string> SecretKeyQualifiers = new(StringComparer.Ordinal)
     {
         "api",
@@ -156,7 +157,13 @@ internal static class Redaction
         {
             var words = NameTokenizer.SplitIntoWords(segments[i]);
             var isLeaf = i == segments.Length - 1;
-            if (words.Count > 0 && (isLeaf ? IsSecretName(words) : words.Count == 1 && SecretSectionNames.Contains(words[0])))
+            if (words.Count == 0)
+            {
+                continue;
+            }
+
+            var indicatesSecret = isLeaf ? IsSecretName(words) : words.Count == 1 && SecretSectionNames.Contains(words[0]);
+            if (indicatesSecret)
             {
                 return true;
             }
@@ -188,10 +195,12 @@ internal static class Redaction
     {
         foreach (var start in SecretValuePrefixes)
         {
+            // A short prefix can also start an ordinary word, so more characters must follow it.
+            var minSuffixLength = start.Length <= 3 ? 16 : 6;
             if (
                 value.Length >= MinSecretLength
                 && value[0] == start[0]
-                && value.Length >= start.Length + (start.Length <= 3 ? 16 : 6)
+                && value.Length >= start.Length + minSuffixLength
                 && value.StartsWith(start, StringComparison.Ordinal)
             )
             {
@@ -268,6 +277,8 @@ internal static class Redaction
             previous = current;
         }
 
+        // Generated text switches between digits, lowercase and uppercase more often than words do: at least once in three
+        // characters if it has only letters, and once in six if it also has digits.
         var letters = lower + upper;
         if (digits == 0)
         {

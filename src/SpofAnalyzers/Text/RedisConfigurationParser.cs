@@ -52,12 +52,13 @@ internal static class RedisConfigurationParser
             return false;
         }
 
-        return HostPortParser
-            .SplitOutsidePlaceholders(text, ',')
-            .Any(p =>
-                p.IndexOf('=') is var equals and > 0
-                && OptionNames.Contains(NameTokenizer.ToLowerAlphanumeric(p.Substring(0, equals)))
-            );
+        return HostPortParser.SplitOutsidePlaceholders(text, ',').Any(IsRedisOption);
+    }
+
+    private static bool IsRedisOption(string entry)
+    {
+        var equals = entry.IndexOf('=');
+        return equals > 0 && OptionNames.Contains(NameTokenizer.ToLowerAlphanumeric(entry.Substring(0, equals)));
     }
 
     public static ParsedAddress Parse(string text)
@@ -122,13 +123,10 @@ internal static class RedisConfigurationParser
             var next = text.IndexOfAny([',', '"', '\n', ' '], end + 1);
             next = next < 0 ? text.Length : next;
             var equals = text.IndexOf('=', end, next - end);
-            if (
-                next == end + 1
-                || (
-                    equals > 0
-                    && OptionNames.Contains(NameTokenizer.ToLowerAlphanumeric(text.Substring(end + 1, equals - end - 1)))
-                )
-            )
+            var isEmptyEntry = next == end + 1;
+            var isKnownOption =
+                equals > 0 && OptionNames.Contains(NameTokenizer.ToLowerAlphanumeric(text.Substring(end + 1, equals - end - 1)));
+            if (isEmptyEntry || isKnownOption)
             {
                 break;
             }

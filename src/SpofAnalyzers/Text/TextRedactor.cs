@@ -22,7 +22,10 @@ internal static class TextRedactor
         var lastQuote = text.LastIndexOf('"');
         while (at < text.Length)
         {
-            credentialsEnd = (at < lastQuote ? CodeSecretScanner.FindCredentialArguments(text, at)?.End : null) ?? credentialsEnd;
+            if (at < lastQuote && CodeSecretScanner.FindCredentialArguments(text, at) is { } credentialArguments)
+            {
+                credentialsEnd = credentialArguments.End;
+            }
             var opensLiteral = text[at] == '"' && at >= literalEnd;
             literalEnd = opensLiteral ? CodeSecretScanner.FindLiteralEnd(text, at) : literalEnd;
             if (opensLiteral && at < credentialsEnd && CodeSecretScanner.IsNonUriLiteral(text, at))
@@ -30,13 +33,7 @@ internal static class TextRedactor
                 result.Append(Redaction.Mask);
                 at = literalEnd;
             }
-            else if (
-                (
-                    SecretPairScanner.FindSensitiveValue(text, at, isConnectionString)
-                    ?? CodeSecretScanner.FindAuthorizationToken(text, at)
-                )
-                is var (start, end)
-            )
+            else if (FindSecretValue(text, at, isConnectionString) is var (start, end))
             {
                 result.Append(text, at, start - at).Append(Redaction.Mask);
                 at = end;
@@ -58,6 +55,10 @@ internal static class TextRedactor
 
         return result.ToString();
     }
+
+    private static (int Start, int End)? FindSecretValue(string text, int position, bool isConnectionString) =>
+        SecretPairScanner.FindSensitiveValue(text, position, isConnectionString)
+        ?? CodeSecretScanner.FindAuthorizationToken(text, position);
 
     /// <summary>
     /// Appends one word with its user information and secret-like parts masked. Returns the index after the word.

@@ -2,7 +2,8 @@ namespace Spof.Text;
 
 /// <summary>
 /// Lists the public top-level domains, from the ICANN section of the Public Suffix List as of March 2025. Internationalized
-/// domains are recognized by their <c>xn--</c> prefix. A newer domain is treated as private, which suppresses findings.
+/// domains are recognized by their <c>xn--</c> prefix. A host in a newer domain is classified as a private name, so it is not
+/// reported as a third party.
 /// </summary>
 internal static class TopLevelDomains
 {

@@ -204,9 +204,8 @@ internal static class UriEndpointParser
             var instance = piece.IndexOf('\\');
             if (HostPortParser.ParseHostAndPort(instance < 0 ? piece : piece.Substring(0, instance)) is var (host, port))
             {
-                endpoints.Add(
-                    new ParsedEndpoint(host, port, scheme, hasWebPath ? UrlPathRedactor.RedactPath(path, host) : null, database)
-                );
+                var redactedPath = hasWebPath ? UrlPathRedactor.RedactPath(path, host) : null;
+                endpoints.Add(new ParsedEndpoint(host, port, scheme, redactedPath, database));
             }
         }
 

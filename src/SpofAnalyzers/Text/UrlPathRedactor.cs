@@ -149,6 +149,8 @@ internal static class UrlPathRedactor
     /// Returns true if a segment of a path or path pattern consists of readable names. The check is conservative: it rejects
     /// password-like mixes of letters and digits, and characters that do not occur in names.
     /// </summary>
+    /// <param name="segment">The segment, without slashes.</param>
+    /// <param name="mayBeKey">True if the segment is in a position where keys occur. Digits and capitals are then rejected.</param>
     private static bool ConsistsOfReadableNames(string segment, bool mayBeKey)
     {
         if (segment.StartsWith("{", StringComparison.Ordinal) && segment.EndsWith("}", StringComparison.Ordinal))

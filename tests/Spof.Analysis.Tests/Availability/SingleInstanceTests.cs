@@ -88,6 +88,18 @@ public sealed class SingleInstanceTests
     }
 
     [Fact]
+    public void A_declared_availability_already_includes_the_failures_of_its_zone()
+    {
+        const double MinutesPerYearAtThreeNines = 526;
+        var web = PublishedAnswerTests.WithAvailability(CreateComponent("web"), 99.9);
+        var system = new SystemBuilder()
+            .AddDomain(FailureDomainKind.Zone, "a")
+            .AddComponent(web with { Placements = [CreatePlacement(FailureDomainKind.Zone, ("a", 1))] });
+
+        Assert.Equal(MinutesPerYearAtThreeNines, EstimateDowntimeMinutes(system.AddEntryPoint("web")), 1.0);
+    }
+
+    [Fact]
     public void An_estimate_is_exact_only_if_the_user_declared_all_figures()
     {
         var stated = new SystemBuilder()

@@ -25,7 +25,8 @@ internal sealed class CoherentTreeBuilder(FaultTreeModel model, SignedGateGraph 
     {
         if (top.IsConstant)
         {
-            return new FaultTree(model.Name, topGate.Name, [], [new FaultTreeGate(topGate.Name, top.IsTrue ? 0 : 1, [])], 0);
+            var constantGate = new FaultTreeGate(topGate.Name, Threshold: top.IsTrue ? 0 : 1, Children: []);
+            return new FaultTree(model.Name, topGate.Name, events: [], gates: [constantGate], top: 0);
         }
 
         CountUses(top, topGate);
@@ -53,6 +54,11 @@ internal sealed class CoherentTreeBuilder(FaultTreeModel model, SignedGateGraph 
 
     private static int GetSlot(BooleanLiteral literal) => (2 * literal.Node) + (literal.IsNegated ? 1 : 0);
 
+    private static bool IsNegatedSlot(int slot) => slot % 2 == 1;
+
+    /// <summary>Returns the index in the signed gate graph of the gate that a slot refers to.</summary>
+    private int GetGateIndex(int slot) => (slot / 2) - _eventCount;
+
     private void CountUses(BooleanLiteral top, GateDefinition topGate)
     {
         _useCounts[GetSlot(top)] = 1;
@@ -64,10 +70,10 @@ internal sealed class CoherentTreeBuilder(FaultTreeModel model, SignedGateGraph 
                 continue;
             }
 
-            var gate = (slot / 2) - _eventCount;
+            var gate = GetGateIndex(slot);
             foreach (var argument in graph.Arguments[gate])
             {
-                var used = argument.NegateIf(slot % 2 == 1);
+                var used = argument.NegateIf(IsNegatedSlot(slot));
                 ThrowIfNotCoherent(used, graph.GateDefinitions[gate]);
                 _useCounts[GetSlot(used)]++;
             }
@@ -75,9 +81,14 @@ internal sealed class CoherentTreeBuilder(FaultTreeModel model, SignedGateGraph 
 
         for (var slot = 2 * _eventCount; slot < _useCounts.Length; slot++)
         {
-            foreach (var argument in _useCounts[slot] == 0 ? [] : graph.Arguments[(slot / 2) - _eventCount])
+            if (_useCounts[slot] == 0)
             {
-                var used = GetSlot(argument.NegateIf(slot % 2 == 1));
+                continue;
+            }
+
+            foreach (var argument in graph.Arguments[GetGateIndex(slot)])
+            {
+                var used = GetSlot(argument.NegateIf(IsNegatedSlot(slot)));
                 _isMerged[used] =
                     _useCounts[used] == 1
                     && used >= 2 * _eventCount
@@ -92,8 +103,8 @@ internal sealed class CoherentTreeBuilder(FaultTreeModel model, SignedGateGraph 
     /// </summary>
     private int GetThreshold(int slot)
     {
-        var gate = (slot / 2) - _eventCount;
-        return slot % 2 == 1 ? graph.Arguments[gate].Length - graph.Thresholds[gate] + 1 : graph.Thresholds[gate];
+        var gate = GetGateIndex(slot);
+        return IsNegatedSlot(slot) ? graph.Arguments[gate].Length - graph.Thresholds[gate] + 1 : graph.Thresholds[gate];
     }
 
     private GateKind GetGateKind(int slot)
@@ -104,7 +115,7 @@ internal sealed class CoherentTreeBuilder(FaultTreeModel model, SignedGateGraph 
             return GateKind.Or;
         }
 
-        return threshold == graph.Arguments[(slot / 2) - _eventCount].Length ? GateKind.And : GateKind.Other;
+        return threshold == graph.Arguments[GetGateIndex(slot)].Length ? GateKind.And : GateKind.Other;
     }
 
     private void ThrowIfNotCoherent(BooleanLiteral used, GateDefinition user)
@@ -138,10 +149,10 @@ internal sealed class CoherentTreeBuilder(FaultTreeModel model, SignedGateGraph 
                 continue;
             }
 
-            var arguments = graph.Arguments[(next / 2) - _eventCount];
+            var arguments = graph.Arguments[GetGateIndex(next)];
             for (var i = arguments.Length - 1; i >= 0; i--)
             {
-                pending.Push(GetSlot(arguments[i].NegateIf(next % 2 == 1)));
+                pending.Push(GetSlot(arguments[i].NegateIf(IsNegatedSlot(next))));
             }
         }
 
@@ -151,9 +162,7 @@ internal sealed class CoherentTreeBuilder(FaultTreeModel model, SignedGateGraph 
             threshold = isOr ? 1 : children.Count;
         }
 
-        return children.Count == 1
-            ? children[0]
-            : AddGate(graph.GateDefinitions[(slot / 2) - _eventCount].Name, threshold, children);
+        return children.Count == 1 ? children[0] : AddGate(graph.GateDefinitions[GetGateIndex(slot)].Name, threshold, children);
     }
 
     private int AddGate(string name, int threshold, List<int> children)
@@ -190,17 +199,10 @@ internal sealed class CoherentTreeBuilder(FaultTreeModel model, SignedGateGraph 
             count += isKept[node] ? 1 : 0;
         }
 
-        return new FaultTree(
-            model.Name,
-            topGate.Name,
-            [.. model.Events.Where((_, e) => isKept[e]).Select(e => new BasicEvent(e.Name, e.Probability))],
-            [
-                .. _gates
-                    .Where((_, g) => isKept[_eventCount + g])
-                    .Select(g => g with { Children = [.. g.Children.Select(c => number[c])] }),
-            ],
-            number[top]
-        );
+        var keptEvents = model.Events.Where((_, e) => isKept[e]).Select(e => new BasicEvent(e.Name, e.Probability));
+        var keptGates = _gates.Where((_, g) => isKept[_eventCount + g]);
+        var renumberedGates = keptGates.Select(gate => gate with { Children = [.. gate.Children.Select(c => number[c])] });
+        return new FaultTree(model.Name, topGate.Name, [.. keptEvents], [.. renumberedGates], number[top]);
     }
 
     private enum GateKind

@@ -101,6 +101,7 @@ internal sealed class FaultTreeCompiler
             FormulaOperator.Xor => _graph.CreateXor(arguments, gate),
             FormulaOperator.Iff => _graph.CreateXor(arguments, gate).Negate(),
             FormulaOperator.Imply => _graph.CreateAtLeast(1, [arguments[0].Negate(), arguments[1]], gate),
+            // Cardinality: at least the minimum, and not more than the maximum.
             _ => _graph.CreateAtLeast(
                 2,
                 [

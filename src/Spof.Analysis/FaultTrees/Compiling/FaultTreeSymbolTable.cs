@@ -36,11 +36,9 @@ internal sealed class FaultTreeSymbolTable
     {
         if (!_symbolsByName.TryAdd(name, symbol))
         {
-            var other = _symbolsByName[name].Location.Line;
-            throw new FaultTreeException(
-                $"'{name}' is defined twice{(other > 0 ? $", first in line {other}" : "")}",
-                symbol.Location
-            );
+            var firstLine = _symbolsByName[name].Location.Line;
+            var firstLineHint = firstLine > 0 ? $", first in line {firstLine}" : "";
+            throw new FaultTreeException($"'{name}' is defined twice{firstLineHint}", symbol.Location);
         }
     }
 }
@@ -52,6 +50,7 @@ internal enum FaultTreeSymbolKind
     Gate,
 }
 
+/// <summary>The definition that a name refers to.</summary>
 /// <param name="Kind">The kind of definition, which selects a list of the model.</param>
 /// <param name="Index">The index in that list.</param>
 /// <param name="Location">The location of the definition.</param>

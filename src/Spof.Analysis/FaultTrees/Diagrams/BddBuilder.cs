@@ -7,6 +7,12 @@ namespace Spof.Analysis.FaultTrees.Diagrams;
 /// </remarks>
 internal sealed class BddBuilder(CancellationToken cancellation) : IGateAlgebra
 {
+    // The two terminal nodes of every BDD.
+    private const int False = 0;
+    private const int True = 1;
+
+    // Cancellation is checked once per 65,536 nodes.
+    private const int CancellationCheckMask = 0xFFFF;
     private const int AndOperation = 1;
     private const int OrOperation = 2;
     private readonly DiagramOperationCache _operationCache = new();
@@ -19,23 +25,23 @@ internal sealed class BddBuilder(CancellationToken cancellation) : IGateAlgebra
         _operationCache.Clear();
     }
 
-    public int GetVariableNode(int level) => Nodes.GetOrAdd(level, 1, 0);
+    public int GetVariableNode(int level) => Nodes.GetOrAdd(level, high: True, low: False);
 
     public int And(int left, int right) =>
         (left, right) switch
         {
-            (0, _) or (_, 0) => 0,
-            (1, _) => right,
-            (_, 1) => left,
+            (False, _) or (_, False) => False,
+            (True, _) => right,
+            (_, True) => left,
             _ => left == right ? right : ApplyOperation(AndOperation, left, right),
         };
 
     public int Or(int left, int right) =>
         (left, right) switch
         {
-            (1, _) or (_, 1) => 1,
-            (0, _) => right,
-            (_, 0) => left,
+            (True, _) or (_, True) => True,
+            (False, _) => right,
+            (_, False) => left,
             _ => left == right ? right : ApplyOperation(OrOperation, left, right),
         };
 
@@ -80,7 +86,7 @@ internal sealed class BddBuilder(CancellationToken cancellation) : IGateAlgebra
             return DiagramNodeStore.NodeLimitReached;
         }
 
-        if ((nodes.Count & 0xFFFF) == 0)
+        if ((nodes.Count & CancellationCheckMask) == 0)
         {
             cancellation.ThrowIfCancellationRequested();
         }

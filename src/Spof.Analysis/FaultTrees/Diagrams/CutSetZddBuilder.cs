@@ -10,6 +10,12 @@ namespace Spof.Analysis.FaultTrees.Diagrams;
 /// </remarks>
 internal sealed class CutSetZddBuilder(CancellationToken cancellation) : IGateAlgebra
 {
+    // The two terminal nodes: the family without any set (never fails), and the family of only the empty set (always fails).
+    private const int NoSets = 0;
+    private const int OnlyEmptySet = 1;
+
+    // Cancellation is checked once per 65,536 nodes.
+    private const int CancellationCheckMask = 0xFFFF;
     private const int OrOperation = 1;
     private const int SubsumeOperation = 2;
 
@@ -26,6 +32,7 @@ internal sealed class CutSetZddBuilder(CancellationToken cancellation) : IGateAl
 
     public DiagramNodeStore Nodes { get; } = new();
 
+    /// <summary>Removes all nodes and prepares the builder for a new diagram.</summary>
     /// <param name="nodeLimit">The maximum number of nodes.</param>
     /// <param name="minEventsByLevel">For each level, the smallest number of events that its variable represents.</param>
     /// <param name="maxEventsByLevel">For each level, the largest number of events that its variable represents.</param>
@@ -38,24 +45,30 @@ internal sealed class CutSetZddBuilder(CancellationToken cancellation) : IGateAl
         _minEventsByLevel = minEventsByLevel;
         _maxEventsByLevel = maxEventsByLevel;
         _maxOrder = maxOrder ?? UnlimitedOrder;
-        (_minSetSizes[0], _maxSetSizes[0]) = (UnlimitedOrder, -1);
-        (_minSetSizes[1], _maxSetSizes[1]) = (0, 0);
+        (_minSetSizes[NoSets], _maxSetSizes[NoSets]) = (UnlimitedOrder, -1);
+        (_minSetSizes[OnlyEmptySet], _maxSetSizes[OnlyEmptySet]) = (0, 0);
     }
 
-    public int GetVariableNode(int level) => _minEventsByLevel[level] > _maxOrder ? 0 : Nodes.GetOrAdd(level, 1, 0);
+    public int GetVariableNode(int level) =>
+        _minEventsByLevel[level] > _maxOrder ? NoSets : Nodes.GetOrAdd(level, high: OnlyEmptySet, low: NoSets);
 
     /// <summary>
     /// Returns the node for a variable that does not occur in <paramref name="high"/> or <paramref name="low"/>.
     /// </summary>
     public int GetOrAddNode(int level, int high, int low)
     {
-        if (high == 0 || high == DiagramNodeStore.NodeLimitReached || low == DiagramNodeStore.NodeLimitReached)
+        if (high == NoSets)
         {
-            return high == 0 ? low : DiagramNodeStore.NodeLimitReached;
+            return low;
+        }
+
+        if (high == DiagramNodeStore.NodeLimitReached || low == DiagramNodeStore.NodeLimitReached)
+        {
+            return DiagramNodeStore.NodeLimitReached;
         }
 
         var node = Nodes.GetOrAdd(level, high, low);
-        if ((node & 0xFFFF) == 0)
+        if ((node & CancellationCheckMask) == 0)
         {
             cancellation.ThrowIfCancellationRequested();
         }
@@ -65,21 +78,19 @@ internal sealed class CutSetZddBuilder(CancellationToken cancellation) : IGateAl
 
     public int Or(int left, int right)
     {
-        if (left == 0 || right == 0 || left == right)
+        if (left == NoSets || right == NoSets || left == right)
         {
-            return left == 0 ? right : left;
-        }
-
-        if (left == 1 || right == 1)
-        {
-            return left == DiagramNodeStore.NodeLimitReached || right == DiagramNodeStore.NodeLimitReached
-                ? DiagramNodeStore.NodeLimitReached
-                : 1;
+            return left == NoSets ? right : left;
         }
 
         if (left == DiagramNodeStore.NodeLimitReached || right == DiagramNodeStore.NodeLimitReached)
         {
             return DiagramNodeStore.NodeLimitReached;
+        }
+
+        if (left == OnlyEmptySet || right == OnlyEmptySet)
+        {
+            return OnlyEmptySet;
         }
 
         if (left > right)
@@ -99,12 +110,8 @@ internal sealed class CutSetZddBuilder(CancellationToken cancellation) : IGateAl
             low == DiagramNodeStore.NodeLimitReached
                 ? low
                 : Or(GetSetsWithVariable(left, level), GetSetsWithVariable(right, level));
-        return CacheResult(
-            OrOperation,
-            left,
-            right,
-            high == DiagramNodeStore.NodeLimitReached ? high : GetOrAddNode(level, RemoveSupersets(high, low), low)
-        );
+        var result = high == DiagramNodeStore.NodeLimitReached ? high : GetOrAddNode(level, RemoveSupersets(high, low), low);
+        return CacheResult(OrOperation, left, right, result);
     }
 
     public int And(int left, int right) => And(left, right, _maxOrder);
@@ -117,12 +124,12 @@ internal sealed class CutSetZddBuilder(CancellationToken cancellation) : IGateAl
             return DiagramNodeStore.NodeLimitReached;
         }
 
-        if (family == 0 || smaller == 1 || family == smaller)
+        if (family == NoSets || smaller == OnlyEmptySet || family == smaller)
         {
-            return 0;
+            return NoSets;
         }
 
-        if (smaller == 0 || family == 1)
+        if (smaller == NoSets || family == OnlyEmptySet)
         {
             return family;
         }
@@ -161,13 +168,13 @@ internal sealed class CutSetZddBuilder(CancellationToken cancellation) : IGateAl
 
     /// <summary>Returns the sizes of the smallest and largest set. For an empty family, both exceed any limit.</summary>
     public (int Least, int Most) GetSetSizeRange(int family) =>
-        family == 0 ? (UnlimitedOrder, UnlimitedOrder) : (GetMinSetSize(family), GetMaxSetSize(family));
+        family == NoSets ? (UnlimitedOrder, UnlimitedOrder) : (GetMinSetSize(family), GetMaxSetSize(family));
 
     private int And(int left, int right, int limit)
     {
-        if (left == 0 || right == 0)
+        if (left == NoSets || right == NoSets)
         {
-            return 0;
+            return NoSets;
         }
 
         if (left == DiagramNodeStore.NodeLimitReached || right == DiagramNodeStore.NodeLimitReached)
@@ -175,14 +182,14 @@ internal sealed class CutSetZddBuilder(CancellationToken cancellation) : IGateAl
             return DiagramNodeStore.NodeLimitReached;
         }
 
-        if (left == 1 || right == 1 || left == right)
+        if (left == OnlyEmptySet || right == OnlyEmptySet || left == right)
         {
-            return TruncateToOrder(left == 1 ? right : left, limit);
+            return TruncateToOrder(left == OnlyEmptySet ? right : left, limit);
         }
 
         if (Math.Max(GetMinSetSize(left), GetMinSetSize(right)) > limit)
         {
-            return 0;
+            return NoSets;
         }
 
         if (left > right)
@@ -212,13 +219,9 @@ internal sealed class CutSetZddBuilder(CancellationToken cancellation) : IGateAl
             return DiagramNodeStore.NodeLimitReached;
         }
 
-        var high = remainingLimit < 0 ? 0 : And(leftWithVariable, rightWithVariable, remainingLimit);
-        return CacheResult(
-            operation,
-            left,
-            right,
-            high == DiagramNodeStore.NodeLimitReached ? high : GetOrAddNode(level, RemoveSupersets(high, low), low)
-        );
+        var high = remainingLimit < 0 ? NoSets : And(leftWithVariable, rightWithVariable, remainingLimit);
+        var result = high == DiagramNodeStore.NodeLimitReached ? high : GetOrAddNode(level, RemoveSupersets(high, low), low);
+        return CacheResult(operation, left, right, result);
     }
 
     private int TruncateToOrder(int family, int limit)
@@ -230,7 +233,7 @@ internal sealed class CutSetZddBuilder(CancellationToken cancellation) : IGateAl
 
         if (GetMinSetSize(family) > limit)
         {
-            return 0;
+            return NoSets;
         }
 
         var operation = FirstLimitedOperation + 1 + (2 * limit);
@@ -248,13 +251,9 @@ internal sealed class CutSetZddBuilder(CancellationToken cancellation) : IGateAl
         }
 
         var remainingLimit = limit - _minEventsByLevel[level];
-        var high = remainingLimit < 0 ? 0 : TruncateToOrder(Nodes.GetHighChild(family), remainingLimit);
-        return CacheResult(
-            operation,
-            family,
-            0,
-            high == DiagramNodeStore.NodeLimitReached ? high : GetOrAddNode(level, high, low)
-        );
+        var high = remainingLimit < 0 ? NoSets : TruncateToOrder(Nodes.GetHighChild(family), remainingLimit);
+        var result = high == DiagramNodeStore.NodeLimitReached ? high : GetOrAddNode(level, high, low);
+        return CacheResult(operation, family, right: 0, result);
     }
 
     private int CacheResult(int operation, int left, int right, int result)
@@ -268,7 +267,8 @@ internal sealed class CutSetZddBuilder(CancellationToken cancellation) : IGateAl
         return result;
     }
 
-    private int GetSetsWithVariable(int family, int level) => Nodes.GetLevel(family) == level ? Nodes.GetHighChild(family) : 0;
+    private int GetSetsWithVariable(int family, int level) =>
+        Nodes.GetLevel(family) == level ? Nodes.GetHighChild(family) : NoSets;
 
     private int GetSetsWithoutVariable(int family, int level) =>
         Nodes.GetLevel(family) == level ? Nodes.GetLowChild(family) : family;

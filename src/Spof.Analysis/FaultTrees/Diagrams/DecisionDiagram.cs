@@ -25,6 +25,7 @@ internal sealed class DecisionDiagram
     /// <summary>Copies the nodes that are reachable from a root out of a store.</summary>
     public static DecisionDiagram FromStore(DiagramNodeStore store, int root)
     {
+        // Nodes 0 and 1 are the terminals. They are always kept and keep their numbers.
         var isKept = new bool[Math.Max(root, 1) + 1];
         isKept[0] = isKept[1] = isKept[root] = true;
         var count = 2;

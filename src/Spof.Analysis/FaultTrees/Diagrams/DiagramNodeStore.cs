@@ -36,6 +36,7 @@ internal sealed class DiagramNodeStore
         NodeLimit = limit;
     }
 
+    /// <summary>Finds or adds the node that tests the variable at a level and continues with one of the two children.</summary>
     /// <returns>The existing or new node, or <see cref="NodeLimitReached"/>.</returns>
     public int GetOrAdd(int level, int high, int low)
     {

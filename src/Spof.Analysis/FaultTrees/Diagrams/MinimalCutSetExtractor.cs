@@ -10,7 +10,7 @@ internal sealed class MinimalCutSetExtractor(CutSetZddBuilder sets, DecisionDiag
     private const int RemoveSatisfyingOperation = 1;
     private readonly DiagramOperationCache _operationCache = new();
 
-    /// <returns>The root of the cut set ZDD, or <see cref="DiagramNodeStore.NodeLimitReached"/> if the node limit is reached.</returns>
+    /// <summary>Returns the root of the cut set ZDD, or <see cref="DiagramNodeStore.NodeLimitReached"/>.</summary>
     public int Build()
     {
         var solutions = new int[function.NodeCount];
@@ -32,6 +32,7 @@ internal sealed class MinimalCutSetExtractor(CutSetZddBuilder sets, DecisionDiag
     /// <summary>Returns the sets of a family that do not satisfy the function at a BDD node.</summary>
     private int RemoveSatisfyingSets(int family, int node)
     {
+        // In the ZDD, node 0 has no sets and node 1 has only the empty set. In the BDD, node 0 is false and node 1 is true.
         if (family == 0 || node == 1)
         {
             return 0;

@@ -26,12 +26,12 @@ internal sealed class OpenPsaModelBuilder
             {
                 case "define-fault-tree":
                     _name ??= element.GetRequiredAttribute("name");
-                    CollectContainer(element, "", isPrivate: false, depth: 0);
+                    CollectContainer(element, path: "", isPrivate: false, depth: 0);
                     break;
                 case "model-data":
                     foreach (var definition in element.Children)
                     {
-                        CollectDefinition(definition, "", isPrivate: false);
+                        CollectDefinition(definition, path: "", isPrivate: false);
                     }
 
                     break;
@@ -45,24 +45,27 @@ internal sealed class OpenPsaModelBuilder
     {
         var formulas = new OpenPsaFormulaReader(_eventNames, GetKindsByName());
         var expressions = new OpenPsaExpressionReader(_parameterNames, _parameterDefinitions);
-        return new FaultTreeModel(
-            _name ?? "model",
-            [.. _gates.Select(g => new GateDefinition(g.Name, formulas.Read(GetSingleChild(g), g), g.Location))],
-            [
-                .. _basicEvents.Select(e => new BasicEventDefinition(
-                    e.Name,
-                    e.Element.Children.Count == 0 ? null : expressions.Evaluate(GetSingleChild(e), e),
-                    e.Location
-                )),
-            ],
-            [
-                .. _houseEvents.Select(h => new HouseEventDefinition(
-                    h.Name,
-                    h.Element.Children.Count > 0 && ReadHouseEventState(h),
-                    h.Location
-                )),
-            ]
-        );
+        var gates = _gates.Select(gate => new GateDefinition(
+            gate.Name,
+            formulas.Read(GetSingleChild(gate), gate),
+            gate.Location
+        ));
+        var basicEvents = _basicEvents.Select(CreateBasicEvent);
+        var houseEvents = _houseEvents.Select(CreateHouseEvent);
+        return new FaultTreeModel(_name ?? "model", [.. gates], [.. basicEvents], [.. houseEvents]);
+
+        BasicEventDefinition CreateBasicEvent(OpenPsaDefinition definition)
+        {
+            double? probability =
+                definition.Element.Children.Count == 0 ? null : expressions.Evaluate(GetSingleChild(definition), definition);
+            return new(definition.Name, probability, definition.Location);
+        }
+
+        static HouseEventDefinition CreateHouseEvent(OpenPsaDefinition definition)
+        {
+            var isTrue = definition.Element.Children.Count > 0 && ReadHouseEventState(definition);
+            return new(definition.Name, isTrue, definition.Location);
+        }
     }
 
     private void CollectContainer(OpenPsaElement container, string path, bool isPrivate, int depth)
@@ -98,11 +101,8 @@ internal sealed class OpenPsaModelBuilder
             "define-parameter" => _parameterDefinitions,
             _ => throw element.CreateNotSupportedException(),
         };
-        var name = (kind == "define-parameter" ? _parameterNames : _eventNames).DeclareName(
-            path,
-            element.GetRequiredAttribute("name"),
-            IsPrivate(element, isPrivate)
-        );
+        var resolver = kind == "define-parameter" ? _parameterNames : _eventNames;
+        var name = resolver.DeclareName(path, element.GetRequiredAttribute("name"), IsPrivate(element, isPrivate));
         list.Add(new OpenPsaDefinition(name, element, path));
     }
 
@@ -140,6 +140,7 @@ internal sealed class OpenPsaModelBuilder
             : throw GetSingleChild(house).CreateNotSupportedException();
 }
 
+/// <summary>The definition of a gate, event or parameter, before its contents are read.</summary>
 /// <param name="Name">The unique name in the model.</param>
 /// <param name="Element">The defining XML element.</param>
 /// <param name="ContainerPath">The dot-separated names of the enclosing containers.</param>

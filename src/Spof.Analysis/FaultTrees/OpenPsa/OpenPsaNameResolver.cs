@@ -8,6 +8,7 @@ internal sealed class OpenPsaNameResolver
 {
     private readonly Dictionary<string, string> _names = new(StringComparer.Ordinal);
 
+    /// <summary>Registers a definition in the container with the given path.</summary>
     /// <returns>The name in the model: the simple name for a public definition, and the full path for a private one.</returns>
     public string DeclareName(string path, string name, bool isPrivate)
     {
@@ -23,6 +24,7 @@ internal sealed class OpenPsaNameResolver
         return unique;
     }
 
+    /// <summary>Looks up a reference in the container with the given path, then in each enclosing container.</summary>
     /// <returns>The name in the model, or the reference itself if no definition matches.</returns>
     public string Resolve(string path, string reference)
     {

@@ -13,6 +13,7 @@ public static class OpenPsaReader
 
     public static FaultTreeModel Read(Stream input) => Read([input]);
 
+    /// <summary>Reads one model that spans several files.</summary>
     /// <param name="inputs">The files of one model. <see cref="FaultTreeLocation.InputIndex"/> is an index into this list.</param>
     /// <exception cref="FaultTreeException">An input is not XML, or contains an invalid or unsupported element.</exception>
     public static FaultTreeModel Read(IReadOnlyList<Stream> inputs)

@@ -29,7 +29,7 @@ internal sealed class CutSetEnumerator(FaultTree tree, IReadOnlyList<SolvedModul
         var parts = new Dictionary<int, CutSetVariable>();
         for (var e = 0; e < tree.Events.Length; e++)
         {
-            parts[e] = new CutSetVariable(e, null, [], 1UL << 1);
+            parts[e] = new CutSetVariable(e, Diagram: null, OrderMasksByNode: [], OrderMask: 1UL << 1);
         }
 
         foreach (var module in modules)
@@ -50,6 +50,7 @@ internal sealed class CutSetEnumerator(FaultTree tree, IReadOnlyList<SolvedModul
         return parts;
     }
 
+    /// <summary>Returns the mask of all sums of an order in one mask and an order in the other.</summary>
     private static ulong ConvolveOrderMasks(ulong left, ulong right)
     {
         var joined = 0UL;
@@ -58,7 +59,8 @@ internal sealed class CutSetEnumerator(FaultTree tree, IReadOnlyList<SolvedModul
             if ((left >> i & 1) != 0)
             {
                 joined |= right << i;
-                joined |= i > 0 && right >> (LastBit + 1 - i) != 0 ? 1UL << LastBit : 0;
+                var exceedsLastBit = i > 0 && right >> (LastBit + 1 - i) != 0;
+                joined |= exceedsLastBit ? 1UL << LastBit : 0;
             }
         }
 
@@ -110,6 +112,7 @@ internal sealed class CutSetEnumerator(FaultTree tree, IReadOnlyList<SolvedModul
         }
     }
 
+    /// <summary>A variable of a cut set diagram: either a basic event or a nested module.</summary>
     /// <param name="Node">The tree node of a basic event or a module.</param>
     /// <param name="Diagram">The cut sets of a module, or null for a basic event.</param>
     /// <param name="OrderMasksByNode">For each diagram node, the mask of the orders of its sets.</param>

@@ -8,6 +8,7 @@ internal sealed class FaultTreeProbabilities
     private readonly TopEventFunction _function;
     private readonly double[] _eventProbabilities;
 
+    /// <summary>Computes all results.</summary>
     /// <param name="tree">A tree whose events all have a probability.</param>
     /// <param name="function">The solved top event of the tree.</param>
     public FaultTreeProbabilities(FaultTree tree, TopEventFunction function)

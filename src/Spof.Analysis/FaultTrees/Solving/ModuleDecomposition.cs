@@ -87,16 +87,15 @@ internal sealed class ModuleDecomposition
             (earliest[node], latest[node]) = (int.MaxValue, 0);
             foreach (var child in _tree.GetGate(node).Children)
             {
-                earliest[node] = Math.Min(
-                    earliest[node],
-                    _tree.IsEvent(child) ? _firstVisitTimes[child] : Math.Min(_firstVisitTimes[child], earliest[child])
-                );
-                latest[node] = Math.Max(
-                    latest[node],
-                    _tree.IsEvent(child) ? _lastVisitTimes[child] : Math.Max(_lastVisitTimes[child], latest[child])
-                );
+                var childEarliest = _tree.IsEvent(child)
+                    ? _firstVisitTimes[child]
+                    : Math.Min(_firstVisitTimes[child], earliest[child]);
+                var childLatest = _tree.IsEvent(child) ? _lastVisitTimes[child] : Math.Max(_lastVisitTimes[child], latest[child]);
+                earliest[node] = Math.Min(earliest[node], childEarliest);
+                latest[node] = Math.Max(latest[node], childLatest);
             }
 
+            // A gate is a module if all of its descendants are visited only between entering and leaving the gate.
             isModule[node] = earliest[node] > _firstVisitTimes[node] && latest[node] < _finishTimes[node];
         }
 

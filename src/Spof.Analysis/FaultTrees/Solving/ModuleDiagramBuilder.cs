@@ -7,6 +7,7 @@ internal sealed class ModuleDiagramBuilder(FaultTree tree, IGateAlgebra algebra)
 {
     private readonly int[] _diagramByNode = new int[tree.Events.Length + tree.Gates.Length];
 
+    /// <summary>Builds the diagram of one module with a given variable order.</summary>
     /// <param name="module">The module to build.</param>
     /// <param name="order">The variables of the module, by level.</param>
     /// <returns>The root node of the diagram, or <see cref="DiagramNodeStore.NodeLimitReached"/> if the node limit is reached.</returns>

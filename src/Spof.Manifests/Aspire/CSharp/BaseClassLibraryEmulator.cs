@@ -64,12 +64,7 @@ internal sealed class BaseClassLibraryEmulator(CSharpInterpreter interpreter, IL
                 interpreter.ConvertToText(call[0]).AsString,
                 call[1].IsList ? call[1].Items : call.ArgumentValues.Skip(1)
             ),
-            ("string", "Format") => call
-                .ArgumentValues.Skip(1)
-                .Index()
-                .Aggregate(interpreter.ConvertToText(call[0]), (text, part) =>
-                    Replace(text.AsString, $"{{{part.Index}}}", part.Item)
-                ),
+            ("string", "Format") => FormatString(call),
             ("path", "Combine" or "Join") => interpreter.JoinAsText("/", call.ArgumentValues),
             ("path", "GetFullPath") or ("task" or "valuetask", "FromResult") => call[0],
             ("task", "Run") => interpreter.CallFunction(call.Callback),
@@ -103,6 +98,17 @@ internal sealed class BaseClassLibraryEmulator(CSharpInterpreter interpreter, IL
             (_, "GetValueOrDefault") => library.ResolveUnsetSetting(receiver).DefaultIfNull(call[0]),
             _ => receiver.Text is { } text ? InvokeStringMethod(receiver, text, call) : null,
         };
+
+    private Value FormatString(InterpretedCall call)
+    {
+        var text = interpreter.ConvertToText(call[0]);
+        foreach (var (index, argument) in call.ArgumentValues.Skip(1).Index())
+        {
+            text = Replace(text.AsString, $"{{{index}}}", argument);
+        }
+
+        return text;
+    }
 
     private Value? InvokeStringMethod(Value receiver, string text, InterpretedCall call)
     {

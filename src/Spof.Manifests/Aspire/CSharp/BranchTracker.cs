@@ -13,7 +13,11 @@ namespace Spof.Manifests.Aspire.CSharp;
 /// </summary>
 internal sealed class BranchTracker(EvaluationContext evaluation)
 {
-    private readonly Stack<(Value Condition, long Start, Writes Before)> _openBranches = [];
+    /// <summary>
+    /// The branches being run, innermost on top. <c>StartOrder</c> is the object creation counter when the branch began; writes to
+    /// newer objects need no rollback. <c>OriginalValues</c> holds the value that each written member had before the branch.
+    /// </summary>
+    private readonly Stack<(Value Condition, long StartOrder, Writes OriginalValues)> _openBranches = [];
 
     public int Depth => _openBranches.Count;
 
@@ -22,9 +26,9 @@ internal sealed class BranchTracker(EvaluationContext evaluation)
 
     public Value SetMember(InterpretedObject target, string member, Value value)
     {
-        if (_openBranches.TryPeek(out var branch) && target.CreationOrder < branch.Start)
+        if (_openBranches.TryPeek(out var branch) && target.CreationOrder < branch.StartOrder)
         {
-            branch.Before.TryAdd((target, member), target[member]);
+            branch.OriginalValues.TryAdd((target, member), target[member]);
         }
 
         return target.Members[member] = value;
@@ -83,7 +87,7 @@ internal sealed class BranchTracker(EvaluationContext evaluation)
     private Writes PopAndRollBack()
     {
         var writes = new Writes();
-        foreach (var ((target, member), before) in _openBranches.Pop().Before)
+        foreach (var ((target, member), before) in _openBranches.Pop().OriginalValues)
         {
             (writes[(target, member)], target.Members[member]) = (target[member], before);
         }

@@ -92,27 +92,26 @@ internal sealed partial class CSharpInterpreter
             MemberAccessExpressionSyntax access => (Evaluate(access.Expression, scope), access.Name),
             MemberBindingExpressionSyntax binding => (LookupName(ConditionalReceiverVariable, scope) ?? Value.Null, binding.Name),
             SimpleNameSyntax { Identifier.ValueText: var name } simple when scope.FindDeclaringScope(name) is null => (
-                new(
-                    scope.This?.DeclaredType?.GetMembersByName(name).Any() == true
-                        ? scope.This
-                        : new StaticSymbolName(
-                            "",
-                            GetTypesInScope(scope).FirstOrDefault(type => type.GetMembersByName(name).Any())
-                        )
-                ),
+                GetImplicitReceiver(name, scope),
                 simple
             ),
             var function => (Evaluate(function, scope), null),
         };
-        return Dispatch(
-            called.Receiver,
-            CreateCall(
-                called.Name?.Identifier.ValueText ?? nameof(Action.Invoke),
-                called.Name ?? invocation.Expression,
-                invocation.ArgumentList,
-                scope
-            )
-        );
+        var methodName = called.Name?.Identifier.ValueText ?? nameof(Action.Invoke);
+        var call = CreateCall(methodName, called.Name ?? invocation.Expression, invocation.ArgumentList, scope);
+        return Dispatch(called.Receiver, call);
+    }
+
+    /// <summary>Returns the receiver of a call that names none: <c>this</c>, or the type in scope that declares the method.</summary>
+    private Value GetImplicitReceiver(string methodName, InterpreterScope scope)
+    {
+        if (scope.This?.DeclaredType?.GetMembersByName(methodName).Any() == true)
+        {
+            return new(scope.This);
+        }
+
+        var declaringType = GetTypesInScope(scope).FirstOrDefault(type => type.GetMembersByName(methodName).Any());
+        return new(new StaticSymbolName("", declaringType));
     }
 
     private Value Dispatch(Value receiver, InterpretedCall call) => MapAlternatives(receiver, one =>
@@ -121,13 +120,12 @@ internal sealed partial class CSharpInterpreter
             var type = (one.Data as StaticSymbolName)?.DeclaredType ?? (one.Data as InterpretedObject)?.DeclaredType;
             if (FindBestOverload(type, call) is { } method)
             {
-                return Run(
-                    new(
-                        method,
-                        new(null) { This = one.Data as InterpretedObject, ContainingType = source.GetContainingType(method) }
-                    ),
-                    call
-                );
+                var scope = new InterpreterScope(null)
+                {
+                    This = one.Data as InterpretedObject,
+                    ContainingType = source.GetContainingType(method),
+                };
+                return Run(new InterpretedFunction(method, scope), call);
             }
 
             var result = one.Data switch
@@ -177,9 +175,8 @@ internal sealed partial class CSharpInterpreter
     /// </summary>
     private Value? InvokeExtensionMember(Value receiver, InterpretedCall call)
     {
-        foreach (
-            var member in source.GetMembers(null, call.Name).Where(m => m is PropertyDeclarationSyntax == call.IsPropertyRead)
-        )
+        var candidates = source.GetMembers(null, call.Name).Where(m => (m is PropertyDeclarationSyntax) == call.IsPropertyRead);
+        foreach (var member in candidates)
         {
             var receiverParameter = ProgramSyntaxIndex.GetReceiverParameter(member)!;
             var fullCall =

@@ -12,21 +12,26 @@ internal sealed partial class CSharpInterpreter
     private const string ConditionalReceiverVariable = "<tested>";
 
     /// <summary>Converts a value to a Boolean, or to an unknown if it cannot be determined.</summary>
-    public Value EvaluateAsBoolean(Value value) =>
-        library.ResolveUnsetSetting(value) is var settled && settled is { Unknown: null, Data: bool or null }
-            ? settled.DefaultIfNull(false)
-            : CreateUnknownFrom(value);
+    public Value EvaluateAsBoolean(Value value)
+    {
+        var resolved = library.ResolveUnsetSetting(value);
+        return resolved is { Unknown: null, Data: bool or null } ? resolved.DefaultIfNull(false) : CreateUnknownFrom(value);
+    }
 
     /// <summary>Creates the unknown result of a computation on a value that cannot be evaluated.</summary>
-    public Value CreateUnknownFrom(Value value) =>
-        CreateUnknown(
-            value.Unknown?.Reason
-                ?? (
-                    value.Data is StaticSymbolName name
-                        ? $"'{name.SimpleName}' is not in the scanned files"
-                        : "it is computed by a library"
-                )
+    public Value CreateUnknownFrom(Value value)
+    {
+        if (value.Unknown?.Reason is { } reason)
+        {
+            return CreateUnknown(reason);
+        }
+
+        return CreateUnknown(
+            value.Data is StaticSymbolName name
+                ? $"'{name.SimpleName}' is not in the scanned files"
+                : "it is computed by a library"
         );
+    }
 
     /// <summary>Converts a value to a string in which each unknown part is a placeholder character.</summary>
     public Value ConvertToText(Value value) =>
@@ -124,6 +129,7 @@ internal sealed partial class CSharpInterpreter
                 step.OperatorToken,
                 scope
             ).After,
+            // A sign is evaluated as "0 - x" or "0 + x". An index from the end, ^x, becomes the negative index -x.
             PrefixUnaryExpressionSyntax sign => EvaluateBinaryOperator(sign.OperatorToken.Text.Replace('^', '-'), 0, () =>
                 Evaluate(sign.Operand, scope)
             ),
@@ -198,6 +204,7 @@ internal sealed partial class CSharpInterpreter
             {
                 ({ Unknown: null, Data: long a }, { Unknown: null, Data: long b })
                     when EvaluateIntegerOperator(operatorText, a, b) is { } result => result,
+                // Combining delegates gives a function that calls both and returns the result of the second.
                 (var a, { Data: InterpretedFunction } b) => InterpretedObject.FromCallHandler(call =>
                     new[] { a, b }.Select(function => Dispatch(function, call)).ToList()[^1]
                 ),

@@ -12,26 +12,33 @@ internal sealed partial class CSharpInterpreter
     private readonly Dictionary<InterpretedType, InterpretedObject> _staticMembersByType = [];
 
     /// <summary>Returns the value of a field or property.</summary>
-    public Value GetMember(Value target, string name) => MapAlternatives(target, one => one.Data switch
+    public Value GetMember(Value target, string name) => MapAlternatives(target, alternative => alternative.Data switch
             {
                 StaticSymbolName { DeclaredType: { } type } => GetDeclaredMember(type, GetStaticMembers(type), name)
                     ?? new(new StaticSymbolName(name, source.FindType(name, type))),
                 StaticSymbolName { SimpleName: "string" or "String" } when name == nameof(string.Empty) => "",
                 StaticSymbolName => new(new StaticSymbolName(name, source.FindType(name, null))),
-                InterpretedObject instance
-                    when (
-                        instance.Invoke(new(name, null) { IsPropertyRead = true })
-                        ?? GetDeclaredMember(instance.DeclaredType, instance, name)
-                    )
-                        is { } known => known,
-                _ => InvokeExtensionMember(one, new(name, null) { IsPropertyRead = true })
-                    ?? new BaseClassLibraryEmulator(this, library).Invoke(one, new(name, null) { IsPropertyRead = true })
-                    ?? (
-                        one.Data is InterpretedObject { DeclaredType: null } libraryObject
-                            ? new(libraryObject.GetOrCreateMemberObject(name))
-                            : CreateUnknownFrom(one)
-                    ),
+                InterpretedObject instance when FindInstanceMember(instance, name) is { } member => member,
+                _ => GetExtensionOrLibraryMember(alternative, name),
             });
+
+    private Value? FindInstanceMember(InterpretedObject instance, string name) =>
+        instance.Invoke(new(name, null) { IsPropertyRead = true }) ?? GetDeclaredMember(instance.DeclaredType, instance, name);
+
+    private Value GetExtensionOrLibraryMember(Value target, string name)
+    {
+        var member = InvokeExtensionMember(target, new(name, null) { IsPropertyRead = true })
+            ?? new BaseClassLibraryEmulator(this, library).Invoke(target, new(name, null) { IsPropertyRead = true });
+        if (member is not null)
+        {
+            return member;
+        }
+
+        // The members of a library type are not declared in source, so each one is created when it is first read.
+        return target.Data is InterpretedObject { DeclaredType: null } libraryObject
+            ? new(libraryObject.GetOrCreateMemberObject(name))
+            : CreateUnknownFrom(target);
+    }
 
     /// <summary>
     /// Returns the declared type of a property, or the element type of a collection property. Returns null if that type is not
@@ -134,19 +141,12 @@ internal sealed partial class CSharpInterpreter
                 creation.Initializer,
                 scope
             ),
-            CollectionExpressionSyntax
-                when ProgramSyntaxIndex
-                    .GetSimpleName(GetTargetType(expression))
-                    .EndsWith(CollectionEmulator.DictionaryTypeName, StringComparison.Ordinal) => new(
+            CollectionExpressionSyntax when HasDictionaryTargetType(expression) => new(
                 new InterpretedObject(CollectionEmulator.DictionaryTypeName)
             ),
             CollectionExpressionSyntax list => CreateList(
                 list.Elements.Where(element => element is not WithElementSyntax)
-                    .SelectMany(element =>
-                        element is SpreadElementSyntax spread && Evaluate(spread.Expression, scope) is var all
-                            ? CollectionEmulator.GetItems(all) ?? [CreateUnknownFrom(all)]
-                            : [Evaluate((element as ExpressionElementSyntax)?.Expression, scope)]
-                    )
+                    .SelectMany(element => EvaluateCollectionElement(element, scope))
             ),
             ArrayCreationExpressionSyntax { Initializer: not null } or ImplicitArrayCreationExpressionSyntax => Evaluate(
                 expression.ChildNodes().OfType<InitializerExpressionSyntax>().First(),
@@ -177,6 +177,22 @@ internal sealed partial class CSharpInterpreter
                 )
             ),
         };
+
+    private static bool HasDictionaryTargetType(ExpressionSyntax expression) =>
+        ProgramSyntaxIndex
+            .GetSimpleName(GetTargetType(expression))
+            .EndsWith(CollectionEmulator.DictionaryTypeName, StringComparison.Ordinal);
+
+    private List<Value> EvaluateCollectionElement(CollectionElementSyntax element, InterpreterScope scope)
+    {
+        if (element is not SpreadElementSyntax spread)
+        {
+            return [Evaluate((element as ExpressionElementSyntax)?.Expression, scope)];
+        }
+
+        var collection = Evaluate(spread.Expression, scope);
+        return CollectionEmulator.GetItems(collection) ?? [CreateUnknownFrom(collection)];
+    }
 
     /// <summary>
     /// Returns the name of a tuple element from the target type, else from the first tuple in the same list, else from the
@@ -265,21 +281,18 @@ internal sealed partial class CSharpInterpreter
                     Evaluate(member.Right, scope),
                     step
                 ),
-                _ => Dispatch(
-                    target,
-                    new(
-                        "Add",
-                        ProgramSyntaxIndex.GetPosition(step),
-                        [
-                            .. ((step as InitializerExpressionSyntax)?.Expressions.ToArray() ?? [step]).Select(part =>
-                                ((string?)null, Evaluate(part, scope))
-                            ),
-                        ]
-                    )
-                ),
+                _ => AddInitializerElement(target, step, scope),
             };
         }
 
         return target;
+    }
+
+    /// <summary>Calls <c>Add</c> for one element of a collection initializer, such as <c>x</c> or <c>{ key, value }</c>.</summary>
+    private Value AddInitializerElement(Value collection, ExpressionSyntax element, InterpreterScope scope)
+    {
+        var expressions = (element as InitializerExpressionSyntax)?.Expressions.ToArray() ?? [element];
+        var unnamedArguments = expressions.Select(expression => ((string?)null, Evaluate(expression, scope)));
+        return Dispatch(collection, new("Add", ProgramSyntaxIndex.GetPosition(element), [.. unnamedArguments]));
     }
 }

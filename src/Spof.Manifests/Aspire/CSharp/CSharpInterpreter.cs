@@ -19,6 +19,7 @@ internal sealed partial class CSharpInterpreter(ProgramSyntaxIndex source, Evalu
     private const string YieldedValuesVariable = "<yielded>";
     private const int BudgetStepsPerStatement = 20;
 
+    /// <summary>How a statement ends. The order matters: a later member exits more enclosing code.</summary>
     private enum StatementCompletion
     {
         Normal,

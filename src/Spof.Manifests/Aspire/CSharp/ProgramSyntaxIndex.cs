@@ -25,18 +25,17 @@ internal sealed class InterpretedType(ProgramSyntaxIndex source, string name, In
     {
         get
         {
-            List<InterpretedType> all = [this];
-            for (var i = 0; i < Math.Min(all.Count, MaxBaseTypes); i++)
+            List<InterpretedType> types = [this];
+            for (var i = 0; i < Math.Min(types.Count, MaxBaseTypes); i++)
             {
-                all.AddRange([
-                    .. all[i]
-                        .DirectBaseTypeNames.Select(baseName => source.FindType(baseName, outer))
-                        .OfType<InterpretedType>()
-                        .Except(all),
-                ]);
+                var baseTypes = types[i]
+                    .DirectBaseTypeNames.Select(baseName => source.FindType(baseName, outer))
+                    .OfType<InterpretedType>();
+                var newBaseTypes = baseTypes.Except(types).ToList();
+                types.AddRange(newBaseTypes);
             }
 
-            return all;
+            return types;
         }
     }
 
@@ -75,6 +74,7 @@ internal sealed partial class ProgramSyntaxIndex
     private readonly Dictionary<SyntaxNode, InterpretedType> _containingTypes = [];
     private readonly List<UsingDirectiveSyntax> _usings = [];
 
+    /// <summary>Parses the program files, and records which library file declares each type name.</summary>
     /// <param name="programFiles">The files that may contain the entry point or extension methods.</param>
     /// <param name="libraryFiles">All other source files.</param>
     /// <param name="symbols">The defined preprocessor symbols.</param>
@@ -204,14 +204,16 @@ internal sealed partial class ProgramSyntaxIndex
                     owner
                 );
                 return;
-            case BaseTypeDeclarationSyntax part and not ExtensionBlockDeclarationSyntax:
-                var named = _types.GetOrAddNew(part.Identifier.ValueText);
-                if (named.Find(type => type.ContainingType == owner) is not { } declared)
+            case BaseTypeDeclarationSyntax declaration and not ExtensionBlockDeclarationSyntax:
+                var typesWithSameName = _types.GetOrAddNew(declaration.Identifier.ValueText);
+                if (typesWithSameName.Find(type => type.ContainingType == owner) is not { } declared)
                 {
-                    named.Add(declared = new(this, part.Identifier.ValueText, owner));
+                    declared = new(this, declaration.Identifier.ValueText, owner);
+                    typesWithSameName.Add(declared);
                 }
 
-                (owner = declared).Declarations.Add(part);
+                declared.Declarations.Add(declaration);
+                owner = declared;
                 break;
             case not (CompilationUnitSyntax or MemberDeclarationSyntax or VariableDeclarationSyntax):
                 return;

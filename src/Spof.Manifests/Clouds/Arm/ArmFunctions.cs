@@ -140,20 +140,8 @@ internal sealed partial class ArmFunctions(EvaluationContext evaluation)
                 args[0].AsList.GroupBy(item => InvokeLambda(args[1], item).AsString, (key, all) => (key, Value.CreateList(all)))
             ),
             "indexof" when args[0].IsList => args[0].Items.FindIndex(args[1].HasSameData),
-            "intersection" when args[0].IsList => args.Aggregate(
-                (one, other) =>
-                    Value.CreateList(
-                        one.AsList.IntersectBy(
-                            other.AsList.Select(ValueOperations.GetEqualityKey),
-                            ValueOperations.GetEqualityKey
-                        )
-                    )
-            ),
-            "intersection" => Value.CreateMap(
-                args[0]
-                    .AsMap.Where(e => Array.TrueForAll(args, other => other[e.Key].HasSameData(e.Value)))
-                    .Select(e => (e.Key, e.Value))
-            ),
+            "intersection" when args[0].IsList => args.Aggregate(IntersectLists),
+            "intersection" => IntersectObjects(args),
             "items" => Value.CreateList(
                 GetSortedEntries(args[0]).Select(e => Value.CreateMap(("key", e.Key), ("value", e.Value)))
             ),
@@ -173,10 +161,7 @@ internal sealed partial class ArmFunctions(EvaluationContext evaluation)
                 .MergeObjects(args[0].AsList)
                 .WithUnknownReason(args[0].AsList.Find(map => map.Unknown is not null)?.Unknown),
             "skip" when args[0].IsList => Value.CreateList(args[0].Items.Skip(args[1].AsInt32)),
-            "sort" => Value.CreateList(
-                args[0]
-                    .AsList.OrderBy(item => args[0].AsList.Count(other => InvokeLambda(args[1], other, item).AsBoolean == true))
-            ),
+            "sort" => Sort(args),
             "take" when args[0].IsList => Value.CreateList(args[0].Items.Take(args[1].AsInt32)),
             "toobject" => Value.CreateMap(
                 args[0]
@@ -192,6 +177,27 @@ internal sealed partial class ArmFunctions(EvaluationContext evaluation)
             "union" => ValueOperations.MergeObjects(args.Select(ChargeBudget), MergeDeep),
             _ => null,
         };
+
+    private static Value IntersectLists(Value first, Value second)
+    {
+        var items = first.AsList;
+        var keysInSecond = second.AsList.Select(ValueOperations.GetEqualityKey);
+        return Value.CreateList(items.IntersectBy(keysInSecond, ValueOperations.GetEqualityKey));
+    }
+
+    private static Value IntersectObjects(Value[] objects)
+    {
+        var sharedEntries = objects[0].AsMap.Where(e => Array.TrueForAll(objects, other => other[e.Key].HasSameData(e.Value)));
+        return Value.CreateMap(sharedEntries.Select(e => (e.Key, e.Value)));
+    }
+
+    /// <summary>Sorts the list <c>args[0]</c> with the "comes before" lambda <c>args[1]</c>.</summary>
+    private static Value Sort(Value[] args)
+    {
+        return Value.CreateList(args[0].AsList.OrderBy(CountItemsBefore));
+
+        int CountItemsBefore(Value item) => args[0].AsList.Count(other => InvokeLambda(args[1], other, item).AsBoolean == true);
+    }
 
     private Value? InvokeStringFunction(string name, Value[] args) =>
         name switch

@@ -6,7 +6,10 @@ namespace Spof.Manifests.Clouds.Arm;
 /// <summary>Parses ARM JSON templates and their expressions. Resources may be a list or keyed by symbolic name.</summary>
 internal sealed class ArmJsonParser(string text, SourcePosition start) : ExpressionParser(text, start)
 {
-    /// <summary>The variable name of a resource or output loop's index, and the name prefix for a named loop.</summary>
+    /// <summary>
+    /// The prefix of the variables that hold the value of <c>copyIndex()</c>. The prefix alone names the index of a resource or
+    /// output loop. Followed by a loop's name, it names the index of that loop.
+    /// </summary>
     public const string CopyIndexVariablePrefix = "copy ";
 
     private static readonly Dictionary<string, string> OperatorsByFunctionName = new(StringComparer.OrdinalIgnoreCase)
@@ -96,7 +99,7 @@ internal sealed class ArmJsonParser(string text, SourcePosition start) : Express
             ("indexfromend" or "tryindexfromend", [var list, var index]) => new MemberAccessExpression(
                 list,
                 new CallExpression("-", new CallExpression("length", list), index),
-                name[0] == 't'
+                IsSafe: name[0] == 't' // tryIndexFromEnd
             ),
             _ => new CallExpression(OperatorsByFunctionName.GetValueOrDefault(name, name), [.. arguments]),
         };

@@ -10,10 +10,12 @@ namespace Spof.Manifests.Clouds.Arm;
 /// <param name="ResourceGroupName">The name of the target resource group.</param>
 internal sealed record ArmModuleCall(ArmTemplate Template, Value Inputs, Value ResourceGroupName)
 {
+    /// <summary>Gets the evaluator of the template that calls this one, or null for the root template.</summary>
     public ArmModuleEvaluator? Caller { get; init; }
 
     public SourcePosition? At { get; init; }
 
+    /// <summary>Gets the reason why it is unknown whether the module is deployed, or null if it certainly is.</summary>
     public UnknownValueInfo? ExistenceUncertainty { get; init; }
 
     /// <summary>Gets the caller's loop variables if this nested template uses the outer evaluation scope; else null.</summary>
@@ -23,6 +25,8 @@ internal sealed record ArmModuleCall(ArmTemplate Template, Value Inputs, Value R
 /// <summary>Evaluates one deployment of a Bicep or ARM JSON template.</summary>
 internal sealed class ArmModuleEvaluator : ExpressionEvaluator
 {
+    private const int BudgetStepsPerDeclaration = 10;
+    private const int BudgetStepsPerInstance = 50;
     private static readonly Value AzurePublicCloudEnvironment = Value.CreateMap(
         ("name", "AzureCloud"),
         ("authentication", Value.CreateMap(("loginEndpoint", "https://login.microsoftonline.com/"))),
@@ -59,22 +63,25 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
         _variables = new(Context, nameComparer);
         _resources = new(Context);
         Outputs = new(Context, StringComparer.OrdinalIgnoreCase);
-        Context.Budget.Spend(
-            10 * (1 + template.Parameters.Count + template.Variables.Count + template.Resources.Count + template.Outputs.Count)
-        );
+        var declarationCount =
+            template.Parameters.Count + template.Variables.Count + template.Resources.Count + template.Outputs.Count;
+        Context.Budget.Spend(BudgetStepsPerDeclaration * (1 + declarationCount));
         template.Errors.ForEach(error => Context.AddGap(error.Position, error.Message, GapKind.Error));
         template.Parameters.ForEach(parameter =>
             Parameters.DeclareMember(parameter.Name, parameter.At, () => ResolveParameter(parameter))
         );
-        template
-            .Variables.ToList()
-            .ForEach(v => _variables.DeclareMember(v.Key, v.Value.At, () => EvaluateProperty(v.Value, null)));
+        foreach (var (name, variable) in template.Variables)
+        {
+            _variables.DeclareMember(name, variable.At, () => EvaluateProperty(variable, scope: null));
+        }
+
         template.Imports.ForEach(import =>
-            _variables.DeclareMember(import.Alias, null, () => ResolveImport(import.File, import.Name))
+            _variables.DeclareMember(import.Alias, at: null, () => ResolveImport(import.File, import.Name))
         );
-        template
-            .Outputs.ToList()
-            .ForEach(o => Outputs.DeclareMember(o.Key, o.Value.At, () => EvaluateProperty(o.Value, call.OuterScope)));
+        foreach (var (name, output) in template.Outputs)
+        {
+            Outputs.DeclareMember(name, output.At, () => EvaluateProperty(output, call.OuterScope));
+        }
         template.Resources.ForEach(resource =>
             _resources.DeclareMember(resource.SymbolicName, resource.At, () => ExpandResource(resource))
         );
@@ -99,6 +106,7 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
     /// <summary>Adds the resources of this template and of its modules to the deployment.</summary>
     public void DeclareResources()
     {
+        // Reading a resource expands it, which fills _instances.
         _call.Template.Resources.ForEach(resource => _ = _resources[resource.SymbolicName]);
         foreach (var (resource, scope, handle, existence) in _instances)
         {
@@ -468,7 +476,7 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
         UnknownValueInfo? existence
     )
     {
-        Context.Budget.Spend(50);
+        Context.Budget.Spend(BudgetStepsPerInstance);
         var condition = resource.Condition is null ? true : Evaluate(resource.Condition, scope);
         existence ??= condition.Unknown ?? _call.ExistenceUncertainty;
         var handle = CreateHandle(resource, enclosingInstance, scope);
@@ -574,7 +582,7 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
         var usesOuterScope =
             resource.NestedTemplate is not null
             && GetProperty("expressionEvaluationOptions")["scope"].Text?.ToLowerInvariant() != "inner"
-            && resource.SymbolicName.StartsWith('#');
+            && resource.SymbolicName.StartsWith('#'); // ArmJsonParser names a resource "#n" if it has no symbolic name.
         var inputs = resource.ModuleSource is null
             ? UnwrapJsonParameters(GetProperty("parameters"), Symbols)
             : GetProperty("params");

@@ -47,7 +47,8 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
             .ToLookup(path => FindTemplateForParameterFile(path, topLevel));
         var mainFolders = topLevel.Where(IsMainTemplate).Select(RepositoryPath.GetFolder).ToHashSet();
         var hasDeployment = topLevel.Exists(path => !IsInModulesFolder(path));
-        foreach (var path in topLevel.Union(_templatePaths.Where(t => parameterFiles[t].Any(IsBicep))))
+        var templatesWithBicepParameters = _templatePaths.Where(t => parameterFiles[t].Any(IsBicep));
+        foreach (var path in topLevel.Union(templatesWithBicepParameters))
         {
             var isEntryPoint = IsMainTemplate(path) && !path.Split('/').Contains("modules");
             var isBelowMain = !isEntryPoint && RepositoryPath.GetAncestorFolders(path).SkipLast(1).Any(mainFolders.Contains);
@@ -55,8 +56,8 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
             if (isLibraryModule && !parameterFiles.Contains(path))
             {
                 reading.AddGap(
-                    new(
-                        new(path, 1),
+                    new Gap(
+                        new SourcePosition(path, 1),
                         "not deployed, because no template references it and it has no parameter file",
                         GapKind.Note
                     )
@@ -105,10 +106,18 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
 
     private static bool IsMainTemplate(string path) => Path.GetFileNameWithoutExtension(path) is "main" or "azuredeploy";
 
-    private static bool IsParameterFile(ManifestFile file) =>
-        IsBicep(file.Name)
-            ? file.Name.EndsWith('m')
-            : GetSchemaRegex().Match(file.Text) is var schema && (!schema.Success || schema.Groups[1].Success);
+    private static bool IsParameterFile(ManifestFile file)
+    {
+        if (IsBicep(file.Name))
+        {
+            // ".bicepparam" ends with 'm'; ".bicep" does not.
+            return file.Name.EndsWith('m');
+        }
+
+        // Only a parameter file may omit $schema. Group 1 matches the schema of a parameter file.
+        var schema = GetSchemaRegex().Match(file.Text);
+        return !schema.Success || schema.Groups[1].Success;
+    }
 
     private static bool IsCompiledFromBicep(ManifestFile file, ScannedFiles tree) =>
         !IsBicep(file.Name)
@@ -177,25 +186,17 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
 
     private void Evaluate(CloudDeployment deployment)
     {
-        var assigned = Value.CreateMap(
-            deployment.AssignedParameters.Select(a =>
-                (
-                    a.Name,
-                    deployment.Evaluation.EvaluateOrNull(() => deployment.Evaluation.Decode(a.Text))?.DefaultIfNull(a.Text)
-                        ?? a.Text
-                )
-            )
-        );
+        var assigned = Value.CreateMap(deployment.AssignedParameters.Select(a => (a.Name, DecodeOrKeepText(a.Text))));
         var inputs = ValueOperations.MergeObjects([
             .. deployment.Parameters.Paths.Select(path => ReadParameterValues(path, deployment)),
             assigned,
         ]);
         var group = deployment.Evaluation.Symbols.GetOrCreateUnknown("group", "the resource group is chosen at deployment time");
-        deployment.DeclareResources = new ArmModuleEvaluator(
-            deployment,
-            this,
-            new(GetOrParseTemplate(deployment.Root.Path), inputs, group)
-        ).DeclareResources;
+        var rootCall = new ArmModuleCall(GetOrParseTemplate(deployment.Root.Path), inputs, group);
+        deployment.DeclareResources = new ArmModuleEvaluator(deployment, this, rootCall).DeclareResources;
+
+        Value DecodeOrKeepText(Value text) =>
+            deployment.Evaluation.EvaluateOrNull(() => deployment.Evaluation.Decode(text))?.DefaultIfNull(text) ?? text;
     }
 
     private Value ReadParameterValues(string path, CloudDeployment deployment) =>
@@ -214,9 +215,8 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
             var inherited = file.ParameterFileLinks.Extends is { } basePath
                 ? ReadParameterValues(RepositoryPath.Resolve(RepositoryPath.GetFolder(path), basePath) ?? basePath, deployment)
                 : Value.Null;
-            return ValueOperations.MergeObjects([
-                inherited,
-                new(new ArmModuleEvaluator(deployment, this, new(file, Value.Null, Value.Null)).Parameters),
-            ]);
+            var call = new ArmModuleCall(file, Inputs: Value.Null, ResourceGroupName: Value.Null);
+            var declared = new Value(new ArmModuleEvaluator(deployment, this, call).Parameters);
+            return ValueOperations.MergeObjects([inherited, declared]);
         });
 }

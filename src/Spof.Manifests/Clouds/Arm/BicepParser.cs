@@ -16,12 +16,12 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
         ReadDeclarations(ReadDeclaration);
 
         // A syntax error drops a resource together with the nested ones that were read before the error.
-        var complete = _template.Resources.ToHashSet();
-        _template.Resources.RemoveAll(resource => !IsComplete(resource));
+        var fullyParsed = _template.Resources.ToHashSet();
+        _template.Resources.RemoveAll(resource => !IsFullyParsedWithAncestors(resource));
         return _template with { Errors = Errors };
 
-        bool IsComplete(ArmResourceDeclaration? resource) =>
-            resource is null || (complete.Contains(resource) && IsComplete(resource.Parent));
+        bool IsFullyParsedWithAncestors(ArmResourceDeclaration? resource) =>
+            resource is null || (fullyParsed.Contains(resource) && IsFullyParsedWithAncestors(resource.Parent));
     }
 
     protected override Expression ReadOperand()
@@ -73,6 +73,7 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
             }
             else if (IsAtLineStart || IsNextToken("!=") || IsNextToken("!~") || !TryConsume("!"))
             {
+                // No further access follows. A non-null assertion (!) is consumed by the condition above, and the loop continues.
                 return target;
             }
         }
@@ -128,11 +129,14 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
 
     private void ReadDeclaration()
     {
-        var (isSecure, at, keyword) = (ReadDecorators().Contains("secure"), GetCurrentPosition(), ReadIdentifier());
+        var isSecure = ReadDecorators().Contains("secure");
+        var at = GetCurrentPosition();
+        var keyword = ReadIdentifier();
         switch (keyword)
         {
             case "param":
-                var (name, isNullable) = (ReadIdentifier(), SkipType());
+                var name = ReadIdentifier();
+                var isNullable = SkipType();
                 var implicitDefault = isNullable ? new LiteralExpression(Value.Null) : null;
                 _template.Parameters.Add(new(name, TryConsume("=") ? ReadExpression() : implicitDefault, isSecure, at));
                 break;
@@ -142,12 +146,13 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
                 declarations[declaredName] = new(null, ReadExpression(), at);
                 break;
             case "func":
-                var (function, parameters) = (ExpectAfter(ReadIdentifier(), "("), ReadItems(")", ReadTypedName));
+                var function = ExpectAfter(ReadIdentifier(), "(");
+                var parameters = ReadItems(")", ReadTypedName);
                 ExpectAfter(SkipType(), "=>");
                 _template.Variables[function] = new(null, new LambdaExpression(parameters, ReadExpression()), at);
                 break;
             case "resource" or "module":
-                ReadResource(keyword == "module", null, at);
+                ReadResource(isModule: keyword == "module", parent: null, at);
                 break;
             case "import" when Peek() is '{' or '*':
                 var names = ExpectAfter(TryConsume("{") ? ReadItems("}", ReadImport) : [ReadImport()], "from");
@@ -247,7 +252,8 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
     /// </summary>
     private ArmResourceDeclaration ReadResource(bool isModule, ArmResourceDeclaration? parent, SourcePosition? at)
     {
-        var (symbol, typeOrSource) = (ReadIdentifier(), ReadName());
+        var symbol = ReadIdentifier();
+        var typeOrSource = ReadName();
         var qualifiedSymbol = parent is null ? symbol : $"{parent.SymbolicName}::{symbol}";
         var type = isModule ? ArmTemplate.DeploymentType : typeOrSource.Split('@')[0];
         var isExisting = ExpectAfter(TryConsume("existing"), "=");
@@ -293,7 +299,11 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
     /// </summary>
     private Expression ReadString()
     {
-        var (at, dollars, isBlock) = (GetCurrentPosition(), ReadWhile(c => c == '$'), TryConsumeAdjacent("'''"));
+        var at = GetCurrentPosition();
+        var dollars = ReadWhile(c => c == '$');
+        var isBlock = TryConsumeAdjacent("'''");
+
+        // Without leading dollar signs, a multi-line string has no interpolation, so use an opening that does not occur in text.
         var blockOpening = dollars == "" ? "\0" : dollars + "{";
         var (opening, closing) = isBlock ? (blockOpening, "'''") : ("${", "'");
         var (parts, literal) = (new List<Expression>(), new StringBuilder());

@@ -6,7 +6,10 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds.Catalog;
 
-/// <summary>Pairs a cloud resource with its catalog entry and evaluates the entry's expressions, called facts.</summary>
+/// <summary>
+/// Pairs a cloud resource with the entry for its type in the built-in resource catalog. The entry defines facts: named expressions,
+/// such as <c>instances</c> or <c>zones</c>, that this class evaluates against the resource's properties.
+/// </summary>
 /// <remarks>
 /// In a catalog expression, a bare name is a resource property, ignoring case and underscores. A missing property is null and
 /// counts as false. An attribute of a list is the list of that attribute of each item. An attribute of <c>this</c> or of another
@@ -50,7 +53,7 @@ internal sealed class CatalogResource(CloudResource resource, CloudResourceIndex
         }
     }
 
-    /// <summary>Gets the known part of the resource's name, or else its symbolic name in the template.</summary>
+    /// <summary>Gets the part of the resource's name that could be evaluated, or else its symbolic name in the template.</summary>
     public string DisplayName =>
         Symbols.GetDisplayName(this["name"].Text) is { Length: > 1 } name ? name : Symbols.GetDisplayName(resource.Label);
 
@@ -102,7 +105,10 @@ internal sealed class CatalogResource(CloudResource resource, CloudResourceIndex
 
     public List<Value> GetFactItems(string fact) => FlattenToList(this[fact]).Items;
 
-    /// <summary>Returns the resource itself if it is a component, or else the components that it represents.</summary>
+    /// <summary>
+    /// Returns the resource itself if it is a component. Otherwise, returns the components that its <c>stands_for</c> fact refers
+    /// to, directly or through other resources.
+    /// </summary>
     public IEnumerable<CatalogResource> GetComponents(HashSet<CatalogResource>? seen = null)
     {
         if (Kind is not null)
@@ -277,7 +283,10 @@ internal sealed class CatalogResource(CloudResource resource, CloudResourceIndex
                 args[1..].Any(part => text.AsString.Contains(part.AsString, StringComparison.OrdinalIgnoreCase))
             );
 
-    /// <summary>Evaluates a catalog function that takes a list. Returns null for any other function.</summary>
+    /// <summary>
+    /// Evaluates a catalog function that takes a list. Returns null for any other function. If the list could not be fully
+    /// evaluated, a result that depends on all of its items is unknown.
+    /// </summary>
     private Value? InvokeListFunction(string function, Value list)
     {
         var isKnown = list.Unknown is null;
@@ -347,7 +356,8 @@ internal sealed class CatalogResource(CloudResource resource, CloudResourceIndex
     }
 
     /// <summary>
-    /// Creates a list of resources. The list is unknown if one of them may be missing while this resource exists.
+    /// Creates a list of resources. The list is marked unknown if one of them is deployed only under an unresolved condition that
+    /// this resource does not share.
     /// </summary>
     private Value CreateResourceList(IEnumerable<CatalogResource> resources)
     {

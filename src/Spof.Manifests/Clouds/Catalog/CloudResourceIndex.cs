@@ -55,7 +55,10 @@ internal sealed partial class CloudResourceIndex
             .Select(key => FindByKey(key, from))
             .OfType<CatalogResource>();
 
-    /// <summary>Returns the resource with a key, or null. The key of an uncataloged child resolves to its parent.</summary>
+    /// <summary>
+    /// Returns the resource with a key, or null. The key of an Azure child resource whose type is not in the catalog resolves to its
+    /// parent. Of several matches, prefers one in the resource group of the referring resource.
+    /// </summary>
     public CatalogResource? FindByKey(string? key, CatalogResource? from)
     {
         key = _secrets.Unmask(key);
@@ -67,19 +70,25 @@ internal sealed partial class CloudResourceIndex
         return _byKey[key ?? ""].MaxBy(r => r.Resource.ResourceGroup == from?.Resource.ResourceGroup);
     }
 
-    public IEnumerable<CatalogResource> FindByName(string service, string name) =>
-        _byName.GetOrAdd(service, _ =>
+    public IEnumerable<CatalogResource> FindByName(string service, string name)
+    {
+        var resourcesByName = _byName.GetOrAdd(service, _ =>
             _byService[service].ToLookup(r => _secrets.Unmask(r["name"].Text), StringComparer.OrdinalIgnoreCase)
-        )[_secrets.Unmask(name)];
+        );
+        return resourcesByName[_secrets.Unmask(name)];
+    }
 
     /// <summary>Returns the resources of a service whose specified fact refers to the specified resource.</summary>
-    public IEnumerable<CatalogResource> FindReferrers(string service, string fact, CatalogResource referenced) =>
-        _referrersByFact.GetOrAdd((service, fact), _ =>
+    public IEnumerable<CatalogResource> FindReferrers(string service, string fact, CatalogResource referenced)
+    {
+        var referrersByReferenced = _referrersByFact.GetOrAdd((service, fact), _ =>
             _byService[service]
-                .SelectMany(r => r.GetFactItems(fact), (r, item) => (r, item.Data))
+                .SelectMany(r => r.GetFactItems(fact), (r, item) => (Referrer: r, Referenced: item.Data))
                 .Distinct()
-                .ToLookup(p => p.Data, p => p.r)
-        )[referenced];
+                .ToLookup(pair => pair.Referenced, pair => pair.Referrer)
+        );
+        return referrersByReferenced[referenced];
+    }
 
     /// <summary>
     /// Returns the resource that a host name resolves to, or null. In a catalog host pattern, <c>*</c> matches any text and a

@@ -47,11 +47,16 @@ internal static class ResourceCatalog
         region.Unknown is null ? region.Text?.Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant() : null;
 
     /// <summary>Returns whether a region has availability zones. An unknown region is assumed to have them.</summary>
-    public static bool HasZones(Value region) =>
-        NormalizeRegionName(region) is not { } name
-        || !((ListExpression)Definitions.Attributes["regions_without_zones"].Value).Items.Any(item =>
-            ((LiteralExpression)item).Value.Text == name
-        );
+    public static bool HasZones(Value region)
+    {
+        if (NormalizeRegionName(region) is not { } name)
+        {
+            return true;
+        }
+
+        var regionsWithoutZones = (ListExpression)Definitions.Attributes["regions_without_zones"].Value;
+        return !regionsWithoutZones.Items.Any(item => ((LiteralExpression)item).Value.Text == name);
+    }
 
     public static string ReadEmbeddedFile(string file)
     {

@@ -8,6 +8,8 @@ namespace Spof.Manifests.Clouds.CloudFormation;
 internal sealed partial class CloudFormationStack
 {
     private const int MaxAvailabilityZones = 6;
+    private const int BudgetStepsPerStack = 1000;
+    private const int BudgetStepsPerEntry = 25;
 
     private readonly CloudDeployment _deployment;
     private readonly EvaluationContext _evaluation;
@@ -20,6 +22,7 @@ internal sealed partial class CloudFormationStack
     private readonly LazyObject _nestedStacks;
     private readonly Dictionary<string, TemplateEntry> _resources = [];
 
+    /// <summary>Reads the stack's template, declares its members for lazy evaluation and registers its exports.</summary>
     /// <param name="deployment">The deployment that the stack belongs to.</param>
     /// <param name="templates">The paths of all scanned templates.</param>
     /// <param name="paths">The template paths of the enclosing stacks, followed by the path of this stack's template.</param>
@@ -38,13 +41,11 @@ internal sealed partial class CloudFormationStack
         _templatePaths = templates;
         _template = deployment.ReadDocument(paths[^1]);
         _name = name;
-        (_parameters, _conditions, _outputs, _nestedStacks) = (
-            new(_evaluation),
-            new(_evaluation),
-            new(_evaluation),
-            new(_evaluation)
-        );
-        _evaluation.Budget.Spend(1000);
+        _parameters = new(_evaluation);
+        _conditions = new(_evaluation);
+        _outputs = new(_evaluation);
+        _nestedStacks = new(_evaluation);
+        _evaluation.Budget.Spend(BudgetStepsPerStack);
         ReadSection("Parameters").ForEach(p => _parameters.DeclareMember(p.Key, p.At, () => ResolveParameter(p, inputs[p.Key])));
         ReadSection("Conditions").ForEach(c => _conditions.DeclareMember(c.Key, c.At, () => Evaluate(c.Node, c.Scope)));
         ReadSection("Outputs").ForEach(o => _outputs.DeclareMember(o.Key, o.At, () => Evaluate(o.Node["Value"], o.Scope)));
@@ -57,12 +58,12 @@ internal sealed partial class CloudFormationStack
             _nestedStacks.DeclareMember(stack.Key, stack.At, () => CreateNestedStack(stack, paths));
         }
 
-        foreach (
-            var output in ReadSection("Outputs")
-                .Where(o => o.Node["Export"] is not null && EvaluateEntryCondition(o).AsBoolean != false)
-        )
+        var exportedOutputs = ReadSection("Outputs")
+            .Where(o => o.Node["Export"] is not null && EvaluateEntryCondition(o).AsBoolean != false);
+        foreach (var output in exportedOutputs)
         {
-            deployment.Exports[Evaluate(output.Node["Export"], output.Scope)["Name"].Text ?? ""] = () => _outputs[output.Key]!;
+            var exportName = Evaluate(output.Node["Export"], output.Scope)["Name"].Text ?? "";
+            deployment.Exports[exportName] = () => _outputs[output.Key]!;
         }
     }
 
@@ -267,7 +268,7 @@ internal sealed partial class CloudFormationStack
     private IEnumerable<TemplateEntry> ExpandEntries(YamlNode? mapping, BindingScope? scope) =>
         (mapping?.Entries ?? []).SelectMany(entry =>
         {
-            _evaluation.Budget.Spend(25);
+            _evaluation.Budget.Spend(BudgetStepsPerEntry);
             if (
                 !entry.Key.StartsWith("Fn::ForEach::", StringComparison.Ordinal)
                 || entry.Value.Items is not [var name, var source, var body]
@@ -289,9 +290,11 @@ internal sealed partial class CloudFormationStack
         node switch
         {
             null => Value.Null,
+            // The short form of an intrinsic function, such as "!Ref Name".
             { Tag: ['!', .. var name] } => _evaluation.EvaluateOrUnknown(node.At, () =>
                 EvaluateIntrinsicFunction(name, node, () => EvaluateUntagged(node, scope), scope)
             ),
+            // The long form: a mapping with one key, such as "Fn::Join". A key of three segments is a Fn::ForEach loop instead.
             {
                 Entries: [{ Key: "Ref" or ['F', 'n', ':', ':', ..] } or { Key: "Condition", Value: YamlScalar }]
                     and [var (key, _, inner)]
@@ -308,20 +311,8 @@ internal sealed partial class CloudFormationStack
             {
                 YamlMapping { Tag: not null, Entries: [{ Key: "Ref" or ['F', 'n', ':', ':', ..] } only] } =>
                     EvaluateIntrinsicFunction(only.Key.Split("::")[^1], only.Value, () => Evaluate(only.Value, scope), scope),
-                YamlMapping => Value.CreateMap(
-                    ExpandEntries(node, scope)
-                        .Select(e => (e.Key, Value: Evaluate(e.Node, e.Scope).WithKeyPosition(e.At)))
-                        .Where(e => !e.Value.IsNull)
-                ) with
-                {
-                    At = node.At,
-                },
-                YamlSequence => Value.CreateList(
-                    node.Items.Select(item => Evaluate(item, scope)).Where(item => !item.IsNull)
-                ) with
-                {
-                    At = node.At,
-                },
+                YamlMapping => EvaluateMapping(node, scope),
+                YamlSequence => EvaluateSequence(node, scope),
                 { Text: { } text } when text.StartsWith("{{resolve:", StringComparison.Ordinal) => new(text, node.At)
                 {
                     Unknown = new("it is looked up at deployment time"),
@@ -329,6 +320,20 @@ internal sealed partial class CloudFormationStack
                 _ => YamlValueConverter.Default.ToValue(node),
             }
         );
+
+    private Value EvaluateMapping(YamlNode mapping, BindingScope? scope)
+    {
+        var entries = ExpandEntries(mapping, scope)
+            .Select(e => (e.Key, Value: Evaluate(e.Node, e.Scope).WithKeyPosition(e.At)))
+            .Where(e => !e.Value.IsNull);
+        return Value.CreateMap(entries) with { At = mapping.At };
+    }
+
+    private Value EvaluateSequence(YamlNode sequence, BindingScope? scope)
+    {
+        var items = sequence.Items.Select(item => Evaluate(item, scope)).Where(item => !item.IsNull);
+        return Value.CreateList(items) with { At = sequence.At };
+    }
 
     private Value EvaluateIntrinsicFunction(string name, YamlNode node, Func<Value> evaluateArgument, BindingScope? scope)
     {
@@ -449,12 +454,11 @@ internal sealed partial class CloudFormationStack
 
     private Value EvaluateSub(Value text, Value variables, BindingScope? scope)
     {
-        return Symbols.InferUnknownFromPlaceholders(
-            text with
-            {
-                Data = GetPlaceholderRegex().Replace(SubstituteLoopVariables(text.AsString, scope), ExpandPlaceholder),
-            }
-        );
+        var expanded = text with
+        {
+            Data = GetPlaceholderRegex().Replace(SubstituteLoopVariables(text.AsString, scope), ExpandPlaceholder),
+        };
+        return Symbols.InferUnknownFromPlaceholders(expanded);
 
         string ExpandPlaceholder(Match match)
         {
@@ -469,10 +473,8 @@ internal sealed partial class CloudFormationStack
                 return $"${{{literal}}}";
             }
 
-            return _evaluation
-                .Budget.SpendOnTraversal(variables.Map?.GetValueOrDefault(name) ?? ResolveReference(name, scope))
-                .Text
-                ?? "";
+            var replacement = variables.Map?.GetValueOrDefault(name) ?? ResolveReference(name, scope);
+            return _evaluation.Budget.SpendOnTraversal(replacement).Text ?? "";
         }
     }
 

@@ -10,6 +10,9 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
     /// <summary>The name of the internal function that converts the operand of a splat expression to a list.</summary>
     public const string SplatFunctionName = "[*]";
 
+    /// <summary>The terminator that stands for the end of a template, as opposed to a directive such as <c>endif</c>.</summary>
+    private const string EndOfTemplate = "";
+
     public HclBlock ReadFile()
     {
         var file = new HclBlock("", [], GetCurrentPosition());
@@ -17,10 +20,13 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
         return file;
     }
 
-    public Expression ReadCompleteExpression() =>
-        ReadExpression() is var whole && Peek() == '\0' ? whole : throw CreateExpectedError("the end");
+    public Expression ReadCompleteExpression()
+    {
+        var expression = ReadExpression();
+        return Peek() == '\0' ? expression : throw CreateExpectedError("the end");
+    }
 
-    public Expression ReadTemplateFile() => ReadTemplate(isQuoted: false, "").Text;
+    public Expression ReadTemplateFile() => ReadTemplate(isQuoted: false, EndOfTemplate).Text;
 
     protected override bool IsIdentifierChar(char c) => base.IsIdentifierChar(c) || c == '-';
 
@@ -45,7 +51,7 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
 
         if (TryConsume("\""))
         {
-            return ReadTemplate(isQuoted: true, "").Text;
+            return ReadTemplate(isQuoted: true, EndOfTemplate).Text;
         }
 
         if (TryConsume("<<"))
@@ -164,9 +170,14 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
 
     private ObjectPropertySyntax ReadProperty()
     {
-        var (at, isBare, key) = (GetCurrentPosition(), CurrentChar != '(', ReadExpression());
+        var at = GetCurrentPosition();
+
+        // A bare identifier is the key itself. In parentheses, it is a variable whose value is the key.
+        var isBare = CurrentChar != '(';
+        var keyExpression = ReadExpression();
         Expect(IsNextToken(":") ? ":" : "=");
-        return new(isBare && key is VariableExpression word ? new LiteralExpression(word.Name) : key, ReadExpression(), at);
+        var key = isBare && keyExpression is VariableExpression word ? new LiteralExpression(word.Name) : keyExpression;
+        return new(key, ReadExpression(), at);
     }
 
     private LoopClause ReadLoop()
@@ -209,10 +220,12 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
             .DefaultIfEmpty()
             .Min();
 
-    /// <summary>Reads a template up to one of the specified directives. An empty string means the end of the template.</summary>
+    /// <summary>Reads a template up to one of the specified directives, or up to <see cref="EndOfTemplate"/>.</summary>
     private (Expression Text, string End) ReadTemplate(bool isQuoted, params string[] terminators)
     {
-        var (at, parts, end) = (GetCurrentPosition(), new List<Expression>(), (string?)null);
+        var at = GetCurrentPosition();
+        var parts = new List<Expression>();
+        string? end = null;
         while (end is null)
         {
             parts.Add(new LiteralExpression(new(ReadLiteral(isQuoted), at)));
@@ -222,7 +235,7 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
             }
             else if (!TryConsumeAdjacent("%{~") && !TryConsumeAdjacent("%{"))
             {
-                end = !isQuoted || TryConsumeAdjacent("\"") ? "" : throw CreateExpectedError("the end of the string");
+                end = !isQuoted || TryConsumeAdjacent("\"") ? EndOfTemplate : throw CreateExpectedError("the end of the string");
             }
             else if (IsNextToken("if") || IsNextToken("for"))
             {
@@ -244,7 +257,8 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
             [var literal] => literal,
 
             // A template that consists of a single interpolation keeps the type of its value.
-            [LiteralExpression { Value.Data: "" }, var only, LiteralExpression { Value.Data: "" }] when end == "" => only,
+            [LiteralExpression { Value.Data: "" }, var only, LiteralExpression { Value.Data: "" }] when end == EndOfTemplate =>
+                only,
             _ => new CallExpression(CallExpression.InterpolationOperator, [.. parts]),
         };
         return (template, end);
@@ -261,12 +275,10 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
             );
         }
 
-        var (condition, (then, end)) = (ReadClosingBrace(ReadExpression()), ReadTemplate(isQuoted, "else", "endif"));
-        return new ConditionalExpression(
-            condition,
-            then,
-            end == "else" ? ReadTemplate(isQuoted, "endif").Text : new LiteralExpression("")
-        );
+        var condition = ReadClosingBrace(ReadExpression());
+        var (then, terminator) = ReadTemplate(isQuoted, "else", "endif");
+        var otherwise = terminator == "else" ? ReadTemplate(isQuoted, "endif").Text : new LiteralExpression("");
+        return new ConditionalExpression(condition, then, otherwise);
     }
 
     /// <summary>Reads the closing brace and returns the argument. <c>~}</c> also skips blanks to the end of the line.</summary>

@@ -117,15 +117,7 @@ internal sealed partial class TerraformFunctions(EvaluationContext evaluation)
             "range" when args.Length == 1 => CreateRange(0, args[0].AsNumber, null),
             "range" => CreateRange(args[0].AsNumber, args[1].AsNumber, args.ElementAtOrDefault(2)?.AsNumber),
             "reverse" => Value.CreateList(Enumerable.Reverse(args[0].AsList)),
-            "setintersection" => args.Aggregate(
-                (one, other) =>
-                    CreateSet(
-                        one.AsList.IntersectBy(
-                            other.AsList.Select(ValueOperations.GetEqualityKey),
-                            ValueOperations.GetEqualityKey
-                        )
-                    )
-            ),
+            "setintersection" => args.Aggregate(IntersectSets),
             "setproduct" => GetCartesianProduct(args),
             "setsubtract" => CreateSet(
                 args[0].AsList.ExceptBy(args[1].AsList.Select(ValueOperations.GetEqualityKey), ValueOperations.GetEqualityKey)
@@ -146,6 +138,13 @@ internal sealed partial class TerraformFunctions(EvaluationContext evaluation)
             "zipmap" => Value.CreateMap(args[0].AsList.Select((key, i) => (key.AsString, args[1].AsList[i]))),
             _ => null,
         };
+
+    private static Value IntersectSets(Value first, Value second)
+    {
+        var items = first.AsList;
+        var keysInSecond = second.AsList.Select(ValueOperations.GetEqualityKey);
+        return CreateSet(items.IntersectBy(keysInSecond, ValueOperations.GetEqualityKey));
+    }
 
     /// <summary>Returns a list item. An index outside the list wraps around.</summary>
     private static Value GetWrappedElement(List<Value> items, int index) =>
@@ -197,13 +196,7 @@ internal sealed partial class TerraformFunctions(EvaluationContext evaluation)
             "lower" => args[0].AsString.ToLowerInvariant(),
             "regex" => FindRegexMatches(args).First(),
             "regexall" => Value.CreateList(FindRegexMatches(args)),
-            "replace" when args[1].AsString is ['/', .. var pattern, '/'] => Templates
-                .GoRegex.ParseAndCharge(pattern, args[0].AsString, evaluation.Budget)
-                .Replace(args[0].AsString, match =>
-                    ChargeBudget(
-                        Templates.GoRegex.ExpandReplacement(match, args[2].AsString, args[0].AsString, evaluation.Budget)
-                    ).AsString
-                ),
+            "replace" when args[1].AsString is ['/', .. var pattern, '/'] => ReplaceRegexMatches(args[0].AsString, pattern, args),
             "replace" => evaluation.Replace(args[0].AsString, args[1].AsString, args[2].AsString),
             "split" => Value.CreateList(
                 Split(args[1], args[0].AsString)
@@ -222,6 +215,17 @@ internal sealed partial class TerraformFunctions(EvaluationContext evaluation)
             "upper" => args[0].AsString.ToUpperInvariant(),
             _ => (Value?)null,
         };
+
+    /// <summary>Replaces each match of a pattern with the expansion of the third argument of <c>replace</c>.</summary>
+    private string ReplaceRegexMatches(string text, string pattern, Value[] args)
+    {
+        var regex = Templates.GoRegex.ParseAndCharge(pattern, text, evaluation.Budget);
+        return regex.Replace(text, match =>
+        {
+            var replacement = Templates.GoRegex.ExpandReplacement(match, args[2].AsString, text, evaluation.Budget);
+            return ChargeBudget(replacement).AsString;
+        });
+    }
 
     /// <summary>Returns a substring. A negative offset counts from the end, and a negative length takes the rest.</summary>
     private static string GetSubstring(Value text, int offset, int length)
@@ -380,7 +384,8 @@ internal sealed partial class TerraformFunctions(EvaluationContext evaluation)
             'f' or 'e' or 'g' => (Value)value.AsNumber,
             _ => ValueOperations.FromNumber(value.AsNumber),
         };
-        return Templates.GoFormatter.Format($"%{flags}{(verb == 't' ? 's' : verb)}", [operand], evaluation.Budget);
+        var formatVerb = verb == 't' ? 's' : verb;
+        return Templates.GoFormatter.Format($"%{flags}{formatVerb}", [operand], evaluation.Budget);
     }
 
     [GeneratedRegex(@"%(?<flags>[-+# 0-9.]*)(\[(?<index>\d+)\])?[a-zA-Z%]")]

@@ -88,6 +88,7 @@ internal sealed class TerraformKubernetesConverter(
             return ResolveCloudReferences(DecodeDocument(body["manifest"].DefaultIfNull(body["yaml_body"]), resource));
         }
 
+        // For example, "kubernetes_stateful_set_v1" gives "statefulset".
         var name = string.Concat(resource.Type.Split('_').Skip(1).Where(word => word is not ['v', >= '0' and <= '9', ..]));
         if (ApiVersionsByKind.Keys.FirstOrDefault(k => k.Equals(name, StringComparison.OrdinalIgnoreCase)) is not { } kind)
         {
@@ -129,6 +130,7 @@ internal sealed class TerraformKubernetesConverter(
             return (name + "s", Value.CreateList(blocks));
         }
 
+        // "podA" matches podAffinity and podAntiAffinity.
         var isRequiredPodAffinity =
             parentName.StartsWith("podA", StringComparison.Ordinal) && name.StartsWith("required", StringComparison.Ordinal);
         return (name, ListBlockNames.Contains(name) || isRequiredPodAffinity ? Value.CreateList(blocks) : blocks[0]);

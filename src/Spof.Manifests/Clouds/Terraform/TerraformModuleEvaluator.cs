@@ -7,7 +7,10 @@ namespace Spof.Manifests.Clouds.Terraform;
 
 /// <summary>Describes a call of a Terraform module.</summary>
 /// <param name="ModuleBody">The blocks of all files of the module.</param>
-/// <param name="Folder">The folder of the module, or null for a remote module that is only modeled.</param>
+/// <param name="Folder">
+/// The folder of the module, or null for a remote module. Its source is not downloaded; a simplified model from a catalog describes
+/// its main resources instead.
+/// </param>
 /// <param name="Inputs">The arguments of the call.</param>
 internal sealed record TerraformModuleCall(HclBlock ModuleBody, string? Folder, LazyObject Inputs)
 {
@@ -18,12 +21,15 @@ internal sealed record TerraformModuleCall(HclBlock ModuleBody, string? Folder, 
     /// <summary>Gets the prefix of the module's resource addresses, such as <c>module.db.</c>.</summary>
     public string AddressPrefix { get; init; } = "";
 
+    /// <summary>Gets the reason why it is unknown whether this module instance is deployed, or null if it certainly is.</summary>
     public UnknownValueInfo? ExistenceUncertainty { get; init; }
 }
 
 /// <summary>Evaluates one instance of a Terraform module lazily, so that modules can use each other's outputs.</summary>
 internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
 {
+    private const int BudgetStepsPerTopLevelBlock = 10;
+    private const int BudgetStepsPerBlockMember = 5;
     private static readonly string[] GenericResourceNames = ["this", "main", "default", "example", "primary"];
     private static readonly string[] IdentifyingArgumentNames =
     [
@@ -60,7 +66,7 @@ internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
         : base(deployment.Evaluation)
     {
         (_deployment, _sources, _call, _functions) = (deployment, sources, call, new(Context));
-        Context.Budget.Spend(10 * (call.ModuleBody.Blocks.Count + 1));
+        Context.Budget.Spend(BudgetStepsPerTopLevelBlock * (call.ModuleBody.Blocks.Count + 1));
         call.ModuleBody.Blocks.ForEach(RegisterBlock);
         if (call.Folder is null)
         {
@@ -185,7 +191,10 @@ internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
             ? workspace
             : Context.CreateMissingInput("the value", "terraform.workspace", null);
 
-    /// <summary>Returns an undeclared output of a modeled module as an attribute of the module's first resource.</summary>
+    /// <summary>
+    /// Returns an output that the catalog model of a remote module does not declare. It is assumed to be an attribute of the module's
+    /// first resource.
+    /// </summary>
     private Value GetModeledOutput(string name)
     {
         if (_call.ModuleBody.GetBlocks("resource").FirstOrDefault() is not { } mainResource)
@@ -334,7 +343,7 @@ internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
 
     /// <summary>
     /// Creates the instances of a resource, data source or module: a list for <c>count</c>, a map for <c>for_each</c>, or else a
-    /// single one. If the number is unknown, one instance represents all uncertain ones.
+    /// single one. If the number of instances is unknown, one instance stands for all those that may or may not exist.
     /// </summary>
     private Value ExpandInstances(HclBlock block)
     {
@@ -352,7 +361,8 @@ internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
             else
             {
                 var enabled = EvaluateAttribute(block.GetBlocks("lifecycle").FirstOrDefault(), "enabled") ?? true;
-                instances = enabled.AsBoolean == false ? Value.Null : CreateInstance(block, "", null, enabled.Unknown);
+                instances =
+                    enabled.AsBoolean == false ? Value.Null : CreateInstance(block, index: "", scope: null, enabled.Unknown);
             }
         });
         return instances ?? Symbols.GetOrCreateUnknown(GetResourceKey(block.Name), "it cannot be evaluated");
@@ -395,12 +405,8 @@ internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
         var address = $"{GetNamespaceName(block)}.{block.Name}{index}";
         if (block.Type == "module")
         {
-            return CreateModuleInstance(
-                block,
-                CreateBlockObject(block, scope, null),
-                address,
-                existence ?? _call.ExistenceUncertainty
-            );
+            var inputs = CreateBlockObject(block, scope, getUnsetAttribute: null);
+            return CreateModuleInstance(block, inputs, address, existence ?? _call.ExistenceUncertainty);
         }
 
         var type = block.Labels[0];
@@ -454,11 +460,10 @@ internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
         var body = CreateBlockObject(block, scope, name =>
             Symbols.GetOrCreateUnknown(GetResourceKey($"{address}.{name}"), reason)
         );
-        if (
-            Catalog.ResourceCatalog.EntriesByType.ContainsKey(type)
-            && IdentifyingArgumentNames.Select(name => body[name]?.Text).FirstOrDefault(name => name is not null)
-                is { } resourceName
-        )
+        var resourceName = Catalog.ResourceCatalog.EntriesByType.ContainsKey(type)
+            ? IdentifyingArgumentNames.Select(name => body[name]?.Text).FirstOrDefault(name => name is not null)
+            : null;
+        if (resourceName is not null)
         {
             body.FallbackResolver = name =>
                 Symbols.GetResourceAttribute(Catalog.CloudResourceIndex.CreateNameKey(type, resourceName), name, reason);
@@ -517,7 +522,7 @@ internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
                 $"the module '{PublicModuleCatalog.FormatSource(source)}' is not in the scanned files",
                 deploys: true
             );
-            body = new("", [], null);
+            body = CreateEmptyModuleBody();
             folder = null;
         }
 
@@ -539,8 +544,10 @@ internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
     private HclBlock? FindRemoteModule(string source, LazyObject inputs)
     {
         var model = _sources.FindModel(source);
-        return inputs["create"]?.Data is false ? new("", [], null) : model;
+        return inputs["create"]?.Data is false ? CreateEmptyModuleBody() : model;
     }
+
+    private static HclBlock CreateEmptyModuleBody() => new(Type: "", Labels: [], At: null);
 
     private HclBlock? OpenLocalModule(string folder)
     {
@@ -568,7 +575,7 @@ internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
     /// <summary>Creates a lazy object with the attributes of a block and one list for each type of nested block.</summary>
     private LazyObject CreateBlockObject(HclBlock block, BindingScope? scope, Func<string, Value>? getUnsetAttribute)
     {
-        Context.Budget.Spend(5 * (block.Attributes.Count + block.Blocks.Count + 1));
+        Context.Budget.Spend(BudgetStepsPerBlockMember * (block.Attributes.Count + block.Blocks.Count + 1));
         var body = new LazyObject(Context) { FallbackResolver = getUnsetAttribute };
 
         // In a module model, a block with an "inputs" attribute receives all arguments of the module call.
@@ -580,14 +587,14 @@ internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
             }
         }
 
-        foreach (
-            var (name, attribute) in block.Attributes.Where(a => block.Labels.Count == 0 || !MetaArgumentNames.Contains(a.Key))
-        )
+        var arguments = block.Attributes.Where(a => block.Labels.Count == 0 || !MetaArgumentNames.Contains(a.Key));
+        foreach (var (name, attribute) in arguments)
         {
             body.DeclareMember(name, attribute.At ?? _call.CallBlock?.At, () => EvaluateProperty(attribute, scope));
         }
 
-        foreach (var blocksOfType in block.Blocks.Where(b => !MetaArgumentNames.Contains(b.Type)).GroupBy(b => b.EffectiveType))
+        var nestedBlocksByType = block.Blocks.Where(b => !MetaArgumentNames.Contains(b.Type)).GroupBy(b => b.EffectiveType);
+        foreach (var blocksOfType in nestedBlocksByType)
         {
             var at = blocksOfType.First().At;
             var expanded = blocksOfType.Select(nested => ExpandNestedBlock(nested, scope, getUnsetAttribute));

@@ -29,7 +29,8 @@ internal sealed record TerraformModuleModel(string[] SourcePatterns, HclBlock Bo
         );
         body.Blocks.AddRange(fields.GetObjects("resources", ReadResource));
         body.Blocks.AddRange(fields.GetMembers("outputs").Select(output => CreateBlock("output", "value", output, fields)));
-        if (body.GetBlocks("resource").CountBy(resource => string.Join('.', resource.Labels)).Any(address => address.Value > 1))
+        var countsByAddress = body.GetBlocks("resource").CountBy(resource => string.Join('.', resource.Labels));
+        if (countsByAddress.Any(address => address.Value > 1))
         {
             fields.ReportError("resources of the same type need different names", fields.Get("resources"));
         }

@@ -6,8 +6,9 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Clouds.Terraform;
 
 /// <summary>
-/// Reads the output of <c>terraform show -json</c>, which lists the exact resources and their values. For a value that is known
-/// only after apply, a plan keeps only the names that it refers to. The source, if available, supplies the rest and the lines.
+/// Reads the output of <c>terraform show -json</c>, which lists the exact resources and their values. For a value that Terraform
+/// computes during apply, a plan records only the names that its expression refers to. If the Terraform source is available, it
+/// supplies those values and the line numbers.
 /// </summary>
 internal sealed partial class TerraformPlan(CloudDeployment deployment, string path)
 {
@@ -312,8 +313,8 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
     }
 
     /// <summary>
-    /// Returns the resources that an expression refers to, following variables and outputs. A plan repeats each reference without
-    /// its last segment, and does not contain locals.
+    /// Returns the resources that an expression refers to, following variables and outputs. A plan also lists the prefixes of each
+    /// reference, such as <c>aws_subnet.a</c> for <c>aws_subnet.a.id</c>. It does not contain locals, so they cannot be followed.
     /// </summary>
     private List<Value> ResolveReferences(Value expression, Match[] modulePath, Value instanceIndex)
     {

@@ -37,7 +37,10 @@ internal sealed class TerraformSources
     public static bool IsSourceFile(string path) =>
         Array.Exists(SourceFileExtensions, ending => path.EndsWith(ending, StringComparison.Ordinal));
 
-    /// <summary>Returns the workspace, assumed to be named after the variant. Null for the default set or a plan.</summary>
+    /// <summary>
+    /// Returns the Terraform workspace of a deployment, which is assumed to be named after its variant, such as "prod". Returns
+    /// null if the deployment has no variant or is read from a plan file.
+    /// </summary>
     public string? GetWorkspaceName(CloudDeployment deployment) =>
         deployment.Parameters is { Variant: { } variant } set && !set.Paths.Any(_planPaths.Contains)
             ? FindWorkspaceName(deployment.Root.Name, variant) ?? variant
@@ -255,7 +258,10 @@ internal sealed class TerraformSources
     private bool HasProviderOrBackend(string folder) =>
         _modulesByFolder[folder].Body.GetBlocks("provider").Concat(GetBackendBlocks(_modulesByFolder[folder].Body)).Any();
 
-    /// <summary>Returns a module's word for an environment, or null if it does not use <c>terraform.workspace</c>.</summary>
+    /// <summary>
+    /// Returns how a module spells an environment, such as "prod" for production. Returns null if the module does not use
+    /// <c>terraform.workspace</c> or does not mention the environment.
+    /// </summary>
     private string? FindWorkspaceName(string folder, string environment) => _workspaces.GetOrAdd((folder, environment), _ =>
         {
             var paths = GetSourcePaths(folder);
@@ -286,18 +292,19 @@ internal sealed class TerraformSources
     {
         var mainFile = files.FirstOrDefault(f => f.Name == "main.tf") ?? files.First();
         var module = new ParsedModule(mainFile.Path, new("", [], null), []);
-        foreach (var file in files.Where(f => !IsReplacedByOpenTofuFile(f)).OrderBy(IsOverrideFile))
+        var filesInMergeOrder = files.Where(f => !IsReplacedByOpenTofuFile(f)).OrderBy(IsOverrideFile);
+        foreach (var file in filesInMergeOrder)
         {
             _reading.Cancellation.ThrowIfCancellationRequested();
             List<HclBlock> blocks = [];
             _reading.RunIsolated(file.Start, "parsing a Terraform file", () => blocks = Parse(file, module.Errors).Blocks);
             foreach (var block in blocks)
             {
-                if (
-                    IsOverrideFile(file)
-                    && block.Labels.Count > 0
-                    && module.Body.GetBlocks(block.Type).FirstOrDefault(b => b.Labels.SequenceEqual(block.Labels)) is { } original
-                )
+                var original =
+                    IsOverrideFile(file) && block.Labels.Count > 0
+                        ? module.Body.GetBlocks(block.Type).FirstOrDefault(b => b.Labels.SequenceEqual(block.Labels))
+                        : null;
+                if (original is not null)
                 {
                     original.ApplyOverride(block);
                 }

@@ -52,31 +52,32 @@ internal static partial class ArgoCdReader
         var folder = DeploymentSource.ResolveRepositoryPath(source["path"].Text, rendering.Files)
             ?? DeploymentSource.FindPublishedChartFolder(source["chart"], rendering.Files);
         source = ApplySourceOverrides(source, folder, application.Name, rendering);
+        var gapKind = folder is null ? GapKind.Unread : GapKind.Error;
         Gap[] unsupportedFieldGaps =
         [
             .. from field in new[] { "plugin", "helm.fileParameters" }
             where source.Find(field) is { At: not null, IsNull: false }
-            select new Gap(
-                source.Find(field).At!,
-                $"Argo CD: '{field}' of a source is not read.",
-                folder is null ? GapKind.Unread : GapKind.Error
-            )
+            select new Gap(source.Find(field).At!, $"Argo CD: '{field}' of a source is not read.", gapKind)
             {
                 Deploys = "Argo CD",
             },
         ];
-        var deployment = CreateChartOrOverlayDeployment(application, source, folder, rendering)
-            ?? (unsupportedFieldGaps.Length == 0 ? null : new("Argo CD", folder ?? "", _ => []));
-        return deployment is null
-            ? null
-            : deployment with
+        var deployment = CreateChartOrOverlayDeployment(application, source, folder, rendering);
+        if (deployment is null && unsupportedFieldGaps.Length == 0)
+        {
+            return null;
+        }
+
+        // A deployment that renders no objects is still needed to report the gaps.
+        deployment ??= new("Argo CD", folder ?? "", Render: _ => []);
+        return deployment with
+        {
+            Render = renderContext =>
             {
-                Render = renderContext =>
-                {
-                    renderContext.Gaps.AddRange(unsupportedFieldGaps);
-                    return deployment.Render(renderContext);
-                },
-            };
+                renderContext.Gaps.AddRange(unsupportedFieldGaps);
+                return deployment.Render(renderContext);
+            },
+        };
     }
 
     private static DeploymentSource? CreateChartOrOverlayDeployment(
@@ -122,21 +123,19 @@ internal static partial class ArgoCdReader
     }
 
     /// <summary>Applies the <c>.argocd-source*.yaml</c> files in the source folder, which override the application.</summary>
-    private static Value ApplySourceOverrides(Value source, string? folder, string application, RenderContext rendering) =>
-        folder is null
-            ? source
-            : HelmValues.Merge(
-                source,
-                rendering.ReadValuesFiles(
-                    folder,
-                    new[] { ".argocd-source.yaml", $".argocd-source-{application}.yaml" }
-                        .Where(name => rendering.Files.Contains(RepositoryPath.Join(folder, name)))
-                        .Select(name => (Value)name)
-                )
-            ) with
-            {
-                At = source.At,
-            };
+    private static Value ApplySourceOverrides(Value source, string? folder, string application, RenderContext rendering)
+    {
+        if (folder is null)
+        {
+            return source;
+        }
+
+        var overrideFiles = new[] { ".argocd-source.yaml", $".argocd-source-{application}.yaml" }
+            .Where(name => rendering.Files.Contains(RepositoryPath.Join(folder, name)))
+            .Select(name => (Value)name);
+        var overrides = rendering.ReadValuesFiles(folder, overrideFiles);
+        return HelmValues.Merge(source, overrides) with { At = source.At };
+    }
 
     /// <summary>Returns the folder-relative paths of the plain manifests in a folder.</summary>
     /// <returns>
@@ -211,31 +210,39 @@ internal static partial class ArgoCdReader
         }
     }
 
-    private static IEnumerable<Value> GenerateApplications(Value applicationSet, RenderContext rendering) =>
-        from generator in applicationSet["generators"].Items
-        let template = HelmValues.Merge([
-            applicationSet["template"],
-            .. generator.Entries.Values.Select(own => RemoveEmptyFields(own["template"])),
-        ]) with
+    /// <summary>Creates the applications of an ApplicationSet by rendering its template once for each parameter set.</summary>
+    private static IEnumerable<Value> GenerateApplications(Value applicationSet, RenderContext rendering)
+    {
+        foreach (var generator in applicationSet["generators"].Items)
         {
-            At = applicationSet["template"].At ?? applicationSet.At,
+            var template = MergeTemplates(applicationSet, generator);
+            var parameterSets = IsSameOnAllClusters(generator, template, applicationSet)
+                ? [CreatePlaceholderCluster()]
+                : GenerateParameterSets(generator, CanReferToScannedFiles(template, rendering.Files), rendering);
+            foreach (var parameters in parameterSets)
+            {
+                yield return RenderApplication(template, parameters, applicationSet, rendering);
+            }
         }
-        from parameters in IsSameOnAllClusters(generator, template, applicationSet)
-            ? [CreatePlaceholderCluster()]
-            : GenerateParameterSets(generator, CanReferToScannedFiles(template, rendering.Files), rendering)
-        let application = rendering
+    }
+
+    /// <summary>Merges the template of an ApplicationSet with the overrides in the template of one of its generators.</summary>
+    private static Value MergeTemplates(Value applicationSet, Value generator)
+    {
+        var overrides = generator.Entries.Values.Select(settings => RemoveEmptyFields(settings["template"]));
+        var template = HelmValues.Merge([applicationSet["template"], .. overrides]);
+        return template with { At = applicationSet["template"].At ?? applicationSet.At };
+    }
+
+    private static Value RenderApplication(Value template, Value parameters, Value applicationSet, RenderContext rendering)
+    {
+        var application = rendering
             .Budget.SpendOnTraversal(template)
-            .Copy(scalar => RenderScalar(scalar, parameters, applicationSet, rendering))
-        select HelmValues.Merge([
-            application,
-            .. YamlValueConverter.Parse(
-                new TemplateEngine(rendering.Budget).RenderText(applicationSet["templatePatch"], parameters),
-                rendering.Budget
-            ),
-        ]) with
-        {
-            At = application.At,
-        };
+            .Copy(scalar => RenderScalar(scalar, parameters, applicationSet, rendering));
+        var patchText = new TemplateEngine(rendering.Budget).RenderText(applicationSet["templatePatch"], parameters);
+        var patches = YamlValueConverter.Parse(patchText, rendering.Budget);
+        return HelmValues.Merge([application, .. patches]) with { At = application.At };
+    }
 
     private static Value RenderScalar(Value scalar, Value parameters, Value applicationSet, RenderContext rendering)
     {
@@ -257,19 +264,18 @@ internal static partial class ArgoCdReader
     }
 
     /// <summary>Removes empty fields. The schema requires them in a generator's template, but they override nothing.</summary>
-    private static Value RemoveEmptyFields(Value template) =>
-        template.Map is null
-            ? template
-            : template with
-            {
-                Data = Value
-                    .CreateMap(
-                        template
-                            .Entries.Where(e => e.Value.Data is not (null or ""))
-                            .Select(e => (e.Key, RemoveEmptyFields(e.Value)))
-                    )
-                    .Data,
-            };
+    private static Value RemoveEmptyFields(Value template)
+    {
+        if (template.Map is null)
+        {
+            return template;
+        }
+
+        var nonEmptyFields = template
+            .Entries.Where(entry => entry.Value.Data is not (null or ""))
+            .Select(entry => (entry.Key, RemoveEmptyFields(entry.Value)));
+        return template with { Data = Value.CreateMap(nonEmptyFields).Data };
+    }
 
     /// <summary>
     /// Returns whether a cluster generator produces the same source for all clusters. The clusters are known only to Argo CD, but
@@ -283,18 +289,27 @@ internal static partial class ArgoCdReader
             .Contains("{{", StringComparison.Ordinal);
 
     /// <summary>Returns whether the constant prefix of a source path can refer to the scanned files.</summary>
-    private static bool CanReferToScannedFiles(Value template, ScannedFiles files) =>
-        template["spec"]
-            ["sources"]
-            .Items.DefaultIfEmpty(template["spec"]["source"])
-            .Any(source =>
-                source["path"].Text?.Split("{{") is [var start, .. var rest]
-                && (
-                    start.Length == 0
-                    || DeploymentSource.ResolveRepositoryPath(rest.Length == 0 ? start : RepositoryPath.GetFolder(start), files)
-                        is not null
-                )
-            );
+    private static bool CanReferToScannedFiles(Value template, ScannedFiles files)
+    {
+        var sources = template["spec"]["sources"].Items.DefaultIfEmpty(template["spec"]["source"]);
+        return sources.Any(source => CanMatch(source["path"].Text));
+
+        bool CanMatch(string? pathTemplate)
+        {
+            if (pathTemplate?.Split("{{") is not [var constantPrefix, .. var templatedParts])
+            {
+                return false;
+            }
+
+            if (constantPrefix.Length == 0)
+            {
+                return true;
+            }
+
+            var constantPath = templatedParts.Length == 0 ? constantPrefix : RepositoryPath.GetFolder(constantPrefix);
+            return DeploymentSource.ResolveRepositoryPath(constantPath, files) is not null;
+        }
+    }
 
     private static Value CreatePlaceholderCluster() =>
         Value.CreateMap(
@@ -347,10 +362,18 @@ internal static partial class ArgoCdReader
 
     private static IEnumerable<string> FilterByGlobs(Value patterns, IEnumerable<string> paths)
     {
-        var globs = patterns.Items.ToLookup(p => p["exclude"].Data is true, p => GoRegex.ParseGlob(p["path"].Text ?? ""));
-        return globs.Count == 0
-            ? []
-            : paths.Where(path => globs[false].Any(g => g.IsMatch(path)) && !globs[true].Any(g => g.IsMatch(path)));
+        var globsByIsExcluded = patterns.Items.ToLookup(
+            p => p["exclude"].Data is true,
+            p => GoRegex.ParseGlob(p["path"].Text ?? "")
+        );
+        if (globsByIsExcluded.Count == 0)
+        {
+            return [];
+        }
+
+        var includes = globsByIsExcluded[false];
+        var excludes = globsByIsExcluded[true];
+        return paths.Where(path => includes.Any(glob => glob.IsMatch(path)) && !excludes.Any(glob => glob.IsMatch(path)));
     }
 
     private static Value CreatePathParameters(string folder) =>

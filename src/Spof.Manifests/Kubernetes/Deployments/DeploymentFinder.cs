@@ -27,6 +27,7 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
     /// <summary>Gets the paths of the files that a deployment read. They are not analyzed as standalone manifests.</summary>
     public HashSet<string> UsedPaths { get; } = [];
 
+    /// <summary>Renders every chart and overlay, and returns those that are deployed on their own.</summary>
     /// <param name="plainManifests">The files that contain plain Kubernetes objects.</param>
     public List<RenderedDeployment> FindAndRenderAll(IReadOnlyList<ManifestFile> plainManifests)
     {
@@ -35,63 +36,39 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
         );
         foreach (var release in reading.ConfiguredDeployments.Releases)
         {
-            RenderConfigured(
-                CreateReleaseDeployment(release),
-                release.At,
-                HelmChart.IsChartFolder(RepositoryPath.Resolve("", release.Chart), _files)
-                    ? null
-                    : $"'{release.Chart}' contains no {HelmChart.FileName}"
-            );
+            var isChart = HelmChart.IsChartFolder(RepositoryPath.Resolve("", release.Chart), _files);
+            var error = isChart ? null : $"'{release.Chart}' contains no {HelmChart.FileName}";
+            RenderConfigured(CreateReleaseDeployment(release), release.At, error);
         }
 
         foreach (var (folder, at) in reading.ConfiguredDeployments.Overlays)
         {
             var path = RepositoryPath.Resolve("", folder);
-            RenderConfigured(
-                DeploymentSource.FromOverlay(path ?? folder, at),
-                at,
-                KustomizeBuilder.FindKustomizationFile(path, _files) is null ? $"'{folder}' contains no kustomization" : null
-            );
+            var hasKustomization = KustomizeBuilder.FindKustomizationFile(path, _files) is not null;
+            var error = hasKustomization ? null : $"'{folder}' contains no kustomization";
+            RenderConfigured(DeploymentSource.FromOverlay(path ?? folder, at), at, error);
         }
 
         foreach (var path in FindRootKustomizations())
         {
-            Render(
-                DeploymentSource.FromOverlay(RepositoryPath.GetFolder(path), new(path, 1)),
-                new(path, 1),
-                DeploymentOrigin.Convention,
-                null
-            );
+            var position = new SourcePosition(path, 1);
+            var overlay = DeploymentSource.FromOverlay(RepositoryPath.GetFolder(path), position);
+            Render(overlay, position, DeploymentOrigin.Convention, parent: null);
         }
 
         reading.TerraformDeployments.ForEach(installed =>
-            Render(installed.Deployment, installed.At, DeploymentOrigin.Controller, null)
+            Render(installed.Deployment, installed.At, DeploymentOrigin.Controller, parent: null)
         );
         RenderToolObjectsInFiles([.. plainManifests.Where(f => !UsedPaths.Contains(f.Path))]);
-        var nested = new HashSet<string>();
-        foreach (
-            var path in _files
-                .Paths.Where(HelmfileReader.IsHelmfile)
-                .OrderBy(p => p.Count('/'))
-                .ThenBy(p => p.Length)
-                .Where(p => !nested.Contains(p))
-        )
-        {
-            nested.UnionWith(
-                RenderToolDeployments("Helmfile", new(path, 1), null, rendering =>
-                    new HelmfileReader(rendering.Open("", path), rendering).FindDeployments()
-                )
-            );
-        }
+        RenderHelmfiles();
 
-        foreach (
-            var (deployment, at) in HelmCommandReader
-                .FindDeployments(_files)
-                .Concat(KustomizeCommandReader.FindDeployments(_files))
-                .Take(MaxDeployments)
-        )
+        var scriptDeployments = HelmCommandReader
+            .FindDeployments(_files)
+            .Concat(KustomizeCommandReader.FindDeployments(_files))
+            .Take(MaxDeployments);
+        foreach (var (deployment, at) in scriptDeployments)
         {
-            Render(deployment, at, DeploymentOrigin.Tool, null);
+            Render(deployment, at, DeploymentOrigin.Tool, parent: null);
         }
 
         RenderCharts(HelmChart.FindRootChartFolders(_files));
@@ -100,37 +77,59 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
         return standalone;
     }
 
-    /// <summary>
-    /// Renders a user-configured deployment. An invalid path is an error, or another variant would be analyzed.
-    /// </summary>
-    private void RenderConfigured(DeploymentSource deployment, SourcePosition at, string? error) =>
-        Render(
-            deployment with
+    /// <summary>Renders the Helmfiles, outermost first, and skips those that an earlier Helmfile already included.</summary>
+    private void RenderHelmfiles()
+    {
+        var includedPaths = new HashSet<string>();
+        var helmfiles = _files
+            .Paths.Where(HelmfileReader.IsHelmfile)
+            .OrderBy(path => path.Count('/'))
+            .ThenBy(path => path.Length);
+        foreach (var path in helmfiles)
+        {
+            if (includedPaths.Contains(path))
             {
-                Variant = reading.Environment,
-                Render = error is null ? deployment.Render : _ => throw new EvaluationException(error),
-            },
-            at,
-            DeploymentOrigin.User,
-            null
-        );
+                continue;
+            }
 
-    /// <summary>Treats a name such as <c>dev-portal</c> as a service, not an environment, unless another portal exists.</summary>
+            var openedPaths = RenderToolDeployments("Helmfile", new(path, 1), parent: null, rendering =>
+                new HelmfileReader(rendering.Open("", path), rendering).FindDeployments()
+            );
+            includedPaths.UnionWith(openedPaths);
+        }
+    }
+
+    /// <summary>
+    /// Renders a deployment that the user configured. An invalid path is reported as an error, because otherwise a different
+    /// variant would be analyzed without the user noticing.
+    /// </summary>
+    private void RenderConfigured(DeploymentSource deployment, SourcePosition at, string? error)
+    {
+        var configured = deployment with
+        {
+            Variant = reading.Environment,
+            Render = error is null ? deployment.Render : _ => throw new EvaluationException(error),
+        };
+        Render(configured, at, DeploymentOrigin.User, parent: null);
+    }
+
+    /// <summary>
+    /// Corrects environments that were inferred from a service name. For example, <c>dev-portal</c> is the "dev" environment of a
+    /// portal only if another deployment also runs a portal. Otherwise it is a service that happens to have "dev" in its name.
+    /// </summary>
     private void DistinguishServicesFromEnvironments(List<RenderedDeployment> all)
     {
         var deploymentsByWorkload = all.SelectMany(d => d.Workloads.Names, (d, name) => (d, name))
             .ToLookup(r => EnvironmentNames.RemoveEnvironmentWords(r.name ?? ""), r => r.d);
         var withCounterpart = deploymentsByWorkload.Where(r => r.Distinct().Count() > 1).SelectMany(r => r);
-        foreach (
-            var deployment in all.Except(withCounterpart)
-                .Where(d => d is { Variant: not null, Workloads.Count: > 0 } && !d.EnvironmentHints.Contains(d.Variant))
-        )
+        var withInferredVariantOnly = all.Except(withCounterpart)
+            .Where(d => d is { Variant: not null, Workloads.Count: > 0 } && !d.EnvironmentHints.Contains(d.Variant));
+        foreach (var deployment in withInferredVariantOnly)
         {
-            deployment.Variant = InferEnvironment(
-                deployment.EnvironmentHints.Select(hint =>
-                    ("/" + hint).Replace($"/{deployment.Variant}-", "/", StringComparison.Ordinal)
-                )
-            ) ?? deployment.Parent?.Variant;
+            var hintsWithoutVariant = deployment.EnvironmentHints.Select(hint =>
+                ("/" + hint).Replace($"/{deployment.Variant}-", "/", StringComparison.Ordinal)
+            );
+            deployment.Variant = InferEnvironment(hintsWithoutVariant) ?? deployment.Parent?.Variant;
         }
     }
 
@@ -139,7 +138,10 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
             .Select(hint => EnvironmentNames.FindEnvironmentName(hint, reading.Environment))
             .FirstOrDefault(name => name is not null);
 
-    /// <summary>Returns the deployments, except unreferenced ones that another deployment includes, and their children.</summary>
+    /// <summary>
+    /// Returns the deployments that are installed on their own. This excludes a chart or overlay that was found only by its file
+    /// name and turned out to be included by another deployment, along with the deployments that it selects.
+    /// </summary>
     private List<RenderedDeployment> GetStandaloneDeployments()
     {
         var deploymentsByOpenedPath = _deployments
@@ -187,13 +189,9 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
     /// </summary>
     private bool IsIncludedOverlayAlsoDeployed(string includingFolder, string includedFolder)
     {
-        if (
-            InferEnvironment([RepositoryPath.GetFileName(includedFolder)]) is not null
-            && includingFolder
-                .Split('/', '-', '_')
-                .Except(includedFolder.Split('/', '-', '_'))
-                .Any(CompanionDeploymentWords.Contains)
-        )
+        var isEnvironmentOverlay = InferEnvironment([RepositoryPath.GetFileName(includedFolder)]) is not null;
+        var wordsOnlyInIncluder = includingFolder.Split('/', '-', '_').Except(includedFolder.Split('/', '-', '_'));
+        if (isEnvironmentOverlay && wordsOnlyInIncluder.Any(CompanionDeploymentWords.Contains))
         {
             return true;
         }
@@ -271,42 +269,39 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
         var variants = ValuesFileMatcher.FindVariantFiles(charts, UsedPaths, reading).ToLookup(v => v.Chart);
         foreach (var folder in charts)
         {
+            var chartPosition = new SourcePosition(RepositoryPath.Join(folder, HelmChart.FileName), 1);
             var defaultRelease = new HelmReleaseSetting(
                 folder,
-                null,
-                null,
-                [],
-                [],
-                new(RepositoryPath.Join(folder, HelmChart.FileName), 1)
+                Name: null,
+                Namespace: null,
+                ValuesFiles: [],
+                SetArguments: [],
+                chartPosition
             );
             var configuredFiles = HelmChart
                 .ExcludeFilesOfOtherCharts(folder, reading.ConfiguredDeployments.ValuesFiles, _files)
                 .ToList();
-            Render(
-                CreateReleaseDeployment(defaultRelease),
-                defaultRelease.At,
-                configuredFiles.Count > 0 ? DeploymentOrigin.User : DeploymentOrigin.Convention,
-                null
-            );
-            foreach (var (_, path, name) in variants[folder].Where(v => !configuredFiles.Contains(v.Path)))
+            var origin = configuredFiles.Count > 0 ? DeploymentOrigin.User : DeploymentOrigin.Convention;
+            Render(CreateReleaseDeployment(defaultRelease), defaultRelease.At, origin, parent: null);
+
+            var unconfiguredVariants = variants[folder].Where(v => !configuredFiles.Contains(v.Path));
+            foreach (var (_, path, name) in unconfiguredVariants)
             {
                 var baseFiles = variants[folder]
                     .Where(v => v.Variant != name && v.Variant == InferEnvironment([name]))
                     .Select(v => v.Path);
-                Render(
-                    CreateReleaseDeployment(defaultRelease with { ValuesFiles = [.. baseFiles, path] }, valuesFolder: "") with
-                    {
-                        Variant = name,
-                        EnvironmentHints = [path],
-                    },
-                    new(path, 1),
-                    DeploymentOrigin.Convention,
-                    null
-                );
+                var release = defaultRelease with { ValuesFiles = [.. baseFiles, path] };
+                var deployment = CreateReleaseDeployment(release, valuesFolder: "") with
+                {
+                    Variant = name,
+                    EnvironmentHints = [path],
+                };
+                Render(deployment, new(path, 1), DeploymentOrigin.Convention, parent: null);
             }
         }
     }
 
+    /// <summary>Creates the deployment of a Helm release whose chart is in the scanned files.</summary>
     /// <param name="release">The release.</param>
     /// <param name="valuesFolder">The folder that the values paths are relative to, or null for the chart folder.</param>
     private static DeploymentSource CreateReleaseDeployment(HelmReleaseSetting release, string? valuesFolder = null)
@@ -328,13 +323,11 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
         var byFolder = files.ToLookup(f => f.Folder);
         foreach (var file in files)
         {
-            foreach (var node in file.Yaml.Documents.Where(d => GetToolName(d["apiVersion"]?.Text, d["kind"]?.Text) is not null))
+            var toolObjects = file.Yaml.Documents.Where(d => GetToolName(d["apiVersion"]?.Text, d["kind"]?.Text) is not null);
+            foreach (var node in toolObjects)
             {
-                RenderToolDeployments(
-                    YamlValueConverter.Default.ToValue(node),
-                    byFolder[file.Folder].SelectMany(f => f.Yaml.Documents).Select(YamlValueConverter.Default.ToValue),
-                    null
-                );
+                var siblings = byFolder[file.Folder].SelectMany(f => f.Yaml.Documents).Select(YamlValueConverter.Default.ToValue);
+                RenderToolDeployments(YamlValueConverter.Default.ToValue(node), siblings, parent: null);
             }
         }
     }
@@ -392,10 +385,8 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
         Func<RenderContext, IEnumerable<DeploymentSource>> selectDeployments
     )
     {
-        var (rendering, choice) = (
-            new RenderContext(reading, tool, at),
-            tool is "Argo CD" or "Flux" ? DeploymentOrigin.Controller : DeploymentOrigin.Tool
-        );
+        var rendering = new RenderContext(reading, tool, at);
+        var origin = tool is "Argo CD" or "Flux" ? DeploymentOrigin.Controller : DeploymentOrigin.Tool;
         rendering.RunStep(at, () =>
         {
             foreach (var deployment in selectDeployments(rendering))
@@ -405,7 +396,7 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
                     throw new EvaluationException($"more than {MaxDeployments} charts and overlays are selected");
                 }
 
-                Render(deployment, at, choice, parent);
+                Render(deployment, at, origin, parent);
             }
         });
         reading.AddGaps(rendering.Gaps.Select(gap => gap with { Deploys = tool, Subject = GapSubject.Rendering }));

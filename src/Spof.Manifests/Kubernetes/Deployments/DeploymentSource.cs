@@ -43,6 +43,7 @@ internal sealed record DeploymentSource(string Format, string Folder, Func<Rende
             return MissingChartStubs.CreateObjects(chart, name, readRelease(rendering));
         });
 
+    /// <summary>Creates the deployment of a Kustomize overlay.</summary>
     /// <param name="folder">The folder of the overlay.</param>
     /// <param name="at">The location that references the overlay.</param>
     /// <param name="changes">The kustomization fields to apply on top of the overlay.</param>

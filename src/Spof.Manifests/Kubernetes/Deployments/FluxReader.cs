@@ -26,47 +26,56 @@ internal sealed partial class FluxReader(
 
     public DeploymentSource CreateHelmDeployment()
     {
-        var chart = _spec["chart"]
-            ["spec"]["chart"]
+        var chartSpec = _spec["chart"]["spec"];
+        var chart = chartSpec["chart"]
             .DefaultIfNull(_spec["chart"]["path"])
             .DefaultIfNull(_spec["chart"]["name"])
             .DefaultIfNull(_spec["chartRef"]["name"]);
-        var isInGit = _spec["chart"]["spec"]["sourceRef"].ObjectKind == "GitRepository" || !_spec["chart"]["path"].IsNull;
+        var isInGit = chartSpec["sourceRef"].ObjectKind == "GitRepository" || !_spec["chart"]["path"].IsNull;
         var folder = isInGit
             ? DeploymentSource.ResolveRepositoryPath(chart.Text, files)
             : DeploymentSource.FindPublishedChartFolder(chart, files);
         var target = _spec["targetNamespace"].Text;
 
-        // Values files are relative to the root of the source. For a published chart, that is the chart itself.
-        var paths = _spec["chart"]
-            ["spec"]["valuesFiles"]
-            .Items.FindAll(_ => isInGit || folder is not null)
-            .ConvertAll(p =>
-                p with
-                {
-                    Data = isInGit
-                        ? DeploymentSource.ResolveRepositoryPath(p.Text, files)
-                        : RepositoryPath.Resolve(folder!, p.Text ?? ""),
-                }
-            )
-            .FindAll(p => files.Contains(p.Text ?? "") || _spec["chart"]["spec"]["ignoreMissingValuesFiles"].Data is not true);
-        var release = DeploymentSource.FromChart(folder, chart, rendering =>
-            new(
-                _spec["releaseName"].Text ?? (target is null ? item.Name : $"{target}-{item.Name}"),
-                target ?? item.Namespace,
-                MergeReleaseValues(rendering.ReadValuesFiles("", paths), HelmChart.IsChartFolder(folder, files), rendering)
-            )
-        );
+        var ignoresMissingFiles = chartSpec["ignoreMissingValuesFiles"].Data is true;
+        var valuesFiles = isInGit || folder is not null ? chartSpec["valuesFiles"].Items : [];
+        var paths = valuesFiles
+            .ConvertAll(ResolveValuesFile)
+            .FindAll(path => files.Contains(path.Text ?? "") || !ignoresMissingFiles);
+        var release = DeploymentSource.FromChart(folder, chart, ReadRelease);
         return release with
         {
             EnvironmentHints = [.. paths.Select(p => p.Text).Reverse(), target, item.Namespace],
-            Render = rendering =>
-                _spec["postRenderers"]
-                    .Items.Where(p => p["kustomize"].Map is not null)
-                    .Aggregate(release.Render(rendering), (objects, step) =>
-                        new KustomizeBuilder(rendering).Build(step["kustomize"], "", objects)
-                    ),
+            Render = rendering => ApplyPostRenderers(release.Render(rendering), rendering),
         };
+
+        // Values files are relative to the root of the source. For a published chart, that is the chart itself.
+        Value ResolveValuesFile(Value path)
+        {
+            var resolvedPath = isInGit
+                ? DeploymentSource.ResolveRepositoryPath(path.Text, files)
+                : RepositoryPath.Resolve(folder!, path.Text ?? "");
+            return path with { Data = resolvedPath };
+        }
+
+        HelmRelease ReadRelease(RenderContext rendering)
+        {
+            var name = _spec["releaseName"].Text ?? (target is null ? item.Name : $"{target}-{item.Name}");
+            var fileValues = rendering.ReadValuesFiles(folder: "", paths);
+            var values = MergeReleaseValues(fileValues, HelmChart.IsChartFolder(folder, files), rendering);
+            return new(name, target ?? item.Namespace, values);
+        }
+    }
+
+    private IEnumerable<Value> ApplyPostRenderers(IEnumerable<Value> objects, RenderContext rendering)
+    {
+        var kustomizeSteps = _spec["postRenderers"].Items.Where(step => step["kustomize"].Map is not null);
+        foreach (var step in kustomizeSteps)
+        {
+            objects = new KustomizeBuilder(rendering).Build(step["kustomize"], "", objects);
+        }
+
+        return objects;
     }
 
     /// <summary>
@@ -95,15 +104,12 @@ internal sealed partial class FluxReader(
                 .. KustomizeFields.Select(field => (field, _spec[field])),
             ]
         );
-        return
-        [
-            _spec["postBuild"].IsNull
-                ? overlay
-                : overlay with
-                {
-                    Render = rendering => SubstituteVariables(overlay.Render(rendering), rendering),
-                },
-        ];
+        if (_spec["postBuild"].IsNull)
+        {
+            return [overlay];
+        }
+
+        return [overlay with { Render = rendering => SubstituteVariables(overlay.Render(rendering), rendering) }];
 
         string GetResourcePath(string relative) =>
             RepositoryPath
@@ -231,9 +237,10 @@ internal sealed partial class FluxReader(
             .. _spec["postBuild"]["substituteFrom"].Items.Select(r => ReadReferencedData(r, rendering)),
             _spec["postBuild"]["substitute"],
         ]);
-        var missingConfigMap = _spec["postBuild"]
+        var isConfigMapMissing = _spec["postBuild"]
             ["substituteFrom"]
-            .Items.Exists(r => r.ObjectKind == "ConfigMap" && FindReferencedObject(r).IsNull)
+            .Items.Exists(r => r.ObjectKind == "ConfigMap" && FindReferencedObject(r).IsNull);
+        var missingConfigMap = isConfigMapMissing
             ? new UnknownValueInfo("a ConfigMap that is not in the scanned files may set it")
             : null;
         return objects.Select(o => o.Copy(SubstituteScalar));
@@ -261,6 +268,7 @@ internal sealed partial class FluxReader(
             ?? match.Groups[match.Groups[2].Success ? 2 : 0].Value;
     }
 
+    /// <summary>Matches <c>${name}</c> or <c>${name:=default}</c>. Group 1 is the name, and group 2 is the default.</summary>
     [GeneratedRegex(@"(?<!\$)\$\{(\w+)(?::?[=-]([^{}]*))?\}")]
     private static partial Regex VariableRegex();
 }

@@ -67,12 +67,12 @@ internal static class HelmCommandReader
     private static List<(IEnumerable<string> Words, SourcePosition At)> FindHelmDeployTasks(ManifestFile file)
     {
         var tasks = new List<(IEnumerable<string>, SourcePosition)>();
-        foreach (
-            var document in ScriptCommandParser.IsPipeline(file.Path)
-            && file.Text.Contains("HelmDeploy@", StringComparison.Ordinal)
-                ? file.Yaml.Documents
-                : []
-        )
+        if (!ScriptCommandParser.IsPipeline(file.Path) || !file.Text.Contains("HelmDeploy@", StringComparison.Ordinal))
+        {
+            return tasks;
+        }
+
+        foreach (var document in file.Yaml.Documents)
         {
             FieldPaths.VisitMaps(YamlValueConverter.Default.ToValue(document), (_, step) =>
             {
@@ -81,12 +81,8 @@ internal static class HelmCommandReader
                     && step["enabled"].Data is not false
                 )
                 {
-                    tasks.Add(
-                        (
-                            GetTaskArguments(step["inputs"].Copy(input => DeploymentScript.NormalizeVariables(input.Text ?? ""))),
-                            step.At!
-                        )
-                    );
+                    var inputs = step["inputs"].Copy(input => DeploymentScript.NormalizeVariables(input.Text ?? ""));
+                    tasks.Add((GetTaskArguments(inputs), step.At!));
                 }
             });
         }
@@ -96,6 +92,7 @@ internal static class HelmCommandReader
 
     private static string[] GetTaskArguments(Value inputs)
     {
+        // "$" stands for a missing input, which is then handled like a variable whose value is unknown.
         return
         [
             inputs["command"].Text ?? "",
@@ -121,6 +118,8 @@ internal static class HelmCommandReader
     )
     {
         string[] words = [.. arguments.SelectMany(SplitOptionAndValue)];
+
+        // Pair each value with the option before it. Positional arguments get the empty option name.
         var parsedArguments = words
             .Prepend("")
             .Zip(words, (before, word) => (Option: OptionsWithValue.Contains(before) ? before : "", Word: word))

@@ -17,24 +17,36 @@ internal sealed class HelmfileReader(ManifestFile file, RenderContext rendering,
     private const string DefaultEnvironment = "default";
     private const int MaxNesting = 20;
 
-    public static bool IsHelmfile(string path) =>
-        path.Replace(".gotmpl", "", StringComparison.Ordinal) is var plain
-        && ManifestFileExtensions.IsYaml(plain)
-        && (
-            RepositoryPath.GetFileName(plain).StartsWith("helmfile", StringComparison.Ordinal)
-            || RepositoryPath.GetFileName(RepositoryPath.GetFolder(plain)) == "helmfile.d"
-        );
+    public static bool IsHelmfile(string path)
+    {
+        var yamlPath = path.Replace(".gotmpl", "", StringComparison.Ordinal);
+        if (!ManifestFileExtensions.IsYaml(yamlPath))
+        {
+            return false;
+        }
 
+        return RepositoryPath.GetFileName(yamlPath).StartsWith("helmfile", StringComparison.Ordinal)
+            || RepositoryPath.GetFileName(RepositoryPath.GetFolder(yamlPath)) == "helmfile.d";
+    }
+
+    /// <summary>Returns a deployment for each installed release in each environment.</summary>
     /// <exception cref="EvaluationException">A document cannot be rendered.</exception>
     public IEnumerable<DeploymentSource> FindDeployments() =>
         GetEnvironmentNames().DefaultIfEmpty(DefaultEnvironment).SelectMany(FindDeployments);
 
     /// <summary>Returns the environments of this file or, if it declares none, those of its nested Helmfiles.</summary>
-    private IEnumerable<string> GetEnvironmentNames() =>
-        EvaluateDocuments(DefaultEnvironment).FirstOrDefault(s => s["environments"].IsTruthy())?["environments"].Entries.Keys
-        ?? OpenNestedHelmfiles(DefaultEnvironment, EvaluateDocuments(DefaultEnvironment).LastOrDefault(Value.Null))
-            .SelectMany(inner => inner.GetEnvironmentNames())
-            .Distinct();
+    private IEnumerable<string> GetEnvironmentNames()
+    {
+        var stateWithEnvironments = EvaluateDocuments(DefaultEnvironment)
+            .FirstOrDefault(state => state["environments"].IsTruthy());
+        if (stateWithEnvironments is not null)
+        {
+            return stateWithEnvironments["environments"].Entries.Keys;
+        }
+
+        var finalState = EvaluateDocuments(DefaultEnvironment).LastOrDefault(Value.Null);
+        return OpenNestedHelmfiles(DefaultEnvironment, finalState).SelectMany(inner => inner.GetEnvironmentNames()).Distinct();
+    }
 
     private IEnumerable<DeploymentSource> FindDeployments(string environment)
     {
@@ -74,30 +86,26 @@ internal sealed class HelmfileReader(ManifestFile file, RenderContext rendering,
         var nested = new List<HelmfileReader>();
         foreach (var entry in state["helmfiles"].Items)
         {
-            rendering.Budget.Spend(
-                nestingDepth < MaxNesting
-                    ? 10_000
-                    : throw new EvaluationException($"Helmfiles nest deeper than {MaxNesting} levels", entry.At)
-            );
+            if (nestingDepth >= MaxNesting)
+            {
+                throw new EvaluationException($"Helmfiles nest deeper than {MaxNesting} levels", entry.At);
+            }
+
+            rendering.Budget.Spend(10_000);
             rendering.RunStep(entry.At ?? file.Start, () =>
             {
-                var (path, values) = (
-                    entry["path"].DefaultIfNull(entry),
-                    MergeValueSources(entry["values"], CreateTemplateContext(environment, state), rendering)
-                );
+                var path = entry["path"].DefaultIfNull(entry);
+                var values = MergeValueSources(entry["values"], CreateTemplateContext(environment, state), rendering);
                 var glob = GoRegex.ParseGlob(RepositoryPath.Resolve(file.Folder, path.Text ?? "") ?? "");
-                nested.AddRange(
-                    rendering
-                        .Files.Paths.Where(p => p != file.Path && glob.IsMatch(p))
-                        .Select(p => rendering.Open("", p))
-                        .DefaultIfEmpty()
-                        .Select(inner => new HelmfileReader(
-                            inner ?? rendering.Open(file.Folder, path),
-                            rendering,
-                            values,
-                            nestingDepth + 1
-                        ))
-                );
+                var matchingFiles = rendering
+                    .Files.Paths.Where(p => p != file.Path && glob.IsMatch(p))
+                    .Select(p => rendering.Open("", p));
+                foreach (var matchingFile in matchingFiles.DefaultIfEmpty())
+                {
+                    // If the pattern matches nothing, opening the path itself reports the missing file.
+                    var nestedFile = matchingFile ?? rendering.Open(file.Folder, path);
+                    nested.Add(new HelmfileReader(nestedFile, rendering, values, nestingDepth + 1));
+                }
             });
         }
 
@@ -107,32 +115,29 @@ internal sealed class HelmfileReader(ManifestFile file, RenderContext rendering,
     /// <summary>Merges inherited templates into a release. Lists are concatenated; otherwise the release wins.</summary>
     private Value ApplyInheritedTemplates(Value release, Value templates, int depth)
     {
-        rendering.Budget.Spend(
-            depth < EvaluationBudget.MaxDepth ? 100 : throw EvaluationException.CreateDepthLimitExceeded(release.At)
-        );
-        Value[] layers =
-        [
-            .. from entry in release["inherit"].Items
-            let template = ApplyInheritedTemplates(templates[entry["template"].Text ?? ""], templates, depth + 1)
-            select Value.CreateMap(
-                template
-                    .Entries.Where(e => !entry["except"].Items.Exists(field => field.Text == e.Key))
-                    .Select(e => (e.Key, e.Value))
-            ),
-            release,
-        ];
-        var merged = HelmValues.Merge(layers);
-        foreach (var field in merged.Entries.Keys.Where(key => merged[key].Items.Count > 0).ToList())
+        if (depth >= EvaluationBudget.MaxDepth)
         {
-            merged.Entries[field] = rendering.Budget.SpendOnTraversal(
-                merged[field] with
-                {
-                    Data = layers.SelectMany(layer => layer[field].Items).ToList(),
-                }
-            );
+            throw EvaluationException.CreateDepthLimitExceeded(release.At);
+        }
+
+        rendering.Budget.Spend(100);
+        Value[] layers = [.. release["inherit"].Items.Select(GetInheritedFields), release];
+        var merged = HelmValues.Merge(layers);
+        var listFields = merged.Entries.Keys.Where(key => merged[key].Items.Count > 0).ToList();
+        foreach (var field in listFields)
+        {
+            var allItems = layers.SelectMany(layer => layer[field].Items).ToList();
+            merged.Entries[field] = rendering.Budget.SpendOnTraversal(merged[field] with { Data = allItems });
         }
 
         return merged;
+
+        Value GetInheritedFields(Value inheritance)
+        {
+            var template = ApplyInheritedTemplates(templates[inheritance["template"].Text ?? ""], templates, depth + 1);
+            var inherited = template.Entries.Where(e => !inheritance["except"].Items.Exists(field => field.Text == e.Key));
+            return Value.CreateMap(inherited.Select(e => (e.Key, e.Value)));
+        }
     }
 
     /// <summary>Returns the accumulated state after each document, including the document's <c>bases</c>.</summary>
@@ -143,11 +148,9 @@ internal sealed class HelmfileReader(ManifestFile file, RenderContext rendering,
         {
             var part = RenderYamlTemplate(new(text, new(file.Path, line)), CreateTemplateContext(environment, state), rendering);
             line += text.Count('\n') + 1;
-            yield return state = HelmValues.Merge(
-                state,
-                MergeValueSources(part["bases"], CreateTemplateContext(environment, state), rendering),
-                part
-            );
+            var bases = MergeValueSources(part["bases"], CreateTemplateContext(environment, state), rendering);
+            state = HelmValues.Merge(state, bases, part);
+            yield return state;
         }
     }
 
@@ -168,35 +171,34 @@ internal sealed class HelmfileReader(ManifestFile file, RenderContext rendering,
 
     private HelmRelease ReadRelease(Value release, Value context, RenderContext releaseContext)
     {
-        var values = MergeValueSources(
-            release["values"],
-            HelmValues.Merge(
-                context,
-                Value.CreateMap(("Release", Value.CreateMap(("Name", release["name"]), ("Namespace", release["namespace"]))))
-            ),
-            releaseContext,
-            ignoreMissingFiles: release["missingFileHandler"].Text is not (null or "Error")
-        );
-        release["set"]
-            .Items.ForEach(entry =>
-                HelmValues.Set(values, entry["name"].Text ?? "", entry["value"].DefaultIfNull(entry["values"]))
-            );
-        release["setString"]
-            .Items.ForEach(entry =>
-                HelmValues.Set(values, entry["name"].Text ?? "", entry["value"].DefaultIfNull(entry["values"]), asText: true)
-            );
-        releaseContext.Gaps.AddRange(
-            from field in new[] { "secrets", "strategicMergePatches", "jsonPatches", "valuesTemplate", "setTemplate" }
-            where release[field].IsTruthy()
-            select new Gap(
-                release[field].At ?? file.Start,
-                $"Helmfile: '{field}' of a release is not read.",
+        var releaseObject = Value.CreateMap(("Name", release["name"]), ("Namespace", release["namespace"]));
+        var templateContext = HelmValues.Merge(context, Value.CreateMap(("Release", releaseObject)));
+        var ignoreMissingFiles = release["missingFileHandler"].Text is not (null or "Error");
+        var values = MergeValueSources(release["values"], templateContext, releaseContext, ignoreMissingFiles);
+        foreach (var entry in release["set"].Items)
+        {
+            HelmValues.Set(values, entry["name"].Text ?? "", entry["value"].DefaultIfNull(entry["values"]));
+        }
+
+        foreach (var entry in release["setString"].Items)
+        {
+            HelmValues.Set(values, entry["name"].Text ?? "", entry["value"].DefaultIfNull(entry["values"]), asText: true);
+        }
+
+        string[] unsupportedFields = ["secrets", "strategicMergePatches", "jsonPatches", "valuesTemplate", "setTemplate"];
+        foreach (var field in unsupportedFields.Where(name => release[name].IsTruthy()))
+        {
+            var canChangeRenderedObjects =
                 field != "secrets"
-                && HelmChart.IsChartFolder(RepositoryPath.Resolve(file.Folder, release["chart"].Text ?? ""), releaseContext.Files)
-                    ? GapKind.Error
-                    : GapKind.Unread
-            )
-        );
+                && HelmChart.IsChartFolder(
+                    RepositoryPath.Resolve(file.Folder, release["chart"].Text ?? ""),
+                    releaseContext.Files
+                );
+            var kind = canChangeRenderedObjects ? GapKind.Error : GapKind.Unread;
+            releaseContext.Gaps.Add(
+                new Gap(release[field].At ?? file.Start, $"Helmfile: '{field}' of a release is not read.", kind)
+            );
+        }
         return new(release["name"].Text ?? "", release["namespace"].Text, values);
     }
 
@@ -233,14 +235,11 @@ internal sealed class HelmfileReader(ManifestFile file, RenderContext rendering,
         }
     }
 
-    private static Value RenderYamlTemplate(Value text, Value context, RenderContext renderContext) =>
-        HelmValues.Merge(
-            YamlValueConverter
-                .Parse(
-                    new TemplateEngine(renderContext.Budget).RenderText(text, renderContext.Budget.CreateDeepCopy(context)),
-                    renderContext.Budget,
-                    isHelm: true
-                )
-                .Select(d => renderContext.Budget.SpendOnTraversal(d))
-        );
+    private static Value RenderYamlTemplate(Value text, Value context, RenderContext renderContext)
+    {
+        var budget = renderContext.Budget;
+        var yaml = new TemplateEngine(budget).RenderText(text, budget.CreateDeepCopy(context));
+        var documents = YamlValueConverter.Parse(yaml, budget, isHelm: true);
+        return HelmValues.Merge(documents.Select(document => budget.SpendOnTraversal(document)));
+    }
 }

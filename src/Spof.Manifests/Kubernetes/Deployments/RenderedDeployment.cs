@@ -102,6 +102,7 @@ internal sealed class RenderedDeployment
             || (!areAlike && (Format == "Helm" ? Folder == other.Folder : Workloads.Files.Overlaps(other.Workloads.Files)));
     }
 
+    /// <summary>Returns whether two deployments render equal objects in the same order.</summary>
     /// <param name="other">The deployment to compare with.</param>
     /// <param name="ignoredKind">An object kind whose content may differ, or null.</param>
     public bool HasSameObjectsAs(RenderedDeployment other, string? ignoredKind = null)
@@ -128,16 +129,7 @@ internal sealed class WorkloadSet
 
     public WorkloadSet(IEnumerable<YamlNode> objects, OperatorCatalog operators)
     {
-        var all = objects
-            .Where(o =>
-                o["kind"]?.Text is { } kind
-                && (
-                    KubernetesObjectReader.IsControllerKind(kind)
-                    || kind == "CronJob"
-                    || operators.Find(KubernetesKindCatalog.GetApiGroup(o["apiVersion"]?.Text ?? ""), kind) is not null
-                )
-            )
-            .ToList();
+        var all = objects.Where(node => IsWorkload(node, operators)).ToList();
         Ids = [.. all.Select(o => (o.Find("metadata", "namespace")?.Text, o.Find("metadata", "name")?.Text))];
         Names = [.. Ids.Select(id => id.Name)];
         Files = [.. all.Select(o => o.At.Path)];
@@ -165,4 +157,16 @@ internal sealed class WorkloadSet
     /// <summary>Returns whether this set runs an application image that none of the other sets runs.</summary>
     public bool HasImageNotIn(IEnumerable<WorkloadSet> others) =>
         _applicationImages.Except(others.SelectMany(o => o._applicationImages)).Any();
+
+    private static bool IsWorkload(YamlNode node, OperatorCatalog operators)
+    {
+        if (node["kind"]?.Text is not { } kind)
+        {
+            return false;
+        }
+
+        return KubernetesObjectReader.IsControllerKind(kind)
+            || kind == "CronJob"
+            || operators.Find(KubernetesKindCatalog.GetApiGroup(node["apiVersion"]?.Text ?? ""), kind) is not null;
+    }
 }

@@ -31,45 +31,41 @@ internal static class SkaffoldReader
     private static Value ApplyProfile(Value configuration, Value profile, EvaluationBudget budget)
     {
         var changed = HelmValues.Merge(budget.SpendOnTraversal(configuration), profile);
-        foreach (
-            var patch in profile["patches"]
-                .Items.Where(p => p["from"].IsNull && Stages.Contains(p["path"].Text?.Split('/').ElementAtOrDefault(1)))
-        )
+        var stagePatches = profile["patches"]
+            .Items.Where(p => p["from"].IsNull && Stages.Contains(p["path"].Text?.Split('/').ElementAtOrDefault(1)));
+        foreach (var patch in stagePatches)
         {
-            KustomizePatches.ApplyJsonPatchOperation(
-                changed,
-                HelmValues.Merge(Value.CreateMap(("op", "replace")), patch),
-                budget
-            );
+            var operation = HelmValues.Merge(Value.CreateMap(("op", "replace")), patch);
+            KustomizePatches.ApplyJsonPatchOperation(changed, operation, budget);
         }
 
         return changed;
     }
 
-    private static IEnumerable<DeploymentSource> FindStageDeployments(Value configuration, string folder, ScannedFiles files) =>
-        [
-            .. from release in Stages.SelectMany(stage => configuration[stage]["helm"]["releases"].Items)
-            select DeploymentSource.FromChart(
-                release["chartPath"].Text is { } path ? RepositoryPath.Resolve(folder, path) : null,
-                release["chartPath"].DefaultIfNull(release["remoteChart"]),
-                rendering => ReadRelease(release, folder, rendering)
-            ) with
-            {
-                EnvironmentHints = release["valuesFiles"].Items.Select(f => f.Text).Reverse(),
-            },
-            .. from path in Stages.SelectMany(stage => configuration[stage]["kustomize"]["paths"].Items)
+    private static IEnumerable<DeploymentSource> FindStageDeployments(Value configuration, string folder, ScannedFiles files)
+    {
+        var releases = Stages.SelectMany(stage => configuration[stage]["helm"]["releases"].Items);
+        var overlays =
+            from path in Stages.SelectMany(stage => configuration[stage]["kustomize"]["paths"].Items)
             let overlay = RepositoryPath.Resolve(folder, path.Text ?? "")
             where KustomizeBuilder.FindKustomizationFile(overlay, files) is not null
-            select DeploymentSource.FromOverlay(overlay, path.At!),
-        ];
+            select DeploymentSource.FromOverlay(overlay, path.At!);
+        return [.. releases.Select(release => CreateChartDeployment(release, folder)), .. overlays];
+    }
+
+    private static DeploymentSource CreateChartDeployment(Value release, string folder)
+    {
+        var chartFolder = release["chartPath"].Text is { } path ? RepositoryPath.Resolve(folder, path) : null;
+        var chart = release["chartPath"].DefaultIfNull(release["remoteChart"]);
+        var deployment = DeploymentSource.FromChart(chartFolder, chart, rendering => ReadRelease(release, folder, rendering));
+        return deployment with { EnvironmentHints = release["valuesFiles"].Items.Select(f => f.Text).Reverse() };
+    }
 
     private static HelmRelease ReadRelease(Value release, string folder, RenderContext rendering)
     {
         var values = HelmValues.Merge(rendering.ReadValuesFiles(folder, release["valuesFiles"].Items), release["overrides"]);
-        foreach (
-            var (path, value) in release["setValues"]
-                .Entries.Concat(release["setValueTemplates"].Copy(MarkUnknownIfTemplated).Entries)
-        )
+        var templatedValues = release["setValueTemplates"].Copy(MarkUnknownIfTemplated);
+        foreach (var (path, value) in release["setValues"].Entries.Concat(templatedValues.Entries))
         {
             HelmValues.Set(values, path, value.Map is null ? value : HelmValues.Merge(values.Find(path), value));
         }

@@ -10,15 +10,12 @@ namespace Spof.Manifests.Kubernetes.Deployments;
 internal static partial class ValuesFileMatcher
 {
     /// <summary>Returns a file name without its extension and the word "values": "values-prod.yaml" gives "prod".</summary>
-    public static string GetVariantName(string name) =>
-        string.Concat(
-                (
-                    ManifestFileExtensions.IsYaml(name) || ManifestFileExtensions.IsJson(name)
-                        ? name[..name.LastIndexOf('.')]
-                        : name
-                ).Split("values")
-            )
-            .Trim('.', '-', '_', '/');
+    public static string GetVariantName(string name)
+    {
+        var hasExtension = ManifestFileExtensions.IsYaml(name) || ManifestFileExtensions.IsJson(name);
+        var baseName = hasExtension ? name[..name.LastIndexOf('.')] : name;
+        return string.Concat(baseName.Split("values")).Trim('.', '-', '_', '/');
+    }
 
     /// <summary>
     /// Finds the files in a chart that are named as values files, and the files anywhere that are named after the analyzed
@@ -140,49 +137,44 @@ internal static partial class ValuesFileMatcher
             return [];
         }
 
-        return
-        [
-            .. charts
-                .Where(chart =>
-                    NonProductFolders.GetPurpose(path) <= NonProductFolders.GetPurpose(chart + "/")
-                    && keys.Count(getChartKeys(chart).Contains) * 2 >= keys.Length
-                )
-                .GroupBy(chart =>
-                    (
-                        RepositoryPath.GetFileName(chart) is var chartName && path.Contains(chartName, StringComparison.Ordinal)
-                            ? chartName.Length
-                            : 0,
-                        chart.Split('/').AsSpan().CommonPrefixLength(path.Split('/'))
-                    )
-                )
-                .MaxBy(group => group.Key)
-                ?.AsEnumerable()
-                ?? [],
-        ];
+        var matchingCharts = charts.Where(chart =>
+            NonProductFolders.GetPurpose(path) <= NonProductFolders.GetPurpose(chart + "/")
+            && keys.Count(getChartKeys(chart).Contains) * 2 >= keys.Length
+        );
+        var bestCharts = matchingCharts.GroupBy(chart => ScoreChart(chart, path)).MaxBy(group => group.Key);
+        return bestCharts is null ? [] : [.. bestCharts];
+    }
+
+    /// <summary>Scores how closely a chart is related to a values file. A higher score is a better match.</summary>
+    private static (int MatchedNameLength, int SharedFolderCount) ScoreChart(string chart, string path)
+    {
+        var chartName = RepositoryPath.GetFileName(chart);
+        var matchedNameLength = path.Contains(chartName, StringComparison.Ordinal) ? chartName.Length : 0;
+        return (matchedNameLength, chart.Split('/').AsSpan().CommonPrefixLength(path.Split('/')));
     }
 
     /// <summary>Returns the keys that have a default, the keys that templates use, and the names of the subcharts.</summary>
-    private static HashSet<string> GetChartKeys(string chart, ScannedFiles files) =>
-        [
-            .. ReadTopLevelKeys(RepositoryPath.Join(chart, "values.yaml"), files),
-            .. files
-                .GetPathsInFolder(RepositoryPath.Join(chart, "templates"))
-                .SelectMany(path => ValuesKeyRegex().Matches(files.Open(path)?.Text ?? ""))
-                .Select(match => match.Groups[1].Value),
-            .. (
-                files
-                    .Open(RepositoryPath.Join(chart, HelmChart.FileName))
-                    ?.Yaml.Documents.FirstOrDefault()
-                    ?["dependencies"]?.Items
-                ?? []
-            )
-                .Select(d => (d["alias"] ?? d["name"])?.Text)
-                .OfType<string>(),
-            .. files
-                .GetPathsInFolder(RepositoryPath.Join(chart, "charts"))
-                .Where(path => RepositoryPath.GetFileName(path) == HelmChart.FileName)
-                .Select(path => RepositoryPath.GetFileName(RepositoryPath.GetFolder(path))),
-        ];
+    private static HashSet<string> GetChartKeys(string chart, ScannedFiles files)
+    {
+        HashSet<string> keys = [.. ReadTopLevelKeys(RepositoryPath.Join(chart, "values.yaml"), files)];
+
+        var keysInTemplates = files
+            .GetPathsInFolder(RepositoryPath.Join(chart, "templates"))
+            .SelectMany(path => ValuesKeyRegex().Matches(files.Open(path)?.Text ?? ""))
+            .Select(match => match.Groups[1].Value);
+        keys.UnionWith(keysInTemplates);
+
+        var metadata = files.Open(RepositoryPath.Join(chart, HelmChart.FileName))?.Yaml.Documents.FirstOrDefault();
+        var dependencies = metadata?["dependencies"]?.Items ?? [];
+        keys.UnionWith(dependencies.Select(dependency => (dependency["alias"] ?? dependency["name"])?.Text).OfType<string>());
+
+        var subchartNames = files
+            .GetPathsInFolder(RepositoryPath.Join(chart, "charts"))
+            .Where(path => RepositoryPath.GetFileName(path) == HelmChart.FileName)
+            .Select(path => RepositoryPath.GetFileName(RepositoryPath.GetFolder(path)));
+        keys.UnionWith(subchartNames);
+        return keys;
+    }
 
     private static string[] ReadTopLevelKeys(string path, ScannedFiles files) =>
         [.. (files.Open(path)?.Yaml.Documents.FirstOrDefault()?.Entries ?? []).Select(e => e.Key)];

@@ -29,6 +29,10 @@ internal sealed record ClusterContent(string Name, IReadOnlyList<ManifestFile> F
 /// </summary>
 internal sealed class VariantSelection
 {
+    // Ranks that GetEnvironmentDistance returns. A lower rank is preferred. The ranks between DefaultVariantDistance and
+    // NoEnvironmentDistance belong to other environments, such as staging.
+    private const int UserConfiguredDistance = -1;
+    private const int TargetEnvironmentDistance = 0;
     private const int SeparateServiceDistance = 1;
     private const int DefaultVariantDistance = 2;
     private const int NoEnvironmentDistance = 10;
@@ -67,42 +71,27 @@ internal sealed class VariantSelection
             distance => distance is not (SeparateServiceDistance or DefaultVariantDistance or NoEnvironmentDistance),
             distances.Contains(DefaultVariantDistance) ? DefaultVariantDistance : NoEnvironmentDistance
         );
-        foreach (
-            var deployment in ordered.Where(d =>
-                GetEnvironmentDistance(d) <= Math.Max(DefaultVariantDistance, nearest)
-                && !SelectedDeployments.Exists(d.IsAlternativeTo)
-            )
-        )
+        var maxSelectedDistance = Math.Max(DefaultVariantDistance, nearest);
+        foreach (var deployment in ordered)
         {
-            SelectedDeployments.Add(deployment);
+            if (
+                GetEnvironmentDistance(deployment) <= maxSelectedDistance
+                && !SelectedDeployments.Exists(deployment.IsAlternativeTo)
+            )
+            {
+                SelectedDeployments.Add(deployment);
+            }
         }
 
-        foreach (var folder in Files.Where(_ => SelectedDeployments.Count > 0).GroupBy(f => f.Folder).ToList())
+        var plainFolders = SelectedDeployments.Count > 0 ? Files.GroupBy(f => f.Folder).ToList() : [];
+        foreach (var folder in plainFolders)
         {
             ChoosePlainOrRendered(folder, ordered);
         }
 
-        var rest = ordered.Except(SelectedDeployments).ToLookup(IsAsLikelyAsSelected);
-        OtherClusters.AddRange(
-            GroupIntoClusters(rest[true])
-                .Select(cluster =>
-                    CreateVariantCluster(system, GetDistinguishingName(cluster[0]), cluster) with
-                    {
-                        IsVariant = cluster.TrueForAll(DiffersOnlyInIngress),
-                    }
-                )
-        );
-        foreach (
-            var variant in rest[false].GroupBy(d => SelectedDeployments.Exists(j => j.Variant == d.Variant) ? null : d.Variant)
-        )
-        {
-            OtherClusters.AddRange(
-                variant.Key is null
-                    ? variant.DistinctBy(d => d.Folder).Select(CreateFolderCluster)
-                    : GroupIntoClusters(variant)
-                        .Select(cluster => CreateVariantCluster(system, variant.Key, cluster) with { IsVariant = true })
-            );
-        }
+        var unselectedByIsEquallyLikely = ordered.Except(SelectedDeployments).ToLookup(IsAsLikelyAsSelected);
+        AddEquallyLikelyClusters(system, unselectedByIsEquallyLikely[true]);
+        AddLessLikelyClusters(system, unselectedByIsEquallyLikely[false]);
     }
 
     /// <summary>Gets the plain manifests that are deployed with <see cref="SelectedDeployments"/>.</summary>
@@ -111,6 +100,36 @@ internal sealed class VariantSelection
     public List<RenderedDeployment> SelectedDeployments { get; } = [];
 
     public List<ClusterContent> OtherClusters { get; } = [];
+
+    private void AddEquallyLikelyClusters(string system, IEnumerable<RenderedDeployment> deployments)
+    {
+        foreach (var cluster in GroupIntoClusters(deployments))
+        {
+            var content = CreateVariantCluster(system, GetDistinguishingName(cluster[0]), cluster);
+            OtherClusters.Add(content with { IsVariant = cluster.TrueForAll(DiffersOnlyInIngress) });
+        }
+    }
+
+    private void AddLessLikelyClusters(string system, IEnumerable<RenderedDeployment> deployments)
+    {
+        // The key is null for a deployment that has no variant name or shares it with a selected deployment.
+        var variants = deployments.GroupBy(d =>
+            SelectedDeployments.Exists(selected => selected.Variant == d.Variant) ? null : d.Variant
+        );
+        foreach (var variant in variants)
+        {
+            if (variant.Key is null)
+            {
+                OtherClusters.AddRange(variant.DistinctBy(d => d.Folder).Select(CreateFolderCluster));
+                continue;
+            }
+
+            foreach (var cluster in GroupIntoClusters(variant))
+            {
+                OtherClusters.Add(CreateVariantCluster(system, variant.Key, cluster) with { IsVariant = true });
+            }
+        }
+    }
 
     /// <summary>
     /// For a chart that several services share, returns the variants that each run their own application image.
@@ -131,12 +150,15 @@ internal sealed class VariantSelection
     private static List<List<RenderedDeployment>> GroupIntoClusters(IEnumerable<RenderedDeployment> deployments)
     {
         var clusters = new List<List<RenderedDeployment>>();
-        foreach (
-            var deployment in deployments.Where(d =>
-                !clusters.Exists(c => c.Exists(o => d.IsAlternativeTo(o) && d.HasSameObjectsAs(o)))
-            )
-        )
+        foreach (var deployment in deployments)
         {
+            var isDuplicate = clusters
+                .SelectMany(cluster => cluster)
+                .Any(other => deployment.IsAlternativeTo(other) && deployment.HasSameObjectsAs(other));
+            if (isDuplicate)
+            {
+                continue;
+            }
             if (clusters.Find(c => !c.Exists(deployment.IsAlternativeTo)) is { } free)
             {
                 free.Add(deployment);
@@ -208,18 +230,15 @@ internal sealed class VariantSelection
         && RepositoryPath.GetFolder(one.Folder) == RepositoryPath.GetFolder(other.Folder)
         && one.Workloads.Files.Overlaps(other.Workloads.Files);
 
-    private string GetDistinguishingName(RenderedDeployment deployment) =>
-        deployment
-            .EnvironmentHints.SelectMany(GetNameCandidates)
-            .Except(
-                SelectedDeployments
-                    .Where(deployment.IsAlternativeTo)
-                    .SelectMany(r => r.EnvironmentHints)
-                    .SelectMany(GetNameCandidates)
-            )
-            .FirstOrDefault()
-        ?? deployment.Variant
-        ?? "other";
+    private string GetDistinguishingName(RenderedDeployment deployment)
+    {
+        var namesOfAlternatives = SelectedDeployments
+            .Where(deployment.IsAlternativeTo)
+            .SelectMany(alternative => alternative.EnvironmentHints)
+            .SelectMany(GetNameCandidates);
+        var uniqueNames = deployment.EnvironmentHints.SelectMany(GetNameCandidates).Except(namesOfAlternatives);
+        return uniqueNames.FirstOrDefault() ?? deployment.Variant ?? "other";
+    }
 
     private static IEnumerable<string> GetNameCandidates(string hint) =>
         Enumerable.Reverse(hint.Split('/')).Select(ValuesFileMatcher.GetVariantName).Where(name => name.Length > 0);
@@ -229,7 +248,7 @@ internal sealed class VariantSelection
     {
         if (deployment.Origin == DeploymentOrigin.User)
         {
-            return -1;
+            return UserConfiguredDistance;
         }
 
         if (deployment.Variant is not { } variant)
@@ -243,7 +262,7 @@ internal sealed class VariantSelection
         }
 
         return EnvironmentNames.AreEquivalent(environment, _targetEnvironment)
-            ? 0
+            ? TargetEnvironmentDistance
             : DefaultVariantDistance + 1 + EnvironmentNames.GetRank(environment);
     }
 

@@ -20,9 +20,13 @@ internal sealed class ChartScopeResolver(EvaluationBudget budget)
     private const string VersionDependentNullReason =
         "whether null removes a subchart's default here depends on the Helm version (3.16, 3.17 and 4.2 differ)";
 
-    /// <summary>Null values for a subchart that its parent specifies (true) or that override a parent's value (false).</summary>
+    /// <summary>
+    /// The null values for subcharts, whose effect depends on the Helm version. An entry is true if the null comes from the parent
+    /// chart's own defaults, and false if it overrides one of those defaults.
+    /// </summary>
     private readonly Dictionary<Value, bool> _versionDependentNulls = new(ReferenceEqualityComparer.Instance);
 
+    /// <summary>Builds the tree of enabled subcharts of a chart, each with the overrides merged into its default values.</summary>
     /// <exception cref="EvaluationException">The depth limit or the work budget is exceeded.</exception>
     public ChartScope Resolve(HelmChart chart, Value overrides) =>
         Resolve(chart, Value.CreateMap(("name", chart.Name)), overrides.Copy(), Value.Null, 0);
@@ -70,29 +74,30 @@ internal sealed class ChartScopeResolver(EvaluationBudget budget)
     /// <summary>
     /// Uses the first boolean condition. Otherwise, a dependency is enabled if any tag is true or no tag is false.
     /// </summary>
-    private static bool IsEnabled(Value dependency, Value values, Value tags) =>
-        (dependency["condition"].Text ?? "")
-            .Split(',')
+    private static bool IsEnabled(Value dependency, Value values, Value tags)
+    {
+        var conditionPaths = (dependency["condition"].Text ?? "").Split(',');
+        var condition = conditionPaths
             .Select(path => values.Find(path.Trim()).Data as bool?)
-            .FirstOrDefault(on => on is not null)
-        ?? dependency["tags"].Items.Max(tag => tags[tag.Text ?? ""].Data as bool?)
-        ?? true;
+            .FirstOrDefault(flag => flag is not null);
+        return condition ?? dependency["tags"].Items.Max(tag => tags[tag.Text ?? ""].Data as bool?) ?? true;
+    }
 
     private void ApplyImportValues(ChartScope child, Value values)
     {
         foreach (var import in child.Dependency["import-values"].Items)
         {
-            var into = (import["parent"].Text ?? "")
-                .Split('.', EvaluationBudget.MaxDepth, StringSplitOptions.RemoveEmptyEntries)
-                .Aggregate(values, (at, key) => at.GetOrCreateMap(key));
-            foreach (
-                var (key, value) in budget
-                    .SpendOnTraversal(child.Values.Find(import["child"].Text ?? "exports." + import.Text))
-                    .Copy()
-                    .Entries
-            )
+            var parentPath = (import["parent"].Text ?? "").Split(
+                '.',
+                EvaluationBudget.MaxDepth,
+                StringSplitOptions.RemoveEmptyEntries
+            );
+            var destination = parentPath.Aggregate(values, (map, key) => map.GetOrCreateMap(key));
+            var childPath = import["child"].Text ?? "exports." + import.Text;
+            var imported = budget.SpendOnTraversal(child.Values.Find(childPath)).Copy();
+            foreach (var (key, value) in imported.Entries)
             {
-                ApplyDefault(into, key, value, isForSubChart: false);
+                ApplyDefault(destination, key, value, isForSubChart: false);
             }
         }
     }

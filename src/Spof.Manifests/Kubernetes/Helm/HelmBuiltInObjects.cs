@@ -40,8 +40,9 @@ internal static class HelmBuiltInObjects
         "openshift.io",
     ];
 
+    /// <summary>Creates <c>.Capabilities</c>, which describes the cluster that the chart is assumed to be installed in.</summary>
     /// <param name="operators">The operators whose API groups the cluster is assumed to serve.</param>
-    /// <param name="reportAssumption">A callback that receives the assumption made about each extension API that a template checks.</param>
+    /// <param name="reportAssumption">Receives the assumption made about each extension API that a template checks for.</param>
     public static Value CreateCapabilities(OperatorCatalog operators, Action<string, GapKind> reportAssumption) =>
         Value.CreateMap(
             ("KubeVersion", CreateKubeVersion()),
@@ -119,17 +120,13 @@ internal static class HelmBuiltInObjects
     /// <summary>
     /// Creates <c>.Files</c> from the files that are not part of the chart definition. Files are read on demand.
     /// </summary>
-    public static Value CreateFiles(HelmChart chart, EvaluationBudget budget) =>
-        CreateFiles(
-            chart,
-            [
-                .. chart.RelativePaths.Where(n =>
-                    n.Split('/')[0] is not ("templates" or "charts" or "values.yaml" or HelmChart.FileName)
-                ),
-            ],
-            budget,
-            isListed: false
+    public static Value CreateFiles(HelmChart chart, EvaluationBudget budget)
+    {
+        var names = chart.RelativePaths.Where(name =>
+            name.Split('/')[0] is not ("templates" or "charts" or "values.yaml" or HelmChart.FileName)
         );
+        return CreateFiles(chart, [.. names], budget, isListed: false);
+    }
 
     private static Value CreateFiles(HelmChart chart, HashSet<string> names, EvaluationBudget budget, bool isListed)
     {

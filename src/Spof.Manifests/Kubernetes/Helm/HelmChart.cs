@@ -23,15 +23,9 @@ internal sealed class HelmChart
     {
         (Folder, _rendering, _archiveFiles) = (folder, rendering, packed);
         var prefix = RepositoryPath.Join(folder, "");
-        RelativePaths =
-        [
-            .. (
-                packed?.Keys.Where(p => p.StartsWith(prefix, StringComparison.Ordinal))
-                ?? rendering.Files.GetPathsFollowingLinks(folder)
-            )
-                .Select(p => p[prefix.Length..])
-                .Order(StringComparer.Ordinal),
-        ];
+        var paths = packed?.Keys.Where(p => p.StartsWith(prefix, StringComparison.Ordinal))
+            ?? rendering.Files.GetPathsFollowingLinks(folder);
+        RelativePaths = [.. paths.Select(p => p[prefix.Length..]).Order(StringComparer.Ordinal)];
         rendering.Budget.Spend(1000 + RelativePaths.Length);
         string[] ignored =
         [
@@ -126,50 +120,41 @@ internal sealed class HelmChart
     public List<HelmChart> LoadSubcharts()
     {
         var charts = new List<HelmChart>();
-        foreach (
-            var name in RelativePaths.Where(n =>
-                n.Split('/') is ["charts", [not ('_' or '.'), ..], FileName] or ["charts", [.., '.', 't', 'g', 'z']]
-            )
-        )
+        foreach (var name in RelativePaths.Where(IsSubchartPath))
         {
             var path = _rendering.Files.ResolveLinks(RepositoryPath.Join(Folder, name));
-            _rendering.RunStep(new(path, 1), () =>
-                charts.Add(
-                    RepositoryPath.GetFileName(name) == FileName
-                        ? new(RepositoryPath.GetFolder(path), _rendering, _archiveFiles)
-                        : new(path, _rendering, Unpack(path))
-                )
-            );
+            _rendering.RunStep(new(path, 1), () => charts.Add(LoadSubchart(name, path)));
         }
 
-        var local = Dependencies
+        var referencedCharts = Dependencies
             .Where(d => !charts.Exists(c => c.Name == d["name"].Text))
-            .Select(d => d["repository"].Text?.Split("file://") is ["", var path] ? RepositoryPath.Resolve(Folder, path) : null);
-        return
-        [
-            .. charts
-                .Concat(
-                    local
-                        .Distinct()
-                        .Where(folder => IsChartFolder(folder, _rendering.Files))
-                        .Select(folder => new HelmChart(folder!, _rendering))
-                )
-                .DistinctBy(c => c.Name),
-        ];
+            .Select(d => d["repository"].Text?.Split("file://") is ["", var path] ? RepositoryPath.Resolve(Folder, path) : null)
+            .Distinct()
+            .Where(folder => IsChartFolder(folder, _rendering.Files))
+            .Select(folder => new HelmChart(folder!, _rendering));
+        return [.. charts.Concat(referencedCharts).DistinctBy(c => c.Name)];
     }
 
+    /// <summary>Matches <c>charts/*.tgz</c> and <c>charts/*/Chart.yaml</c>, except in folders that start with _ or a dot.</summary>
+    private static bool IsSubchartPath(string name) =>
+        name.Split('/') is ["charts", [not ('_' or '.'), ..], FileName] or ["charts", [.., '.', 't', 'g', 'z']];
+
+    private HelmChart LoadSubchart(string name, string path) =>
+        RepositoryPath.GetFileName(name) == FileName
+            ? new(RepositoryPath.GetFolder(path), _rendering, _archiveFiles)
+            : new(path, _rendering, Unpack(path));
+
     /// <summary>Matches a <c>.helmignore</c> pattern: from the chart root if it has a slash, otherwise at any depth.</summary>
-    private static bool MatchesIgnorePattern(string pattern, string name) =>
-        (
-            pattern.Contains('/')
-                ? RepositoryPath
-                    .GetAncestorFolders(name)
-                    .Append(name)
-                    .Where(p => p.Count('/') == pattern.TrimStart('/').Count('/'))
-                : name.Split('/')
-        ).Any(part =>
-            System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(pattern.TrimStart('/'), part, ignoreCase: false)
+    private static bool MatchesIgnorePattern(string pattern, string name)
+    {
+        var relativePattern = pattern.TrimStart('/');
+        var candidates = pattern.Contains('/')
+            ? RepositoryPath.GetAncestorFolders(name).Append(name).Where(path => path.Count('/') == relativePattern.Count('/'))
+            : name.Split('/');
+        return candidates.Any(candidate =>
+            System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(relativePattern, candidate, ignoreCase: false)
         );
+    }
 
     /// <summary>Unpacks an archive in memory. Nothing is written to disk, so entry names cannot cause path traversal.</summary>
     private Dictionary<string, byte[]> Unpack(string path)
@@ -184,6 +169,7 @@ internal sealed class HelmChart
             var buffer = new byte[65536];
             while (zipped.Read(buffer) is > 0 and var length)
             {
+                // Charging the maximum exhausts the budget, which stops an archive that unpacks to an excessive size.
                 _rendering.Budget.SpendOnText(unzipped.Length < MaxUnpackedBytes ? length : double.MaxValue);
                 unzipped.Write(buffer, 0, length);
             }
@@ -199,7 +185,9 @@ internal sealed class HelmChart
                     && RepositoryPath.Resolve("", inner) is { } name
                 )
                 {
-                    data.ReadExactly(files[$"{path}/{name}"] = new byte[Math.Min(entry.Length, unzipped.Length)]);
+                    var content = new byte[Math.Min(entry.Length, unzipped.Length)];
+                    files[$"{path}/{name}"] = content;
+                    data.ReadExactly(content);
                 }
             }
 

@@ -34,11 +34,10 @@ internal sealed partial class HelmRenderer(HelmRelease release, RenderContext re
         // Use Helm's order, deepest first, so that a parent's definitions win. The order also matters because a template can
         // change values that later templates read.
         var parsed = new List<ChartTemplate>();
-        foreach (
-            var template in _templates
-                .OrderByDescending(t => t.Name.Count('/'))
-                .ThenByDescending(t => t.Name, StringComparer.Ordinal)
-        )
+        var orderedTemplates = _templates
+            .OrderByDescending(t => t.Name.Count('/'))
+            .ThenByDescending(t => t.Name, StringComparer.Ordinal);
+        foreach (var template in orderedTemplates)
         {
             rendering.RunStep(template.Start, () =>
             {
@@ -47,7 +46,10 @@ internal sealed partial class HelmRenderer(HelmRelease release, RenderContext re
             });
         }
 
-        parsed.FindAll(t => !IsPartial(t.Name)).ForEach(t => rendering.RunStep(t.Start, () => Render(t)));
+        foreach (var template in parsed.FindAll(t => !IsPartial(t.Name)))
+        {
+            rendering.RunStep(template.Start, () => Render(template));
+        }
         rendering.Gaps.AddRange(
             _engine.MissingRequiredValues.Select(m => new Gap(m.Key, $"Helm: {m.Value.TrimEnd('.')}.")
             {

@@ -26,7 +26,9 @@ internal static partial class HelmValues
         return merged;
     }
 
-    /// <summary>Applies the argument of one of the <see cref="SetOptionNames"/> and returns the result. May modify the input.</summary>
+    /// <summary>
+    /// Applies the argument of one of the <see cref="SetOptionNames"/> and returns the result. May modify the input.
+    /// </summary>
     /// <exception cref="EvaluationException">The argument is not valid for the option.</exception>
     public static Value ApplySetOption(Value values, string option, string argument, Func<string, Value> readFile)
     {
@@ -57,20 +59,19 @@ internal static partial class HelmValues
         static Value ParseJson(string text) => YamlValueConverter.Parse(text, isHelm: true).FirstOrDefault(Value.Null);
     }
 
-    /// <summary>Applies <c>a.b[0]=x,c={y,z}</c>.</summary>
+    /// <summary>Applies the assignments of a <c>--set</c> argument, such as <c>a.b[0]=x,c={y,z}</c>, in place.</summary>
     /// <exception cref="EvaluationException">A key has no value.</exception>
     public static void ApplyAssignments(Value values, string assignments, bool asText = false)
     {
         foreach (Match assignment in AssignmentRegex().Matches(assignments))
         {
-            Set(
-                values,
-                assignment.Groups[1].Value,
-                assignment.Groups[2].Success
-                    ? assignment.Groups[2].Value
-                    : throw new EvaluationException("a key of --set has no value"),
-                asText
-            );
+            var (path, value) = (assignment.Groups[1], assignment.Groups[2]);
+            if (!value.Success)
+            {
+                throw new EvaluationException("a key of --set has no value");
+            }
+
+            Set(values, path.Value, value.Value, asText);
         }
     }
 
@@ -85,10 +86,12 @@ internal static partial class HelmValues
     private static void StoreAtPath(Value values, string path, Value value)
     {
         var segments = PathSegmentRegex().Matches(path);
-        StoreIn(
-            values,
-            segments.Count > EvaluationBudget.MaxDepth ? throw EvaluationException.CreateDepthLimitExceeded(value.At) : 0
-        );
+        if (segments.Count > EvaluationBudget.MaxDepth)
+        {
+            throw EvaluationException.CreateDepthLimitExceeded(value.At);
+        }
+
+        StoreIn(values, depth: 0);
 
         Value StoreIn(Value container, int depth)
         {

@@ -90,14 +90,13 @@ internal static class MissingChartStubs
         [
             ("placement", placementReplicas),
             ("scheduler", 3),
-            .. new[] { "sentry", "operator" }.Select(name =>
-                (
-                    name,
-                    isRedundant
-                        ? values.Find("global.ha.replicaCount").DefaultIfNull(3)
-                        : values.Find($"dapr_{name}.replicaCount").DefaultIfNull(1)
-                )
-            ),
+            ("sentry", GetReplicas("sentry")),
+            ("operator", GetReplicas("operator")),
         ];
+
+        Value GetReplicas(string name) =>
+            isRedundant
+                ? values.Find("global.ha.replicaCount").DefaultIfNull(3)
+                : values.Find($"dapr_{name}.replicaCount").DefaultIfNull(1);
     }
 }

@@ -78,16 +78,26 @@ internal static partial class FieldPaths
         Value node,
         string[] steps,
         Func<WritableField, string, IEnumerable<WritableField>> getChildren
-    ) =>
-        steps.Length > EvaluationBudget.MaxDepth
-            ? throw EvaluationException.CreateDepthLimitExceeded()
-            : steps.Aggregate(new List<WritableField> { new(node, _ => { }) }, (found, step) =>
-                [.. found.SelectMany(at => getChildren(at, step))]
-            );
+    )
+    {
+        if (steps.Length > EvaluationBudget.MaxDepth)
+        {
+            throw EvaluationException.CreateDepthLimitExceeded();
+        }
+
+        List<WritableField> fields = [new(node, SetValue: _ => { })];
+        foreach (var step in steps)
+        {
+            fields = [.. fields.SelectMany(parent => getChildren(parent, step))];
+        }
+
+        return fields;
+    }
 
     private static IEnumerable<WritableField> GetItemFields(Value list) =>
         list.Items.Select((item, i) => new WritableField(item, value => list.Items[i] = value));
 
+    /// <summary>Returns the items of a list in which each item is expected to be a map.</summary>
     /// <exception cref="EvaluationException">A field must be created in a list item that is null.</exception>
     private static IEnumerable<WritableField> GetMapItemFields(Value list, bool createMissing) =>
         createMissing && list.Items.Find(item => item.IsNull) is { } empty
@@ -99,7 +109,8 @@ internal static partial class FieldPaths
         var map = parent.Value;
         if (createMissing && map.IsNull)
         {
-            parent.SetValue(map = new ValueMap());
+            map = new ValueMap();
+            parent.SetValue(map);
         }
 
         return createMissing || map.Entries.ContainsKey(key) ? [WritableField.FromMapEntry(map, key)] : [];
@@ -115,9 +126,9 @@ internal static partial class FieldPaths
         var list = parent.Value;
         if (createMissing && !list.Items.Exists(IsWanted))
         {
-            parent.SetValue(
-                list = Value.CreateList(list.Items.Append(key.Length == 0 ? wanted : Value.CreateMap((key, wanted))))
-            );
+            var newItem = key.Length == 0 ? wanted : Value.CreateMap((key, wanted));
+            list = Value.CreateList(list.Items.Append(newItem));
+            parent.SetValue(list);
         }
 
         return GetItemFields(list).Where(item => IsWanted(item.Value));

@@ -89,16 +89,24 @@ internal sealed partial class KustomizeBuilder(RenderContext rendering)
         ApplyKustomization(kustomization, folder, resources);
         rendering.RunStep(kustomization.At!, () =>
         {
-            resources
-                .FindAll(r => r.IsHashSuffixRequired)
-                .ForEach(r => r.Rename("name", $"{r.Node.Name}-{KustomizeGenerators.ComputeNameSuffixHash(r.Node)}"));
+            foreach (var resource in resources.FindAll(r => r.IsHashSuffixRequired))
+            {
+                resource.Rename("name", $"{resource.Node.Name}-{KustomizeGenerators.ComputeNameSuffixHash(resource.Node)}");
+            }
+
             NameReferences.Update(resources, GetTransformerConfiguration("nameReference"));
-            resources.FindAll(_ => _variables.Count > 0).ForEach(ExpandVariables);
+            if (_variables.Count > 0)
+            {
+                resources.ForEach(ExpandVariables);
+            }
+
             rendering.Gaps.AddRange(NameReferences.FindStaleHostNames(resources));
         });
-        resources
-            .FindAll(r => !r.Node["metadata"]["annotations"].IsTruthy())
-            .ForEach(r => r.Node["metadata"].Entries.Remove("annotations"));
+        var withEmptyAnnotations = resources.FindAll(r => !r.Node["metadata"]["annotations"].IsTruthy());
+        foreach (var resource in withEmptyAnnotations)
+        {
+            resource.Node["metadata"].Entries.Remove("annotations");
+        }
         return
         [
             .. resources
@@ -147,35 +155,38 @@ internal sealed partial class KustomizeBuilder(RenderContext rendering)
         ForEachEntry("images imageTags", transformers.SetImage);
         ForEachEntry("replacements", transformers.ApplyReplacements);
         ForEachEntry("transformers", RunBuiltInPlugIns);
-        ForEachEntry("vars", entry =>
-            _variables[entry["name"].Text ?? ""] = (
-                resources.Find(r => r.IsSelectedBy(entry["objref"]))
-                    ?? throw new EvaluationException("no object matches the variable"),
-                entry["fieldref"].DefaultIfNull(entry["fieldRef"]).Entries.Values.FirstOrDefault()?.Text ?? "metadata.name"
-            )
-        );
+        ForEachEntry("vars", DefineVariable);
+
+        void DefineVariable(Value entry)
+        {
+            var source = resources.Find(r => r.IsSelectedBy(entry["objref"]))
+                ?? throw new EvaluationException("no object matches the variable");
+            var fieldReference = entry["fieldref"].DefaultIfNull(entry["fieldRef"]);
+            var fieldPath = fieldReference.Entries.Values.FirstOrDefault()?.Text ?? "metadata.name";
+            _variables[entry["name"].Text ?? ""] = (source, fieldPath);
+        }
 
         void RunBuiltInPlugIns(Value entry)
         {
-            foreach (
-                var plugIn in entry.Text?.Contains('\n') == true
-                    ? YamlValueConverter.Parse(entry, rendering.Budget)
-                    : LoadEntry(entry, folder, [], missingGapKind: GapKind.Error).ConvertAll(r => r.Node)
-            )
+            var isInlineYaml = entry.Text?.Contains('\n') == true;
+            var plugIns = isInlineYaml
+                ? YamlValueConverter.Parse(entry, rendering.Budget)
+                : LoadEntry(entry, folder, [], missingGapKind: GapKind.Error).ConvertAll(r => r.Node);
+            foreach (var plugIn in plugIns)
             {
                 ApplyKustomization(ToKustomization(plugIn) with { At = plugIn.At ?? kustomization.At }, folder, resources);
             }
         }
 
+        // Runs a step for each entry of the kustomization fields that are listed, separated by spaces.
         void ForEachEntry(string fields, Action<Value> step)
         {
-            foreach (
-                var entry in fields
-                    .Split(' ')
-                    .SelectMany(f => kustomization.Entries.Where(e => e.Key.Equals(f, StringComparison.OrdinalIgnoreCase)))
-                    .SelectMany(e => e.Value.Data as List<Value> ?? [e.Value])
-                    .Where(e => e.IsTruthy() && !_isBaseMissing)
-            )
+            var entries = fields
+                .Split(' ')
+                .SelectMany(f => kustomization.Entries.Where(e => e.Key.Equals(f, StringComparison.OrdinalIgnoreCase)))
+                .SelectMany(e => e.Value.Data as List<Value> ?? [e.Value])
+                .Where(e => e.IsTruthy() && !_isBaseMissing);
+            foreach (var entry in entries)
             {
                 rendering.RunStep(entry.At ?? kustomization.At!, () =>
                 {

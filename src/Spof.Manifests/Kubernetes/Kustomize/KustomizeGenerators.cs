@@ -29,29 +29,14 @@ internal sealed class KustomizeGenerators(
             content.Entries["type"] = generated["type"];
         }
 
-        return string.Concat(
-            Convert
-                .ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(GoFormatter.ToJson(content))))[..10]
-                .Select(c => "013ae".IndexOf(c) is >= 0 and var i ? "ghkmt"[i] : c)
-        );
+        var digest = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(GoFormatter.ToJson(content))));
+        return string.Concat(digest[..10].Select(c => "013ae".IndexOf(c) is >= 0 and var index ? "ghkmt"[index] : c));
     }
 
     public void GenerateConfigMapOrSecret(string kind, Value entry)
     {
-        var data = Value.CreateMap(
-            ReadKeyValuePairs(entry)
-                .Select(p =>
-                    (
-                        p.Key,
-                        kind == "Secret"
-                            ? p.Value with
-                            {
-                                Data = Convert.ToBase64String(Encoding.UTF8.GetBytes(p.Value.Text!)),
-                            }
-                            : p.Value
-                    )
-                )
-        );
+        var pairs = ReadKeyValuePairs(entry);
+        var data = Value.CreateMap(kind == "Secret" ? pairs.Select(pair => (pair.Key, EncodeBase64(pair.Value))) : pairs);
         var options = HelmValues.Merge(kustomization["generatorOptions"], entry["options"]);
         var metadata = CreateMapWithoutEmptyValues(
             ("name", entry["name"]),
@@ -59,28 +44,24 @@ internal sealed class KustomizeGenerators(
             ("labels", options["labels"]),
             ("annotations", options["annotations"])
         );
-        var made = rendering.Budget.SpendOnTraversal(
-            CreateMapWithoutEmptyValues(
-                ("apiVersion", "v1"),
-                ("kind", kind),
-                ("metadata", metadata),
-                ("data", data),
-                ("type", kind == "Secret" ? entry["type"].DefaultIfNull("Opaque") : Value.Null)
-            )
-        ) with
-        {
-            At = entry.At,
-        };
+        var fields = CreateMapWithoutEmptyValues(
+            ("apiVersion", "v1"),
+            ("kind", kind),
+            ("metadata", metadata),
+            ("data", data),
+            ("type", kind == "Secret" ? entry["type"].DefaultIfNull("Opaque") : Value.Null)
+        );
+        var generated = rendering.Budget.SpendOnTraversal(fields) with { At = entry.At };
         var needsHash =
             options["disableNameSuffixHash"].Data is not true
             && kustomization["generatorOptions"]["disableNameSuffixHash"].Data is not true;
         if (entry["behavior"].Text is not ("merge" or "replace"))
         {
-            resources.Add(new(made, rendering.Budget) { IsHashSuffixRequired = needsHash });
+            resources.Add(new(generated, rendering.Budget) { IsHashSuffixRequired = needsHash });
             return;
         }
 
-        var existing = resources.Find(r => r.IsTargetOf(made))
+        var existing = resources.Find(r => r.IsTargetOf(generated))
             ?? throw new EvaluationException($"there is no {kind} to merge with or to replace");
         existing.Node.Entries["data"] = entry["behavior"].Text == "merge" ? HelmValues.Merge(existing.Node["data"], data) : data;
         existing.IsHashSuffixRequired &= needsHash;
@@ -88,10 +69,8 @@ internal sealed class KustomizeGenerators(
 
     public void InflateHelmChart(Value entry)
     {
-        var (name, chartHome) = (
-            entry["name"].Text ?? "",
-            kustomization["helmGlobals"]["chartHome"].DefaultIfNull(entry["chartHome"]).Text ?? "charts"
-        );
+        var name = entry["name"].Text ?? "";
+        var chartHome = kustomization["helmGlobals"]["chartHome"].DefaultIfNull(entry["chartHome"]).Text ?? "charts";
         var fileValues = entry["valuesFile"].IsNull ? Value.Null : rendering.ReadValuesFiles(folder, entry["valuesFile"]);
         Value[] layers = entry["valuesMerge"].Text switch
         {
@@ -114,36 +93,46 @@ internal sealed class KustomizeGenerators(
             );
         }
 
-        resources.AddRange(
-            (
-                chart is null
-                    ? MissingChartStubs.CreateObjects(entry["name"], name, release)
-                    : new HelmRenderer(release, rendering).Render(chart)
-            ).Select(o => new KustomizeResource(o, rendering.Budget))
-        );
+        var objects = chart is null
+            ? MissingChartStubs.CreateObjects(entry["name"], name, release)
+            : new HelmRenderer(release, rendering).Render(chart);
+        resources.AddRange(objects.Select(o => new KustomizeResource(o, rendering.Budget)));
     }
+
+    private static Value EncodeBase64(Value text) =>
+        text with
+        {
+            Data = Convert.ToBase64String(Encoding.UTF8.GetBytes(text.Text!)),
+        };
 
     private static Value CreateMapWithoutEmptyValues(params (string Key, Value Value)[] entries) =>
         Value.CreateMap(entries.Where(e => e.Value.IsTruthy()));
 
     /// <summary>Reads a generator's key-value pairs. Quotes are removed from literals but kept in env files.</summary>
     private IEnumerable<(string Key, Value Value)> ReadKeyValuePairs(Value entry) =>
-        [
-            .. from path in entry["envs"].Items.Append(entry["env"]).Where(p => !p.IsNull)
-            let file = rendering.Open(folder, path)
-            from line in file.Text.Split('\n').Index()
-            let pair = line.Item.TrimStart().TrimEnd('\r').Split('=', 2)
-            where pair[0] is [not '#', ..]
-            select (pair[0], new Value(pair.ElementAtOrDefault(1) ?? "", new(file.Path, line.Index + 1))),
-            .. from literal in entry["literals"].Items
-            let pair = (literal.Text ?? "").Split('=', 2)
-            where pair.Length == 2
-            select (pair[0], literal with { Data = pair[1] is ['"', .., '"'] or ['\'', .., '\''] ? pair[1][1..^1] : pair[1] }),
-            .. from source in entry["files"].Items
-            let pair = (source.Text ?? "").Split('=', 2)
-            let path = RepositoryPath.Resolve(folder, pair[^1]) ?? ""
-            where !rendering.Files.Contains(path) || rendering.Files.Open(path) is not null
-            let file = rendering.Open(folder, source with { Data = pair[^1] })
-            select (RepositoryPath.GetFileName(pair[0]), new Value(file.Text, file.Start)),
-        ];
+        [.. ReadEnvFilePairs(entry), .. ReadLiteralPairs(entry), .. ReadFilePairs(entry)];
+
+    private IEnumerable<(string Key, Value Value)> ReadEnvFilePairs(Value entry) =>
+        from path in entry["envs"].Items.Append(entry["env"]).Where(p => !p.IsNull)
+        let file = rendering.Open(folder, path)
+        from line in file.Text.Split('\n').Index()
+        let pair = line.Item.TrimStart().TrimEnd('\r').Split('=', 2)
+        where pair[0] is [not '#', ..]
+        select (pair[0], new Value(pair.ElementAtOrDefault(1) ?? "", new(file.Path, line.Index + 1)));
+
+    private static IEnumerable<(string Key, Value Value)> ReadLiteralPairs(Value entry) =>
+        from literal in entry["literals"].Items
+        let pair = (literal.Text ?? "").Split('=', 2)
+        where pair.Length == 2
+        let isQuoted = pair[1] is ['"', .., '"'] or ['\'', .., '\'']
+        select (pair[0], literal with { Data = isQuoted ? pair[1][1..^1] : pair[1] });
+
+    /// <summary>Reads the <c>files</c> of a generator, each of which is written as <c>path</c> or <c>key=path</c>.</summary>
+    private IEnumerable<(string Key, Value Value)> ReadFilePairs(Value entry) =>
+        from source in entry["files"].Items
+        let pair = (source.Text ?? "").Split('=', 2)
+        let path = RepositoryPath.Resolve(folder, pair[^1]) ?? ""
+        where !rendering.Files.Contains(path) || rendering.Files.Open(path) is not null
+        let file = rendering.Open(folder, source with { Data = pair[^1] })
+        select (RepositoryPath.GetFileName(pair[0]), new Value(file.Text, file.Start));
 }

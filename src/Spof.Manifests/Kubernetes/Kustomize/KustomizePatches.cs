@@ -7,12 +7,14 @@ internal static class KustomizePatches
 {
     private const string PatchDirectiveKey = "$patch";
 
+    /// <summary>Applies one JSON patch operation, such as <c>add</c> or <c>remove</c>, to an object in place.</summary>
     /// <exception cref="EvaluationException">A path does not exist, or a <c>test</c> operation fails.</exception>
     public static void ApplyJsonPatchOperation(Value target, Value operation, EvaluationBudget budget)
     {
         var (name, value) = (operation["op"].Text, budget.CreateDeepCopy(operation["value"]));
         if (name is "move" or "copy")
         {
+            // "test" changes nothing, so for "copy" it only reads the source value.
             var sourceOperation = name == "move" ? "remove" : "test";
             value = budget.CreateDeepCopy(ApplyAtPointer(target, operation["from"], sourceOperation, value));
         }

@@ -96,6 +96,7 @@ internal sealed partial class KustomizeResource(Value node, EvaluationBudget bud
                 return operation is "!=" or "notin" ? !isListed : isListed;
             });
 
+    /// <summary>Matches one label requirement. The groups are 1: negation (!), 2: key, 3: operator, 4: value or list.</summary>
     [GeneratedRegex(@"(!)?([\w./-]+)\s*(?:(==?|!=|in\b|notin\b)\s*(\([^()]*\)|[\w.-]*))?")]
     private static partial Regex LabelRequirementRegex();
 }

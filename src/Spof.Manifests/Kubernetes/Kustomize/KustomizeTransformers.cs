@@ -42,13 +42,13 @@ internal sealed class KustomizeTransformers(
 
     public void ApplyPatches(Value entry)
     {
-        foreach (var patch in ReadPatches(entry).SelectMany(p => KubernetesValueExtensions.EnumerateObjects(p).DefaultIfEmpty(p)))
+        var patches = ReadPatches(entry).SelectMany(p => KubernetesValueExtensions.EnumerateObjects(p).DefaultIfEmpty(p));
+        foreach (var patch in patches)
         {
-            foreach (
-                var target in entry["target"].IsNull
-                    ? GetRequiredMatches(r => r.IsTargetOf(patch), "the patch")
-                    : resources.FindAll(r => r.IsSelectedBy(entry["target"]))
-            )
+            var targets = entry["target"].IsNull
+                ? GetRequiredMatches(r => r.IsTargetOf(patch), "the patch")
+                : resources.FindAll(r => r.IsSelectedBy(entry["target"]));
+            foreach (var target in targets)
             {
                 target.PreviousIds.Add((target.Node.Name, target.Node.Namespace));
                 if (rendering.Budget.SpendOnTraversal(patch).Map is not null)
@@ -58,13 +58,14 @@ internal sealed class KustomizeTransformers(
 
                 // Kustomize stores internal data in the annotations, so a patch can rely on that map existing.
                 target.Node.GetOrCreateMap("metadata").GetOrCreateMap("annotations");
-                patch.Items.ForEach(operation =>
+                foreach (var operation in patch.Items)
+                {
                     KustomizePatches.ApplyJsonPatchOperation(
                         rendering.Budget.SpendOnTraversal(target.Node),
                         operation,
                         rendering.Budget
-                    )
-                );
+                    );
+                }
             }
         }
     }
@@ -92,40 +93,35 @@ internal sealed class KustomizeTransformers(
     public void AddLabels(Value entry)
     {
         var withSelectors = entry["includeSelectors"].Data is true;
-        AddPairs(
-            entry["pairs"],
-            [
-                .. GetMetadataFields("labels", withSelectors || entry["includeTemplates"].Data is true),
-                .. FindFieldsBySpecs(entry["fields"].Items),
-            ]
-        );
-        AddPairs(
-            entry["pairs"],
-            withSelectors
-                ? [.. resources.SelectMany(r => GetSelectorFields(r.Node)), .. FindConfiguredFields("commonLabels")]
-                : []
-        );
+        var withTemplates = withSelectors || entry["includeTemplates"].Data is true;
+        AddPairs(entry["pairs"], [.. GetMetadataFields("labels", withTemplates), .. FindFieldsBySpecs(entry["fields"].Items)]);
+        if (withSelectors)
+        {
+            AddPairs(
+                entry["pairs"],
+                [.. resources.SelectMany(r => GetSelectorFields(r.Node)), .. FindConfiguredFields("commonLabels")]
+            );
+        }
     }
 
     public void AddAnnotations(Value pairs) => AddPairs(pairs, [.. GetMetadataFields("annotations", withTemplates: true)]);
 
     public void SetReplicas(Value entry)
     {
-        var specs = getFieldSpecs("replicas")
-            .Append(
-                Value.CreateMap(("kind", "Deployment|StatefulSet|ReplicaSet|ReplicationController"), ("path", "spec/replicas"))
-            )
-            .ToList();
-        foreach (
-            var resource in GetRequiredMatches(
-                r => r.HasCurrentOrPreviousName(entry["name"].Text) && specs.Exists(r.IsSelectedBy),
-                "the entry of 'replicas'"
-            )
-        )
+        var builtInSpec = Value.CreateMap(
+            ("kind", "Deployment|StatefulSet|ReplicaSet|ReplicationController"),
+            ("path", "spec/replicas")
+        );
+        var specs = getFieldSpecs("replicas").Append(builtInSpec).ToList();
+        var targets = GetRequiredMatches(
+            r => r.HasCurrentOrPreviousName(entry["name"].Text) && specs.Exists(r.IsSelectedBy),
+            "the entry of 'replicas'"
+        );
+        foreach (var resource in targets)
         {
-            FieldPaths
-                .FindByFieldSpec(resource.Node, specs.Find(resource.IsSelectedBy)!["path"].Text ?? "", createMissing: true)
-                .ForEach(field => field.SetValue(entry["count"].DefaultIfNull(0L)));
+            var path = specs.Find(resource.IsSelectedBy)!["path"].Text ?? "";
+            var fields = FieldPaths.FindByFieldSpec(resource.Node, path, createMissing: true);
+            fields.ForEach(field => field.SetValue(entry["count"].DefaultIfNull(0L)));
         }
     }
 
@@ -236,22 +232,20 @@ internal sealed class KustomizeTransformers(
 
     private Value ReadReplacementSource(Value source)
     {
-        var found = FieldPaths.FindByFieldPath(
-            GetRequiredMatches(r => r.IsSelectedBy(source), "the source of the replacement")[0].Node,
-            source["fieldPath"].Text ?? "metadata.name"
-        );
-        var value = rendering
-            .Budget.SpendOnTraversal(
-                found.FirstOrDefault()?.Value
-                    ?? throw new EvaluationException("the source of the replacement has no such field", source.At)
-            )
-            .Copy();
-        return source["options"]["delimiter"].Text is { } delimiter
-            ? value with
-            {
-                Data = value.Text?.Split(delimiter).ElementAtOrDefault(GetIndexOption(source["options"])),
-            }
-            : value;
+        var resource = GetRequiredMatches(r => r.IsSelectedBy(source), "the source of the replacement")[0];
+        var fields = FieldPaths.FindByFieldPath(resource.Node, source["fieldPath"].Text ?? "metadata.name");
+        var original = fields.FirstOrDefault()?.Value
+            ?? throw new EvaluationException("the source of the replacement has no such field", source.At);
+        var value = rendering.Budget.SpendOnTraversal(original).Copy();
+        if (source["options"]["delimiter"].Text is not { } delimiter)
+        {
+            return value;
+        }
+
+        return value with
+        {
+            Data = value.Text?.Split(delimiter).ElementAtOrDefault(GetIndexOption(source["options"])),
+        };
     }
 
     private List<KustomizeResource> GetRequiredMatches(Predicate<KustomizeResource> isMatch, string description) =>

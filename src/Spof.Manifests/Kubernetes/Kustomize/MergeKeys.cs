@@ -19,17 +19,15 @@ internal abstract record MergeKeys
     }
 
     /// <summary>Returns the merge keys from an OpenAPI schema, which replaces the defaults even for built-in kinds.</summary>
-    public static MergeKeys GetForObject(Value item, Value schema) =>
-        new SchemaMergeKeys(
-            schema["definitions"],
-            schema["definitions"]
-                .Entries.Values.FirstOrDefault(
-                    type =>
-                        type["x-kubernetes-group-version-kind"]
-                            .Items.Exists(id => id.ObjectKind == item.ObjectKind && (id["group"].Text ?? "") == item.Group),
-                    Value.Null
-                )
-        );
+    public static MergeKeys GetForObject(Value item, Value schema)
+    {
+        var definitions = schema["definitions"];
+        return new SchemaMergeKeys(definitions, definitions.Entries.Values.FirstOrDefault(DescribesItem, Value.Null));
+
+        bool DescribesItem(Value type) =>
+            type["x-kubernetes-group-version-kind"]
+                .Items.Exists(id => id.ObjectKind == item.ObjectKind && (id["group"].Text ?? "") == item.Group);
+    }
 
     public abstract MergeKeys GetFieldKeys(string field);
 

@@ -8,8 +8,8 @@ internal static class NameReferences
     /// <summary>
     /// The fields that hold an object name, indexed by the key of their parent map. A null kind means that the map specifies it.
     /// </summary>
-    private static readonly ILookup<string, (string Under, string Key, string? Kind)> BuiltInReferencesByParentKey = new (
-        string Under,
+    private static readonly ILookup<string, (string ParentKey, string Key, string? Kind)> BuiltInReferencesByParentKey = new (
+        string ParentKey,
         string Key,
         string? Kind
     )[]
@@ -32,8 +32,9 @@ internal static class NameReferences
         ("spec", "serviceAccountName", "ServiceAccount"),
         ("spec", "priorityClassName", "PriorityClass"),
         ("scaleTargetRef", "name", null),
-    }.ToLookup(r => r.Under);
+    }.ToLookup(r => r.ParentKey);
 
+    /// <summary>Replaces the old name of each renamed object with its new name in the fields that reference it.</summary>
     /// <param name="resources">The objects to update.</param>
     /// <param name="configured">
     /// The <c>nameReference</c> entries. Without one, references in custom resources are not updated.
@@ -57,12 +58,11 @@ internal static class NameReferences
                 });
             }
 
-            foreach (
-                var (kind, spec) in configured.SelectMany(
-                    c => c["fieldSpecs"].Items.Where(resource.IsSelectedBy),
-                    (c, spec) => (c.ObjectKind, spec)
-                )
-            )
+            var configuredReferences = configured.SelectMany(
+                entry => entry["fieldSpecs"].Items.Where(resource.IsSelectedBy),
+                (entry, spec) => (entry.ObjectKind, spec)
+            );
+            foreach (var (kind, spec) in configuredReferences)
             {
                 FieldPaths.FindByFieldSpec(resource.Node, spec["path"].Text ?? "").ForEach(field => UpdateReference(field, kind));
             }

@@ -81,10 +81,9 @@ internal sealed class ApacheConfigParser : IProxyConfigParser
         string? section = null;
         foreach (var (number, text) in collector.Source.Text.Split('\n').Index())
         {
-            if (
-                collector.ExpandVariables(text).Text.Split([' ', '\t', '\r', '"', '>'], StringSplitOptions.RemoveEmptyEntries)
-                is [_, ..] words
-            )
+            var expanded = collector.ExpandVariables(text).Text;
+            var words = expanded.Split([' ', '\t', '\r', '"', '>'], StringSplitOptions.RemoveEmptyEntries);
+            if (words.Length > 0)
             {
                 words[0] = words[0].ToLowerInvariant();
                 section = words switch

@@ -44,7 +44,7 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
                     }
                     else
                     {
-                        ReadDirective(line, null, 0);
+                        ReadDirective(line, path: null, depth: 0);
                     }
 
                     continue;
@@ -58,7 +58,7 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
 
                 _pathsByMatcherName.Clear();
                 ReadSiteAddress(line.Words);
-                ReadBlock(null, 1);
+                ReadBlock(path: null, depth: 1);
                 if (_lineIndex >= lines.Count && !lines[^1].IsBlockEnd)
                 {
                     collector.AddGap(new Gap(line.At, "caddy: block has no closing brace", GapKind.Error));

@@ -74,17 +74,17 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
                     {
                         collector.AddRoute(
                             port,
-                            null,
-                            null,
-                            [],
-                            "a control plane delivers the routes",
+                            host: null,
+                            path: null,
+                            backends: [],
+                            unknownReason: "a control plane delivers the routes",
                             GetPosition(delivered),
-                            "rds"
+                            evidenceText: "rds"
                         );
                     }
                     else if (settings["cluster"] is not null || settings["weighted_clusters"] is not null)
                     {
-                        AddClusterRoute(port, null, null, settings, GetPosition(settings));
+                        AddClusterRoute(port, host: null, path: null, settings, GetPosition(settings));
                     }
                 }
             }

@@ -1,5 +1,6 @@
 namespace Spof.Manifests.Proxies.HAProxy;
 
+/// <summary>Specifies what an HAProxy ACL test examines.</summary>
 internal enum HAProxyAclSubject
 {
     /// <summary>A property other than the host or path, such as the method, the client or a cookie.</summary>
@@ -25,6 +26,7 @@ internal enum HAProxyAclSubject
 /// <param name="Values">The hosts (with <c>*</c> for a prefix or suffix match), the paths, or the monitored backend.</param>
 internal sealed record HAProxyAclTest(HAProxyAclSubject Subject, ImmutableArray<string> Values)
 {
+    /// <summary>Parses the words of an ACL test.</summary>
     /// <param name="words">The sample fetch name, followed by its flags and values.</param>
     public static HAProxyAclTest Parse(IReadOnlyList<string> words)
     {

@@ -12,6 +12,7 @@ internal sealed class HAProxyCondition
         [],
     ];
 
+    /// <summary>Parses a condition.</summary>
     /// <param name="words">The words after the rule; empty for a rule that always applies.</param>
     /// <param name="accessLists">The ACLs by name. An ACL with several lines matches if any line does.</param>
     public HAProxyCondition(IReadOnlyList<string> words, IReadOnlyDictionary<string, List<HAProxyAclTest>> accessLists)
@@ -66,12 +67,14 @@ internal sealed class HAProxyCondition
     /// <summary>Returns whether the rule applies to requests for a host and path prefix, or null if it applies to some.</summary>
     public bool? Evaluate(string? host, string? path)
     {
-        var holds = CombineWithOr(
-            _alternatives.Select(a =>
-                CombineWithAnd(a.Select(t => NegateIf(t.IsNot, CombineWithOr(t.AnyOf.Select(test => test.Evaluate(host, path))))))
-            )
-        );
+        var holds = CombineWithOr(_alternatives.Select(terms => CombineWithAnd(terms.Select(EvaluateTerm))));
         return NegateIf(_isUnless, holds);
+
+        bool? EvaluateTerm((IReadOnlyList<HAProxyAclTest> AnyOf, bool IsNot) term)
+        {
+            var anyMatches = CombineWithOr(term.AnyOf.Select(test => test.Evaluate(host, path)));
+            return NegateIf(term.IsNot, anyMatches);
+        }
     }
 
     private static bool? NegateIf(bool shouldNegate, bool? value) => shouldNegate ? !value : value;

@@ -184,13 +184,10 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
         if (collector.CreateBackend(text, options.Contains("backup"), at) is { } backend)
         {
             section.Servers.Add(backend);
-            if (
-                !backend.IsBackup
-                && (
-                    options.Contains("no-check")
-                    || !(section.Settings.HasDefaultHealthCheck || options.Contains("check") || options.Contains("track"))
-                )
-            )
+            var enablesHealthCheck =
+                section.Settings.HasDefaultHealthCheck || options.Contains("check") || options.Contains("track");
+            var isHealthChecked = enablesHealthCheck && !options.Contains("no-check");
+            if (!backend.IsBackup && !isHealthChecked)
             {
                 section.UncheckedServers.Add(backend);
             }

@@ -22,7 +22,8 @@ internal sealed record HAProxyResilienceSettings(
     /// <summary>HAProxy interprets a duration without a unit as milliseconds.</summary>
     private const double DefaultUnitSeconds = 0.001;
 
-    public static HAProxyResilienceSettings Default { get; } = new(false, null, null, null);
+    public static HAProxyResilienceSettings Default { get; } =
+        new(IsHttp: false, ServerTimeoutLine: null, RetriesLine: null, RetryOnLine: null);
 
     /// <summary>Gets whether <c>default-server</c> enables health checks for all servers.</summary>
     public bool HasDefaultHealthCheck { get; private init; }
@@ -66,7 +67,7 @@ internal sealed record HAProxyResilienceSettings(
         var evidence = new[] { ServerTimeoutLine, retriesRequests ? RetriesLine : null, RetryOnLine }
             .OfType<HAProxyLine>()
             .Select(l => ProxyResilience.CreateEvidence(l.At, string.Join(' ', l.Words)));
-        return ProxyResilience.Create(timeoutSeconds, attempts, null, evidence);
+        return ProxyResilience.Create(timeoutSeconds, attempts, defaultTimeoutName: null, evidence);
     }
 
     private int? GetRetryCount()

@@ -12,9 +12,10 @@ internal sealed class HAProxyRouteBuilder
     private readonly HAProxySection _section;
     private readonly IReadOnlyDictionary<string, HAProxySection> _backends;
     private readonly RouteCollector _collector;
-    private readonly List<(string Backend, HAProxyCondition Condition, HAProxyRuleTarget Answer)> _rules;
+    private readonly List<(string Backend, HAProxyCondition Condition, HAProxyRuleTarget Target)> _rules;
     private readonly HAProxyRuleTarget? _defaultTarget;
 
+    /// <summary>Parses the routing rules of a section.</summary>
     /// <param name="section">The frontend or listen section.</param>
     /// <param name="backends">The backend sections by name.</param>
     /// <param name="collector">The collector that receives the routes.</param>
@@ -62,30 +63,31 @@ internal sealed class HAProxyRouteBuilder
             (hosts, paths) = ([.. hosts.Take(MaxHostsAndPaths / 2)], [.. paths.Take(MaxHostsAndPaths / 2)]);
         }
 
-        var catchAllTargets = FindTargets(null, null);
+        var catchAllTargets = FindTargets(host: null, path: null);
         foreach (var path in paths)
         {
-            AddRouteIfDifferent(null, path, catchAllTargets);
+            AddRouteIfDifferent(host: null, path, catchAllTargets);
         }
 
+        var pathsPerHost = hosts.Count * paths.Count > MaxHostsAndPaths ? [] : paths;
         foreach (var host in hosts)
         {
-            var hostTargets = AddRouteIfDifferent(host, null, catchAllTargets);
-            foreach (var path in hosts.Count * paths.Count > MaxHostsAndPaths ? [] : paths)
+            var hostTargets = AddRouteIfDifferent(host, path: null, catchAllTargets);
+            foreach (var path in pathsPerHost)
             {
-                if (!FindTargets(host, path).SequenceEqual(FindTargets(null, path)))
+                if (!FindTargets(host, path).SequenceEqual(FindTargets(host: null, path)))
                 {
                     AddRouteIfDifferent(host, path, hostTargets);
                 }
             }
         }
 
-        AddRouteIfDifferent(null, null, []);
+        AddRouteIfDifferent(host: null, path: null, fallbackTargets: []);
 
         List<(HAProxyRuleTarget, bool)> AddRouteIfDifferent(
             string? host,
             string? path,
-            List<(HAProxyRuleTarget Answer, bool IsBackup)> fallbackTargets
+            List<(HAProxyRuleTarget Target, bool IsBackup)> fallbackTargets
         )
         {
             var targets = FindTargets(host, path);
@@ -105,7 +107,7 @@ internal sealed class HAProxyRouteBuilder
     /// Returns all targets that can serve a host and path. A target that is used only while another backend is down is its
     /// backup, whether the rule reads "use fallback if app is down" or "use app if it is up" with fallback as the default.
     /// </summary>
-    private List<(HAProxyRuleTarget Answer, bool IsBackup)> FindTargets(string? host, string? path)
+    private List<(HAProxyRuleTarget Target, bool IsBackup)> FindTargets(string? host, string? path)
     {
         var targets = new List<(HAProxyRuleTarget, bool)>();
         var areRemainingBackups = false;
@@ -125,14 +127,16 @@ internal sealed class HAProxyRouteBuilder
         return _defaultTarget is null ? targets : [.. targets, (_defaultTarget, areRemainingBackups)];
     }
 
-    private void AddRoute(int? port, string? host, string? path, List<(HAProxyRuleTarget Answer, bool IsBackup)> targets)
+    private void AddRoute(int? port, string? host, string? path, List<(HAProxyRuleTarget Target, bool IsBackup)> targets)
     {
-        var main = targets.FindLast(a => !a.IsBackup).Answer ?? targets[^1].Answer;
+        var main = targets.FindLast(entry => !entry.IsBackup).Target ?? targets[^1].Target;
         var backends = targets.SelectMany(
-            a => a.Answer.Backend.EffectiveServers,
-            (a, server) => a.IsBackup ? server with { IsBackup = true } : server
+            entry => entry.Target.Backend.EffectiveServers,
+            (entry, server) => entry.IsBackup ? server with { IsBackup = true } : server
         );
-        var unknownReason = targets.Select(a => a.Answer.Backend.UnknownReason).FirstOrDefault(reason => reason is not null);
+        var unknownReason = targets
+            .Select(entry => entry.Target.Backend.UnknownReason)
+            .FirstOrDefault(reason => reason is not null);
         _collector.AddRoute(
             port,
             host,

@@ -49,35 +49,31 @@ internal sealed partial class NginxConfigParser : IProxyConfigParser
     /// </summary>
     public IReadOnlyList<IncludedConfig> SelectConfigurations(IReadOnlyList<IncludedConfig> claimed)
     {
-        if (
-            claimed.FirstOrDefault(f =>
-                f.FileName.EndsWith("/nginx.conf", StringComparison.Ordinal)
-                && !f.FileName.Contains("/conf.d/", StringComparison.Ordinal)
-            ) is
-            { } main
-        )
+        var main = claimed.FirstOrDefault(f =>
+            f.FileName.EndsWith("/nginx.conf", StringComparison.Ordinal)
+            && !f.FileName.Contains("/conf.d/", StringComparison.Ordinal)
+        );
+        if (main is not null)
         {
             return [main];
         }
 
         var rendered = claimed.Where(f => !f.FileName.EndsWith(".template", StringComparison.Ordinal)).ToList();
-        return rendered.Count == 0
-            ? []
-            :
-            [
-                new IncludedConfig(
-                    "/etc/nginx/nginx.conf",
-                    string.Concat(rendered.Select(f => $"include {f.FileName}; ")),
-                    rendered[0].Origin
-                ),
-            ];
+        if (rendered.Count == 0)
+        {
+            return [];
+        }
+
+        var includeDirectives = string.Concat(rendered.Select(f => $"include {f.FileName}; "));
+        return [new IncludedConfig("/etc/nginx/nginx.conf", includeDirectives, rendered[0].Origin)];
     }
 
     public ProxyRoutes Parse(ProxyConfigSource source)
     {
         var collector = new RouteCollector(source);
         var includeCount = 0;
-        var main = ExpandIncludes(NginxSyntaxParser.Parse(source.Text, source.Origin, collector.AddGap), 0, [source.FileName]);
+        var unexpanded = NginxSyntaxParser.Parse(source.Text, source.Origin, collector.AddGap);
+        var main = ExpandIncludes(unexpanded, depth: 0, includeStack: [source.FileName]);
         var servers = new NginxRouteBuilder(collector);
         servers.Read(main);
         return collector.ToRoutes();
@@ -129,13 +125,8 @@ internal sealed partial class NginxConfigParser : IProxyConfigParser
                 }
 
                 includeCount++;
-                read.AddRange(
-                    ExpandIncludes(
-                        NginxSyntaxParser.Parse(file.Text, file.Origin, collector.AddGap),
-                        depth + 1,
-                        [.. includeStack, file.FileName]
-                    )
-                );
+                var fileDirectives = NginxSyntaxParser.Parse(file.Text, file.Origin, collector.AddGap);
+                read.AddRange(ExpandIncludes(fileDirectives, depth + 1, [.. includeStack, file.FileName]));
             }
 
             return read;

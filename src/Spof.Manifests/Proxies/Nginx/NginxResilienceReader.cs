@@ -8,6 +8,7 @@ internal static class NginxResilienceReader
     /// <summary>The default <c>proxy_read_timeout</c>, which applies before a response and between two reads.</summary>
     private const double DefaultReadTimeoutSeconds = 60;
 
+    /// <summary>Reads the timeout and the number of attempts that apply to a forwarded request.</summary>
     /// <param name="pass">The directive that forwards the request, such as <c>proxy_pass</c>.</param>
     /// <param name="scopes">The enclosing blocks, innermost first. Inner directives override outer ones.</param>
     /// <param name="serverCount">The number of upstream servers. Each is tried at most once per request.</param>
@@ -31,14 +32,11 @@ internal static class NginxResilienceReader
             ? DefaultReadTimeoutSeconds
             : ProxyDurationParser.ParseSeconds(readTimeout.FirstArgument);
         var attempts = isOff ? 1 : Math.Max(1, Math.Min(serverCount, maxTries));
-        return ProxyResilience.Create(
-            timeoutSeconds,
-            attempts,
-            readTimeout is null ? $"nginx {module}_read_timeout" : null,
-            new[] { readTimeout, next, tries }
-                .OfType<NginxDirective>()
-                .Select(d => ProxyResilience.CreateEvidence(d.At, $"{d.Name} {string.Join(' ', d.Arguments)}"))
-        );
+        var defaultTimeoutName = readTimeout is null ? $"nginx {module}_read_timeout" : null;
+        var evidence = new[] { readTimeout, next, tries }
+            .OfType<NginxDirective>()
+            .Select(d => ProxyResilience.CreateEvidence(d.At, $"{d.Name} {string.Join(' ', d.Arguments)}"));
+        return ProxyResilience.Create(timeoutSeconds, attempts, defaultTimeoutName, evidence);
 
         NginxDirective? Find(string setting) => FindModuleSetting(pass, scopes, setting);
     }
@@ -75,11 +73,13 @@ internal static class NginxResilienceReader
             );
         }
 
+        var detectsHangs =
+            FindModuleSetting(pass, scopes, "read_timeout") is { } readTimeout
+            && ProxyDurationParser.ParseSeconds(readTimeout.FirstArgument) <= BackendFailover.TypicalClientTimeoutSeconds;
         var partialFailover = BackendFailover.CreatePartialFailoverWeakness(
             "nginx",
-            FindModuleSetting(pass, scopes, "read_timeout") is { } readTimeout
-                && ProxyDurationParser.ParseSeconds(readTimeout.FirstArgument) <= BackendFailover.TypicalClientTimeoutSeconds,
-            next.Contains("http_503"),
+            detectsHangs,
+            detectsErrors: next.Contains("http_503"),
             new(
                 $"Set '{module}_read_timeout' to a few seconds and '{module}_next_upstream error timeout http_503'.",
                 "Slower responses then fail."

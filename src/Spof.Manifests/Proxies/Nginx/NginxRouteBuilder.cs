@@ -16,9 +16,8 @@ internal sealed class NginxRouteBuilder(RouteCollector collector)
         // Top-level directives count as http directives, because an included file can contain only the body of the http block.
         List<NginxDirective> http = [.. main, .. main.Where(d => d.Name == "http").SelectMany(d => d.Block ?? [])];
         List<NginxDirective> stream = [.. main.Where(d => d.Name == "stream").SelectMany(d => d.Block ?? [])];
-        foreach (
-            var upstream in http.Concat(stream).Where(d => d is { Name: "upstream", FirstArgument: not null, Block: not null })
-        )
+        var upstreams = http.Concat(stream).Where(d => d is { Name: "upstream", FirstArgument: not null, Block: not null });
+        foreach (var upstream in upstreams)
         {
             _upstreams[upstream.FirstArgument!] = upstream;
         }
@@ -30,7 +29,7 @@ internal sealed class NginxRouteBuilder(RouteCollector collector)
 
         foreach (var server in stream.Where(d => d is { Name: "server", Block: not null }))
         {
-            new NginxServerBlockReader(this, collector, server.Block!, null, server.At).Read();
+            new NginxServerBlockReader(this, collector, server.Block!, http: null, server.At).Read();
         }
     }
 
@@ -169,7 +168,7 @@ internal sealed class NginxRouteBuilder(RouteCollector collector)
             var variables = ApplySetDirectives(block, new Dictionary<string, string>());
             if (FindPassDirective(block) is { } serverPass)
             {
-                AddPassRoute(null, serverPass, variables, [block], at);
+                AddPassRoute(path: null, serverPass, variables, [block], at);
             }
 
             var servesContent = AddLocationRoutes([block], variables);
@@ -243,21 +242,16 @@ internal sealed class NginxRouteBuilder(RouteCollector collector)
                 http is null || backends.Count < 2
                     ? null
                     : NginxResilienceReader.FindFailoverWeakness(pass, [.. scopes, http], servers.FindUpstream(backends[0]));
-            foreach (
-                var errorPage in scopes[0]
-                    .Where(d => d.Name == "error_page" && d.Arguments.Any(a => a is "502" or "503" or "504"))
-            )
+            var errorPages = scopes[0].Where(d => d.Name == "error_page" && d.Arguments.Any(a => a is "502" or "503" or "504"));
+            foreach (var errorPage in errorPages)
             {
                 if (
                     _namedLocations.TryGetValue(errorPage.Arguments[^1], out var fallback)
                     && FindPassDirective(fallback.Block!) is { } fallbackPass
                 )
                 {
-                    backends.AddRange(
-                        servers
-                            .ResolvePassTarget(fallbackPass, ApplySetDirectives(fallback.Block!, variables), isBackup: true)
-                            .Backends
-                    );
+                    var fallbackVariables = ApplySetDirectives(fallback.Block!, variables);
+                    backends.AddRange(servers.ResolvePassTarget(fallbackPass, fallbackVariables, isBackup: true).Backends);
                 }
             }
 

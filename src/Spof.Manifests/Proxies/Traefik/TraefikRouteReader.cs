@@ -65,7 +65,15 @@ internal sealed class TraefikRouteReader
         }
         else if (file.Text.Contains("routers", StringComparison.Ordinal))
         {
-            _collector.AddRoute(null, null, null, [], "only plain YAML files of Traefik are read", file.Origin, "routers");
+            _collector.AddRoute(
+                port: null,
+                host: null,
+                path: null,
+                backends: [],
+                unknownReason: "only plain YAML files of Traefik are read",
+                file.Origin,
+                evidenceText: "routers"
+            );
         }
     }
 
@@ -79,12 +87,8 @@ internal sealed class TraefikRouteReader
         var containerSettings = new TraefikSettings(_settings.At);
         var labels = container.Labels.Where(l => l.Key.StartsWith(LabelPrefix, StringComparison.OrdinalIgnoreCase)).ToList();
         labels.ForEach(l => containerSettings.Set(l.Key[LabelPrefix.Length..], l.Value, l.At));
-        if (
-            "false".Equals(
-                (containerSettings["enable"] ?? _settings["providers.docker.exposedByDefault"])?.Text,
-                StringComparison.OrdinalIgnoreCase
-            )
-        )
+        var enableSetting = containerSettings["enable"] ?? _settings["providers.docker.exposedByDefault"];
+        if ("false".Equals(enableSetting?.Text, StringComparison.OrdinalIgnoreCase))
         {
             return;
         }
@@ -109,9 +113,10 @@ internal sealed class TraefikRouteReader
                 }
             }
 
-            foreach (
-                var (name, router) in containerSettings.GetChildren($"{protocol}.routers").Where(r => r.Value["service"] is null)
-            )
+            var routersWithoutService = containerSettings
+                .GetChildren($"{protocol}.routers")
+                .Where(r => r.Value["service"] is null);
+            foreach (var (name, router) in routersWithoutService)
             {
                 _settings.Set($"{protocol}.routers.{name}.service", services[0], router.At);
             }
@@ -120,15 +125,12 @@ internal sealed class TraefikRouteReader
 
     private void AddRouters(string protocol)
     {
-        var (services, middlewares) = (
-            _settings.GetChildren($"{protocol}.services"),
-            _settings.GetChildren($"{protocol}.middlewares")
-        );
-        foreach (
-            var (name, router) in _settings
-                .GetChildren($"{protocol}.routers")
-                .Where(r => r.Value["service"]?.Text?.EndsWith("@internal", StringComparison.Ordinal) != true)
-        )
+        var services = _settings.GetChildren($"{protocol}.services");
+        var middlewares = _settings.GetChildren($"{protocol}.middlewares");
+        var routers = _settings
+            .GetChildren($"{protocol}.routers")
+            .Where(r => r.Value["service"]?.Text?.EndsWith("@internal", StringComparison.Ordinal) != true);
+        foreach (var (name, router) in routers)
         {
             var routerMiddlewares = (router["middlewares"]?.ReferencedNames ?? [])
                 .Select(middlewares.GetValueOrDefault)
@@ -147,17 +149,7 @@ internal sealed class TraefikRouteReader
             var failoverPrimary = FindService(service?["failover.service"]);
             var targetServices = GetTargetServices(service, failoverPrimary);
             var backends = targetServices
-                .SelectMany(targetService =>
-                    (targetService?.GetChildren("loadBalancer.servers").Values.AsEnumerable() ?? [])
-                        .Select(server =>
-                            _collector.CreateBackend(
-                                (server["url"] ?? server["address"] ?? server["container"])?.Text ?? "",
-                                isBackup: failoverPrimary is not null && targetService != failoverPrimary,
-                                server.At
-                            )
-                        )
-                        .DefaultIfEmpty()
-                )
+                .SelectMany(target => CreateBackends(target, isBackup: failoverPrimary is not null && target != failoverPrimary))
                 .ToList();
             var reason =
                 backends.Contains(null) || backends.Count == 0
@@ -207,6 +199,19 @@ internal sealed class TraefikRouteReader
         }
         TraefikSettings? FindService(TraefikSettings? name) =>
             services.GetValueOrDefault(name?.ReferencedNames.FirstOrDefault() ?? "");
+    }
+
+    /// <summary>Returns a backend for each server of a service. Null stands for a server that is missing or unreadable.</summary>
+    private IEnumerable<BackendDeclaration?> CreateBackends(TraefikSettings? service, bool isBackup)
+    {
+        var servers = service?.GetChildren("loadBalancer.servers").Values.AsEnumerable() ?? [];
+        return servers.Select(CreateBackend).DefaultIfEmpty();
+
+        BackendDeclaration? CreateBackend(TraefikSettings server)
+        {
+            var address = server["url"] ?? server["address"] ?? server["container"];
+            return _collector.CreateBackend(address?.Text ?? "", isBackup, server.At);
+        }
     }
 
     /// <summary>Returns the failover weakness of a service, or null if it has none.</summary>

@@ -27,9 +27,9 @@ internal sealed class TraefikSettings(SourcePosition at)
     public void MergeYaml(YamlNode node, SourcePosition origin)
     {
         Text = node.Text;
-        foreach (
-            var (key, value) in node.Entries.Select(e => (e.Key, e.Value)).Concat(node.Items.Select((item, i) => ($"{i}", item)))
-        )
+        var mapEntries = node.Entries.Select(entry => (entry.Key, entry.Value));
+        var listItems = node.Items.Select((item, index) => ($"{index}", item));
+        foreach (var (key, value) in mapEntries.Concat(listItems))
         {
             GetOrAddChild(key, origin.OffsetBy(value.Line, value.Column)).MergeYaml(value, origin);
         }

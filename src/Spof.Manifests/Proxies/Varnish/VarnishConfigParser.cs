@@ -19,10 +19,18 @@ internal sealed partial class VarnishConfigParser : IProxyConfigParser
             .Where(t => t.Text[0] is not ('#' or '/'))
             .ToArray();
         var pairs = tokens.Zip(tokens.Skip(1), (one, next) => (Word: one.Text, Value: next.Text.Trim('"'), one.Line)).ToArray();
+
+        // Group each word and its successor by the block that they are in, such as "backend web1".
         var currentBlock = "";
-        var settings = pairs.ToLookup(p =>
-            currentBlock = p.Word is "backend" or "sub" or "probe" ? $"{p.Word} {p.Value}" : currentBlock
-        );
+        var settings = pairs.ToLookup(pair =>
+        {
+            if (pair.Word is "backend" or "sub" or "probe")
+            {
+                currentBlock = $"{pair.Word} {pair.Value}";
+            }
+
+            return currentBlock;
+        });
         var valuesByPrecedingWord = pairs.ToLookup(p => p.Word, p => p.Value);
         string[] selectedNames =
         [
@@ -31,31 +39,15 @@ internal sealed partial class VarnishConfigParser : IProxyConfigParser
                 .Select(name => name.Split('.')[0])
                 .Distinct(),
         ];
-        var name = selectedNames.FirstOrDefault()
-            ?? (
-                valuesByPrecedingWord["backend"].Contains("default")
-                    ? "default"
-                    : valuesByPrecedingWord["backend"].FirstOrDefault() ?? ""
-            );
+        var declaredNames = valuesByPrecedingWord["backend"];
+        var defaultName = declaredNames.Contains("default") ? "default" : declaredNames.FirstOrDefault() ?? "";
+        var name = selectedNames.FirstOrDefault() ?? defaultName;
         var members = valuesByPrecedingWord[$"{name}.add_backend"]
             .DefaultIfEmpty(name)
             .Select(member => settings[$"backend {member}"].ToLookup(p => p.Word))
             .ToList();
         var isFallback = valuesByPrecedingWord[name].Contains("directors.fallback");
-        var backends = members
-            .Select(
-                (m, i) =>
-                    m[".host"]
-                        .Select(host =>
-                            collector.CreateBackend(
-                                collector.ExpandVariables($"{host.Value}:{m[".port"].FirstOrDefault().Value}").Text,
-                                isFallback && i > 0,
-                                source.Origin.OffsetBy(host.Line, 1)
-                            )
-                        )
-                        .FirstOrDefault()
-            )
-            .ToList();
+        var backends = members.Select((member, index) => CreateBackend(member, isBackup: isFallback && index > 0)).ToList();
         var isProbed =
             valuesByPrecedingWord["probe"].Contains("default")
             || members.SkipLast(isFallback ? 1 : 0).All(m => m.Contains(".probe"));
@@ -68,22 +60,38 @@ internal sealed partial class VarnishConfigParser : IProxyConfigParser
         {
             reason = "the VCL program selects a backend per request";
         }
-        collector.AddRoute(
-            null,
-            null,
-            "/",
-            backends.OfType<BackendDeclaration>(),
-            reason,
-            source.Origin,
-            $"backend {name}",
-            weakness: members.Count < 2 || isProbed
+
+        var weakness =
+            members.Count < 2 || isProbed
                 ? null
                 : BackendFailover.CreateNoFailoverWeakness(
                     "Varnish",
                     BackendFailover.CreateHealthCheckFix("Add a '.probe' to each backend.")
-                )
+                );
+        collector.AddRoute(
+            port: null,
+            host: null,
+            path: "/",
+            backends.OfType<BackendDeclaration>(),
+            reason,
+            source.Origin,
+            $"backend {name}",
+            weakness: weakness
         );
         return collector.ToRoutes();
+
+        BackendDeclaration? CreateBackend(ILookup<string, (string Word, string Value, int Line)> member, bool isBackup)
+        {
+            if (!member.Contains(".host"))
+            {
+                return null;
+            }
+
+            var host = member[".host"].First();
+            var port = member[".port"].FirstOrDefault().Value;
+            var address = collector.ExpandVariables($"{host.Value}:{port}").Text;
+            return collector.CreateBackend(address, isBackup, source.Origin.OffsetBy(host.Line, 1));
+        }
     }
 
     [GeneratedRegex("""#.*|//.*|"[^"]*"|[\w.-]+""")]

@@ -69,7 +69,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
 
             var path = match is null ? null : FindChild(match, "Path")?.Text;
             collector.AddRoute(
-                null,
+                port: null,
                 host,
                 path,
                 backends,
@@ -86,10 +86,8 @@ internal sealed class YarpConfigParser : IProxyConfigParser
     private static Weakness? FindFailoverWeakness(YamlNode cluster, string prefix, Resilience client, RouteCollector collector)
     {
         var fix = BackendFailover.CreateHealthCheckFix("Enable 'HealthCheck:Active' for the cluster.");
-        var (isActive, isPassive) = (
-            HasSettingValue("true", "HealthCheck", "Active", "Enabled"),
-            HasSettingValue("true", "HealthCheck", "Passive", "Enabled")
-        );
+        var isActive = HasSettingValue("true", "HealthCheck", "Active", "Enabled");
+        var isPassive = HasSettingValue("true", "HealthCheck", "Passive", "Enabled");
         if (!isActive && !isPassive)
         {
             return BackendFailover.CreateNoFailoverWeakness("YARP", fix);
@@ -111,7 +109,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
             ? null
             : BackendFailover.CreatePartialFailoverWeakness(
                 "YARP",
-                client.TimeoutSeconds <= BackendFailover.TypicalClientTimeoutSeconds,
+                detectsHangs: client.TimeoutSeconds <= BackendFailover.TypicalClientTimeoutSeconds,
                 detectsErrors: false,
                 fix
             );
@@ -164,7 +162,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
 
         if (timeout is null)
         {
-            return ProxyResilience.Create(DefaultSeconds, 1, "YARP ActivityTimeout", []);
+            return ProxyResilience.Create(DefaultSeconds, attempts: 1, defaultTimeoutName: "YARP ActivityTimeout", evidence: []);
         }
 
         double? seconds = TimeSpan.TryParse(timeout.Text, CultureInfo.InvariantCulture, out var time) ? time.TotalSeconds : null;
@@ -172,7 +170,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
             collector.Source.Origin.OffsetBy(timeout.Line, timeout.Column),
             $"{name} {timeout.Text}"
         );
-        return ProxyResilience.Create(seconds, 1, null, [evidence]);
+        return ProxyResilience.Create(seconds, attempts: 1, defaultTimeoutName: null, [evidence]);
     }
 
     /// <summary>Adds the destinations of a cluster. Returns the reason if any cannot be read; otherwise, null.</summary>

@@ -7,6 +7,7 @@ namespace Spof.Manifests.Proxies.Yarp;
 /// <summary>Reads the routes of a YARP gateway from the appsettings files of its project.</summary>
 internal static class YarpProjectReader
 {
+    /// <summary>Reads the routes of the project in a folder, with the overrides of its environment applied.</summary>
     /// <param name="folder">The folder of the project.</param>
     /// <param name="parser">The YARP configuration parser.</param>
     /// <param name="scope">The namespace or Compose project of the workload.</param>

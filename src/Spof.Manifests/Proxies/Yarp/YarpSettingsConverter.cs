@@ -8,11 +8,8 @@ internal static class YarpSettingsConverter
     public static ImmutableDictionary<string, EnvVariable> ToEnvironmentVariables(string path, string text)
     {
         var variables = ImmutableDictionary.CreateBuilder<string, EnvVariable>(StringComparer.Ordinal);
-        foreach (
-            var (section, _, settings) in YamlReader
-                .Read(path, JsonComments.ReplaceWithSpaces(text))
-                .Documents.SelectMany(d => d.Entries)
-        )
+        var yaml = YamlReader.Read(path, JsonComments.ReplaceWithSpaces(text));
+        foreach (var (section, _, settings) in yaml.Documents.SelectMany(document => document.Entries))
         {
             foreach (var (cluster, _, clusterNode) in settings["Clusters"]?.Entries ?? [])
             {
@@ -21,12 +18,8 @@ internal static class YarpSettingsConverter
                     var name = $"{section}__Clusters__{cluster}__HealthCheck__{kind}__Enabled";
                     if (check["Enabled"] is { Text: { } isOn } node)
                     {
-                        variables[name] = new EnvVariable(
-                            name,
-                            isOn,
-                            null,
-                            new Evidence(EvidenceLayer.Config, node.At, $"{cluster}: {kind}")
-                        );
+                        var at = new Evidence(EvidenceLayer.Config, node.At, $"{cluster}: {kind}");
+                        variables[name] = new EnvVariable(name, isOn, UnknownReason: null, at);
                     }
                 }
 

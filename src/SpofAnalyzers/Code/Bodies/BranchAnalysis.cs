@@ -13,6 +13,7 @@ internal static class BranchAnalysis
             return false;
         }
 
+        // Find the ancestor of the first node whose parent is the lowest common ancestor of both nodes.
         SyntaxNode? firstPart = first;
         while (firstPart.Parent is { } parent && !parent.Span.Contains(second.Span))
         {

@@ -49,7 +49,7 @@ internal static class DevelopmentOnlyCode
         && isDevelopment == (arm == conditional.WhenTrue);
 
     /// <summary>
-    /// Returns true if a condition holds only in development, false if it fails only in development, else null.
+    /// Returns true if a condition can be true only in development, false if it can be false only in development, else null.
     /// </summary>
     public static bool? IsTrueInDevelopmentOnly(IOperation condition)
     {
@@ -172,6 +172,7 @@ internal static class DevelopmentOnlyCode
             return false;
         }
 
+        // One item for each enclosing #if directive: true if its active branch is compiled only with DEBUG defined.
         var open = new Stack<bool>();
         for (
             var directive = root.GetFirstDirective();
@@ -182,7 +183,7 @@ internal static class DevelopmentOnlyCode
             switch (directive)
             {
                 case IfDirectiveTriviaSyntax start:
-                    open.Push(start.BranchTaken && IsDebugCondition(start.Condition, true));
+                    open.Push(start.BranchTaken && IsDebugCondition(start.Condition, expectedValue: true));
                     break;
                 case ElifDirectiveTriviaSyntax or ElseDirectiveTriviaSyntax when open.Count > 0:
                     open.Pop();
@@ -199,8 +200,9 @@ internal static class DevelopmentOnlyCode
 
     private static bool IsElseOfNotDebug(ElseDirectiveTriviaSyntax @else) =>
         @else.GetRelatedDirectives().OfType<IfDirectiveTriviaSyntax>().FirstOrDefault() is { } start
-        && IsDebugCondition(start.Condition, false);
+        && IsDebugCondition(start.Condition, expectedValue: false);
 
+    /// <summary>Returns true if a condition evaluates to <paramref name="expectedValue"/> only when DEBUG is defined.</summary>
     private static bool IsDebugCondition(ExpressionSyntax condition, bool expectedValue) =>
         condition switch
         {

@@ -36,15 +36,14 @@ internal sealed class SourceOperations
     {
         foreach (var reference in (method.ReducedFrom ?? method).OriginalDefinition.DeclaringSyntaxReferences)
         {
-            if (
-                reference.GetSyntax(cancellationToken) is var declaration
-                && declaration
-                    is BaseMethodDeclarationSyntax
-                        or LocalFunctionStatementSyntax
-                        or AccessorDeclarationSyntax
-                        or ArrowExpressionClauseSyntax
-                && GetOperation(declaration, cancellationToken) is { } body
-            )
+            var declaration = reference.GetSyntax(cancellationToken);
+            var canHaveBody =
+                declaration
+                is BaseMethodDeclarationSyntax
+                    or LocalFunctionStatementSyntax
+                    or AccessorDeclarationSyntax
+                    or ArrowExpressionClauseSyntax;
+            if (canHaveBody && GetOperation(declaration, cancellationToken) is { } body)
             {
                 return body;
             }

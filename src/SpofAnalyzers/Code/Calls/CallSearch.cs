@@ -1,7 +1,7 @@
 namespace SpofAnalyzers.Code;
 
 /// <summary>Searches the whole compilation for calls and names, for rules that need context about a candidate finding.</summary>
-/// <remarks>Files are filtered by cached summaries, and only calls with the requested name are bound.</remarks>
+/// <remarks>A cached word filter skips most files, and only calls with the requested name are bound.</remarks>
 internal static class CallSearch
 {
     /// <summary>Returns the calls of methods with the specified name, ordered by file and position.</summary>

@@ -36,6 +36,7 @@ internal static class HttpClientMethods
     public static bool IsRequestMethodName(string method) =>
         SafeMethodNames.Contains(method) || UnsafeMethodNames.Contains(method) || method is "SendAsync" or "Send";
 
+    /// <summary>Returns true for a method that sends a GET request, which HTTP defines as safe (it changes no state).</summary>
     public static bool IsSafeMethodName(string method) => SafeMethodNames.Contains(method);
 
     /// <summary>Returns true for a method name that types other than HTTP clients rarely use.</summary>
@@ -65,17 +66,23 @@ internal static class HttpClientMethods
     public static bool MayUseUnsafeHttpMethod(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         var name = call.TargetMethod.Name;
-        return !SafeMethodNames.Contains(name)
-            && (
-                UnsafeMethodNames.Contains(name)
-                || FindRequestMessageCreation(call, context, cancellationToken)
-                    ?.Arguments.FindArgument("method")
-                    ?.UnwrapConversionsAndAwaits()
-                    is not IPropertyReferenceOperation
-                    {
-                        Property: { Name: "Get" or "Head" or "Options", ContainingType.Name: "HttpMethod" }
-                    }
-            );
+        if (SafeMethodNames.Contains(name))
+        {
+            return false;
+        }
+
+        if (UnsafeMethodNames.Contains(name))
+        {
+            return true;
+        }
+
+        var request = FindRequestMessageCreation(call, context, cancellationToken);
+        var httpMethod = request?.Arguments.FindArgument("method")?.UnwrapConversionsAndAwaits();
+        return httpMethod
+            is not IPropertyReferenceOperation
+            {
+                Property: { Name: "Get" or "Head" or "Options", ContainingType.Name: "HttpMethod" }
+            };
     }
 
     /// <summary>Returns the request URI of a call or of its request message; null if there is none.</summary>

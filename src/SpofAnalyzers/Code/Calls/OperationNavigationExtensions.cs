@@ -269,25 +269,21 @@ internal static class OperationNavigationExtensions
     /// <summary>Returns the seconds of a <c>TimeSpan</c> built from constants, which may be infinite; otherwise, null.</summary>
     public static double? GetConstantSeconds(this IOperation value)
     {
-        if (
-            value.UnwrapConversionsAndAwaits() is IFieldReferenceOperation
-            {
-                Field: { Name: "InfiniteTimeSpan", ContainingType.Name: "Timeout" }
-            }
-        )
+        var expression = value.UnwrapConversionsAndAwaits();
+        if (expression is IFieldReferenceOperation { Field: { Name: "InfiniteTimeSpan", ContainingType.Name: "Timeout" } })
         {
             return double.PositiveInfinity;
         }
 
         if (
-            value.UnwrapConversionsAndAwaits()
-                is not IInvocationOperation
-                {
-                    TargetMethod: { ContainingType.Name: "TimeSpan", Name: var unit },
-                    Arguments.Length: > 0
-                } span
-            || span.Arguments[0].Value.UnwrapConversionsAndAwaits().ConstantValue is not { HasValue: true, Value: { } constant }
+            expression
+            is not IInvocationOperation { TargetMethod.ContainingType.Name: "TimeSpan", Arguments: [var amount, ..] } factoryCall
         )
+        {
+            return null;
+        }
+
+        if (amount.Value.UnwrapConversionsAndAwaits().ConstantValue is not { HasValue: true, Value: { } constant })
         {
             return null;
         }
@@ -299,7 +295,7 @@ internal static class OperationNavigationExtensions
             double d => d,
             _ => null,
         };
-        return unit switch
+        return factoryCall.TargetMethod.Name switch
         {
             "FromMilliseconds" => number / 1000,
             "FromSeconds" => number,

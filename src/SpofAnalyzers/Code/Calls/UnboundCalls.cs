@@ -5,8 +5,8 @@ namespace SpofAnalyzers.Code;
 internal static class UnboundCalls
 {
     /// <summary>
-    /// The words that identify setup methods of well-known libraries, which do only what their name says. They are common in
-    /// scans without packages, and treating them as unknown would suppress most findings.
+    /// The words that identify setup methods of well-known libraries, which do only what their name says. Such calls are common
+    /// when packages are not restored. If each were assumed to configure anything, most findings would be suppressed.
     /// </summary>
     private static readonly string[] WellKnownLibraryWords =
     [

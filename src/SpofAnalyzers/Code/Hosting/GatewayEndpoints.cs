@@ -75,12 +75,11 @@ internal static class GatewayEndpoints
     }
 
     private static bool IsApplicationEndpoint(IInvocationOperation call) =>
-        IsRouteBuilderExtension(call)
-        && !DevelopmentOnlyCode.IsDevelopmentOnly(call)
-        && !(
-            call.Arguments.FindArgument("pattern")?.UnwrapConversions().ConstantValue is { HasValue: true, Value: string path }
-            && HealthPath.IsHealthCheckPath(path)
-        );
+        IsRouteBuilderExtension(call) && !DevelopmentOnlyCode.IsDevelopmentOnly(call) && !MapsHealthCheckPath(call);
+
+    private static bool MapsHealthCheckPath(IInvocationOperation call) =>
+        call.Arguments.FindArgument("pattern")?.UnwrapConversions().ConstantValue is { HasValue: true, Value: string path }
+        && HealthPath.IsHealthCheckPath(path);
 
     private static bool IsRouteBuilderExtension(IInvocationOperation call) =>
         call.TargetMethod.IsExtensionOn("IEndpointRouteBuilder");

@@ -2,8 +2,8 @@ namespace SpofAnalyzers.Code;
 
 /// <summary>Collects the methods that startup code calls on host builders and service collections.</summary>
 /// <remarks>
-/// The registrations of a method from another project or library are not visible. The references of its assembly limit what it
-/// can register.
+/// The registrations that a method of another project or library makes are not visible. However, the method can register only
+/// services from the assemblies that its own assembly references.
 /// </remarks>
 internal sealed class HostSetupMethods
 {
@@ -85,21 +85,19 @@ internal sealed class HostSetupMethods
 
             var source = (_context.Compilation.GetMetadataReference(assembly) as CompilationReference)?.Compilation;
             var referenced = assembly.Modules.SelectMany(m => m.ReferencedAssemblySymbols);
-            if (
-                source is null
-                    ? assembly.Modules.SelectMany(m => m.ReferencedAssemblies).Any(r => IsFeatureAssembly(r.Name))
-                    : source.SyntaxTrees.Any(t => identifiers.Any(FileWordFilter.Get(t, cancellationToken).MayMention))
-            )
+            var mayUseFeature = source is null
+                ? assembly.Modules.SelectMany(m => m.ReferencedAssemblies).Any(r => IsFeatureAssembly(r.Name))
+                : source.SyntaxTrees.Any(t => identifiers.Any(FileWordFilter.Get(t, cancellationToken).MayMention));
+            if (mayUseFeature)
             {
                 return true;
             }
 
             // A source project references every library that it could use, so only its project references are searched.
-            foreach (
-                var next in referenced.Where(r =>
-                    source is null || _context.Compilation.GetMetadataReference(r) is CompilationReference
-                )
-            )
+            var assembliesToSearch = referenced.Where(r =>
+                source is null || _context.Compilation.GetMetadataReference(r) is CompilationReference
+            );
+            foreach (var next in assembliesToSearch)
             {
                 pending.Enqueue(next);
             }
@@ -127,11 +125,8 @@ internal sealed class HostSetupMethods
             }
 
             var names = SyntaxNameIndex.Get(tree, cancellationToken);
-            foreach (
-                var call in names
-                    .CallNames.Where(n => n != "Add" && MethodNameVerbs.StartsWithWord(n, SetupVerbs))
-                    .SelectMany(names.GetCalls)
-            )
+            var setupNames = names.CallNames.Where(n => n != "Add" && MethodNameVerbs.StartsWithWord(n, SetupVerbs));
+            foreach (var call in setupNames.SelectMany(names.GetCalls))
             {
                 switch (_context.GetSemanticModel(tree).GetOperation(call, cancellationToken))
                 {
@@ -139,10 +134,9 @@ internal sealed class HostSetupMethods
                         methods.Add((method.ReducedFrom ?? method).OriginalDefinition);
                         break;
                     case IInvalidOperation invalid when !_hasUnboundSetupCall && !DevelopmentOnlyCode.IsDevelopmentOnly(invalid):
-                        _hasUnboundSetupCall =
-                            UnboundCalls.GetReceiverTypeOfUnknownCall(call, _context.GetSemanticModel(tree), cancellationToken)
-                                is { Name: var receiver }
-                            && HostBuilderTypeNames.Contains(receiver);
+                        var model = _context.GetSemanticModel(tree);
+                        var receiverType = UnboundCalls.GetReceiverTypeOfUnknownCall(call, model, cancellationToken);
+                        _hasUnboundSetupCall = receiverType is not null && HostBuilderTypeNames.Contains(receiverType.Name);
                         break;
                 }
             }
@@ -153,8 +147,9 @@ internal sealed class HostSetupMethods
 
     private static bool IsBuilderMethod(IMethodSymbol method)
     {
-        var type = (method.GetReceiverParameter() ?? (method.IsStatic ? method.Parameters.FirstOrDefault() : null))?.Type
-            ?? method.ContainingType;
+        var firstStaticParameter = method.IsStatic ? method.Parameters.FirstOrDefault() : null;
+        var receiverParameter = method.GetReceiverParameter() ?? firstStaticParameter;
+        var type = receiverParameter?.Type ?? method.ContainingType;
         return type is { Name: var name } && (name.EndsWith("Builder", StringComparison.Ordinal) || name == "IServiceCollection");
     }
 }

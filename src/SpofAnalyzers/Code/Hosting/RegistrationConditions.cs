@@ -34,10 +34,7 @@ internal static class RegistrationConditions
                 SwitchExpressionArmSyntax arm => arm.Pattern,
                 _ => null,
             };
-            if (
-                condition?.DescendantTokens().Any(t => t.ValueText.IndexOf("InMemory", StringComparison.OrdinalIgnoreCase) >= 0)
-                == true
-            )
+            if (condition is not null && MentionsInMemory(condition))
             {
                 return true;
             }
@@ -46,13 +43,17 @@ internal static class RegistrationConditions
         return false;
     }
 
+    private static bool MentionsInMemory(SyntaxNode condition) =>
+        condition.DescendantTokens().Any(t => t.ValueText.IndexOf("InMemory", StringComparison.OrdinalIgnoreCase) >= 0);
+
     /// <summary>Returns true inside <c>if (!env.IsProduction())</c> or the else arm of <c>if (env.IsProduction())</c>.</summary>
     public static bool IsInNonProductionBranch(SyntaxNode node) =>
         node.Ancestors()
             .OfType<IfStatementSyntax>()
             .Any(branch =>
-                (branch.Statement.Contains(node) ? (branch.Condition as PrefixUnaryExpressionSyntax)?.Operand : branch.Condition)
-                    is InvocationExpressionSyntax condition
-                && SyntaxNameIndex.GetSimpleName(condition) == "IsProduction"
-            );
+            {
+                var isInThenBranch = branch.Statement.Contains(node);
+                var condition = isInThenBranch ? (branch.Condition as PrefixUnaryExpressionSyntax)?.Operand : branch.Condition;
+                return condition is InvocationExpressionSyntax call && SyntaxNameIndex.GetSimpleName(call) == "IsProduction";
+            });
 }

@@ -4,11 +4,12 @@ namespace SpofAnalyzers.Code;
 
 /// <summary>Holds a Bloom filter of the words in one file, and the positions of possible service registrations.</summary>
 /// <remarks>
-/// Comments and strings are scanned like code, so both may have false positives. The summary is cached per syntax tree, so an
-/// edit in the IDE causes only one file to be scanned again.
+/// Comments and strings are scanned like code, so the words and the positions may include false positives. The filter is
+/// cached per syntax tree, so an edit in the IDE causes only one file to be scanned again.
 /// </remarks>
 internal sealed class FileWordFilter
 {
+    /// <summary>The size of the Bloom filter in 64-bit words. Bit <c>n</c> is in word <c>n >> 6</c>.</summary>
     private const int FilterLength = 32;
     private const uint FnvOffsetBasis = 2166136261;
     private const uint FnvPrime = 16777619;

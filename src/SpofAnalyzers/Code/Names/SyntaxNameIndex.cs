@@ -40,11 +40,8 @@ internal sealed class SyntaxNameIndex
                     _assignments.GetOrAddNew(member).Add(assignment);
                     break;
                 case ImplicitObjectCreationExpressionSyntax creation:
-                    _creations
-                        .GetOrAddNew(
-                            ResolveAlias((GetCreatedTypeSyntax(creation) is { } declared ? GetSimpleName(declared) : null) ?? "")
-                        )
-                        .Add(creation);
+                    var declaredTypeName = GetCreatedTypeSyntax(creation) is { } declared ? GetSimpleName(declared) : null;
+                    _creations.GetOrAddNew(ResolveAlias(declaredTypeName ?? "")).Add(creation);
                     break;
             }
         }
@@ -102,11 +99,12 @@ internal sealed class SyntaxNameIndex
     }
 
     /// <summary>Returns the range of a node's descendants in <see cref="Nodes"/>. The end is exclusive.</summary>
-    public (int Start, int End) GetDescendantRange(SyntaxNode node) =>
-        (
-            node.Parent is null ? 0 : Array.IndexOf(Nodes, node, FindFirstNodeIndex(node.FullSpan.Start)) + 1,
-            FindFirstNodeIndex(node.FullSpan.End)
-        );
+    public (int Start, int End) GetDescendantRange(SyntaxNode node)
+    {
+        // The root is not in the array, so its descendants start at index 0.
+        var start = node.Parent is null ? 0 : Array.IndexOf(Nodes, node, FindFirstNodeIndex(node.FullSpan.Start)) + 1;
+        return (start, FindFirstNodeIndex(node.FullSpan.End));
+    }
 
     /// <summary>Returns the simple name of the called method, or null if the call target is not a name.</summary>
     public static string? GetSimpleName(InvocationExpressionSyntax call) =>

@@ -1,7 +1,8 @@
 namespace SpofAnalyzers.Code;
 
 /// <summary>
-/// Determines whether unbound code refers to a library member, based on its names, the file's imports and the project's packages.
+/// Determines whether unbound code (code that Roslyn cannot resolve, usually because a package is missing) refers to a library
+/// member. The decision is based on its names, the file's imports and the project's packages.
 /// </summary>
 /// <remarks>Any available symbol information takes precedence over names.</remarks>
 internal sealed class UnboundNameMatcher

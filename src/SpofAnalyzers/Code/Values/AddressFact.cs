@@ -23,7 +23,7 @@ internal sealed record AddressFact
     public string? Key { get; init; }
 
     /// <summary>
-    /// The text of a literal or of a configuration read's default. An interpolated string ends at its first hole.
+    /// The text of the literal, or the default value of a configuration read. An interpolated string is cut at its first hole.
     /// </summary>
     public string? Text { get; init; }
 

@@ -24,12 +24,14 @@ internal sealed class ArgumentBindings
     {
         if (callOrCreation is IObjectCreationOperation { Constructor: { } constructor } creation)
         {
-            return new(
-                creation.Arguments.Aggregate(_values, (known, a) =>
-                    known.SetItem(constructor.OriginalDefinition.Parameters[a.Parameter!.Ordinal], a.Value)
-                ),
-                _types
-            );
+            var withConstructorArguments = _values;
+            foreach (var argument in creation.Arguments)
+            {
+                var parameter = constructor.OriginalDefinition.Parameters[argument.Parameter!.Ordinal];
+                withConstructorArguments = withConstructorArguments.SetItem(parameter, argument.Value);
+            }
+
+            return new(withConstructorArguments, _types);
         }
 
         var call = (IInvocationOperation)callOrCreation;

@@ -14,6 +14,7 @@ internal sealed class AspireResourceUsage
     /// <summary>Whether the resource escapes the analysis, through a field, a return value or a non-Aspire method.</summary>
     public bool HasUntrackedUse { get; private set; }
 
+    /// <summary>Collects the uses of the resource that a call such as <c>builder.AddRedis("cache")</c> adds.</summary>
     /// <param name="addCall">The call that adds the resource.</param>
     public static AspireResourceUsage Collect(IInvocationOperation addCall)
     {

@@ -12,6 +12,8 @@ internal static class CollectionLiterals
                 when added.All(i => i is IInvocationOperation { Arguments.Length: 1 }) => added.Select(i =>
                 ((IInvocationOperation)i).Arguments[0].Value
             ),
+
+            // A copy constructor such as `new List<string>(hosts)`: the copied collection counts as one element, like a spread.
             IObjectCreationOperation { Initializer: null, Arguments: [var copied] }
                 when IsStringOrAddressType(copied.Value.Type) && copied.Value.Type!.SpecialType == SpecialType.None =>
             [

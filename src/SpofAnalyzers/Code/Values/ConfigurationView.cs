@@ -42,18 +42,19 @@ internal sealed class ConfigurationView
     )
     {
         var folders = new List<IReadOnlyList<ParsedConfigurationFile>>();
-        var known = files.Select(f => (f.Path, f.Text, Name: ConfigurationFileName.Parse(f.Path))).Where(f => f.Name is not null);
-        foreach (
-            var folder in known
-                .GroupBy(f => GetFolder(f.Path), StringComparer.Ordinal)
-                .OrderBy(g => g.Key, StringComparer.Ordinal)
-        )
+        var configurationFiles = files
+            .Select(f => (f.Path, f.Text, Name: ConfigurationFileName.Parse(f.Path)))
+            .Where(f => f.Name is not null);
+        var filesByFolder = configurationFiles.GroupBy(f => GetFolder(f.Path), StringComparer.Ordinal);
+        foreach (var folder in filesByFolder.OrderBy(g => g.Key, StringComparer.Ordinal))
         {
+            var parsedFiles = folder.Select(f => new ParsedConfigurationFile(
+                f.Path,
+                f.Name!,
+                ParsedFileCache.GetValue(f.Text, ParseSettings)
+            ));
             folders.Add([
-                .. folder
-                    .Select(f => new ParsedConfigurationFile(f.Path, f.Name!, ParsedFileCache.GetValue(f.Text, ParseSettings)))
-                    .OrderByDescending(f => f.Name.IsAppSpecific)
-                    .ThenBy(f => f.Path, StringComparer.Ordinal),
+                .. parsedFiles.OrderByDescending(f => f.Name.IsAppSpecific).ThenBy(f => f.Path, StringComparer.Ordinal),
             ]);
         }
 
@@ -94,17 +95,12 @@ internal sealed class ConfigurationView
     /// <param name="path">The path of the file, as passed to <see cref="FromFiles"/>.</param>
     public IEnumerable<(string Key, ConfigurationValue Value)> GetValuesInFile(string path)
     {
-        foreach (
-            var file in _filesByFolder
-                .SelectMany(f => f)
-                .Where(f => f.Path == path && (f.Name.Environment is null || !_ignoredEnvironments.Contains(f.Name.Environment)))
-        )
+        var files = _filesByFolder.SelectMany(f => f).Where(f => f.Path == path && !IsIgnored(f));
+        foreach (var file in files)
         {
-            foreach (
-                var setting in file
-                    .Settings.Values.Where(s => MayApplyInProduction(s.Value, file.Name.Environment is not null))
-                    .OrderBy(s => s.ValuePosition.Offset)
-            )
+            var isEnvironmentFile = file.Name.Environment is not null;
+            var settings = file.Settings.Values.Where(s => MayApplyInProduction(s.Value, isEnvironmentFile));
+            foreach (var setting in settings.OrderBy(s => s.ValuePosition.Offset))
             {
                 yield return (setting.Key, CreateValue(file, setting));
             }
@@ -116,7 +112,7 @@ internal sealed class ConfigurationView
     public IEnumerable<string> GetKeysInSection(string section) =>
         _filesByFolder
             .SelectMany(f => f)
-            .Where(f => f.Name.Environment is null || !_ignoredEnvironments.Contains(f.Name.Environment))
+            .Where(f => !IsIgnored(f))
             .SelectMany(f => f.Settings.Keys)
             .Where(k => k.StartsWith(section, StringComparison.OrdinalIgnoreCase))
             .Distinct(StringComparer.OrdinalIgnoreCase);
@@ -135,6 +131,9 @@ internal sealed class ConfigurationView
             .OfType<string>()
             .Where(value => !string.IsNullOrWhiteSpace(value) && !MayApplyInProduction(value, isOverlay: false));
 
+    private bool IsIgnored(ParsedConfigurationFile file) =>
+        file.Name.Environment is not null && _ignoredEnvironments.Contains(file.Name.Environment);
+
     /// <summary>Returns a key's value in one environment.</summary>
     /// <remarks>App-specific files override <c>appsettings</c>, and an environment's file overrides its base file.</remarks>
     private static ConfigurationValue? GetEffectiveValue(
@@ -149,14 +148,11 @@ internal sealed class ConfigurationView
             {
                 foreach (var file in folder)
                 {
-                    var isWanted =
-                        file.Name.IsAppSpecific == isAppSpecific
-                        && (
-                            isOverlay
-                                ? environment is not null
-                                    && string.Equals(file.Name.Environment, environment, StringComparison.OrdinalIgnoreCase)
-                                : file.Name.Environment is null
-                        );
+                    var matchesEnvironment = isOverlay
+                        ? environment is not null
+                            && string.Equals(file.Name.Environment, environment, StringComparison.OrdinalIgnoreCase)
+                        : file.Name.Environment is null;
+                    var isWanted = file.Name.IsAppSpecific == isAppSpecific && matchesEnvironment;
                     if (isWanted && file.Settings.TryGetValue(key, out var setting))
                     {
                         return MayApplyInProduction(setting.Value, isOverlay) ? CreateValue(file, setting) : null;

@@ -46,7 +46,7 @@ internal static class DefaultAddressGuards
         && guard.WhenTrue is IReturnOperation or IBlockOperation { Operations: [.., IReturnOperation] };
 
     /// <summary>
-    /// Returns true if a condition holds only when the member is unset, false if it fails only then, else null.
+    /// Returns true if a condition can be true only when the member is unset, false if it can be false only then, else null.
     /// </summary>
     private static bool? ClassifyUnsetCheck(IOperation condition, ISymbol? member) =>
         condition switch

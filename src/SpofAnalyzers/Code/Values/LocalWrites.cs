@@ -7,6 +7,10 @@ internal sealed class LocalWrites
 {
     private static readonly ConditionalWeakTable<IOperation, LocalWrites> Cache = new();
 
+    /// <summary>
+    /// The writes of each local. <c>Source</c> is the assigned value if <c>IsValue</c> is true; otherwise, it is the operation
+    /// that writes an unknown value, such as <c>out x</c> or <c>x += y</c>.
+    /// </summary>
     private readonly Dictionary<ILocalSymbol, List<(IOperation Source, bool IsValue)>> _writes = new(
         SymbolEqualityComparer.Default
     );
@@ -56,8 +60,9 @@ internal sealed class LocalWrites
     public static IEnumerable<IOperation> GetAllValues(ILocalReferenceOperation reference) =>
         GetWrites(reference).Select(w => w.Source);
 
-    private static List<(IOperation Source, bool IsValue)> GetWrites(ILocalReferenceOperation reference) =>
-        Cache.GetValue(reference.GetRootOperation(), r => new LocalWrites(r))._writes.TryGetValue(reference.Local, out var writes)
-            ? writes
-            : [];
+    private static List<(IOperation Source, bool IsValue)> GetWrites(ILocalReferenceOperation reference)
+    {
+        var index = Cache.GetValue(reference.GetRootOperation(), root => new LocalWrites(root));
+        return index._writes.TryGetValue(reference.Local, out var writes) ? writes : [];
+    }
 }

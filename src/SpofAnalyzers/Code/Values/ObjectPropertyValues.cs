@@ -16,6 +16,7 @@ internal sealed class ObjectPropertyValues
     /// <summary>The last value assigned to the named property; null if no assignment was found.</summary>
     public IOperation? this[string property] => _values.TryGetValue(property, out var value) ? value : null;
 
+    /// <summary>Collects the property values of the object that an expression creates or refers to.</summary>
     /// <param name="expression">A creation, a call that returns the object, or a local that holds it.</param>
     public static ObjectPropertyValues FromExpression(IOperation expression)
     {
@@ -74,7 +75,8 @@ internal sealed class ObjectPropertyValues
 
     private void CollectInitializer(IOperation? origin)
     {
-        foreach (var initializer in (origin as IObjectCreationOperation)?.Initializer?.Initializers.AsEnumerable() ?? [])
+        var initializers = (origin as IObjectCreationOperation)?.Initializer?.Initializers.AsEnumerable() ?? [];
+        foreach (var initializer in initializers)
         {
             switch (initializer)
             {
@@ -106,18 +108,26 @@ internal sealed class ObjectPropertyValues
                 } assignment when isObject(outer):
                     _values[target.Property.Name] = assignment.Value;
                     break;
-                case IInvocationOperation { Instance: { } instance } call
-                    when isObject(instance)
-                        || (
-                            Unwrap(instance) is IPropertyReferenceOperation { Instance: { } owner }
-                            && (
-                                isObject(owner)
-                                || (owner is IPropertyReferenceOperation { Instance: { } outer } && isObject(outer))
-                            )
-                        ):
+                case IInvocationOperation { Instance: { } instance } call when IsObjectOrNestedProperty(instance):
                     Calls.Add(call);
                     break;
             }
+        }
+
+        // Matches `options`, `options.EndPoints` and `options.Inner.EndPoints`.
+        bool IsObjectOrNestedProperty(IOperation receiver)
+        {
+            if (isObject(receiver))
+            {
+                return true;
+            }
+
+            if (Unwrap(receiver) is not IPropertyReferenceOperation { Instance: { } owner })
+            {
+                return false;
+            }
+
+            return isObject(owner) || (owner is IPropertyReferenceOperation { Instance: { } outerOwner } && isObject(outerOwner));
         }
     }
 

@@ -51,12 +51,8 @@ internal sealed class AuthenticationModel(CallGraph graph)
             }
             else if (named is null)
             {
-                step.AddTo(
-                    scope.WithMaxStrength(
-                        CallDependencyStrength.Unknown,
-                        "the authentication scheme of the route could not be determined"
-                    )
-                );
+                const string Reason = "the authentication scheme of the route could not be determined";
+                step.AddTo(scope.WithMaxStrength(CallDependencyStrength.Unknown, Reason));
             }
         }
     }
@@ -88,13 +84,12 @@ internal sealed class AuthenticationModel(CallGraph graph)
             HandlerInvoker.CallWithInjection(graph.Services.Resolve(call.GetNamedTypes().First(), scope), scope, "TransformAsync")
         );
 
-    private AuthenticationStep CreateStep(EvaluatedCall call, string? scheme, Action<CallScope> run) =>
-        new(
-            call,
-            scheme,
-            scheme is null ? true : IsDefaultScheme(scheme),
-            HandlerInvoker.CreateSharedStep(graph, call.NameSyntax, run, isFilter: false)
-        );
+    private AuthenticationStep CreateStep(EvaluatedCall call, string? scheme, Action<CallScope> run)
+    {
+        var isDefault = scheme is null ? true : IsDefaultScheme(scheme);
+        var node = HandlerInvoker.CreateSharedStep(graph, call.NameSyntax, run, isFilter: false);
+        return new(call, scheme, isDefault, node);
+    }
 
     /// <summary>
     /// Returns whether the scheme is the default, or null if that is unknown, for example because a policy scheme can forward to
@@ -107,12 +102,18 @@ internal sealed class AuthenticationModel(CallGraph graph)
             .FirstOrDefault(names => names.Count > 0);
         if (defaults is null)
         {
-            return graph.Log.Find(BuiltInSchemes.Select(known => known.Call).Append(AddSchemeMethodName)).Count == 1
-                ? true
-                : null;
+            var registrationMethods = BuiltInSchemes.Select(builtIn => builtIn.Call).Append(AddSchemeMethodName);
+            var isOnlyScheme = graph.Log.Find(registrationMethods).Count == 1;
+            return isOnlyScheme ? true : null;
         }
 
-        return defaults.Contains(scheme) || graph.Log.Find("AddPolicyScheme").Count == 0 ? defaults.Contains(scheme) : null;
+        if (defaults.Contains(scheme))
+        {
+            return true;
+        }
+
+        var hasPolicyScheme = graph.Log.Find("AddPolicyScheme").Count > 0;
+        return hasPolicyScheme ? null : false;
     }
 
     /// <summary>Represents code that runs for one scheme, or for all schemes if <c>Scheme</c> is null.</summary>

@@ -47,13 +47,15 @@ internal sealed class AuthorizationModel : IIntrinsic
         var attributes = entry.Attributes.Where(attribute => attribute.IsOrDerivesFrom("Authorize")).ToList();
         var required = conventions.Where(call => call.Name == "RequireAuthorization").ToList();
         attributes.ForEach(attribute => AddAuthorizeAttribute(attribute, scope));
-        required.ForEach(call => AddRequiredPolicies(scope.WithCondition(call.Condition.Assume(entry.Condition)), null, call));
+        required.ForEach(call =>
+            AddRequiredPolicies(scope.WithCondition(call.Condition.Assume(entry.Condition)), schemes: null, call)
+        );
         if (
             attributes.Count + required.Count == 0
             && _graph.Log.Find("FallbackPolicy", "SetFallbackPolicy") is [.., var fallback]
         )
         {
-            _authentication.AddRequiredAuthentication(scope.WithCondition(fallback.Condition), null);
+            _authentication.AddRequiredAuthentication(scope.WithCondition(fallback.Condition), schemes: null);
             AddPolicy(fallback, scope);
         }
     }
@@ -136,8 +138,8 @@ internal sealed class AuthorizationModel : IIntrinsic
         if (call.DeclaringType is { IsSource: true })
         {
             // A derived attribute computes the name of its policy.
-            _authentication.AddRequiredAuthentication(scope, null);
-            AddNamedPolicy(null, scope);
+            _authentication.AddRequiredAuthentication(scope, schemes: null);
+            AddNamedPolicy(name: null, scope);
             return;
         }
 
@@ -164,11 +166,10 @@ internal sealed class AuthorizationModel : IIntrinsic
     private void AddPolicy(EvaluatedCall policy, CallScope scope)
     {
         var policyScope = scope.WithCondition(policy.Condition);
-        policyScope.AddEdge(
-            _policies.GetOrAdd(policy, _ =>
-                HandlerInvoker.CreateSharedStep(_graph, policy.NameSyntax, RunRequirements, isFilter: false)
-            )
+        var policyNode = _policies.GetOrAdd(policy, _ =>
+            HandlerInvoker.CreateSharedStep(_graph, policy.NameSyntax, RunRequirements, isFilter: false)
         );
+        policyScope.AddEdge(policyNode);
 
         void RunRequirements(CallScope step)
         {
@@ -182,12 +183,8 @@ internal sealed class AuthorizationModel : IIntrinsic
 
     private void RunHandlers(ClosedType requirement, CallScope scope)
     {
-        foreach (
-            var handler in requirement
-                .Supertypes.SelectMany(type => _graph.Types.GetHandlers(TypedHandlerBaseName, type))
-                .Distinct()
-                .ToList()
-        )
+        var typedHandlers = requirement.Supertypes.SelectMany(type => _graph.Types.GetHandlers(TypedHandlerBaseName, type));
+        foreach (var handler in typedHandlers.Distinct().ToList())
         {
             HandlerInvoker.CallWithInjection(HandlerInvoker.CreateInstance(handler, scope), scope, "HandleRequirementAsync");
         }
@@ -197,11 +194,10 @@ internal sealed class AuthorizationModel : IIntrinsic
             CallDependencyStrength.Unknown,
             "the requirements that the authorization handler covers could not be determined"
         );
-        foreach (
-            var handler in _graph
-                .Types.GetSubclassesOfLibraryType("IAuthorizationHandler")
-                .Where(type => type.FindLibraryType(TypedHandlerBaseName) is null)
-        )
+        var untypedHandlers = _graph
+            .Types.GetSubclassesOfLibraryType("IAuthorizationHandler")
+            .Where(type => type.FindLibraryType(TypedHandlerBaseName) is null);
+        foreach (var handler in untypedHandlers)
         {
             HandlerInvoker.CallWithInjection(HandlerInvoker.CreateInstance(handler, uncertain), uncertain, "HandleAsync");
         }

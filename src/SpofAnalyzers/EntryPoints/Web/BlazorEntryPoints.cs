@@ -28,12 +28,8 @@ internal static class BlazorEntryPoints
         {
             var parts = GetLayouts(page, views, graph).Prepend(page).Concat(roots).Select(views.Render).ToList();
             var hasEvents = views.Render(page).Events.Edges.Any(edge => edge.Callee is not { Context: null, Edges.Count: 0 });
-            foreach (
-                var route in page
-                    .Symbol.GetAttributes()
-                    .Where(attribute => attribute.IsOrDerivesFrom("Route"))
-                    .Select(attribute => attribute.ToCall(graph))
-            )
+            var routeAttributes = page.Symbol.GetAttributes().Where(attribute => attribute.IsOrDerivesFrom("Route"));
+            foreach (var route in routeAttributes.Select(attribute => attribute.ToCall(graph)))
             {
                 entries.Add(CreateEntryPoint("GET", route, parts.Select(part => part.Render)));
                 if (hasEvents)

@@ -28,10 +28,8 @@ internal sealed class ControllerEntryPoints(WebApplicationModel web)
     public List<ProgramEntryPoint> Find()
     {
         // Every method that maps controllers also maps those with attribute routes.
-        if (
-            web.GetMappings(["MapControllers", "UseMvc", .. ConventionalRoutes.MappingMethodNames])
-            is not [var first, ..] mappings
-        )
+        var mappings = web.GetMappings(["MapControllers", "UseMvc", .. ConventionalRoutes.MappingMethodNames]);
+        if (mappings is not [var first, ..])
         {
             return [];
         }
@@ -118,10 +116,8 @@ internal sealed class ControllerEntryPoints(WebApplicationModel web)
         var name = attributes.Find(attribute => attribute.IsOrDerivesFrom("ActionName"))?.ToCall(_graph)[0].AsString
             ?? RouteNames.RemoveSuffix(action.Method.Name, "Async");
         var area = attributes.Find(attribute => attribute.IsOrDerivesFrom("Area"))?.ToCall(_graph)[0].AsString;
-        foreach (
-            var (route, routeMapping) in GetRoutes(type, action.Method, new(area, GetControllerName(type), name), mapping)
-                .Distinct()
-        )
+        var routeValues = new RouteValues(area, GetControllerName(type), name);
+        foreach (var (route, routeMapping) in GetRoutes(type, action.Method, routeValues, mapping).Distinct())
         {
             var scope = _graph.CreateScope(action.Method.GetSyntax());
             var controller = HandlerInvoker.CreateInstance(type, scope);
@@ -207,7 +203,7 @@ internal sealed class ControllerEntryPoints(WebApplicationModel web)
         var template = attribute.IsOrDerivesFrom("AcceptVerbs") ? call.FindArgument("Route") : call.FindArgument("template", 0);
         if (call.DeclaringType is { IsSource: true } derived)
         {
-            // A derived attribute passes its template to the base class.
+            // A derived attribute passes its template to the base constructor, so it is instantiated and that call is read.
             var before = _graph.Log.StartupCalls.Count;
             AttributeValues.Instantiate(
                 attribute,
@@ -224,7 +220,8 @@ internal sealed class ControllerEntryPoints(WebApplicationModel web)
                 ?? template;
         }
 
-        return ([.. GetHttpMethods(attribute, call)], template is null ? null : TextIntrinsics.ToTemplate(template) ?? "{…}");
+        var routeTemplate = template is null ? null : TextIntrinsics.ToTemplate(template) ?? "{…}";
+        return ([.. GetHttpMethods(attribute, call)], routeTemplate);
     }
 
     private string ReplaceTokens(string template, RouteValues values) => RouteTokenPattern.Replace(template, token =>

@@ -30,21 +30,11 @@ internal static class FastEndpointsEntryPoints
             foreach (var (method, path) in GetRoutes(calls, type, graph))
             {
                 var scope = graph.CreateScope(type.Symbol.GetSyntax());
-                HandlerInvoker.CallWithInjection(
-                    HandlerInvoker.CreateInstance(type, scope),
-                    scope,
-                    "OnBeforeHandleAsync",
-                    "HandleAsync",
-                    "ExecuteAsync"
-                );
+                var endpoint = HandlerInvoker.CreateInstance(type, scope);
+                HandlerInvoker.CallWithInjection(endpoint, scope, "OnBeforeHandleAsync", "HandleAsync", "ExecuteAsync");
                 AddProcessorsAndAuthorization(calls, type, web, scope);
-                entries.Add(
-                    new(
-                        EntryCategory.Route,
-                        $"{method.ToUpperInvariant()} {RouteNames.Join(RouteNames.Join(prefix, group), path)}",
-                        scope
-                    )
-                );
+                var fullPath = RouteNames.Join(RouteNames.Join(prefix, group), path);
+                entries.Add(new(EntryCategory.Route, $"{method.ToUpperInvariant()} {fullPath}", scope));
             }
         }
 
@@ -80,23 +70,18 @@ internal static class FastEndpointsEntryPoints
             .OfType<string>()
             .DefaultIfEmpty("ANY")
             .Select(method => (Method: method, Calls: calls["Routes"]));
-        var named = HttpMethods.Select(method =>
-            (
-                Method: method,
-                Calls: calls[method]
-                    .Concat(
-                        type.GetAttributes()
-                            .Where(attribute => attribute.IsOrDerivesFrom("Http" + method))
-                            .Select(attribute => attribute.ToCall(graph))
-                    )
-            )
-        );
+        var named = HttpMethods.Select(method => (Method: method, Calls: calls[method].Concat(GetAttributeCalls(method))));
         return named
             .Concat(listed)
             .SelectMany(
                 route => FlattenArguments(route.Calls).Select(TextIntrinsics.ToTemplate).OfType<string>(),
                 (route, path) => (route.Method, path)
             );
+
+        IEnumerable<EvaluatedCall> GetAttributeCalls(string httpMethod) =>
+            type.GetAttributes()
+                .Where(attribute => attribute.IsOrDerivesFrom("Http" + httpMethod))
+                .Select(attribute => attribute.ToCall(graph));
     }
 
     /// <summary>Adds the pre- and post-processors, and authorization unless the endpoint allows anonymous requests.</summary>
@@ -107,11 +92,8 @@ internal static class FastEndpointsEntryPoints
         CallScope scope
     )
     {
-        foreach (
-            var processor in new[] { "PreProcessor", "PreProcessors", "PostProcessor", "PostProcessors" }.SelectMany(name =>
-                calls[name]
-            )
-        )
+        string[] processorMethodNames = ["PreProcessor", "PreProcessors", "PostProcessor", "PostProcessors"];
+        foreach (var processor in processorMethodNames.SelectMany(name => calls[name]))
         {
             HandlerInvoker.CallWithInjection(
                 RequestPipeline.GetOrCreateTargetObject(processor, scope),
@@ -121,10 +103,10 @@ internal static class FastEndpointsEntryPoints
             );
         }
 
-        if (
-            !calls.Contains("AllowAnonymous")
-            && !type.GetAttributes().Any(attribute => attribute.IsOrDerivesFrom("AllowAnonymous"))
-        )
+        var isAnonymous =
+            calls.Contains("AllowAnonymous")
+            || type.GetAttributes().Any(attribute => attribute.IsOrDerivesFrom("AllowAnonymous"));
+        if (!isAnonymous)
         {
             web.Authorization.AddRequiredPolicies(
                 scope,

@@ -75,19 +75,20 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
         foreach (var check in checks)
         {
             var canFailEndpoint = CanCheckFailEndpoint(check, options, scope);
+            // The default checks of Aspire integrations get a separate node, because a setting can disable them.
             var owner = IsAspireIntegration(check) && FindDisableChecksValue(check) is null ? integrations : scope;
-            var inner = (owner with { Location = check.NameSyntax }).WithCondition(check.Condition.Assume(mapping.Condition));
+            var checkScope = (owner with { Location = check.NameSyntax }).WithCondition(
+                check.Condition.Assume(mapping.Condition)
+            );
+            if (canFailEndpoint is null)
+            {
+                const string Reason = "the health checks that the endpoint runs could not be determined";
+                checkScope = checkScope.WithMaxStrength(CallDependencyStrength.Unknown, Reason);
+            }
+
             if (canFailEndpoint != false)
             {
-                EvaluateCheck(
-                    check,
-                    canFailEndpoint is null
-                        ? inner.WithMaxStrength(
-                            CallDependencyStrength.Unknown,
-                            "the health checks that the endpoint runs could not be determined"
-                        )
-                        : inner
-                );
+                EvaluateCheck(check, checkScope);
             }
         }
 
@@ -105,7 +106,10 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
     {
         var status = check.ArgumentValues.Contains(new EnumMember("Degraded")) ? "Degraded" : "Unhealthy";
         var code = FindStatusCode(options as Instance, status);
-        if (code is null ? status == "Degraded" : ValueOperators.FormatConstant(code) is "200" or "OK")
+
+        // By default, an endpoint responds with 200 OK for "Degraded" and with an error for "Unhealthy".
+        var respondsWithSuccess = code is null ? status == "Degraded" : ValueOperators.FormatConstant(code) is "200" or "OK";
+        if (respondsWithSuccess)
         {
             return false;
         }
@@ -120,10 +124,11 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
             return true;
         }
 
-        var test = SymbolicBoolean.From(
-            (scope with { Edges = null, StartupCondition = Condition.True }).Invoke(predicate, CreateRegistrationObject(check))
-        );
-        return test.WhenTrue.IsFalse || test.WhenFalse.IsFalse ? test.WhenFalse.IsFalse : null;
+        var predicateScope = scope with { Edges = null, StartupCondition = Condition.True };
+        var isSelected = SymbolicBoolean.From(predicateScope.Invoke(predicate, CreateRegistrationObject(check)));
+        var isAlwaysSelected = isSelected.WhenFalse.IsFalse;
+        var isNeverSelected = isSelected.WhenTrue.IsFalse;
+        return isNeverSelected || isAlwaysSelected ? isAlwaysSelected : null;
     }
 
     private Value? FindStatusCode(Instance? options, string status) =>
@@ -207,9 +212,10 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
                 EvaluatedCall.IsFunction(value) ? [(scope with { Edges = null }).Invoke(value)] : GetElements(value).Append(value)
             )
             .ToList();
-        if (argumentValues.OfType<Instance>().FirstOrDefault(client => client.Connection is not null) is { } shared)
+        var sharedClient = argumentValues.OfType<Instance>().FirstOrDefault(client => client.Connection is not null);
+        if (sharedClient is not null)
         {
-            AddRemoteCall(shared.Connection, check, scope);
+            AddRemoteCall(sharedClient.Connection, check, scope);
             return;
         }
 

@@ -116,17 +116,13 @@ internal static class MinimalApiEntryPoints
         var handler = mapping.Callback;
         if (mapping.Name == "MapForwarder")
         {
-            var declared = graph
+            var addressedDependencies = graph
                 .Dependencies.FindCreatedBy(mapping)
-                .Concat(
-                    graph.Dependencies.ExtractedDependencies.Where(d =>
-                        AddressValues.Find(mapping[1]).Any(a => AddressValues.IsAddressOfDependency(d, a.Value))
-                    )
-                );
-            declared
-                .Take(1)
-                .ToList()
-                .ForEach(dependency => scope.AddRemoteCall(new(ClientConnection.FromDependency(dependency), mapping.Syntax)));
+                .Concat(graph.Dependencies.ExtractedDependencies.Where(IsForwardingDestination));
+            if (addressedDependencies.FirstOrDefault() is { } destination)
+            {
+                scope.AddRemoteCall(new(ClientConnection.FromDependency(destination), mapping.Syntax));
+            }
         }
         else if (IsPipelineBranch(mapping))
         {
@@ -145,5 +141,8 @@ internal static class MinimalApiEntryPoints
             ? EntryCategory.Health
             : EntryCategory.Route;
         return web.CreateEndpoint(category, name, scope, mapping, (handler as Function)?.Method.GetAllAttributes() ?? []);
+
+        bool IsForwardingDestination(RemoteDependency dependency) =>
+            AddressValues.Find(mapping[1]).Any(address => AddressValues.IsAddressOfDependency(dependency, address.Value));
     }
 }

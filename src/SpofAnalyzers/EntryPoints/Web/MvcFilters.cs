@@ -34,22 +34,13 @@ internal sealed class MvcFilters(CallGraph graph, string[] methods)
         "OnPageHandlerExecutionAsync",
     ];
 
-    /// <param name="scope">The entry point.</param>
+    /// <summary>Adds the calls of all filters that apply to an action or page handler.</summary>
+    /// <param name="scope">The scope of the entry point.</param>
     /// <param name="owner">The controller or page model.</param>
     /// <param name="attributes">The attributes of the action and of its class.</param>
     public void AddToEntryPoint(CallScope scope, Value owner, IEnumerable<AttributeData> attributes)
     {
-        _globalFilters ??=
-        [
-            .. from call in graph.Log.Find("Add", "AddService", "Insert")
-            where call.ReceiverType?.Name == "FilterCollection"
-            select (
-                call,
-                HandlerInvoker.CreateSharedStep(graph, call.NameSyntax, step =>
-                    RunFilter(RequestPipeline.GetOrCreateTargetObject(call, step), step)
-                )
-            ),
-        ];
+        _globalFilters ??= FindGlobalFilters();
         foreach (var (call, node) in _globalFilters)
         {
             (scope with { Location = call.NameSyntax }).WithCondition(call.Condition).AddEdge(node);
@@ -62,8 +53,21 @@ internal sealed class MvcFilters(CallGraph graph, string[] methods)
         }
     }
 
+    private List<(EvaluatedCall Call, CallNode Node)> FindGlobalFilters()
+    {
+        var registrations = graph
+            .Log.Find("Add", "AddService", "Insert")
+            .Where(call => call.ReceiverType?.Name == "FilterCollection");
+        return [.. registrations.Select(call => (call, CreateGlobalFilterNode(call)))];
+    }
+
+    private CallNode CreateGlobalFilterNode(EvaluatedCall registration) =>
+        HandlerInvoker.CreateSharedStep(graph, registration.NameSyntax, step =>
+            RunFilter(RequestPipeline.GetOrCreateTargetObject(registration, step), step)
+        );
+
     private bool IsFilter(AttributeData attribute) =>
-        graph.Types.Close(attribute.AttributeClass, null) is { } type
+        graph.Types.Close(attribute.AttributeClass, bindings: null) is { } type
         && (type.IsSource || type.FindLibraryType("IFilterMetadata") is not null);
 
     private CallNode CreateFilter(AttributeData attribute)
@@ -87,15 +91,16 @@ internal sealed class MvcFilters(CallGraph graph, string[] methods)
         }
 
         // A filter factory attribute either creates the filter or passes the filter's type to its base class.
-        HandlerInvoker.CallWithInjection((scope with { IsFilter = false }).CallByName(filter, "CreateInstance"), scope, methods);
-        var arguments = type.Supertypes.Where(supertype => !supertype.IsSource).SelectMany(supertype => supertype.Arguments);
-        foreach (var named in arguments.Concat(GetTypesPassedToBase(type)).Where(named => named.IsSource))
+        var creationScope = scope with { IsFilter = false };
+        var createdFilter = creationScope.CallByName(filter, "CreateInstance");
+        HandlerInvoker.CallWithInjection(createdFilter, scope, methods);
+        var baseTypeArguments = type
+            .Supertypes.Where(supertype => !supertype.IsSource)
+            .SelectMany(supertype => supertype.Arguments);
+        var filterTypes = baseTypeArguments.Concat(GetTypesPassedToBase(type)).Where(candidate => candidate.IsSource);
+        foreach (var filterType in filterTypes)
         {
-            HandlerInvoker.CallWithInjection(
-                HandlerInvoker.CreateInstance(named, scope with { IsFilter = false }),
-                scope,
-                methods
-            );
+            HandlerInvoker.CallWithInjection(HandlerInvoker.CreateInstance(filterType, creationScope), scope, methods);
         }
     }
 

@@ -20,10 +20,9 @@ internal static class RazorPageEntryPoints
         var entries = new List<ProgramEntryPoint>();
         foreach (var page in graph.Types.SourceTypes.Where(RazorViewRenderer.IsView))
         {
-            var model = graph.Types.Close((MemberLookup.FindValueMember(page, "Model") as IPropertySymbol)?.Type, null)
-                is { IsSource: true } declared
-                ? declared
-                : page;
+            var modelProperty = MemberLookup.FindValueMember(page, "Model") as IPropertySymbol;
+            var declaredModel = graph.Types.Close(modelProperty?.Type, bindings: null);
+            var model = declaredModel is { IsSource: true } ? declaredModel : page;
             List<AttributeData> attributes = [.. page.GetAttributes().Union(model.GetAttributes())];
             foreach (var path in GetPaths(page, graph))
             {
@@ -78,10 +77,8 @@ internal static class RazorPageEntryPoints
             areaStart < 0 || areaStart + AreasFolder.Length > start
                 ? ""
                 : file.Substring(areaStart + AreasFolder.Length, start - areaStart - AreasFolder.Length);
-        return (
-            area,
-            "/" + RouteNames.RemoveSuffix(file.Substring(start + PagesFolder.Length), RazorViewRenderer.ViewFileExtension)
-        );
+        var pathInPagesFolder = file.Substring(start + PagesFolder.Length);
+        return (area, "/" + RouteNames.RemoveSuffix(pathInPagesFolder, RazorViewRenderer.ViewFileExtension));
     }
 
     /// <summary>
@@ -92,9 +89,8 @@ internal static class RazorPageEntryPoints
         var (area, name) = GetAreaAndName(page)!.Value;
         var scope = area.Length == 0 ? "" : "Area";
         var pathPosition = area.Length == 0 ? 0 : 1;
-        foreach (
-            var (prefix, convention) in new[] { ("Authorize", "RequireAuthorization"), ("AllowAnonymousTo", "AllowAnonymous") }
-        )
+        (string, string)[] conventionsByPrefix = [("Authorize", "RequireAuthorization"), ("AllowAnonymousTo", "AllowAnonymous")];
+        foreach (var (prefix, convention) in conventionsByPrefix)
         {
             foreach (var call in graph.Log.Find($"{prefix}{scope}Page", $"{prefix}{scope}Folder"))
             {
@@ -114,10 +110,14 @@ internal static class RazorPageEntryPoints
 
     private static IEnumerable<string> GetPaths(ClosedType page, CallGraph graph)
     {
-        if (
-            GetAreaAndName(page) is not var (area, name)
-            || page.GetAttributes().FirstOrDefault(attribute => attribute.IsOrDerivesFrom("Route")) is not { } directive
-        )
+        if (GetAreaAndName(page) is not var (area, name))
+        {
+            yield break;
+        }
+
+        // The @page directive is represented as a Route attribute.
+        var directive = page.GetAttributes().FirstOrDefault(attribute => attribute.IsOrDerivesFrom("Route"));
+        if (directive is null)
         {
             yield break;
         }
@@ -129,13 +129,12 @@ internal static class RazorPageEntryPoints
         yield return template is ['/', ..] or ['~', '/', ..]
             ? template.TrimStart('~')
             : RouteNames.Join(RouteNames.Join(area, folderPath), template);
-        foreach (
-            var added in graph
-                .Log.Find("AddPageRoute")
-                .Where(call => area.Length == 0 && name.Equals(call[0].AsString, StringComparison.OrdinalIgnoreCase))
-        )
+        var additionalRoutes = graph
+            .Log.Find("AddPageRoute")
+            .Where(call => area.Length == 0 && name.Equals(call[0].AsString, StringComparison.OrdinalIgnoreCase));
+        foreach (var route in additionalRoutes)
         {
-            yield return RouteNames.Join("", WebApplicationModel.GetTemplate(added, 1));
+            yield return RouteNames.Join("", WebApplicationModel.GetTemplate(route, position: 1));
         }
     }
 
@@ -143,25 +142,19 @@ internal static class RazorPageEntryPoints
     private static List<(string Name, ClosedMethod? Handler)> GetHandlers(ClosedType model, string path)
     {
         var handlers = new List<(string Name, ClosedMethod? Handler)>();
-        foreach (
-            var method in HandlerInvoker
-                .GetPublicMethods(model)
-                .Where(candidate => !candidate.Method.GetAttributes().Any(attribute => attribute.IsOrDerivesFrom("NonHandler")))
-        )
+        var methods = HandlerInvoker
+            .GetPublicMethods(model)
+            .Where(candidate => !candidate.Method.GetAttributes().Any(attribute => attribute.IsOrDerivesFrom("NonHandler")));
+        foreach (var method in methods)
         {
+            // A handler is named On{HTTP method}{handler name}, such as OnPostRemove.
             var name = RouteNames.RemoveSuffix(method.Method.Name, "Async");
-            if (
-                Array.Find(HttpMethods, candidate => name.StartsWith("On" + candidate, StringComparison.Ordinal)) is
-                { } httpMethod
-            )
+            var httpMethod = Array.Find(HttpMethods, candidate => name.StartsWith("On" + candidate, StringComparison.Ordinal));
+            if (httpMethod is not null)
             {
-                var handler = name.Substring("On".Length + httpMethod.Length);
-                handlers.Add(
-                    (
-                        $"{httpMethod.ToUpperInvariant()} {path}{(handler.Length > 0 ? RouteNames.HandlerQueryPrefix + handler : "")}",
-                        method
-                    )
-                );
+                var handlerName = name.Substring("On".Length + httpMethod.Length);
+                var query = handlerName.Length > 0 ? RouteNames.HandlerQueryPrefix + handlerName : "";
+                handlers.Add(($"{httpMethod.ToUpperInvariant()} {path}{query}", method));
             }
         }
 

@@ -1,6 +1,9 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>Renders Razor markup: views with their layouts, partial views, view components and Blazor components.</summary>
+/// <summary>
+/// Adds the calls that rendering Razor markup makes to the call graph: for views with their layouts, partial views, view
+/// components and Blazor components.
+/// </summary>
 internal sealed class RazorViewRenderer(CallGraph graph) : IIntrinsic
 {
     public const string ViewFileExtension = ".cshtml";
@@ -58,11 +61,10 @@ internal sealed class RazorViewRenderer(CallGraph graph) : IIntrinsic
         _eventScopes.Push(events);
         var instance = HandlerInvoker.CreateInstance(type, scope);
         HandlerInvoker.CallWithInjection(instance, scope, LifecycleMethodNames);
-        foreach (
-            var method in MemberLookup
-                .GetMethods(type)
-                .Where(candidate => candidate.Method.Name.StartsWith(MarkupMethodPrefix, StringComparison.Ordinal))
-        )
+        var markupMethods = MemberLookup
+            .GetMethods(type)
+            .Where(candidate => candidate.Method.Name.StartsWith(MarkupMethodPrefix, StringComparison.Ordinal));
+        foreach (var method in markupMethods)
         {
             scope.CallMethod(instance, method);
         }
@@ -171,6 +173,7 @@ internal sealed class RazorViewRenderer(CallGraph graph) : IIntrinsic
         var start = ViewsByName["_ViewStart"]
             .Where(file => path.StartsWith(GetFolder(GetPath(file)), StringComparison.Ordinal))
             .OrderByDescending(file => GetPath(file).Length);
+        // The view's own Layout assignment takes precedence, followed by that of the nearest _ViewStart file.
         var assignment = new[] { view }.Concat(start).Select(FindLayoutAssignment).FirstOrDefault(found => found is not null);
         var name = assignment is null ? "_Layout" : (assignment.Right as LiteralExpressionSyntax)?.Token.Value as string;
         var seen = new HashSet<ClosedType>();

@@ -3,7 +3,7 @@ namespace SpofAnalyzers.EntryPoints;
 /// <summary>Evaluates conditions on the request's path and HTTP method for one route.</summary>
 internal static class RequestMatching
 {
-    /// <summary>Marks the end of a path to which nothing can be appended.</summary>
+    /// <summary>A suffix that marks a path as complete, so that a prefix comparison of two such paths tests equality.</summary>
     private const string EndOfPathMarker = "/?";
 
     /// <summary>
@@ -26,6 +26,7 @@ internal static class RequestMatching
             return verb == "ANY" ? null : verb.Equals(text, StringComparison.OrdinalIgnoreCase);
         }
 
+        // Only the part of the template before its first route parameter is the same for all requests.
         var open = template.IndexOf('{');
         var path = open >= 0 ? template.Substring(0, open) : template.Split('?')[0].TrimEnd('/') + EndOfPathMarker;
         var expected = test switch

@@ -41,14 +41,17 @@ internal sealed class RequestPipeline(WebApplicationModel web)
     /// <summary>Returns the condition under which a request enters a pipeline branch.</summary>
     public static Condition EvaluatePredicate(EvaluatedCall branch, CallGraph graph)
     {
-        var test = SymbolicBoolean.From((graph.CreateScope(branch.Syntax) with { IsFilter = true }).Invoke(branch[0]));
+        var predicateScope = graph.CreateScope(branch.Syntax) with { IsFilter = true };
+        var test = SymbolicBoolean.From(predicateScope.Invoke(branch[0]));
+
+        // Where the predicate may be either true or false, a new unknown condition decides.
         return test.WhenTrue.And(test.WhenFalse.Not().Or(CreateUnknownCondition(branch)));
     }
 
     /// <summary>Returns true if the call supplies the builder of a pipeline branch to its callback.</summary>
     public static bool IsBranch(EvaluatedCall link) => link.IsCallback && !HostCallbackNames.Contains(link.Name);
 
-    /// <summary>Adds the shared steps to an entry point.</summary>
+    /// <summary>Adds the middleware and filters that run before the handler of an entry point.</summary>
     public void AddToEntryPoint(ProgramEntryPoint entry)
     {
         _filters ??= FindFilters();
@@ -68,27 +71,36 @@ internal sealed class RequestPipeline(WebApplicationModel web)
         }
     }
 
-    public void AddEndpointFilter(EvaluatedCall filter, CallScope scope) =>
-        scope.AddEdge(_endpointFilters.GetOrAdd(filter, _ => HandlerInvoker.CreateSharedStep(_graph, filter.NameSyntax, step =>
-                {
-                    if (filter.Name == "AddEndpointFilterFactory")
-                    {
-                        HandlerInvoker.InvokeWithInjection(
-                            (step with { Edges = null }).Invoke(filter[0], Value.Unknown, Value.NextStep),
-                            step
-                        );
-                    }
-                    else if (filter.Callback is { } function)
-                    {
-                        HandlerInvoker.InvokeWithInjection(function, step);
-                    }
-                    else
-                    {
-                        HandlerInvoker.CallWithInjection(GetOrCreateTargetObject(filter, step), step, "InvokeAsync");
-                    }
-                })));
+    public void AddEndpointFilter(EvaluatedCall filter, CallScope scope)
+    {
+        var node = _endpointFilters.GetOrAdd(filter, _ =>
+            HandlerInvoker.CreateSharedStep(_graph, filter.NameSyntax, step => RunEndpointFilter(filter, step))
+        );
+        scope.AddEdge(node);
+    }
 
-    /// <summary>Returns the source object passed to the call, or else a new instance of the source class that it names.</summary>
+    private static void RunEndpointFilter(EvaluatedCall filter, CallScope scope)
+    {
+        if (filter.Name == "AddEndpointFilterFactory")
+        {
+            // The factory does not run for each request, so its own calls add no edges.
+            var createdFilter = (scope with { Edges = null }).Invoke(filter[0], Value.Unknown, Value.NextStep);
+            HandlerInvoker.InvokeWithInjection(createdFilter, scope);
+        }
+        else if (filter.Callback is { } function)
+        {
+            HandlerInvoker.InvokeWithInjection(function, scope);
+        }
+        else
+        {
+            HandlerInvoker.CallWithInjection(GetOrCreateTargetObject(filter, scope), scope, "InvokeAsync");
+        }
+    }
+
+    /// <summary>
+    /// Returns the object that a registration refers to: the argument of <c>Add(new MyFilter())</c>, or else a new instance of
+    /// the class in <c>Add&lt;MyFilter&gt;()</c>. Only classes that are declared in source count.
+    /// </summary>
     public static Value GetOrCreateTargetObject(EvaluatedCall call, CallScope scope)
     {
         var given = call.ArgumentValues.OfType<Instance>().FirstOrDefault(instance => instance.Type is { IsSource: true });

@@ -14,22 +14,28 @@ internal static class RpcEntryPoints
             && type.BaseType?.Name.EndsWith("Base", StringComparison.Ordinal) == true
             && HandlerInvoker.GetPublicMethods(type).Any(IsGrpcMethod)
         );
-        return
-        [
-            .. from service in GetMappedClasses(web, "MapGrpcService", services)
+        var grpcEntries =
+            from service in GetMappedClasses(web, "MapGrpcService", services)
             from method in HandlerInvoker.GetPublicMethods(service.Type)
-            where
-                IsGrpcMethod(method)
-                || (service.Type.BaseType?.Symbol.SpecialType == SpecialType.System_Object && !method.Method.IsOverride)
-            select CreateEntryPoint(EntryCategory.GrpcMethod, "grpc", service, method, web),
-            .. from hub in GetMappedClasses(web, "MapHub", types.GetSubclassesOfLibraryType("Hub"))
+            where IsGrpcMethod(method) || (HasNoBaseClass(service.Type) && !method.Method.IsOverride)
+            select CreateEntryPoint(EntryCategory.GrpcMethod, "grpc", service, method, web);
+        List<ProgramEntryPoint> entries = [.. grpcEntries];
+
+        var hubEntries =
+            from hub in GetMappedClasses(web, "MapHub", types.GetSubclassesOfLibraryType("Hub"))
             from method in HandlerInvoker.GetPublicMethods(hub.Type)
             where !method.Method.IsOverride || method.Method.Name == "OnConnectedAsync"
-            select CreateEntryPoint(EntryCategory.HubMethod, "hub", hub, method, web),
-            .. from call in web.Graph.Log.Find("RegisterActor")
+            select CreateEntryPoint(EntryCategory.HubMethod, "hub", hub, method, web);
+        entries.AddRange(hubEntries);
+
+        var actorEntries =
+            from call in web.Graph.Log.Find("RegisterActor")
             where call.TypeArguments is [.., { IsSource: true }]
-            select CreateActorEntryPoint(call, web.Graph),
-        ];
+            select CreateActorEntryPoint(call, web.Graph);
+        entries.AddRange(actorEntries);
+        return entries;
+
+        static bool HasNoBaseClass(ClosedType type) => type.BaseType?.Symbol.SpecialType == SpecialType.System_Object;
     }
 
     private static bool IsGrpcMethod(ClosedMethod method) =>
@@ -45,7 +51,7 @@ internal static class RpcEntryPoints
             .. web.GetMappings(name)
                 .SelectMany(mapping => mapping?.TypeArguments ?? candidates, (mapping, type) => (Type: type, Mapping: mapping))
                 .Where(pair => pair.Type.IsSource)
-                .GroupBy(pair => pair.Type, (_, same) => same.First()),
+                .GroupBy(pair => pair.Type, (_, duplicates) => duplicates.First()),
         ];
 
     private static ProgramEntryPoint CreateEntryPoint(
@@ -72,9 +78,8 @@ internal static class RpcEntryPoints
             ?? type.Name;
         var scope = graph.CreateScope(type.Symbol.GetSyntax());
         var actor = HandlerInvoker.CreateInstance(type, scope);
-        foreach (
-            var method in MemberLookup.GetMethods(type).Where(candidate => candidate.Method.MethodKind == MethodKind.Ordinary)
-        )
+        var methods = MemberLookup.GetMethods(type).Where(candidate => candidate.Method.MethodKind == MethodKind.Ordinary);
+        foreach (var method in methods)
         {
             HandlerInvoker.CallWithInjection(actor, method, scope);
         }

@@ -37,7 +37,9 @@ internal sealed class WebApplicationModel
 
     public RequestPipeline Pipeline { get; }
 
-    /// <summary>Returns the template that an argument supplies. Unknown parts are shown as parameters.</summary>
+    /// <summary>
+    /// Returns the route template that an argument supplies. Parts that are not constant appear as <c>{name}</c>.
+    /// </summary>
     public static string GetTemplate(EvaluatedCall call, int position = 0)
     {
         var argument = call.Arguments.FirstOrDefault(candidate => candidate.Position == position);
@@ -104,10 +106,8 @@ internal sealed class WebApplicationModel
             return entry;
         }
 
-        return entry with
-        {
-            Name = RouteNames.Redact($"{verb} {(_pathBase.Length == 0 ? path : RouteNames.Join(_pathBase, path))}"),
-        };
+        var fullPath = _pathBase.Length == 0 ? path : RouteNames.Join(_pathBase, path);
+        return entry with { Name = RouteNames.Redact($"{verb} {fullPath}") };
     }
 
     private static bool IsMapping(EvaluatedCall call) =>

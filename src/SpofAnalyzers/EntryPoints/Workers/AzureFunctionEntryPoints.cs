@@ -35,11 +35,8 @@ internal static class AzureFunctionEntryPoints
     private static ProgramEntryPoint CreateEntryPoint(EntryCategory category, string name, ClosedMethod method, CallGraph graph)
     {
         var scope = graph.CreateScope(method.Method.GetSyntax());
-        HandlerInvoker.CallWithInjection(
-            method.Method.IsStatic ? Value.Unknown : HandlerInvoker.CreateInstance(method.Owner, scope),
-            method,
-            scope
-        );
+        var receiver = method.Method.IsStatic ? Value.Unknown : HandlerInvoker.CreateInstance(method.Owner, scope);
+        HandlerInvoker.CallWithInjection(receiver, method, scope);
         return new(category, name, scope) { Attributes = [.. method.Method.GetAllAttributes()] };
     }
 }

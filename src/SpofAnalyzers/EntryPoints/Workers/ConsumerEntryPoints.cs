@@ -13,19 +13,21 @@ internal static class ConsumerEntryPoints
 
     public static List<ProgramEntryPoint> Find(CallGraph graph)
     {
-        var modeled = graph.Dependencies.Models.EntryPoints.SelectMany(model => FindLibraryWorkers(model, graph));
-        var own = FindConsumerContracts(graph)
+        var libraryWorkers = graph.Dependencies.Models.EntryPoints.SelectMany(model => FindLibraryWorkers(model, graph));
+        var customConsumers = FindConsumerContracts(graph)
             .Concat(FindSubscribers(graph))
-            .Select(type => new WorkerDefinition(type.Name, type, GetContractMethods(type), EntryCategory.Consumer, null));
-        return
-        [
-            .. modeled
-                .Concat(own)
-                .Where(worker => worker.Methods.Count > 0)
-                .GroupBy(worker => (worker.Name, worker.Type.Definition), (_, same) => same.First())
-                .ToList()
-                .Select(worker => CreateEntryPoint(worker, graph)),
-        ];
+            .Select(type => new WorkerDefinition(
+                type.Name,
+                type,
+                GetContractMethods(type),
+                EntryCategory.Consumer,
+                Server: null
+            ));
+        var workers = libraryWorkers.Concat(customConsumers).Where(worker => worker.Methods.Count > 0);
+        var distinctWorkers = workers
+            .GroupBy(worker => (worker.Name, worker.Type.Definition), (_, duplicates) => duplicates.First())
+            .ToList();
+        return [.. distinctWorkers.Select(worker => CreateEntryPoint(worker, graph))];
     }
 
     /// <summary>Returns the name of an entry point that is not a route.</summary>
@@ -110,13 +112,16 @@ internal static class ConsumerEntryPoints
 
     private static ProgramEntryPoint CreateEntryPoint(WorkerDefinition worker, CallGraph graph)
     {
+        // A worker that is a single method is named "Type.Method".
         var declaration = worker.Name.Contains('.') ? worker.Methods[0].Method : (ISymbol)worker.Type.Symbol;
         var scope = graph.CreateScope(declaration.GetSyntax());
         if (worker.Category == EntryCategory.Consumer)
         {
-            scope.AddRemoteCall(
-                new(new([]) { TargetResolver = () => graph.Dependencies.GetBrokers(worker.Server) }, scope.Location)
-            );
+            var brokerConnection = new ClientConnection([])
+            {
+                TargetResolver = () => graph.Dependencies.GetBrokers(worker.Server),
+            };
+            scope.AddRemoteCall(new(brokerConnection, scope.Location));
         }
 
         var instance = worker.Type.IsConcrete ? HandlerInvoker.CreateInstance(worker.Type, scope, isWorker: true) : Value.Unknown;

@@ -17,48 +17,38 @@ internal static class HostedServiceEntryPoints
         }
 
         var host = startup.Scope with { StartupCondition = null };
-        foreach (
-            var dependency in graph.Dependencies.ExtractedDependencies.Where(dependency =>
-                dependency.Library?.IsRequiredAtStartup == true
-            )
-        )
+        var startupDependencies = graph.Dependencies.ExtractedDependencies.Where(dependency =>
+            dependency.Library?.IsRequiredAtStartup == true
+        );
+        foreach (var dependency in startupDependencies)
         {
             host.AddRemoteCall(new(ClientConnection.FromDependency(dependency), startup.Location));
         }
 
-        foreach (
-            var (registration, value) in graph.Services.GetAll(
-                graph.Types.GetByName(ServiceIntrinsics.HostedServiceTypeName),
-                null,
-                host
-            )
-        )
+        var hostedServiceType = graph.Types.GetByName(ServiceIntrinsics.HostedServiceTypeName);
+        foreach (var (registration, value) in graph.Services.GetAll(hostedServiceType, key: null, host))
         {
             foreach (var (option, condition) in value.GetOptions())
             {
                 if (option is Instance { Type: { IsSource: true } type } service)
                 {
                     service.IsWorker = true;
-                    entries.Add(
-                        CreateEntryPoint(
-                            service,
-                            type,
-                            (host with { Location = registration.Call.NameSyntax }).WithCondition(
-                                registration.Call.Condition.And(condition)
-                            )
-                        )
-                    );
+                    var registrationScope = host with { Location = registration.Call.NameSyntax };
+                    var serviceScope = registrationScope.WithCondition(registration.Call.Condition.And(condition));
+                    entries.Add(CreateEntryPoint(service, type, serviceScope));
                 }
             }
         }
 
-        return
-        [
-            .. entries.GroupBy(
-                entry => entry.Name,
-                (_, same) => same.Aggregate((first, next) => first with { Condition = first.Condition.Or(next.Condition) })
-            ),
-        ];
+        // A service that is registered several times is one entry point, which exists if any registration applies.
+        var duplicates = entries.GroupBy(entry => entry.Name);
+        return [.. duplicates.Select(group => group.Aggregate(MergeConditions))];
+
+        static ProgramEntryPoint MergeConditions(ProgramEntryPoint first, ProgramEntryPoint next) =>
+            first with
+            {
+                Condition = first.Condition.Or(next.Condition),
+            };
     }
 
     private static ProgramEntryPoint CreateEntryPoint(Instance service, ClosedType type, CallScope host)

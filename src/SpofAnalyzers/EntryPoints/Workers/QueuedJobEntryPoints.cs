@@ -13,9 +13,9 @@ internal static class QueuedJobEntryPoints
     {
         var entries = new Dictionary<string, ProgramEntryPoint>(StringComparer.Ordinal);
         var seen = new HashSet<EvaluatedCall>();
-        while (
-            graph.Log.Find(EnqueueMethodNames).Where(seen.Add).Where(ClientIntrinsics.IsJobEnqueueCall).ToList() is [_, ..] calls
-        )
+
+        // Evaluating a job can log further calls that queue jobs, so the log is searched until it has no new ones.
+        while (FindNewEnqueueCalls() is [_, ..] calls)
         {
             foreach (var call in calls)
             {
@@ -41,6 +41,9 @@ internal static class QueuedJobEntryPoints
         }
 
         return [.. entries.Values];
+
+        List<EvaluatedCall> FindNewEnqueueCalls() =>
+            graph.Log.Find(EnqueueMethodNames).Where(seen.Add).Where(ClientIntrinsics.IsJobEnqueueCall).ToList();
     }
 
     /// <summary>Evaluates a job. An unbound lambda would discard its task, so the method in it is called directly.</summary>

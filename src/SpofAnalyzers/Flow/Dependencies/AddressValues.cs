@@ -82,13 +82,13 @@ internal static class AddressValues
             };
         }
 
-        var otherwise = setting.Fallback is Setting other ? ToFact(other, location) : null;
+        var fallbackAddress = setting.Fallback is Setting other ? ToFact(other, location) : null;
         return new()
         {
             Source = setting.IsEnvironmentVariable ? AddressSource.EnvironmentVariable : AddressSource.ConfigurationKey,
             Key = setting.Key,
             Text = setting.Fallback?.AsString,
-            FallbackAddress = otherwise,
+            FallbackAddress = fallbackAddress,
             Location = location,
         };
     }
@@ -101,15 +101,19 @@ internal static class AddressValues
         {
             Setting { Key.Length: > 0 } or Constant { Content: string { Length: > 0 } } => value,
             TextValue text => FindInText(text.Parts),
-            Instance { Type.IsSource: false } instance => Find(
-                FindInObject(instance) ?? instance.Origin?.ArgumentValues.FirstOrDefault(argument => argument is not Instance)
-            )
-                is [var only]
-                ? only.Value
-                : null,
+            Instance { Type.IsSource: false } instance => FindInLibraryObject(instance),
             _ => null,
         };
 
+    /// <summary>Returns the only address in a library object's properties, or else in the call that created it.</summary>
+    private static Value? FindInLibraryObject(Instance instance)
+    {
+        var source = FindInObject(instance)
+            ?? instance.Origin?.ArgumentValues.FirstOrDefault(argument => argument is not Instance);
+        return Find(source) is [var only] ? only.Value : null;
+    }
+
+    /// <summary>Returns the part of a concatenated string that determines the host, such as the setting after "Host=".</summary>
     private static Value? FindInText(ValueList<Value> parts)
     {
         for (var index = parts.Count - 1; index > 0; index--)
@@ -120,7 +124,7 @@ internal static class AddressValues
             }
         }
 
-        // A literal prefix identifies the host only if it contains the complete host name.
+        // A literal prefix identifies the host only if the host name ends within it, as in "https://host/" or "Host=db;".
         var endsHost = parts[0].AsString is { } start && (start.Split('/').Length > 3 || start.Contains(';'));
         return endsHost ? parts[0] : parts[0] as Setting;
     }

@@ -17,7 +17,9 @@ internal sealed class ClientConnection(IReadOnlyList<RemoteDependency> candidate
     /// <summary>The kind of server, or null if only the client's type is known and no dependency matches it.</summary>
     public Server? Server { get; init; } = candidates.FirstOrDefault()?.Server;
 
-    /// <summary>The type by which code has obtained the client; null if its creation was evaluated.</summary>
+    /// <summary>
+    /// The type through which code obtained the client; null if the analysis has seen the call that creates it.
+    /// </summary>
     public ClosedType? ServiceType { get; init; }
 
     /// <summary>The key of a keyed service; null for others.</summary>
@@ -26,7 +28,9 @@ internal sealed class ClientConnection(IReadOnlyList<RemoteDependency> candidate
     /// <summary>The call that creates or registers the client; null if only its type is known.</summary>
     public EvaluatedCall? CreationCall { get; init; }
 
-    /// <summary>Supplies the dependencies if the connection does not correspond to a declared client; otherwise, null.</summary>
+    /// <summary>
+    /// Supplies the dependencies in place of matching <see cref="Candidates"/> by address or type; usually null.
+    /// </summary>
     public Func<IReadOnlyList<DependencyTarget>>? TargetResolver { get; init; }
 
     /// <summary>The address that code sets on the client, or null if it is unknown.</summary>

@@ -1,8 +1,9 @@
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
-/// Matches the interpreter's calls to the dependencies from fact extraction. The facts record where clients are created and their
-/// kind. The interpreter adds which client a call uses, the settings that select it, and context-dependent addresses.
+/// Matches the calls that the interpreter evaluates to the clients and connections that fact extraction (the earlier search by
+/// name) found. The facts record where clients are created and their kind. The interpreter adds which client a call uses, the
+/// settings that select it, and addresses that depend on the caller.
 /// </summary>
 internal sealed class DependencyTable
 {
@@ -18,6 +19,7 @@ internal sealed class DependencyTable
     private readonly List<ClientConnection> _created = [];
     private readonly string _idPrefix;
 
+    /// <summary>Indexes the dependencies by the location of their creation, by their calls and by their type names.</summary>
     /// <param name="dependencies">The dependencies that fact extraction found.</param>
     /// <param name="models">The library models.</param>
     /// <param name="idPrefix">The ID prefix for dependencies that only the interpreter finds.</param>
@@ -44,7 +46,7 @@ internal sealed class DependencyTable
 
     public LibraryModels Models { get; }
 
-    /// <summary>The dependencies that the interpreter found in addition to the declared ones.</summary>
+    /// <summary>The dependencies that the interpreter found in addition to <see cref="ExtractedDependencies"/>.</summary>
     public IEnumerable<RemoteDependency> AddedDependencies => _added.Values;
 
     /// <summary>Returns the dependencies whose client a call creates or registers.</summary>
@@ -63,7 +65,7 @@ internal sealed class DependencyTable
         }
 
         // All calls in a fluent chain start at the same position, so the name or the end of the span tells them apart.
-        var name = new EvaluatedCall(CallKind.Method, "", site).NameSyntax;
+        var name = new EvaluatedCall(CallKind.Method, Name: "", site).NameSyntax;
         var byName = name == site ? [] : _byCall[(site.SyntaxTree, name.SpanStart)];
         var bySpan = _byCall[(site.SyntaxTree, site.SpanStart)].Where(call => call.End == site.Span.End);
         return [.. byName.Concat(bySpan).Select(call => call.Dependency).Distinct()];
@@ -91,7 +93,10 @@ internal sealed class DependencyTable
     /// <summary>Returns the connection that a call has created; null if it creates none.</summary>
     public ClientConnection? FindCreation(EvaluatedCall call) => _created.Find(connection => connection.CreationCall == call);
 
-    /// <summary>Records that the library types use the target type's server, as <c>UserManager</c> uses its context's.</summary>
+    /// <summary>
+    /// Records that the named library types call the same server as the target type. For example, <c>UserManager</c> calls the
+    /// database of its <c>DbContext</c>.
+    /// </summary>
     public void AddAlias(IEnumerable<string> typeNames, ClosedType target)
     {
         foreach (var name in typeNames)
@@ -117,7 +122,7 @@ internal sealed class DependencyTable
     public IReadOnlyList<DependencyTarget> GetBrokers(Server? server = null) =>
         ChooseTargets(
             [.. ExtractedDependencies.Where(dependency => server is null ? dependency.IsBroker : dependency.Server == server)],
-            null,
+            key: null,
             "the messages may come from any of several brokers"
         );
 
@@ -150,7 +155,10 @@ internal sealed class DependencyTable
             ? dependency.Id
             : $"{dependency.Server} {string.Join(" ", dependency.Addresses)}".ToLowerInvariant();
 
-    /// <summary>Makes targets with different addresses exclusive, unless their conditions already are.</summary>
+    /// <summary>
+    /// Adds conditions so that only one of several different addresses applies at a time, unless the existing conditions already
+    /// exclude each other.
+    /// </summary>
     private static List<DependencyTarget> MakeExclusive(List<DependencyTarget> targets, string reason)
     {
         var groups = targets.GroupBy(target => DescribeAddress(target.Dependency)).ToList();
@@ -190,10 +198,8 @@ internal sealed class DependencyTable
         var related = type.IsSource
             ? type.Supertypes.Where(supertype => supertype == type || !supertype.IsInterface)
             : type.Supertypes;
-        if (
-            related.FirstOrDefault(supertype => !supertype.IsSource && _aliases.ContainsKey(supertype.Name)) is { } aliased
-            && _aliases[aliased.Name] != type
-        )
+        var aliased = related.FirstOrDefault(supertype => !supertype.IsSource && _aliases.ContainsKey(supertype.Name));
+        if (aliased is not null && _aliases[aliased.Name] != type)
         {
             return FindByType(_aliases[aliased.Name]);
         }
@@ -237,20 +243,21 @@ internal sealed class DependencyTable
             // A framework registers the context, for example through options that apply to all contexts.
             candidates =
             [
-                .. ExtractedDependencies.Where(dependency =>
-                    dependency.IsDbContext
-                    && !_created.Exists(created =>
-                        created.Candidates.Contains(dependency) && GetConfiguredTypes(created).Any(owner => owner.IsSource)
-                    )
-                ),
+                .. ExtractedDependencies.Where(dependency => dependency.IsDbContext && !IsRegisteredForSourceType(dependency)),
             ];
         }
 
         return ChooseTargets(candidates, connection.ServiceKey, AmbiguousConnectionReason);
+
+        bool IsRegisteredForSourceType(RemoteDependency dependency) =>
+            _created.Exists(created =>
+                created.Candidates.Contains(dependency) && GetConfiguredTypes(created).Any(owner => owner.IsSource)
+            );
     }
 
     /// <summary>
-    /// Prefers the candidates whose creation was evaluated, and among those the ones that startup code registers.
+    /// Selects among candidate dependencies. Prefers those whose creation was evaluated, among those the ones with the requested
+    /// service key, and among those the ones that startup code registers.
     /// </summary>
     private List<DependencyTarget> ChooseTargets(IReadOnlyList<RemoteDependency> candidates, Value? key, string reason)
     {
@@ -314,15 +321,14 @@ internal sealed class DependencyTable
             return Add(source with { RefinedFrom = template, Addresses = names });
         }
 
-        return Add(
-            source with
-            {
-                Id = $"{source.Id}@{string.Join(",", names)}",
-                RefinedFrom = template,
-                Addresses = names,
-                Address = AddressValues.ToFact(address, site?.GetLocation() ?? source.CreatedAt),
-            }
-        );
+        var refined = source with
+        {
+            Id = $"{source.Id}@{string.Join(",", names)}",
+            RefinedFrom = template,
+            Addresses = names,
+            Address = AddressValues.ToFact(address, site?.GetLocation() ?? source.CreatedAt),
+        };
+        return Add(refined);
     }
 
     private RemoteDependency CreateUndeclared(Server server, SyntaxNode site)
@@ -342,14 +348,7 @@ internal sealed class DependencyTable
             AddressValues.Find(connection.Address).Count > 0
             || connection.Candidates.Any(candidate => candidate.Addresses.Count > 0);
 
-        // A setting at the start of a URL can be a relative path, unless the facts know its value or the client has no address.
-        var absolute = AddressValues
-            .Find(call.Url)
-            .Where(url =>
-                url.Value.AsString?.Contains("://")
-                ?? (!hasBaseAddress || called.Any(known => AddressValues.IsAddressOfDependency(known, url.Value)))
-            )
-            .ToList();
+        var absolute = AddressValues.Find(call.Url).Where(url => IsAbsolute(url.Value)).ToList();
         if (absolute.Count > 0)
         {
             IReadOnlyList<RemoteDependency> candidates = [.. called, .. connection.Candidates];
@@ -370,7 +369,7 @@ internal sealed class DependencyTable
         }
 
         var agreed = called.Intersect(connection.Candidates).ToList();
-        if (agreed.Count > 0 || called.Count > 0 && !hasBaseAddress)
+        if (agreed.Count > 0 || (called.Count > 0 && !hasBaseAddress))
         {
             var targets = (agreed.Count > 0 ? agreed : called)
                 .Select(dependency => new DependencyTarget(dependency, Condition.True))
@@ -383,6 +382,12 @@ internal sealed class DependencyTable
         return connection.Candidates.Count > 0
             ? [.. GetTargets(connection)]
             : [new(Add(CreateUndeclared(connection.Server!, call.Site)), Condition.True)];
+
+        // A setting at the start of a URL may hold a relative path. It counts as absolute only if the client has no base
+        // address, or if fact extraction found the setting to be the address of this call.
+        bool IsAbsolute(Value url) =>
+            url.AsString?.Contains("://")
+            ?? (!hasBaseAddress || called.Any(dependency => AddressValues.IsAddressOfDependency(dependency, url)));
     }
 
     /// <summary>Returns one target per host if a hedging handler sends the call to several hosts.</summary>

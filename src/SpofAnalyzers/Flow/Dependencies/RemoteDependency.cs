@@ -33,10 +33,12 @@ internal sealed record RemoteDependency(string Id, Server Server, Location Creat
     /// <summary>True if an Aspire client integration registers the client.</summary>
     public bool IsAspireIntegration { get; init; }
 
-    /// <summary>The declared dependency that this one refines, or null.</summary>
+    /// <summary>
+    /// The dependency from fact extraction that this one copies with a more exact address; null if there is none.
+    /// </summary>
     public RemoteDependency? RefinedFrom { get; init; }
 
-    /// <summary>The address that the interpreter found, or null for a declared dependency.</summary>
+    /// <summary>The address that the interpreter found; null for a dependency from fact extraction.</summary>
     public AddressFact? Address { get; init; }
 
     public bool IsBroker => Server.Kind == ServerKind.Broker;

@@ -3,8 +3,9 @@ using Microsoft.CodeAnalysis.FlowAnalysis;
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
-/// Determines which error exits of a failure pass are caused by the failed call: those that only a handler reaches, and those
-/// guarded by a variable that the failure affects. Other exits, such as argument checks, also exist without the failure.
+/// Determines which error exits of a method are caused by a failed call (see <see cref="FailureScenario"/>): those that only a
+/// catch clause reaches, and those guarded by a variable that the failure affects. Other exits, such as argument checks, also
+/// exist without the failure.
 /// </summary>
 internal sealed class ErrorExitAttribution
 {
@@ -23,6 +24,8 @@ internal sealed class ErrorExitAttribution
         _graph = graph;
         _scenario = scenario;
         _reachedOnSuccess = [.. new FlowSearch<BasicBlock>([scenario.Start.Block], GetSuccessors, int.MaxValue).GetNodes()];
+
+        // The failure skips the blocks that would follow the call and that precede its catch clauses.
         var skipped = BodyInterpreter
             .GetHandlers(scenario.Start.Block)
             .Select(handler => handler.FirstBlockOrdinal)
@@ -74,12 +77,15 @@ internal sealed class ErrorExitAttribution
         var givesUp = scenario.Exits.Exists(exit =>
             exit.Value is ThrownException { IsCausedByOutage: true }
             && !causes._reachedOnSuccess.Contains(exit.Block)
-            && causes
-                .FindGuards(exit.Block)
-                .Append(exit.Block.BranchValue)
-                .Any(guard => IsHandlerCode(guard) && causes.IsAnyVariableRead(guard, variables))
+            && IsGuardedByCounter(exit.Block)
         );
         scenario.Exits.RemoveAll(exit => givesUp && !ResultIntrinsics.IsError(exit.Value));
+
+        bool IsGuardedByCounter(BasicBlock exit)
+        {
+            var guards = causes.FindGuards(exit).Append(exit.BranchValue);
+            return guards.Any(guard => IsHandlerCode(guard) && causes.IsAnyVariableRead(guard, variables));
+        }
     }
 
     private static bool IsHandlerCode(IOperation? guard) =>
@@ -112,13 +118,15 @@ internal sealed class ErrorExitAttribution
     {
         var guards = FindGuards(exit);
 
-        // An error that follows a failed fallback needs a second failure.
-        return !guards.Exists(guard => IsAnyVariableRead(guard, _fallbackResults))
-            && (
-                !_reachedOnSuccess.Contains(exit)
-                || guards.Exists(guard => IsAnyVariableRead(guard, _affectedVariables))
-                || IsAnyVariableRead(exit.BranchValue, _affectedVariables)
-            );
+        // An error that depends on the result of a fallback call occurs only if that call fails too.
+        if (guards.Exists(guard => IsAnyVariableRead(guard, _fallbackResults)))
+        {
+            return false;
+        }
+
+        return !_reachedOnSuccess.Contains(exit)
+            || guards.Exists(guard => IsAnyVariableRead(guard, _affectedVariables))
+            || IsAnyVariableRead(exit.BranchValue, _affectedVariables);
     }
 
     /// <summary>Returns the conditions after the failed call that decide whether a block runs.</summary>
@@ -126,13 +134,8 @@ internal sealed class ErrorExitAttribution
     {
         var leading = new HashSet<BasicBlock> { exit };
         var guards = new List<IOperation>();
-        foreach (
-            var block in _graph
-                .Blocks.Take(exit.Ordinal)
-                .Skip(_scenario.Start.Block.Ordinal)
-                .Reverse()
-                .Where(_scenario.ReachedBlocks.Contains)
-        )
+        var blocksBetween = _graph.Blocks.Take(exit.Ordinal).Skip(_scenario.Start.Block.Ordinal);
+        foreach (var block in blocksBetween.Reverse().Where(_scenario.ReachedBlocks.Contains))
         {
             var count = GetSuccessors(block).Count(leading.Contains);
             if (count > 0)
@@ -193,6 +196,9 @@ internal sealed class ErrorExitAttribution
         }
     }
 
+    /// <summary>
+    /// Returns true if an expression reads one of the variables. For the affected variables, the failed call itself counts too.
+    /// </summary>
     private bool IsAnyVariableRead(IOperation? value, HashSet<object> variables) =>
         value
             .DescendantsAndSelf()

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
-/// Propagates the failure of each remote call up the call graph. Where a body can handle a failure, a failure pass of the
-/// interpreter shows whether it throws, returns an error, or continues with a fallback.
+/// Propagates the failure of each remote call up the call graph. Where a body can handle a failure, it is interpreted again
+/// with that call failing (a "failure pass") to see whether it throws, returns an error, or continues with a fallback.
 /// </summary>
 internal sealed class ExceptionFlow(CallGraph graph)
 {
@@ -94,6 +94,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
             _ => true,
         };
 
+    /// <summary>Returns the settings under which at least one of the exits can be taken.</summary>
     private static Condition GetCombinedSettings(IEnumerable<GuardedValue> exits) =>
         exits.Aggregate(Condition.False, (any, exit) => any.Or(exit.Condition.GetPossibleSettings()));
 
@@ -115,13 +116,13 @@ internal sealed class ExceptionFlow(CallGraph graph)
             )
             .Where(exit => !exit.Condition.IsFalse)
             .ToLookup(exit => ResultIntrinsics.IsError(exit.Value));
-        var caused = exits[true].Where(exit => IsCausedByOutage(exit.Value)).ToList();
-        var continues =
-            scenario.Exits.Count == 0 && node.Context!.This is Instance { IsWorker: true }
-                ? Condition.True
-                : GetCombinedSettings(exits[false]);
-        var mayFail = GetCombinedSettings(caused);
-        var failure = caused.Concat(exits[true]).Select(exit => exit.Value).FirstOrDefault() switch
+        var errorExits = exits[true];
+        var normalExits = exits[false];
+        var outageExits = errorExits.Where(exit => IsCausedByOutage(exit.Value)).ToList();
+        var isEndlessWorker = scenario.Exits.Count == 0 && node.Context!.This is Instance { IsWorker: true };
+        var continues = isEndlessWorker ? Condition.True : GetCombinedSettings(normalExits);
+        var mayFail = GetCombinedSettings(outageExits);
+        var failure = outageExits.Concat(errorExits).Select(exit => exit.Value).FirstOrDefault() switch
         {
             ThrownException thrown => GetExitEffect(node, thrown),
             ErrorValue => new ErrorValue(IsCausedByOutage: true),
@@ -129,15 +130,17 @@ internal sealed class ExceptionFlow(CallGraph graph)
             var result => MarkAsFailureResult(result),
         };
         var undecidedReason = scenario.IsAbandoned ? null : UndecidedReason;
-        return
-        [
-            new(failure, continues.Not()),
-            new(failure, continues.And(mayFail)) { UnknownReason = undecidedReason },
-            new(scenario.IsAbandoned ? Outage.Abandoned : GetFallback(exits[false]), continues.And(mayFail.Not())),
-        ];
+        var certainFailure = new FailureOutcome(failure, continues.Not());
+        var possibleFailure = new FailureOutcome(failure, continues.And(mayFail)) { UnknownReason = undecidedReason };
+        var fallback = scenario.IsAbandoned ? Outage.Abandoned : GetFallback(normalExits);
+        var handledFailure = new FailureOutcome(fallback, continues.And(mayFail.Not()));
+        return [certainFailure, possibleFailure, handledFailure];
     }
 
-    /// <summary>Returns the value that callers receive, if they can test it.</summary>
+    /// <summary>
+    /// Returns the fallback value if all exits return the same one and callers can test it, such as null or false. Otherwise
+    /// returns <see cref="Outage.Handled"/>.
+    /// </summary>
     private static Value GetFallback(IEnumerable<GuardedValue> exits) =>
         exits.Select(exit => exit.Value).Distinct().ToList() switch
         {
@@ -233,7 +236,9 @@ internal sealed class ExceptionFlow(CallGraph graph)
         return GetOutcomesAfterFailure(node, edge.Point, outage.Effect, outage.Dependency);
     }
 
-    /// <summary>Returns the version of the callee's last change, or 0 for a remote call or an unsolved callee.</summary>
+    /// <summary>
+    /// Returns the version of the callee's last change, or 0 for a remote call or a callee that has no summary yet.
+    /// </summary>
     private int GetLastChange(CallEdge edge) =>
         edge.Callee is { } callee && _summaries.TryGetValue(callee, out var summary) ? summary.LastChangeVersion : 0;
 
@@ -242,7 +247,8 @@ internal sealed class ExceptionFlow(CallGraph graph)
         var condition = details.Condition.And(outcome.Condition);
         if (node.Context?.StartupCondition is not null)
         {
-            // A branch that does not start the host is a subcommand. The other branches of startup code depend on its input.
+            // Assume that the host starts, because a branch that does not start it is a command-line subcommand. The conditions
+            // of the other branches in startup code depend on its input and are dropped.
             condition = condition.Assume(graph.HostCondition).Eliminate(static variable => variable.Kind == VariableKind.Branch);
         }
 
@@ -281,9 +287,15 @@ internal sealed class ExceptionFlow(CallGraph graph)
             return;
         }
 
-        // A condition that has become too complex does not replace a known one.
+        // The existing condition is kept as an alternative, because the new one may have lost precision by being too complex.
         var merged = local.MergeChoices().Or(known?.Condition ?? Condition.False);
-        var version = merged.Equals(known?.Condition) ? known.Version : summary.LastChangeVersion = ++_version;
+        var isChanged = !merged.Equals(known?.Condition);
+        if (isChanged)
+        {
+            summary.LastChangeVersion = ++_version;
+        }
+
+        var version = isChanged ? summary.LastChangeVersion : known!.Version;
 
         // An unconditional path is the better evidence.
         var evidence = known is null || condition.IsTrue ? details : known;
@@ -295,6 +307,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
     /// <param name="since">Leaves out the outages of a callee that have not changed after this version.</param>
     private IEnumerable<(Outage Outage, OutageDetails Details)> GetOutagesAt(CallEdge edge, int since)
     {
+        // The conditions under which the call is made when nothing has failed, and only after another call has failed.
         var ordinary = edge.Condition.Substitute(static variable => variable.Kind == VariableKind.Failure ? false : null);
         var fallback = edge
             .Condition.Substitute(static variable => variable.Kind == VariableKind.Failure ? true : null)
@@ -316,17 +329,9 @@ internal sealed class ExceptionFlow(CallGraph graph)
 
             if (!fallback.IsFalse && outage is { MaxStrength: > CallDependencyStrength.Start, Dependency: not null })
             {
-                yield return (
-                    outage with
-                    {
-                        MaxStrength = CallDependencyStrength.Soft,
-                    },
-                    path with
-                    {
-                        Condition = fallback.And(path.Condition),
-                        Reason = FallbackCallReason,
-                    }
-                );
+                var softOutage = outage with { MaxStrength = CallDependencyStrength.Soft };
+                var fallbackPath = path with { Condition = fallback.And(path.Condition), Reason = FallbackCallReason };
+                yield return (softOutage, fallbackPath);
             }
         }
     }
@@ -340,8 +345,10 @@ internal sealed class ExceptionFlow(CallGraph graph)
 
         if (edge.RemoteCall is not { } remote)
         {
+            // The call is unresolved, so it may fail because of an unknown dependency.
             var failure = new ThrownException(ValueList<ClosedType>.Empty, IsOutage: true);
-            return [(new(null, null, failure, CallDependencyStrength.Unknown), new(Condition.True, null, edge.Reason))];
+            var unknownOutage = new Outage(Dependency: null, Route: null, failure, CallDependencyStrength.Unknown);
+            return [(unknownOutage, new OutageDetails(Condition.True, Path: null, edge.Reason))];
         }
 
         return graph
@@ -352,7 +359,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
                     ?? _exceptions.GetOrAdd(target.Dependency, dependency => OutageExceptions.Create(dependency, graph));
                 return (
                     new Outage(target.Dependency, remote.Route, effect, CallDependencyStrength.Hard),
-                    new OutageDetails(target.Condition, null, null)
+                    new OutageDetails(target.Condition, Path: null, Reason: null)
                 );
             });
     }
@@ -386,10 +393,11 @@ internal sealed class ExceptionFlow(CallGraph graph)
             return OutageExceptions.WrapInAggregateException(exception, graph);
         }
 
-        // An unbound method that returns no task can have the suffix "Async", as the rules of a validator do.
+        // The exception of an async call is deferred until its task is awaited. An unbound call whose result is discarded is
+        // assumed to be synchronous: its name can end in "Async" although it returns no task, as the rules of a validator do.
         var defers =
             operation is not (null or IInvalidOperation { Parent: IExpressionStatementOperation })
-            && TaskIntrinsics.IsFailureDeferred(graph.Types.Close(operation.Type, null), operation.Syntax);
+            && TaskIntrinsics.IsFailureDeferred(graph.Types.Close(operation.Type, bindings: null), operation.Syntax);
         return defers && operation is not IPropertyReferenceOperation { Type.Name: not (nameof(Task) or nameof(ValueTask)) }
             ? new FaultedResult(exception)
             : exception;

@@ -11,7 +11,10 @@ internal sealed record PossibleFailure : Value;
 /// <param name="Block">The block that throws or returns.</param>
 internal sealed record BodyExit(Value Value, Condition Condition, BasicBlock Block);
 
-/// <summary>Holds the input and output of a failure pass, in which one call and all later calls to its dependency fail.</summary>
+/// <summary>
+/// Holds the input and output of a failure pass: an evaluation of a method body in which one call, and all later calls to the
+/// same dependency, fail.
+/// </summary>
 /// <param name="start">The call that fails first.</param>
 /// <param name="effect">The <see cref="ThrownException"/> exception that the call throws, or the value that it returns.</param>
 /// <param name="findEffect">Returns the effect on a later call, given its edges; null if it succeeds.</param>
@@ -24,7 +27,7 @@ internal sealed class FailureScenario(FlowPoint start, Value effect, Func<List<C
     /// <summary>The exceptions and results with which the body ends.</summary>
     public List<BodyExit> Exits { get; } = [];
 
-    /// <summary>True if a worker continues although it has not done its work.</summary>
+    /// <summary>True if a background worker keeps running after the failure although it has not done its work.</summary>
     public bool IsAbandoned { get; set; }
 
     /// <summary>The reason that the outcome is unknown, or null if the pass followed all paths.</summary>

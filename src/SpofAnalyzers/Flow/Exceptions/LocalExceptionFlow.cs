@@ -4,8 +4,9 @@ using Microsoft.CodeAnalysis.FlowAnalysis;
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
-/// Runs the failure pass of <see cref="ExceptionFlow"/> for one call in one function. Facts and rules use it, because they cannot
-/// evaluate the whole program. Only the function and the nearest helpers on its failure path are bound. The class is thread-safe.
+/// Determines how one function continues if one of its calls fails, by running the failure pass of <see cref="ExceptionFlow"/>.
+/// Facts and rules use it, because they cannot evaluate the whole program. Only the function itself and the nearest helpers that
+/// it calls after the failure are analyzed. The class is thread-safe.
 /// </summary>
 internal sealed class LocalExceptionFlow
 {
@@ -97,17 +98,12 @@ internal sealed class LocalExceptionFlow
                 return;
             }
 
-            // The normal pass only finds the state before the call, so it does not enter callees.
+            // The normal pass (in which nothing fails) is only needed for the state before the call, so it does not enter
+            // callees.
             var owner = _graph.Types.Close(call.GetEnclosingSymbol()?.ContainingType, null);
-            _node = new(
-                0,
-                new(
-                    body,
-                    owner is null ? Value.Unknown : _graph.Types.GetPlaceholder(owner, isExact: true),
-                    null,
-                    ValueList<Value>.Empty
-                )
-            );
+            var thisValue = owner is null ? Value.Unknown : _graph.Types.GetPlaceholder(owner, isExact: true);
+            var callingContext = new CallingContext(body, thisValue, null, ValueList<Value>.Empty);
+            _node = new(0, callingContext);
             FlowPoint? found = null;
             _graph.OnBeforeCall = point => found = IsAnalyzedCall(point.Operation) ? point : found;
             mayBind = false;
@@ -231,12 +227,12 @@ internal sealed class LocalExceptionFlow
 
         private static MethodBody? FindNestedFunction(MethodBody body, SyntaxNode function)
         {
-            if (
-                body.Graph.LocalFunctions.FirstOrDefault(local => local.DeclaringSyntaxReferences[0].Span == function.Span) is
-                { } found
-            )
+            var localFunction = body.Graph.LocalFunctions.FirstOrDefault(local =>
+                local.DeclaringSyntaxReferences[0].Span == function.Span
+            );
+            if (localFunction is not null)
             {
-                return body.GetLocalFunction(found);
+                return body.GetLocalFunction(localFunction);
             }
 
             var lambda = body

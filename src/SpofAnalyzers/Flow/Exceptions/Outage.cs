@@ -4,7 +4,8 @@ namespace SpofAnalyzers.Flow;
 /// <param name="Dependency">The dependency; null for a call that could not be resolved.</param>
 /// <param name="Route">The route of the dependency that is called; null if it is unknown.</param>
 /// <param name="Effect">
-/// A <see cref="ThrownException"/> exception, <see cref="Handled"/>, <see cref="Abandoned"/>, or the value that the node returns instead.
+/// A <see cref="ThrownException"/>, <see cref="Handled"/>, <see cref="Abandoned"/>, or the value that the node returns instead of
+/// its normal result.
 /// </param>
 /// <param name="MaxStrength">The maximum dependency strength that the path to the call allows.</param>
 internal sealed record Outage(RemoteDependency? Dependency, string? Route, Value Effect, CallDependencyStrength MaxStrength)
@@ -42,9 +43,14 @@ internal sealed class CallPath(SyntaxNode first, CallPath? rest)
 /// <param name="Reason">The reason that the dependency is not hard, or null if it is.</param>
 internal sealed record OutageDetails(Condition Condition, CallPath? Path, string? Reason)
 {
-    /// <summary>The condition including the choice among the node's call targets, which cancels out if they all fail.</summary>
+    /// <summary>
+    /// The condition including the part that selects one of several call targets in the node, such as the implementations of an
+    /// interface. That part cancels out if all the targets fail.
+    /// </summary>
     public Condition LocalCondition { get; init; } = Condition.False;
 
-    /// <summary>Orders the changes of <see cref="Condition"/>, so that a caller processes each change once.</summary>
+    /// <summary>
+    /// A sequence number for the last change of <see cref="Condition"/>, so that callers process each change once.
+    /// </summary>
     public int Version { get; init; }
 }

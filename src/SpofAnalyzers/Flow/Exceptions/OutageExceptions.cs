@@ -104,8 +104,8 @@ internal static class OutageExceptions
         };
 
     /// <summary>
-    /// Returns false for an error code that no outage causes, and null for the others. A gRPC client reports <c>Unavailable</c>
-    /// if the service is gone, but <c>Unknown</c> if the service has lost its own database, so one code covers only some outages.
+    /// Returns false for an error code that no outage causes, and null (unknown) for the others. A gRPC client reports
+    /// <c>Unavailable</c> if the service is down, but <c>Unknown</c> if the service's database is, so no code covers all outages.
     /// </summary>
     public static bool? IsOutageErrorCode(Value code) => code is EnumMember { Name: "Unavailable" or "Unknown" } ? null : false;
 

@@ -172,8 +172,9 @@ internal sealed partial class BodyInterpreter
     private Value EvaluateCreation(IObjectCreationOperation creation) =>
         Dispatch(creation, CreateConstruction(creation, creation.Constructor, EvaluateArguments(creation.Arguments)));
 
+    /// <summary>Describes the read of a member as a call, so that it is dispatched like any other call.</summary>
     /// <param name="reference">A field, property or event.</param>
-    /// <param name="input">The value that a property pattern tests.</param>
+    /// <param name="input">The value that a property pattern tests. If it is not null, it is used as the receiver.</param>
     private EvaluatedCall CreateAccess(IMemberReferenceOperation reference, Value? input = null)
     {
         var member = (reference.Member as IFieldSymbol)?.CorrespondingTupleField ?? reference.Member;

@@ -2,14 +2,21 @@ using Microsoft.CodeAnalysis.FlowAnalysis;
 
 namespace SpofAnalyzers.Flow;
 
-// Exceptions, handlers and the failure pass.
+// Exceptions and handlers. The normal pass assumes that every call succeeds; a failure pass follows what happens after one fails.
 internal sealed partial class BodyInterpreter
 {
+    /// <summary>The key under which the flow state stores the exception that the current handler has caught.</summary>
     private static readonly object CaughtExceptionKey = new();
+
+    /// <summary>
+    /// The key under which the flow state records that a call which reports success has been made on this path.
+    /// </summary>
     private static readonly object SuccessCallKey = new();
 
     /// <summary>The exception that is leaving the current operation. Only a failure pass sets it.</summary>
     private ThrownException? _thrown;
+
+    /// <summary>True once the interpreter has passed the call that fails in this failure pass.</summary>
     private bool _hasFailed;
 
     private static IEnumerable<ControlFlowRegion> GetEnclosingRegions(BasicBlock block)
@@ -156,9 +163,11 @@ internal sealed partial class BodyInterpreter
             var remaining = statement.EnclosingRegion!.NestedRegions.Where(other =>
                 other.FirstBlockOrdinal > statement.FirstBlockOrdinal
             );
-            foreach (
-                var thrown in state[CaughtExceptionKey].GetOptions().Select(option => option.Value).OfType<ThrownException>()
-            )
+            var caughtExceptions = state[CaughtExceptionKey]
+                .GetOptions()
+                .Select(option => option.Value)
+                .OfType<ThrownException>();
+            foreach (var thrown in caughtExceptions)
             {
                 PropagateException(thrown, remaining.Concat(GetHandlers(block)), state, worklist);
             }
@@ -208,7 +217,7 @@ internal sealed partial class BodyInterpreter
         var effect = _hasFailed ? _scenario!.FindEffect(edges) : null;
         if (effect is PossibleFailure)
         {
-            // Outside a handler, the call reports its own uncertain outage.
+            // Outside a handler for the outage, this call is analyzed as a failure of its own, so nothing is recorded here.
             _scenario!.UnknownReason ??= IsHandlingOutage(_state, _block) ? "its fallback can call it again" : null;
             return result;
         }
@@ -270,11 +279,13 @@ internal sealed partial class BodyInterpreter
     /// <summary>Evaluates a call that receives a failed task or sequence. Returns null for any other call.</summary>
     private Value? EvaluateCallWithFailedTask(EvaluatedCall call)
     {
-        if (
-            !_hasFailed
-            || call.ArgumentValues.Prepend(call.Receiver).Select(FindFaulted).FirstOrDefault(f => f is not null)
-                is not { } faulted
-        )
+        if (!_hasFailed)
+        {
+            return null;
+        }
+
+        var faulted = call.ArgumentValues.Prepend(call.Receiver).Select(FindFaulted).FirstOrDefault(found => found is not null);
+        if (faulted is null)
         {
             return null;
         }

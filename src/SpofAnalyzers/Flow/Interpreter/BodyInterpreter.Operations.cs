@@ -9,7 +9,10 @@ internal sealed partial class BodyInterpreter
     /// <summary>The key of the pseudo-variable that holds the value of an initializer.</summary>
     private static readonly object ResultKey = new();
 
-    /// <summary>The analyzers compile against Roslyn 4.8, which does not declare this kind yet.</summary>
+    /// <summary>
+    /// The operation kind of collection expressions, or null if the running compiler has none. It is looked up by name, because
+    /// the analyzers are compiled against Roslyn 4.8, which does not declare it.
+    /// </summary>
     private static readonly OperationKind? CollectionExpressionKind = Enum.TryParse(
         "CollectionExpression",
         out OperationKind kind
@@ -44,10 +47,10 @@ internal sealed partial class BodyInterpreter
 
         if (operation.ConstantValue.HasValue)
         {
-            return ValueOperators.CreateConstant(
-                operation.ConstantValue.Value,
-                RemoveConversions(operation)!.Type is { TypeKind: TypeKind.Enum } type ? type : operation.Type
-            );
+            var constantType = RemoveConversions(operation)!.Type is { TypeKind: TypeKind.Enum } enumType
+                ? enumType
+                : operation.Type;
+            return ValueOperators.CreateConstant(operation.ConstantValue.Value, constantType);
         }
 
         RuntimeHelpers.EnsureSufficientExecutionStack();
@@ -162,31 +165,39 @@ internal sealed partial class BodyInterpreter
     {
         if (assignment is ICompoundAssignmentOperation compound)
         {
-            var old = Evaluate(compound.Target);
-            var operand = Evaluate(compound.Value);
-            return Assign(
-                compound.Target,
-                compound switch
-                {
-                    { OperatorKind: BinaryOperatorKind.Add } when _hasFailed && operand is Constant { Content: > 0 } =>
-                        FailureCounts.Positive,
-                    { OperatorKind: BinaryOperatorKind.Add, Type.SpecialType: SpecialType.System_String } =>
-                        TextIntrinsics.Concat([old, operand]),
-                    { OperatorKind: BinaryOperatorKind.Add } when EvaluatedCall.IsFunction(operand) => Subscribe(
-                        compound,
-                        compound.Target,
-                        old,
-                        operand
-                    ),
-                    _ => CallOperator(compound, compound.OperatorMethod, [old, operand]) ?? Value.Unknown,
-                }
-            );
+            return Assign(compound.Target, EvaluateCompoundValue(compound));
         }
 
         var value = Evaluate(assignment.Value);
         return _body.Method is null && assignment.Syntax == _body.Syntax
             ? Store(ResultKey, value)
             : Assign(assignment.Target, value);
+    }
+
+    /// <summary>Returns the value that a compound assignment, such as <c>x += y</c>, stores in its target.</summary>
+    private Value EvaluateCompoundValue(ICompoundAssignmentOperation compound)
+    {
+        var oldValue = Evaluate(compound.Target);
+        var operand = Evaluate(compound.Value);
+        if (compound.OperatorKind == BinaryOperatorKind.Add)
+        {
+            if (_hasFailed && operand is Constant { Content: > 0 })
+            {
+                return FailureCounts.Positive;
+            }
+
+            if (compound.Type?.SpecialType == SpecialType.System_String)
+            {
+                return TextIntrinsics.Concat([oldValue, operand]);
+            }
+
+            if (EvaluatedCall.IsFunction(operand))
+            {
+                return Subscribe(compound, compound.Target, oldValue, operand);
+            }
+        }
+
+        return CallOperator(compound, compound.OperatorMethod, [oldValue, operand]) ?? Value.Unknown;
     }
 
     private Value Assign(IOperation? target, Value value)
@@ -400,10 +411,10 @@ internal sealed partial class BodyInterpreter
     {
         if (variable is not null)
         {
-            Store(
-                variable,
-                Union.Create(value.GetOptions().Where(option => type is null || !TestType(option.Value, type).WhenTrue.IsFalse))
-            );
+            var matchingOptions = value
+                .GetOptions()
+                .Where(option => type is null || !TestType(option.Value, type).WhenTrue.IsFalse);
+            Store(variable, Union.Create(matchingOptions));
         }
 
         return type is null ? SymbolicBoolean.From(Value.True) : TestType(value, type);

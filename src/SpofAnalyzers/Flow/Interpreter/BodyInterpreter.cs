@@ -10,7 +10,10 @@ internal sealed partial class BodyInterpreter
 {
     private const string UndecidedReason = "it depends on a condition that could not be evaluated";
 
-    /// <summary>The key of the pseudo-variable that holds the outcome of an <see cref="AbortedResult"/> call.</summary>
+    /// <summary>
+    /// The key under which the flow state records that this path has made a call that always throws or reports an error. The
+    /// value is that exception or error; see <see cref="AbortedResult"/>.
+    /// </summary>
     private static readonly object AbortedKey = new();
 
     private readonly CallGraph _graph;
@@ -20,9 +23,13 @@ internal sealed partial class BodyInterpreter
     private readonly FailureScenario? _scenario;
     private readonly List<GuardedValue> _results = [];
     private BasicBlock _block;
+
+    /// <summary>The state at the start of the current block.</summary>
     private FlowState _blockState = FlowState.Empty;
     private FlowState _state = FlowState.Empty;
     private Value? _firstThrown;
+
+    /// <summary>Identifies the current iteration of an unrolled <c>foreach</c> loop; 0 outside such loops.</summary>
     private int _iteration;
     private int _iterationCount;
 
@@ -38,7 +45,7 @@ internal sealed partial class BodyInterpreter
 
     private ImmutableArray<BasicBlock> Blocks => _body.Graph.Blocks;
 
-    /// <summary>True if undecided branches become variables of the path condition.</summary>
+    /// <summary>True if each branch whose test cannot be evaluated adds a variable to the path condition.</summary>
     private bool ShouldTrackBranches => _scenario is null && (_context.StartupCondition is not null || _context.IsFilter);
 
     /// <summary>Runs the pass. Returns false if a limit ended it early.</summary>
@@ -46,11 +53,13 @@ internal sealed partial class BodyInterpreter
     {
         var worklist = new BlockWorklist(0, Blocks.Length - 1, leave: null);
         var start = _scenario?.Start.Block.Ordinal ?? 0;
-        worklist.Enqueue(
-            -1,
-            start,
-            _scenario is null ? CreateEntryState(_context) : _scenario.Start.State with { Condition = Condition.True }
-        );
+        var startState = _scenario is null
+            ? CreateEntryState(_context)
+            : _scenario.Start.State with
+            {
+                Condition = Condition.True,
+            };
+        worklist.Enqueue(source: -1, start, startState);
         try
         {
             RunWorklist(worklist);
@@ -83,15 +92,13 @@ internal sealed partial class BodyInterpreter
             state = state.Set(variable, value);
         }
 
-        foreach (
-            var parameter in (context.Body.Method?.Parameters ?? ImmutableArray<IParameterSymbol>.Empty).Take(
-                context.Arguments.Count
-            )
-        )
+        var parameters = context.Body.Method?.Parameters ?? ImmutableArray<IParameterSymbol>.Empty;
+        foreach (var parameter in parameters.Take(context.Arguments.Count))
         {
-            state = context.Body.Captured.IsReassignedAfterCapture(parameter)
-                ? state
-                : state.Set(parameter, context.Arguments[parameter.Ordinal]);
+            if (!context.Body.Captured.IsReassignedAfterCapture(parameter))
+            {
+                state = state.Set(parameter, context.Arguments[parameter.Ordinal]);
+            }
         }
 
         return state;
@@ -163,7 +170,10 @@ internal sealed partial class BodyInterpreter
         FollowBranch(block.FallThroughSuccessor, state.WithCondition(test.WhenFalse), Value.Unknown, worklist);
     }
 
-    /// <summary>Adjusts the conditions of a branch. <see cref="SymbolicBoolean.WhenTrue"/> belongs to the conditional successor.</summary>
+    /// <summary>
+    /// Adjusts the conditions under which the two successors of a block are taken. <see cref="SymbolicBoolean.WhenTrue"/> is the
+    /// condition of the conditional successor, and <see cref="SymbolicBoolean.WhenFalse"/> that of the fall-through successor.
+    /// </summary>
     private SymbolicBoolean RefineTest(SymbolicBoolean test, BasicBlock block)
     {
         if (test.WhenTrue.IsFalse || test.WhenFalse.IsFalse || _scenario is not null)
@@ -188,10 +198,13 @@ internal sealed partial class BodyInterpreter
         }
 
         var reason = _context.IsFilter ? "only some requests reach this code" : UndecidedReason;
-        var taken = Condition.CreateEqualityTest(
-            new(VariableKind.Branch, $"{_node.Id:D7}:{_iteration}:{block.Ordinal:D5}", reason)
-        );
-        return new(test.WhenTrue.And(test.WhenFalse.Not().Or(taken)), test.WhenFalse.And(test.WhenTrue.Not().Or(taken.Not())));
+        var variableKey = $"{_node.Id:D7}:{_iteration}:{block.Ordinal:D5}";
+        var isTaken = Condition.CreateEqualityTest(new(VariableKind.Branch, variableKey, reason));
+
+        // Where both successors are possible, the new variable decides between them.
+        var whenTrue = test.WhenTrue.And(test.WhenFalse.Not().Or(isTaken));
+        var whenFalse = test.WhenFalse.And(test.WhenTrue.Not().Or(isTaken.Not()));
+        return new(whenTrue, whenFalse);
     }
 
     private bool IsThrowOnlyBranch(ControlFlowBranch branch) => branch.Destination is { } target && !_body.CanReturn(target);
@@ -274,12 +287,8 @@ internal sealed partial class BodyInterpreter
         }
 
         value = _body.Method is null ? state[ResultKey] : value;
-        _results.Add(
-            new(
-                state[AbortedKey] is ThrownException or ErrorValue ? new AbortedResult(state[AbortedKey]) : value,
-                state.Condition
-            )
-        );
+        var result = state[AbortedKey] is ThrownException or ErrorValue ? new AbortedResult(state[AbortedKey]) : value;
+        _results.Add(new(result, state.Condition));
     }
 
     /// <summary>

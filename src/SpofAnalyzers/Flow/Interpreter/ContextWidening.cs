@@ -3,6 +3,7 @@ namespace SpofAnalyzers.Flow;
 /// <summary>Bounds the number of calling contexts of a method by making the arguments of later ones less precise.</summary>
 internal static class ContextWidening
 {
+    /// <summary>Returns the context, made less precise if the method already has many contexts or is deeply recursive.</summary>
     /// <param name="context">A new calling context for the method.</param>
     /// <param name="contexts">The number of contexts that the method already has.</param>
     /// <param name="activations">The number of times that the method is on the call stack.</param>
@@ -89,7 +90,8 @@ internal static class ContextWidening
         };
 
     /// <summary>
-    /// Widens each alternative of a value. The branches of the caller are merged, because they make every context unique.
+    /// Widens each alternative of a value. The caller's branch variables are merged in the conditions of the alternatives,
+    /// because otherwise no two calling contexts would be equal.
     /// </summary>
     private static Value WidenOptions(Value value, Func<Value, Value> widen) =>
         value is Union union

@@ -63,7 +63,10 @@ internal sealed class ClientIntrinsics : IIntrinsic
             || call.Name is "Host" or "Connection"
         );
 
-    /// <summary>Returns true for a gRPC client whose generated source is present. It is treated as a library client.</summary>
+    /// <summary>
+    /// Returns true for a gRPC client whose generated source is present. Its methods are analyzed as remote calls, like those of
+    /// a library's client.
+    /// </summary>
     public static bool IsGeneratedClient(Instance instance) =>
         instance.Connection is not null && instance.Type?.FindLibraryType("ClientBase") is not null;
 
@@ -86,11 +89,8 @@ internal sealed class ClientIntrinsics : IIntrinsic
             {
                 Origin = new(CallKind.Method, "OnConfiguring", scope.Location) { TypeArguments = [type] },
             };
-            (scope with { Edges = null, Condition = Condition.True, StartupCondition = null }).CallByName(
-                instance,
-                "OnConfiguring",
-                (_, _) => builder
-            );
+            var configurationScope = scope with { Edges = null, Condition = Condition.True, StartupCondition = null };
+            configurationScope.CallByName(instance, "OnConfiguring", (_, _) => builder);
         }
     }
 
@@ -140,7 +140,9 @@ internal sealed class ClientIntrinsics : IIntrinsic
             .OfType<Instance>()
             .FirstOrDefault(instance => instance.Connection is not null);
 
-    /// <summary>Returns the connection for a static facade, such as that of a job store.</summary>
+    /// <summary>
+    /// Returns the connection that a static method uses, as in <c>BackgroundJob.Enqueue</c>; null if it has none.
+    /// </summary>
     private static ClientConnection? FindStaticFacadeConnection(ClosedType owner, EvaluatedCall call, DependencyTable table)
     {
         if (call.Kind != CallKind.Method || table.FindByType(owner) is not { } connection)
@@ -331,7 +333,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
         return result is null || result == (client as Instance)?.Type ? client : connection.GetClient(result);
     }
 
-    /// <summary>Returns true for a method of a client that does not need the server.</summary>
+    /// <summary>Returns true for a client method that runs in process, without contacting the server.</summary>
     private static bool IsLocalCall(EvaluatedCall call, ClientConnection connection, LibraryModels models)
     {
         var type = call.ReceiverType?.Name ?? (call.Receiver as Instance)?.Type?.Name ?? "";
@@ -426,7 +428,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
         return isClient ? connection.GetClient(result) : Value.Unknown;
     }
 
-    /// <summary>Makes a remote call optional if the library does not report its failure.</summary>
+    /// <summary>Makes a remote call a soft dependency if the library tolerates its failure or does not wait for it.</summary>
     private static CallScope LimitStrengthByModel(EvaluatedCall call, ClientConnection connection, CallScope scope)
     {
         var models = scope.Graph.Dependencies.Models;

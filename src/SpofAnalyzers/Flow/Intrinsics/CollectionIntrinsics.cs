@@ -72,8 +72,9 @@ internal sealed class CollectionIntrinsics : IIntrinsic
     }
 
     /// <summary>
-    /// Returns true if the collection has no untracked elements. Code that is not yet evaluated can add to a mutable collection,
-    /// but startup code runs in order, and a registry of types, delegates or services that it fills does not change later.
+    /// Returns true if all elements of the collection are known. In general, code that is evaluated later can add to a mutable
+    /// collection. Startup code is an exception, because it is evaluated in execution order, and so is a singleton list of types,
+    /// delegates or services, which is assumed not to change after startup.
     /// </summary>
     private static bool AreAllElementsKnown(Value value, CallScope scope)
     {
@@ -134,7 +135,10 @@ internal sealed class CollectionIntrinsics : IIntrinsic
         return Value.Unknown;
     }
 
-    /// <summary>Adds an element unless present. After startup, only a limited number are tracked, and no plain objects.</summary>
+    /// <summary>
+    /// Adds an element unless it is already present. Outside startup code, the collection is instead marked as having unknown
+    /// elements if it is full, or if the element is a plain object (neither pinned nor a client).
+    /// </summary>
     private static void Insert(Instance collection, Element element, CallScope scope)
     {
         var elements = collection.Elements!;
@@ -171,20 +175,12 @@ internal sealed class CollectionIntrinsics : IIntrinsic
             "Concat" or "Union" => CreateSequence(elements.Concat(GetElements(call[0], scope)), call, scope),
             "Append" => CreateSequence(elements.Append(new(call[0], Condition.True)), call, scope),
             "Where" or "FindAll" => CreateSequence(Filter(elements, call, scope), call, scope),
-            "OfType" => CreateSequence(
-                elements.Where(element =>
-                    !ValueOperators.TestType(element.Value, call.TypeArguments.FirstOrDefault(), scope.Graph).WhenTrue.IsFalse
-                ),
-                call,
-                scope
-            ),
+            "OfType" => CreateSequence(FilterByType(elements, call, scope), call, scope),
             "Select" or "ConvertAll" => CreateSequence(Project(elements, call[0], scope), call, scope),
             "SelectMany" => CreateSequence(Flatten(elements, call, scope), call, scope),
             "ToDictionary" => CreateSequence(EvaluateToDictionary(elements, call, scope), call, scope),
-            "First" or "Single" or "Last" => FindFirst(
-                Filter(call.Name == "Last" ? [.. elements.AsEnumerable().Reverse()] : elements, call, scope),
-                orNull: false
-            ),
+            "First" or "Single" => FindFirst(Filter(elements, call, scope), orNull: false),
+            "Last" => FindFirst(Filter([.. elements.AsEnumerable().Reverse()], call, scope), orNull: false),
             "FirstOrDefault" or "SingleOrDefault" or "Find" => FindFirst(Filter(elements, call, scope), orNull: true),
             "Any" or "Exists" => TestAny(elements, element => EvaluatePredicate(call.Callback, element, scope)),
             "Contains" => TestAny(elements, element => ValueOperators.TestEqual(element.Value, call[0])),
@@ -193,6 +189,11 @@ internal sealed class CollectionIntrinsics : IIntrinsic
             "TryGetValue" => SetOutValue(FindByKey(elements, call[0]), call, scope),
             _ => call.Callback is null ? null : InvokeForEach(elements, call, scope, result: null),
         };
+
+    private static IEnumerable<Element> FilterByType(List<Element> elements, EvaluatedCall call, CallScope scope) =>
+        elements.Where(element =>
+            !ValueOperators.TestType(element.Value, call.TypeArguments.FirstOrDefault(), scope.Graph).WhenTrue.IsFalse
+        );
 
     /// <summary>Creates a query result. Each expression reuses one object, so that a loop around the query converges.</summary>
     private static Instance CreateSequence(IEnumerable<Element> elements, EvaluatedCall call, CallScope scope)
@@ -231,7 +232,8 @@ internal sealed class CollectionIntrinsics : IIntrinsic
             var condition = element.Condition.And(test.WhenTrue);
             if (isUndecided && element.Value is TypeValue && elements.Count > InterpreterLimits.MaxUnionSize)
             {
-                // Keeping all types of an assembly would be no better than knowing none.
+                // The filter cannot be evaluated on a long list of types, such as a whole assembly. Keeping them all would not
+                // help.
                 return [UnknownElement];
             }
 
@@ -272,11 +274,12 @@ internal sealed class CollectionIntrinsics : IIntrinsic
         }
     }
 
-    private static IEnumerable<Element> EvaluateToDictionary(List<Element> elements, EvaluatedCall call, CallScope scope) =>
-        (EvaluatedCall.IsFunction(call[1]) ? Project(elements, call[1], scope) : elements).Zip(
-            Project(elements, call[0], scope),
-            (element, key) => element with { Key = key.Value }
-        );
+    private static IEnumerable<Element> EvaluateToDictionary(List<Element> elements, EvaluatedCall call, CallScope scope)
+    {
+        var values = EvaluatedCall.IsFunction(call[1]) ? Project(elements, call[1], scope) : elements;
+        var keys = Project(elements, call[0], scope);
+        return values.Zip(keys, (element, key) => element with { Key = key.Value });
+    }
 
     private static Value FindFirst(List<Element> elements, bool orNull)
     {
@@ -313,7 +316,7 @@ internal sealed class CollectionIntrinsics : IIntrinsic
             element.Key is null ? SymbolicBoolean.Undecided : ValueOperators.TestEqual(element.Key, key)
         );
 
-        // A key that the known entries can match is assumed to select one of them.
+        // If the key decidably matches a known entry, the lookup is assumed not to return one of the unknown entries.
         var isDecided = tests.Exists(test => !test.WhenTrue.IsFalse && test.WhenTrue.And(test.WhenFalse).IsFalse);
         var matches = elements.Zip(tests, (element, test) => element with { Condition = element.Condition.And(test.WhenTrue) });
         return CreateUnionOfElements(matches.Where(element => !(isDecided && element.Value.IsUnknown)));

@@ -2,7 +2,7 @@ namespace SpofAnalyzers.Flow;
 
 /// <summary>
 /// Passes exceptions from the code that completes a <c>TaskCompletionSource</c> or a channel to the code that waits for it. The
-/// two sides are matched by the type of the result, so the dependency is unknown.
+/// two sides are matched only by the type of the result, so the strength of such a dependency is reported as unknown.
 /// </summary>
 internal sealed class CompletionIntrinsics : IIntrinsic
 {

@@ -41,8 +41,8 @@ internal sealed class ConfigurationIntrinsics : IIntrinsic
         type is { IsSource: false, Name: "IFeatureManager" or "IFeatureManagerSnapshot" or "IVariantFeatureManager" };
 
     /// <summary>
-    /// Evaluates a feature flag. A flag can be enabled without a deployment, so a call behind a disabled flag is unknown, not
-    /// absent.
+    /// Evaluates a feature flag. A flag can be enabled without a deployment, so a dependency behind a disabled flag is still
+    /// reported, with unknown strength.
     /// </summary>
     private static SymbolicBoolean TestFeature(string flag)
     {

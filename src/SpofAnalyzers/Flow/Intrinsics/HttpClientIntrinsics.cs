@@ -121,12 +121,12 @@ internal static class HttpClientIntrinsics
         }
 
         // Refit reads the route from an attribute of the interface.
-        if (
-            call
-                .Method?.GetAttributes()
-                .FirstOrDefault(a => a.ApplicationSyntaxReference is not null && HttpMethods.Contains(a.GetName())) is
-            { } attribute
-        )
+        var routeAttribute = call
+            .Method?.GetAttributes()
+            .FirstOrDefault(candidate =>
+                candidate.ApplicationSyntaxReference is not null && HttpMethods.Contains(candidate.GetName())
+            );
+        if (routeAttribute is { } attribute)
         {
             return remote with { Route = GetRoute(attribute.GetName(), attribute.ToCall(scope.Graph)[0]) };
         }

@@ -179,7 +179,7 @@ internal static class LibraryCalls
     }
 
     /// <summary>
-    /// Returns the name of a static member of a library type, such as a scheme name that a missing package declares.
+    /// Represents a constant from a missing package, such as <c>JwtBearerDefaults.AuthenticationScheme</c>, by its type's name.
     /// </summary>
     private static EnumMember? ReadUnresolvedConstant(EvaluatedCall call)
     {
@@ -214,11 +214,10 @@ internal static class LibraryCalls
         scope.Graph.Dispatcher.Delegates.Add(call.Name, call[0]);
         var background = scope with { Mode = CallMode.Background, StartupCondition = null };
         var isWorker = scope.Node.Context?.This is Instance { IsWorker: true };
-        (
-            isWorker
-                ? background
-                : background.WithMaxStrength(CallDependencyStrength.Unknown, "it runs only when an event is raised")
-        ).Invoke(call[0]);
+        var handlerScope = isWorker
+            ? background
+            : background.WithMaxStrength(CallDependencyStrength.Unknown, "it runs only when an event is raised");
+        handlerScope.Invoke(call[0]);
         return Value.Unknown;
     }
 
@@ -254,9 +253,8 @@ internal static class LibraryCalls
             )
         )
         {
-            foreach (
-                var callback in call.ArgumentValues.OfType<Function>().Where(function => IsConfigurationCallback(call, function))
-            )
+            var callbacks = call.ArgumentValues.OfType<Function>().Where(function => IsConfigurationCallback(call, function));
+            foreach (var callback in callbacks)
             {
                 RunConfigurationCallback(call, callback, scope);
             }
@@ -288,7 +286,8 @@ internal static class LibraryCalls
     }
 
     /// <summary>
-    /// Returns a placeholder for the source type argument of an unbound call, such as a mapper or deserializer.
+    /// Returns a placeholder for the result of an unbound generic call, such as <c>Map&lt;Order&gt;(dto)</c>, whose last type
+    /// argument is declared in source. The call is assumed to return an object of that type.
     /// </summary>
     private static Instance? FindConvertedObject(EvaluatedCall call, CallScope scope) =>
         call is { IsBound: false, TypeArguments: [.., { IsSource: true } type], Callback: null }

@@ -10,7 +10,8 @@ internal sealed class MediatorIntrinsics : IIntrinsic
     private CallNode? _allRequestHandlersNode;
 
     /// <summary>
-    /// Runs the handlers of a notification added to a collection, assuming that saving its entity publishes it.
+    /// If a value that is added to a collection is a mediator notification, runs its handlers. Such a value is a domain event,
+    /// which is assumed to be published when its entity is saved.
     /// </summary>
     public static void RaiseDomainEvent(EvaluatedArgument argument, CallScope scope)
     {
@@ -49,13 +50,15 @@ internal sealed class MediatorIntrinsics : IIntrinsic
             );
     }
 
-    private static IEnumerable<ClosedType> FindHandlers(string[] contracts, ClosedType message, TypeTable types) =>
-        (
+    private static IEnumerable<ClosedType> FindHandlers(string[] contracts, ClosedType message, TypeTable types)
+    {
+        var handlers =
             from contract in contracts
             from supertype in message.Supertypes
             from handler in types.GetHandlers(MemberGroup.RemoveQualifier(contract), supertype)
-            group handler by handler.Definition
-        ).Select(group => group.First());
+            select handler;
+        return handlers.GroupBy(handler => handler.Definition).Select(sameDefinition => sameDefinition.First());
+    }
 
     private static Value RunHandler(ClosedType handler, MediatorModel mediator, Value message, CallScope scope)
     {
@@ -128,11 +131,8 @@ internal sealed class MediatorIntrinsics : IIntrinsic
 
         if (type.IsConcrete)
         {
-            return DispatchMessageOfExactType(
-                message is Instance { IsExact: true } ? message : scope.Types.GetPlaceholder(type, isExact: true),
-                mediator,
-                scope
-            );
+            var exactMessage = message is Instance { IsExact: true } ? message : scope.Types.GetPlaceholder(type, isExact: true);
+            return DispatchMessageOfExactType(exactMessage, mediator, scope);
         }
 
         foreach (var subclass in scope.Types.GetImplementations(type))
@@ -163,7 +163,8 @@ internal sealed class MediatorIntrinsics : IIntrinsic
         var behaviors = mediator.Behaviors.SelectMany(contract =>
             scope.Types.GetHandlers(MemberGroup.RemoveQualifier(contract), type)
         );
-        foreach (var behavior in behaviors.Where(behavior => IsBehaviorRegistered(behavior, scope.Graph.Program)).ToList())
+        var registeredBehaviors = behaviors.Where(behavior => IsBehaviorRegistered(behavior, scope.Graph.Program)).ToList();
+        foreach (var behavior in registeredBehaviors)
         {
             RunHandler(behavior, mediator, message, scope.WithCallbackMode() with { IsFilter = true });
         }

@@ -11,17 +11,21 @@ internal enum RequestComparison
 /// <summary>The path or the method of the current HTTP request.</summary>
 internal sealed record RequestProperty(bool IsPath) : Value
 {
-    /// <summary>Reads the key of a <see cref="VariableKind.Request"/> variable.</summary>
+    /// <summary>
+    /// Parses the key of a <see cref="VariableKind.Request"/> variable. The key consists of 'P' (path) or 'M' (HTTP method), the
+    /// <see cref="RequestComparison"/> as one digit, and the text that is compared, such as <c>P1/api</c>.
+    /// </summary>
     public static (bool IsPath, RequestComparison Test, string Text) Parse(ConditionVariable variable) =>
         (variable.Key[0] == 'P', (RequestComparison)(variable.Key[1] - '0'), variable.Key.Substring(2));
 
     /// <summary>Returns a symbolic test that is later evaluated separately for each route.</summary>
-    public SymbolicBoolean CreateTest(RequestComparison test, string text) =>
-        Flow.SymbolicBoolean.From(
-            Condition.CreateEqualityTest(
-                new(VariableKind.Request, $"{(IsPath ? 'P' : 'M')}{(int)test}{text}", "only some requests reach this code")
-            )
-        );
+    public SymbolicBoolean CreateTest(RequestComparison test, string text)
+    {
+        var propertyCode = IsPath ? 'P' : 'M';
+        var key = $"{propertyCode}{(int)test}{text}";
+        var condition = Condition.CreateEqualityTest(new(VariableKind.Request, key, "only some requests reach this code"));
+        return Flow.SymbolicBoolean.From(condition);
+    }
 }
 
 /// <summary>Models the tests of the request's path and HTTP method with which middleware selects routes.</summary>

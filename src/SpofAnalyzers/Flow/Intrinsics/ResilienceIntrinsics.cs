@@ -5,17 +5,14 @@ internal sealed class ResilienceIntrinsics : IIntrinsic
 {
     private static readonly MarkerValue FallbackPolicy = new(nameof(FallbackPolicy));
 
-    /// <summary>Invokes a cache's factory. In FusionCache 2.9.0, only fail-safe returns a stale entry if it fails.</summary>
+    /// <summary>
+    /// Invokes the callback that computes a missing cache entry. If the callback fails, FusionCache (checked with 2.9.0) returns
+    /// a stale entry only when its fail-safe option is enabled.
+    /// </summary>
     public static Value InvokeCacheFactory(EvaluatedCall call, CallScope scope)
     {
         var program = scope.Graph.Program;
-        var isFailSafe =
-            call.Name is "GetOrSet" or "GetOrSetAsync"
-            && program
-                .GetInvocations("SetFailSafe")
-                .SelectMany(invocation => invocation.ArgumentList.Arguments.Take(1), (_, argument) => argument.Expression)
-                .Concat(program.GetAssignments("IsFailSafeEnabled").Select(assignment => assignment.Right))
-                .Any(value => !value.IsKind(SyntaxKind.FalseLiteralExpression));
+        var isFailSafe = call.Name is "GetOrSet" or "GetOrSetAsync" && MayEnableFailSafe(program);
         var inner = isFailSafe
             ? scope.WithMaxStrength(CallDependencyStrength.Unknown, "the cache returns a stale value if it has one")
             : scope;
@@ -52,6 +49,16 @@ internal sealed class ResilienceIntrinsics : IIntrinsic
         }
 
         return call.ArgumentValues.Prepend(call.Receiver).Any(ContainsFallback) ? FallbackPolicy : null;
+    }
+
+    /// <summary>Returns true if any code sets the fail-safe option of FusionCache to something other than <c>false</c>.</summary>
+    private static bool MayEnableFailSafe(SourceProgram program)
+    {
+        var passedValues = program
+            .GetInvocations("SetFailSafe")
+            .SelectMany(invocation => invocation.ArgumentList.Arguments.Take(1), (_, argument) => argument.Expression);
+        var assignedValues = program.GetAssignments("IsFailSafeEnabled").Select(assignment => assignment.Right);
+        return passedValues.Concat(assignedValues).Any(value => !value.IsKind(SyntaxKind.FalseLiteralExpression));
     }
 
     private static bool ContainsFallback(Value? value) =>

@@ -95,22 +95,17 @@ internal sealed class ResultIntrinsics : IIntrinsic
             return null;
         }
 
-        var isCaused = call.ArgumentValues.Any(value => ContainsOutage(value, InterpreterLimits.MaxObjectDepth));
-        if (
-            IsErrorResponse(call)
-            || (
-                isCaused
-                && call.Callback is null
-                && call.Receiver is not Instance { Connection: not null }
-                && !HasVoidOrBooleanResult(call)
-            )
-        )
+        var isCausedByOutage = call.ArgumentValues.Any(value => ContainsOutage(value, InterpreterLimits.MaxObjectDepth));
+        if (IsErrorResponse(call) || (isCausedByOutage && MayWrapArgumentInResult(call)))
         {
-            return new ErrorValue(isCaused);
+            return new ErrorValue(isCausedByOutage);
         }
 
         return null;
     }
+
+    private static bool MayWrapArgumentInResult(EvaluatedCall call) =>
+        call.Callback is null && call.Receiver is not Instance { Connection: not null } && !HasVoidOrBooleanResult(call);
 
     private static bool IsError(Value value, int depth) =>
         value switch

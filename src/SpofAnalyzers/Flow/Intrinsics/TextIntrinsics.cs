@@ -26,17 +26,19 @@ internal sealed class TextIntrinsics : IIntrinsic
             return value;
         }
 
-        var primary = union.Options.Where(option => !union.Options.Any(other => IsDefaultFor(option, other)));
-        return Union.Create(
-            primary.Select(option =>
-                option.Value is Setting setting
-                    ? option with
-                    {
-                        Value = setting with { Fallback = FindFallback(option) },
-                    }
-                    : option
-            )
-        );
+        var primaryOptions = union.Options.Where(option => !union.Options.Any(other => IsDefaultFor(option, other)));
+        return Union.Create(primaryOptions.Select(AttachFallback));
+
+        GuardedValue AttachFallback(GuardedValue option)
+        {
+            if (option.Value is not Setting setting)
+            {
+                return option;
+            }
+
+            var settingWithFallback = setting with { Fallback = FindFallback(option) };
+            return option with { Value = settingWithFallback };
+        }
 
         Value? FindFallback(GuardedValue option) =>
             union.Options.Where(other => IsDefaultFor(other, option)).ToList() is [_, ..] defaults
@@ -78,7 +80,10 @@ internal sealed class TextIntrinsics : IIntrinsic
             _ => null,
         };
 
-    /// <summary>Formats a placeholder for an expression. Hides one with a literal that is not a configuration key.</summary>
+    /// <summary>
+    /// Formats an expression as <c>{expression}</c>. Returns <c>{…}</c> instead if it contains a literal other than a
+    /// configuration key, because the literal could be a secret.
+    /// </summary>
     public static string FormatPlaceholder(SyntaxNode? syntax)
     {
         var isSafe = syntax

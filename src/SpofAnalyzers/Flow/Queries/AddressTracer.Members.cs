@@ -47,7 +47,10 @@ internal sealed partial class AddressTracer
         }
     }
 
-    /// <summary>Returns "" (the root) for an untraced configuration object, or null for an untraced section.</summary>
+    /// <summary>
+    /// Chooses the section for a configuration object whose origin is unknown: "" (the root), or null (unknown) if it is declared
+    /// as a section or is not a configuration object.
+    /// </summary>
     private static string? GetRootUnlessSection(ITypeSymbol? type) =>
         ConfigurationApi.IsConfiguration(type) && !ConfigurationApi.IsSection(type) ? "" : null;
 
@@ -101,14 +104,19 @@ internal sealed partial class AddressTracer
     }
 
     /// <summary>Returns the positional record parameter that declares the property, or null.</summary>
-    private static IParameterSymbol? FindPositionalRecordParameter(IPropertySymbol property) =>
-        !property.ContainingType.IsRecord
-            ? null
-            : property
-                .OriginalDefinition.ContainingType.InstanceConstructors.SelectMany(c => c.Parameters)
-                .FirstOrDefault(p =>
-                    p.Name == property.Name && p.Locations.Intersect(property.OriginalDefinition.Locations).Any()
-                );
+    private static IParameterSymbol? FindPositionalRecordParameter(IPropertySymbol property)
+    {
+        if (!property.ContainingType.IsRecord)
+        {
+            return null;
+        }
+
+        var definition = property.OriginalDefinition;
+        var parameters = definition.ContainingType.InstanceConstructors.SelectMany(constructor => constructor.Parameters);
+        return parameters.FirstOrDefault(parameter =>
+            parameter.Name == property.Name && parameter.Locations.Intersect(definition.Locations).Any()
+        );
+    }
 
     private AddressFact TraceInvocation(IInvocationOperation call)
     {

@@ -21,7 +21,9 @@ internal sealed partial class AddressTracer
 
             if (GetOptionsType(instance) is { } type)
             {
-                return (instance == property.Instance?.UnwrapConversions() ? TraceOptionsCallback(property) : null)
+                var isDirectProperty = instance == property.Instance?.UnwrapConversions();
+                var configuredInCode = isDirectProperty ? TraceOptionsCallback(property) : null;
+                return configuredInCode
                     ?? CreateUnknownAddress(
                         "the options class '" + type.Name + "' is not bound to a single configuration section in this project",
                         property
@@ -48,7 +50,10 @@ internal sealed partial class AddressTracer
             : TraceOptionsCallback(property);
     }
 
-    /// <summary>Traces an unbound options property that is set once, in <c>Configure&lt;T&gt;(o => o.Url = …)</c>.</summary>
+    /// <summary>
+    /// Traces an options property that is not read from configuration but set once in code, as in
+    /// <c>Configure&lt;T&gt;(o => o.Url = …)</c>.
+    /// </summary>
     private AddressFact? TraceOptionsCallback(IPropertyReferenceOperation property)
     {
         if (OptionCallbacks.Get(_context).GetConfiguredValue(property.Property, _cancellationToken) is not { } value)

@@ -24,12 +24,7 @@ internal sealed partial class AddressTracer
                 : null,
 
             // Either scheme leads to the same host.
-            IConditionalOperation choice
-                when (choice.WhenTrue.ConstantValue.Value, choice.WhenFalse?.ConstantValue.Value)
-                    is
-                        ("https", "http")
-                        or
-                        ("http", "https") => "http",
+            IConditionalOperation choice when ChoosesBetweenHttpAndHttps(choice) => "http",
             ILocalReferenceOperation local when LocalWrites.GetSingleValue(local) is { } written => FollowToConstantString(
                 written
             ),
@@ -45,6 +40,9 @@ internal sealed partial class AddressTracer
             _ => null,
         };
     }
+
+    private static bool ChoosesBetweenHttpAndHttps(IConditionalOperation choice) =>
+        (choice.WhenTrue.ConstantValue.Value, choice.WhenFalse?.ConstantValue.Value) is ("https", "http") or ("http", "https");
 
     private string? FollowToConstantString(IOperation source) => _walk.Follow(() => ResolveConstantString(source), null);
 

@@ -36,7 +36,7 @@ internal sealed partial class AddressTracer
 
     /// <summary>
     /// Creates the address for a constant, located at its declaration. A constant from another project is located at its use, and
-    /// its declaration is added to the path.
+    /// its declaration is added to the flow locations.
     /// </summary>
     private AddressFact CreateConstantAddress(string constant, IOperation use)
     {
@@ -124,7 +124,8 @@ internal sealed partial class AddressTracer
     }
 
     /// <summary>
-    /// Traces a conditional expression. Uses the non-development branch, or the configured branch with the other as its default.
+    /// Traces a conditional expression. If the condition tests for the development environment, the other branch is used. If one
+    /// branch reads configuration and the other is a literal, the literal becomes the default value.
     /// </summary>
     private AddressFact TraceConditional(IConditionalOperation conditional, IOperation whenTrue, IOperation whenFalse)
     {

@@ -30,7 +30,9 @@ internal static class Callbacks
             .OfType<IAnonymousFunctionOperation>()
             .FirstOrDefault(l => !IsRunInline(l) && !IsCalledBeforeReturn(l, context, cancellationToken));
 
-    /// <summary>Returns the code that runs as one unit: the innermost lambda that does not run inline, or else the whole body.</summary>
+    /// <summary>
+    /// Returns the code that runs as one unit: the innermost lambda that does not run inline, or else the whole body.
+    /// </summary>
     public static IOperation GetScope(IOperation operation) =>
         operation
             .GetAncestors()
@@ -76,7 +78,9 @@ internal static class Callbacks
             && (CodePhase.IsSetupType(receiver) || receiver.EndsWith("Builder", StringComparison.Ordinal));
     }
 
-    /// <summary>Returns true if a library runs the lambda where it is written: in a query, a collection, a task or a policy.</summary>
+    /// <summary>
+    /// Returns true if a library runs the lambda where it is written: in a query, a collection, a task or a policy.
+    /// </summary>
     private static bool IsRunInline(IAnonymousFunctionOperation lambda)
     {
         // Command-line parsers are matched by name, because their packages are often not restored.
@@ -102,7 +106,9 @@ internal static class Callbacks
             || type.ContainingNamespace is { Name: "Linq" or "Generic" or "Concurrent" or "ObjectModel" };
     }
 
-    /// <summary>Returns true if the receiving method is in source and calls the lambda only before it returns, outside of loops.</summary>
+    /// <summary>
+    /// Returns true if the receiving method is in source and calls the lambda only before it returns, outside of loops.
+    /// </summary>
     private static bool IsCalledBeforeReturn(
         IAnonymousFunctionOperation lambda,
         FactContext context,

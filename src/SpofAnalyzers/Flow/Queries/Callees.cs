@@ -15,7 +15,9 @@ internal sealed class Callees
     /// <summary>Returns the instance that belongs to the compilation.</summary>
     public static Callees Get(FactContext context) => context.GetOrCreate(c => new Callees(c));
 
-    /// <summary>Returns the methods that an invocation, an object creation or a property reference calls. Other operations have none.</summary>
+    /// <summary>
+    /// Returns the methods that an invocation, an object creation or a property reference calls. Other operations have none.
+    /// </summary>
     public static IEnumerable<IMethodSymbol> GetTargets(IOperation operation)
     {
         IMethodSymbol?[] targets = operation switch
@@ -29,8 +31,8 @@ internal sealed class Callees
     }
 
     /// <summary>
-    /// Returns the body that a call of the method runs. For an interface method, this is the body in the only class that implements the
-    /// interface. Returns null if the body is not in source or several classes qualify.
+    /// Returns the body that a call of the method runs. For an interface method, this is the body in the only class that
+    /// implements the interface. Returns null if the body is not in source or several classes qualify.
     /// </summary>
     public IOperation? FindBody(IMethodSymbol method, CancellationToken cancellationToken)
     {
@@ -57,7 +59,7 @@ internal sealed class Callees
 
     /// <summary>Searches the given code and the bodies that it calls, directly or indirectly.</summary>
     /// <param name="code">The operations where the search starts.</param>
-    /// <param name="selectCalls">Returns the calls of a body whose bodies are searched.</param>
+    /// <param name="selectCalls">Given a body, returns those of its calls that the search follows.</param>
     /// <param name="cancellationToken">Stops the search.</param>
     public FlowSearch<IOperation> Search(
         IEnumerable<IOperation> code,
@@ -71,8 +73,8 @@ internal sealed class Callees
         );
 
     /// <summary>
-    /// Searches the names of the methods that methods with the given names call in this compilation. Nothing is bound, so the result
-    /// covers every override and implementation, and also unrelated methods of the same name.
+    /// Searches the call graph of this compilation by method name only, starting at the given names. No semantic model is used,
+    /// so the result covers every override and implementation, and also unrelated methods of the same name.
     /// </summary>
     public FlowSearch<string> SearchNames(IEnumerable<string> names, CancellationToken cancellationToken)
     {

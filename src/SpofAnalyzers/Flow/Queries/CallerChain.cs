@@ -2,12 +2,12 @@ namespace SpofAnalyzers.Flow;
 
 /// <summary>One chain of calls that leads to an operation.</summary>
 /// <param name="Calls">The operation, then the call of its method, and so on outward.</param>
-/// <param name="IsCutShort">True if the path has further callers that were not followed.</param>
+/// <param name="IsCutShort">True if the chain has further callers that were not followed, because a limit was reached.</param>
 internal sealed record CallerChain(IReadOnlyList<IOperation> Calls, bool IsCutShort)
 {
     /// <summary>
-    /// Returns the paths through all known callers; at least one. A path ends in a lambda, in a constructor, in a method without
-    /// known callers, and in a handler that a generic dispatcher calls.
+    /// Returns the chains through all callers that can be found; there is at least one. A chain ends in a lambda, in a
+    /// constructor, in a method for which no caller is found, or in a handler that a generic dispatcher calls.
     /// </summary>
     public static IReadOnlyList<CallerChain> FindAll(
         IOperation operation,

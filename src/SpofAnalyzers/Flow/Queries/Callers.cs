@@ -3,8 +3,9 @@ using System.Collections.Concurrent;
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
-/// Finds the calls of a method in its own project and in the projects that reference it. Names select the candidates, and symbols
-/// decide. A call is an invocation, an object creation or a property reference. Results are cached. The class is thread-safe.
+/// Finds the calls of a method in its own project and in the projects that reference it. Candidates are found by name and then
+/// confirmed with the semantic model. A call is an invocation, an object creation or a property reference. Results are cached.
+/// The class is thread-safe.
 /// </summary>
 internal sealed class Callers
 {
@@ -23,8 +24,8 @@ internal sealed class Callers
     public static Callers Get(FactContext context) => context.GetOrCreate(c => new Callers(c));
 
     /// <summary>
-    /// Returns the calls that may run the method, including calls of the members that it overrides or implements. Generated code is
-    /// not searched. A framework or an unknown project may make further calls.
+    /// Returns the calls that may run the method, including calls of the members that it overrides or implements. Generated code
+    /// is not searched. A framework or an unknown project may make further calls.
     /// </summary>
     public IReadOnlyList<IOperation> FindKnownCalls(IMethodSymbol method, CancellationToken cancellationToken) =>
         _knownCalls.GetOrAdd(method.GetDefinition(), _ =>
@@ -37,8 +38,8 @@ internal sealed class Callers
 
     /// <summary>Returns every call of the method. For a constructor, returns every creation of its type.</summary>
     /// <returns>
-    /// At least one call, or null if unknown code may call the method: it is virtual, visible outside the known projects, used as a
-    /// delegate or never called, or its name is too common to check.
+    /// At least one call, or null if the list may be incomplete: the method is virtual, visible outside the analyzed projects,
+    /// used as a delegate or never called, or its name is too common to check.
     /// </returns>
     public IReadOnlyList<IOperation>? FindAll(IMethodSymbol method, CancellationToken cancellationToken) =>
         _allCalls.GetOrAdd(method.GetDefinition(), _ => FindAllCalls(method.GetDefinition(), cancellationToken));
@@ -51,15 +52,18 @@ internal sealed class Callers
     public FlowSearch<IOperation> SearchOnlyCallers(IOperation operation, CancellationToken cancellationToken) =>
         new([operation], site => FindOnlyCaller(site, cancellationToken) is { } caller ? [caller] : []);
 
-    /// <summary>Returns every call of the method that contains the operation, as <see cref="FindAll"/> does. Returns null inside a lambda.</summary>
+    /// <summary>
+    /// Returns every call of the method that contains the operation, as <see cref="FindAll"/> does. Returns null inside a lambda.
+    /// </summary>
     public IReadOnlyList<IOperation>? FindAllCallers(IOperation operation, CancellationToken cancellationToken) =>
         SourceOperations.Get(_context).GetEnclosingMethod(operation, cancellationToken) is { } method
             ? FindAll(method, cancellationToken)
             : null;
 
     /// <summary>
-    /// Returns the references to a member in this compilation, including references to the members that it overrides or implements.
-    /// Only files that also name the declaring type or one of its base types are bound, which keeps common names such as <c>Add</c> cheap.
+    /// Returns the references to a member in this compilation, including references to the members that it overrides or
+    /// implements. Only files that also name the declaring type or one of its base types are analyzed, which keeps the search for
+    /// a common name such as <c>Add</c> cheap.
     /// </summary>
     public IEnumerable<MemberReference> FindReferences(ISymbol member, CancellationToken cancellationToken)
     {
@@ -122,7 +126,9 @@ internal sealed class Callers
         }
     }
 
-    /// <summary>Returns false for a call through <c>base</c>, and for a call through a generic interface with other type arguments.</summary>
+    /// <summary>
+    /// Returns false for a call through <c>base</c>, and for a call through a generic interface with other type arguments.
+    /// </summary>
     private static bool MayDispatchTo(IOperation call, IMethodSymbol method) =>
         call switch
         {
@@ -236,6 +242,7 @@ internal sealed class Callers
 
         var names = SyntaxNameIndex.Get(tree, cancellationToken);
         return target.MethodKind == MethodKind.Constructor
+            // Target-typed creations, such as new(a, b), are indexed under the empty name.
             ? names.GetObjectCreations(name).Concat(names.GetObjectCreations("").Where(c => c.ArgumentList?.Arguments.Count > 0))
             : names.GetCalls(name);
     }

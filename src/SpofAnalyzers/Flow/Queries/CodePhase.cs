@@ -19,8 +19,8 @@ internal static class CodePhase
     };
 
     /// <summary>
-    /// Returns <see cref="UsePhase.Startup"/> or <see cref="UsePhase.Background"/> if every call path proves it. Otherwise returns
-    /// <see cref="UsePhase.Request"/>, which means that the code may run at any time.
+    /// Returns <see cref="UsePhase.Startup"/> or <see cref="UsePhase.Background"/> if every call path proves it. Otherwise
+    /// returns <see cref="UsePhase.Request"/>, which means that the code may run at any time.
     /// </summary>
     public static UsePhase GetPhase(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
@@ -43,8 +43,8 @@ internal static class CodePhase
     }
 
     /// <summary>
-    /// Returns true if the code only initializes the program or an object. This includes startup code, constructors, fluent setters and
-    /// configuration callbacks, and the methods that only such code calls.
+    /// Returns true if the code only initializes the program or an object. This includes startup code, constructors, fluent
+    /// setters and configuration callbacks, and the methods that only such code calls.
     /// </summary>
     public static bool IsInitialization(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
@@ -67,7 +67,10 @@ internal static class CodePhase
         }
     }
 
-    /// <summary>Returns true if the location alone proves that the server is running: an endpoint, a controller or a hosted service's work.</summary>
+    /// <summary>
+    /// Returns true if the code is in an endpoint, a controller or the work of a hosted service. Such code runs while the server
+    /// is running, whoever calls it.
+    /// </summary>
     public static bool RunsWhileServing(IOperation operation, FactContext context)
     {
         var lambdas = operation.GetAncestors().OfType<IAnonymousFunctionOperation>();
@@ -134,7 +137,7 @@ internal static class CodePhase
     public static bool IsSetupType(string name) =>
         HostTypes.Contains(name) || name is "IEndpointRouteBuilder" or "ModelBuilder" or "IMvcBuilder" or "ContainerBuilder";
 
-    /// <summary>Returns the phase that the location proves, or null if the callers decide.</summary>
+    /// <summary>Returns the phase if the enclosing code alone determines it, or null if it depends on the callers.</summary>
     private static UsePhase? GetPhaseFromLocation(IOperation site, FactContext context, CancellationToken cancellationToken)
     {
         var deferred = Callbacks.FindDeferredLambda(site, context, cancellationToken);
@@ -156,7 +159,7 @@ internal static class CodePhase
         return Callbacks.IsLifetimeCallback(deferred) ? UsePhase.Background : UsePhase.Request;
     }
 
-    /// <summary>Returns whether the location is initialization code, or null if the callers decide.</summary>
+    /// <summary>Returns whether the enclosing code is initialization code, or null if that depends on the callers.</summary>
     private static bool? IsInitializationByLocation(IOperation site, FactContext context, CancellationToken cancellationToken)
     {
         if (Callbacks.FindDeferredLambda(site, context, cancellationToken) is { } deferred)

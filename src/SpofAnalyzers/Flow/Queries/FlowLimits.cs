@@ -1,6 +1,9 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>The limits of the queries of facts and rules. A query that reaches a limit reports an unknown result, never an absent one.</summary>
+/// <summary>
+/// Limits the cost of the data-flow and call-graph queries that fact collectors and rules make. A query that reaches a limit
+/// reports that its result is unknown; it never reports that nothing was found.
+/// </summary>
 internal static class FlowLimits
 {
     /// <summary>The maximum nesting of a recursive walk, and the maximum length of a call path.</summary>
@@ -15,7 +18,9 @@ internal static class FlowLimits
     /// <summary>The maximum number of uses of a name that are bound to prove that all callers of a method are known.</summary>
     public const int MaxCandidates = 20;
 
-    /// <summary>The maximum nesting of the helpers that are evaluated after a call has failed. Deeper ones return an unknown value.</summary>
+    /// <summary>
+    /// The maximum nesting of the helper methods that are evaluated after a call has failed. Deeper ones return an unknown value.
+    /// </summary>
     public const int MaxHelperDepth = 2;
 
     /// <summary>The maximum number of operations that are evaluated for one failed call.</summary>

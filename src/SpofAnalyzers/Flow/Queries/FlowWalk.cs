@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
-/// Applies <see cref="FlowLimits"/> to a recursive evaluation that combines the results of its steps. Use <see cref="FlowSearch{T}"/>
-/// if the visited nodes alone give the answer. One instance serves one query on one thread.
+/// Applies <see cref="FlowLimits"/> to a recursive evaluation that combines the results of its steps. Use
+/// <see cref="FlowSearch{T}"/> if the visited nodes alone give the answer. One instance serves one query on one thread.
 /// </summary>
 internal sealed class FlowWalk
 {

@@ -1,7 +1,7 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>A place in source that refers to a member.</summary>
-/// <param name="Name">The name of the member at that place.</param>
+/// <summary>A location in source that refers to a member.</summary>
+/// <param name="Name">The name of the member at that location.</param>
 /// <param name="Model">The semantic model of the file.</param>
 internal sealed record MemberReference(SimpleNameSyntax Name, SemanticModel Model)
 {

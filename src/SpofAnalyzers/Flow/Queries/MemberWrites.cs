@@ -22,7 +22,9 @@ internal sealed class MemberWrites
     public IOperation? GetSingleValue(ISymbol member, CancellationToken cancellationToken) =>
         _singleValues.GetOrAdd(member, _ => FindSingleValue(member, cancellationToken));
 
-    /// <summary>Returns the values of a field or property: its initializer, the results of its getter, and what its own type assigns.</summary>
+    /// <summary>
+    /// Returns the values of a field or property: its initializer, the results of its getter, and what its own type assigns.
+    /// </summary>
     public IReadOnlyList<IOperation> GetValues(ISymbol member, CancellationToken cancellationToken) =>
         _values.GetOrAdd(member, _ =>
         {
@@ -34,7 +36,9 @@ internal sealed class MemberWrites
             return [.. declared.Union(returned).Concat(_sources.GetAssignedValues(member, cancellationToken))];
         });
 
-    /// <summary>Returns the expression body of a property or method, or the value of its only return statement; otherwise null.</summary>
+    /// <summary>
+    /// Returns the expression body of a property or method, or the value of its only return statement; otherwise null.
+    /// </summary>
     public IOperation? GetSingleReturnValue(ISymbol member, CancellationToken cancellationToken)
     {
         if (member.DeclaringSyntaxReferences is not [var reference])
@@ -65,11 +69,10 @@ internal sealed class MemberWrites
         }
 
         ExpressionSyntax? only = null;
-        foreach (
-            var statement in body?.DescendantNodes(n => n is not (LambdaExpressionSyntax or LocalFunctionStatementSyntax))
-                .OfType<ReturnStatementSyntax>()
-                ?? []
-        )
+        var nodesOfThisFunction = body?.DescendantNodes(node =>
+            node is not (LambdaExpressionSyntax or LocalFunctionStatementSyntax)
+        );
+        foreach (var statement in nodesOfThisFunction?.OfType<ReturnStatementSyntax>() ?? [])
         {
             if (only is not null)
             {

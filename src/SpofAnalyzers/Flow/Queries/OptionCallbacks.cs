@@ -16,7 +16,9 @@ internal sealed class OptionCallbacks
 
     public static OptionCallbacks Get(FactContext context) => context.GetOrCreate(c => new OptionCallbacks(c));
 
-    /// <summary>Returns the value that a callback assigns, or null unless there is exactly one, unconditional assignment.</summary>
+    /// <summary>
+    /// Returns the value that a callback assigns, or null unless there is exactly one, unconditional assignment.
+    /// </summary>
     public IOperation? GetConfiguredValue(IPropertySymbol property, CancellationToken cancellationToken)
     {
         if (
@@ -40,12 +42,11 @@ internal sealed class OptionCallbacks
     private IOperation? FindConfiguredValue(IPropertySymbol property, CancellationToken cancellationToken)
     {
         ISimpleAssignmentOperation? only = null;
-        foreach (
-            var syntax in _context
-                .Compilation.SyntaxTrees.SelectMany(t => IdentifierSearch.FindIdentifiers(property.Name, t, cancellationToken))
-                .Select(GetAssignmentToName)
-                .OfType<AssignmentExpressionSyntax>()
-        )
+        var assignments = _context
+            .Compilation.SyntaxTrees.SelectMany(tree => IdentifierSearch.FindIdentifiers(property.Name, tree, cancellationToken))
+            .Select(GetAssignmentToName)
+            .OfType<AssignmentExpressionSyntax>();
+        foreach (var syntax in assignments)
         {
             if (
                 _context.GetSemanticModel(syntax.SyntaxTree).GetOperation(syntax, cancellationToken)
@@ -74,7 +75,9 @@ internal sealed class OptionCallbacks
         return target.Parent is AssignmentExpressionSyntax assignment && assignment.Left == target ? assignment : null;
     }
 
-    /// <summary>Returns true if a callback that configures the unnamed options always sets the property on its parameter.</summary>
+    /// <summary>
+    /// Returns true if a callback that configures the unnamed options always sets the property on its parameter.
+    /// </summary>
     private static bool IsAlwaysConfigured(ISimpleAssignmentOperation assignment, IPropertyReferenceOperation target)
     {
         if (

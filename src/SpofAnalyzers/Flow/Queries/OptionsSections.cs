@@ -48,9 +48,8 @@ internal sealed class OptionsSections
                 }
                 else if (UsesTypeNameAsSection(call))
                 {
-                    binders.Add(
-                        ((MethodDeclarationSyntax)call.Ancestors().First(a => a is MethodDeclarationSyntax)).Identifier.ValueText
-                    );
+                    var binderMethod = call.Ancestors().OfType<MethodDeclarationSyntax>().First();
+                    binders.Add(binderMethod.Identifier.ValueText);
                 }
             }
         }
@@ -59,8 +58,8 @@ internal sealed class OptionsSections
     }
 
     /// <summary>
-    /// Returns true for a call such as <c>AddOptions&lt;T&gt;().BindConfiguration(typeof(T).Name)</c> in a method that is generic in
-    /// <c>T</c>. Each type argument of that method is bound to the section of the same name.
+    /// Returns true for a call such as <c>AddOptions&lt;T&gt;().BindConfiguration(typeof(T).Name)</c> in a method that is generic
+    /// in <c>T</c>. Each type argument of that method is bound to the section of the same name.
     /// </summary>
     private static bool UsesTypeNameAsSection(InvocationExpressionSyntax call)
     {
@@ -89,11 +88,10 @@ internal sealed class OptionsSections
 
     private void AddSectionsNamedAfterTypes(HashSet<string> genericBinderNames, CancellationToken cancellationToken)
     {
-        foreach (
-            var call in _context.Compilation.SyntaxTrees.SelectMany(t =>
-                genericBinderNames.SelectMany(SyntaxNameIndex.Get(t, cancellationToken).GetCalls)
-            )
-        )
+        var binderCalls = _context.Compilation.SyntaxTrees.SelectMany(tree =>
+            genericBinderNames.SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls)
+        );
+        foreach (var call in binderCalls)
         {
             if (
                 call.DescendantNodes().OfType<TypeArgumentListSyntax>().FirstOrDefault()?.Arguments is [var typeArgument]
@@ -140,9 +138,8 @@ internal sealed class OptionsSections
         {
             "Configure" or "Get" when method.TypeArguments is [var type] => type,
             "Bind" or "BindConfiguration" when method.TypeArguments is [var type] => type,
-            "Bind" when IsConfigurationBindingMethod(method) && call.Arguments.Length >= 2 => call.Arguments[
-                    call.Arguments.Length - 1
-                ]
+            "Bind" when IsConfigurationBindingMethod(method) && call.Arguments.Length >= 2 => call
+                .Arguments.Last()
                 .Value.UnwrapConversions()
                 .Type,
             _ => null,
@@ -178,24 +175,21 @@ internal sealed class OptionsSections
     )
     {
         (string? Section, Location Location)? found = null;
-        foreach (var compilation in _context.Sources.GetCompilationsThatCanReference(type).Where(c => c != _context.Compilation))
+        var candidateCalls = _context
+            .Sources.GetCompilationsThatCanReference(type)
+            .Where(compilation => compilation != _context.Compilation)
+            .SelectMany(compilation => compilation.SyntaxTrees)
+            .Where(tree => FileWordFilter.Get(tree, cancellationToken).MayMention(type.Name))
+            .SelectMany(tree => FindCandidateBindingCalls(tree, cancellationToken))
+            .Where(call => MentionsIdentifier(call, type.Name));
+        foreach (var call in candidateCalls)
         {
-            foreach (
-                var tree in compilation.SyntaxTrees.Where(t => FileWordFilter.Get(t, cancellationToken).MayMention(type.Name))
+            if (
+                ReadBinding(call, cancellationToken) is var (boundType, section)
+                && CrossCompilationSymbolComparer.Instance.Equals(boundType, type)
             )
             {
-                foreach (
-                    var call in FindCandidateBindingCalls(tree, cancellationToken).Where(c => MentionsIdentifier(c, type.Name))
-                )
-                {
-                    if (
-                        ReadBinding(call, cancellationToken) is var (bound, section)
-                        && CrossCompilationSymbolComparer.Instance.Equals(bound, type)
-                    )
-                    {
-                        found = MergeBinding(section, call, found);
-                    }
-                }
+                found = MergeBinding(section, call, found);
             }
         }
 

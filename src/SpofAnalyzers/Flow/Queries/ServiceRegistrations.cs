@@ -15,12 +15,15 @@ internal sealed record ServiceRegistration(
 );
 
 /// <summary>
-/// Finds the registrations of one compilation, in the container of the generic host or in Autofac. Facts and rules use it, because
-/// they cannot evaluate the startup code that <see cref="ServiceResolver"/> needs.
+/// Finds the registrations of one compilation, in the container of the generic host or in Autofac. Facts and rules use it,
+/// because they cannot evaluate the startup code that <see cref="ServiceResolver"/> needs.
 /// </summary>
 internal static class ServiceRegistrations
 {
-    /// <summary>The names that identify a registration. Scoped and transient registrations only show that an alternative exists.</summary>
+    /// <summary>
+    /// The names that identify a registration. Scoped and transient registrations are read only to learn that a service has
+    /// another implementation besides its singleton.
+    /// </summary>
     private static readonly string[] RegistrationMemberNames =
     [
         "AddSingleton",
@@ -41,7 +44,10 @@ internal static class ServiceRegistrations
     public static IReadOnlyList<string> SingletonMethods { get; } =
     ["AddSingleton", "TryAddSingleton", "AddKeyedSingleton", "TryAddKeyedSingleton"];
 
-    /// <summary>Returns true for a method that registers a service, such as <c>TryAddKeyedScoped</c> or <c>ServiceDescriptor.Transient</c>.</summary>
+    /// <summary>
+    /// Returns true for a method that registers a service, such as <c>TryAddKeyedScoped</c> or
+    /// <c>ServiceDescriptor.Transient</c>.
+    /// </summary>
     public static bool IsRegistration(string method) =>
         Array.Exists(ServiceIntrinsics.LifetimeNames, lifetime => method.EndsWith(lifetime, StringComparison.Ordinal));
 
@@ -50,16 +56,22 @@ internal static class ServiceRegistrations
         operation is IInvocationOperation call && SingletonMethods.Contains(call.TargetMethod.Name);
 
     /// <summary>Returns the simple names of the types that a registration names. Returns none for any other call.</summary>
-    public static IEnumerable<string> GetTypeNames(IInvocationOperation call) =>
-        IsRegistration(call.TargetMethod.Name)
-            ? call
-                .TargetMethod.TypeArguments.Concat(
-                    call.Arguments.Select(a => a.Value.UnwrapConversions()).OfType<ITypeOfOperation>().Select(t => t.TypeOperand)
-                )
-                .Select(t => t.Name)
-            : [];
+    public static IEnumerable<string> GetTypeNames(IInvocationOperation call)
+    {
+        if (!IsRegistration(call.TargetMethod.Name))
+        {
+            return [];
+        }
 
-    /// <summary>Returns the simple names of the classes that are registered for a service, as in <c>AddScoped&lt;IService, Class&gt;</c>. Nothing is bound.</summary>
+        var typeOfArguments = call.Arguments.Select(argument => argument.Value.UnwrapConversions()).OfType<ITypeOfOperation>();
+        var types = call.TargetMethod.TypeArguments.Concat(typeOfArguments.Select(typeOf => typeOf.TypeOperand));
+        return types.Select(type => type.Name);
+    }
+
+    /// <summary>
+    /// Returns the simple names of the classes that are registered for a service, as in <c>AddScoped&lt;IService, Class&gt;</c>.
+    /// Only syntax is examined.
+    /// </summary>
     public static IEnumerable<string> FindImplementationNames(
         string service,
         FactContext context,
@@ -96,9 +108,12 @@ internal static class ServiceRegistrations
         where registration is not null
         select registration;
 
-    /// <summary>Returns true if the given range of the text is a name that registrations use, such as <c>AddSingleton</c>.</summary>
+    /// <summary>
+    /// Returns true if the given range of the text is a name that registrations use, such as <c>AddSingleton</c>.
+    /// </summary>
     public static bool IsRegistrationName(string text, int start, int length)
     {
+        // Quickly reject most words: no registration name is shorter than "Singleton" or starts with another letter.
         if (length < 9 || text[start] is not ('A' or 'T' or 'S' or 'K'))
         {
             return false;
@@ -115,7 +130,9 @@ internal static class ServiceRegistrations
         return false;
     }
 
-    /// <summary>Returns the registration whose name starts at the position, or null if there is none or it cannot be read.</summary>
+    /// <summary>
+    /// Returns the registration whose name starts at the position, or null if there is none or it cannot be read.
+    /// </summary>
     public static ServiceRegistration? ReadRegistration(
         SyntaxNode root,
         int position,

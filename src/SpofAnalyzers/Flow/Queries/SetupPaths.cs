@@ -1,9 +1,10 @@
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
-/// Finds the call paths from one project into the setup methods of the projects that it references. The registrations of such a
-/// method belong to the calling project, once per call and with the arguments of that call. They belong to the library only if no
-/// other project calls the method, or if the library calls it itself.
+/// Finds the call paths from one project into the setup methods of the projects that it references. A setup method is a static
+/// helper such as <c>AddStorage(this IServiceCollection services)</c>. Its registrations are attributed to the calling project,
+/// once per call and with the arguments of that call. They are attributed to the library only if no other project calls the
+/// method, or if the library calls it itself.
 /// </summary>
 internal sealed class SetupPaths(FactContext context, CancellationToken cancellationToken)
 {
@@ -25,6 +26,9 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
     private readonly Dictionary<IMethodSymbol, IReadOnlyList<SetupPath>> _paths = new(CrossCompilationSymbolComparer.Instance!);
     private readonly Dictionary<IMethodSymbol, SetupMethodOwner> _owners = new(CrossCompilationSymbolComparer.Instance!);
 
+    /// <summary>
+    /// Specifies whom a setup method's registrations are attributed to. If several apply, the last member wins.
+    /// </summary>
     private enum SetupMethodOwner
     {
         /// <summary>The method has no known callers.</summary>
@@ -38,8 +42,8 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
     }
 
     /// <summary>
-    /// Returns the selected nodes in the setup methods of referenced projects, once for each call path from this project. Nodes are
-    /// selected by syntax before anything is bound.
+    /// Returns the selected nodes in the setup methods of referenced projects, once for each call path from this project. Nodes
+    /// are selected by syntax before anything is bound.
     /// </summary>
     public IEnumerable<(TNode Node, SetupPath Path)> FindInReferencedProjects<TNode>(
         Func<SyntaxTree, IEnumerable<TNode>> selectNodes
@@ -51,7 +55,8 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
             foreach (var node in library.SyntaxTrees.SelectMany(selectNodes))
             {
                 cancellationToken.ThrowIfCancellationRequested();
-                foreach (var path in GetEnclosingSetupMethod(node) is { } method ? GetPathsTo(method) : [])
+                var paths = GetEnclosingSetupMethod(node) is { } method ? GetPathsTo(method) : [];
+                foreach (var path in paths)
                 {
                     yield return (node, path);
                 }
@@ -96,14 +101,13 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
             }
             else if (GetEnclosingSetupMethod(call.Syntax) is { } outer)
             {
-                paths.AddRange(
-                    GetPathsTo(outer)
-                        .Select(p => new SetupPath(
-                            p.Call,
-                            p.Arguments.WithCall(call),
-                            p.IsDevelopmentOnly || DevelopmentOnlyCode.IsDevelopmentOnly(call)
-                        ))
-                );
+                var extendedPaths = GetPathsTo(outer)
+                    .Select(outerPath => new SetupPath(
+                        outerPath.Call,
+                        outerPath.Arguments.WithCall(call),
+                        outerPath.IsDevelopmentOnly || DevelopmentOnlyCode.IsDevelopmentOnly(call)
+                    ));
+                paths.AddRange(extendedPaths);
             }
         }
 
@@ -142,7 +146,9 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
         return GetEnclosingSetupMethod(call.Syntax) is { } outer ? GetOwner(outer) : SetupMethodOwner.DeclaringProject;
     }
 
-    /// <summary>Returns the enclosing method if it is a static or extension method that receives a setup type; otherwise null.</summary>
+    /// <summary>
+    /// Returns the enclosing method if it is a static or extension method that receives a setup type; otherwise null.
+    /// </summary>
     private IMethodSymbol? GetEnclosingSetupMethod(SyntaxNode node)
     {
         if (node.FirstAncestorOrSelf<MethodDeclarationSyntax>() is not { } method)

@@ -4,15 +4,20 @@ namespace SpofAnalyzers.Flow;
 internal static class UnconditionalCode
 {
     /// <summary>
-    /// Returns true if no condition can skip the operation, in its method or in the chain of single callers up to the entry point. A
-    /// lambda is assumed to be run by the method that receives it.
+    /// Returns true if no condition can skip the operation, in its method or in the chain of single callers up to the entry
+    /// point. A lambda is assumed to be run by the method that receives it.
     /// </summary>
-    public static bool AlwaysRuns(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        new FlowSearch<IOperation>([operation], site =>
-            GetUnconditionalMethod(site) is { } method && Callers.Get(context).FindAll(method, cancellationToken) is [var only]
-                ? [only]
-                : []
-        ).Any(site => GetUnconditionalMethod(site) is { } method && IsCalledByHost(method)) == true;
+    public static bool AlwaysRuns(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        var callChain = new FlowSearch<IOperation>([operation], GetOnlyCallerIfUnconditional);
+        return callChain.Any(site => GetUnconditionalMethod(site) is { } method && IsCalledByHost(method)) == true;
+
+        IEnumerable<IOperation> GetOnlyCallerIfUnconditional(IOperation site) =>
+            GetUnconditionalMethod(site) is { } method
+            && Callers.Get(context).FindAll(method, cancellationToken) is [var onlyCaller]
+                ? [onlyCaller]
+                : [];
+    }
 
     /// <summary>Returns true if a condition inside the containing member decides whether the operation runs.</summary>
     public static bool IsConditional(IOperation operation)

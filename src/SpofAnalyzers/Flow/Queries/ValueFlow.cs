@@ -15,7 +15,9 @@ internal static class ValueFlow
             : fact;
     }
 
-    /// <summary>Returns the configuration key of a property of an options object, or null if the object is not bound to a section.</summary>
+    /// <summary>
+    /// Returns the configuration key of a property of an options object, or null if the object is not bound to a section.
+    /// </summary>
     public static AddressFact? ResolveOption(
         IOperation options,
         string property,
@@ -32,8 +34,9 @@ internal static class ValueFlow
         new AddressTracer(context, cancellationToken).ResolveSection(value);
 
     /// <summary>
-    /// Returns the expressions that a value may directly come from: the arms of a choice, the values of a variable, or the results of a
-    /// called method. Null literals and throw expressions are left out. The result is empty if the value cannot be followed further.
+    /// Returns the expressions that a value may directly come from: the arms of a choice, the values of a variable, or the
+    /// results of a called method. Null literals and throw expressions are left out. The result is empty if the value cannot be
+    /// followed further.
     /// </summary>
     public static IEnumerable<IOperation> GetSources(IOperation value, FactContext context, CancellationToken cancellationToken)
     {
@@ -67,7 +70,9 @@ internal static class ValueFlow
             .Where(s => s is not (IThrowOperation or { ConstantValue: { HasValue: true, Value: null } }));
     }
 
-    /// <summary>Returns the only source of a value, or null if it has none or several. A member that can be overridden has none.</summary>
+    /// <summary>
+    /// Returns the only source of a value, or null if it has none or several. A member that can be overridden has none.
+    /// </summary>
     public static IOperation? GetOnlySource(IOperation value, FactContext context, CancellationToken cancellationToken)
     {
         var member = (value.UnwrapConversionsAndAwaits() as IInvocationOperation)?.TargetMethod
@@ -85,7 +90,7 @@ internal static class ValueFlow
         return GetSources(value, context, cancellationToken).Take(2).ToList() is [var only] ? only : null;
     }
 
-    /// <summary>Searches backward from the values through their sources. The ends of the search are the origins of the values.</summary>
+    /// <summary>Searches backward from the values through their sources. The leaves of the search are the origins.</summary>
     /// <param name="values">The values to follow.</param>
     /// <param name="isOrigin">Selects the expressions that the caller interprets itself. They are not followed.</param>
     /// <param name="context">The compilation.</param>
@@ -100,7 +105,9 @@ internal static class ValueFlow
             isOrigin(value) ? [] : GetSources(value, context, cancellationToken)
         );
 
-    /// <summary>Searches all operations that a value is built from: its operands, their sources, and the results of delegates.</summary>
+    /// <summary>
+    /// Searches all operations that a value is built from: its operands, their sources, and the results of delegates.
+    /// </summary>
     public static FlowSearch<IOperation> SearchSubexpressions(
         IOperation value,
         FactContext context,
@@ -114,8 +121,8 @@ internal static class ValueFlow
         );
 
     /// <summary>
-    /// Returns the expressions that receive the value next: the reads of the local that stores it, or the calls of the method that
-    /// returns it. Returns null if the value is used in another way or may reach unknown callers.
+    /// Returns the expressions that receive the value next: the reads of the local that stores it, or the calls of the method
+    /// that returns it. Returns null if the value is used in another way or may reach unknown callers.
     /// </summary>
     public static IReadOnlyList<IOperation>? GetDestinations(
         IOperation value,
@@ -133,7 +140,9 @@ internal static class ValueFlow
             _ => null,
         };
 
-    /// <summary>Returns the references to a local that do not assign it, in the member that contains <paramref name="place"/>.</summary>
+    /// <summary>
+    /// Returns the references to a local that do not assign it, in the member that contains <paramref name="place"/>.
+    /// </summary>
     public static IReadOnlyList<IOperation> FindReads(ILocalSymbol local, IOperation place) =>
         [
             .. place
@@ -189,8 +198,8 @@ internal static class ValueFlow
         };
 
     /// <summary>
-    /// Returns true for a URI that service discovery or the platform resolves: its scheme lists alternatives (<c>https+http</c>), or
-    /// its host is a single label.
+    /// Returns true for a URI that service discovery or the platform resolves: its scheme lists alternatives (<c>https+http</c>),
+    /// or its host is a single label.
     /// </summary>
     private static bool IsServiceDiscoveryName(string? text)
     {

@@ -1,6 +1,8 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Models the options pattern: tracks the configuration sections and callbacks that populate each options class.</summary>
+/// <summary>
+/// Models the options pattern: tracks the configuration sections and callbacks that populate each options class.
+/// </summary>
 internal sealed class OptionsResolver(CallGraph graph)
 {
     /// <summary>The accessor that creates the options again for each request.</summary>
@@ -48,7 +50,9 @@ internal sealed class OptionsResolver(CallGraph graph)
         return call.Receiver;
     }
 
-    /// <summary>Evaluates a member of <c>IOptions</c>, <c>IOptionsSnapshot</c> or <c>IOptionsMonitor</c>; null for other calls.</summary>
+    /// <summary>
+    /// Evaluates a member of <c>IOptions</c>, <c>IOptionsSnapshot</c> or <c>IOptionsMonitor</c>; null for other calls.
+    /// </summary>
     public Value? EvaluateAccessorCall(EvaluatedCall call, CallScope scope)
     {
         var accessor = (call.Receiver as Instance)?.Type ?? call.ReceiverType;
@@ -88,7 +92,7 @@ internal sealed class OptionsResolver(CallGraph graph)
 
     private Value CreateOptions(ClosedType type, string name, CallScope scope)
     {
-        // Code that was not evaluated can configure the class, so its defaults prove nothing.
+        // If no configuration step was found, code that was not evaluated may configure the class, so its values are unknown.
         var steps = _configurationSteps.FindAll(step => step.Type == type && step.Name == name);
         var setups = graph.Types.GetHandlers("IConfigureOptions", type).Where(_ => name.Length == 0).ToList();
         if (steps.Count == 0 && setups.Count == 0)

@@ -32,7 +32,9 @@ internal sealed record ServiceDescription(ClosedType Service, EvaluatedCall Call
 
     public bool IsSingleton { get; init; }
 
-    /// <summary>Constructor arguments that the registration supplies. All services of one Autofac component share the list.</summary>
+    /// <summary>
+    /// Constructor arguments that the registration supplies. All services of one Autofac component share the list.
+    /// </summary>
     public List<Value> Arguments { get; } = [];
 
     /// <summary>The calls that configure the <c>HttpClient</c> of a typed client; null for other services.</summary>

@@ -101,34 +101,19 @@ internal sealed class ServiceIntrinsics : IIntrinsic
             case "RemoveAll" when call.ReceiverType?.Name == "IServiceCollection":
                 return AddDescriptors(ReadDescriptor(call, scope), RegistrationKind.Remove, call, scope);
             case "AddHostedService":
-                var hosted = ReadDescriptor(call, scope)
-                    .Map(value =>
-                        value is ServiceDescription own
-                            ? own with
-                            {
-                                Service = scope.Types.GetByName(HostedServiceTypeName),
-                                IsSingleton = true,
-                            }
-                            : value
-                    );
-                return AddDescriptors(hosted, kind, call, scope);
+                var hostedDescriptors = ReadDescriptor(call, scope).Map(value => ConvertToHostedService(value, scope));
+                return AddDescriptors(hostedDescriptors, kind, call, scope);
             case "Add"
             or "TryAdd"
             or "TryAddEnumerable"
             or "Replace"
             or "Insert" when GetDescriptors(call, scope) is [_, ..] descriptors:
                 kind = call.Name == "TryAddEnumerable" ? RegistrationKind.Add : kind;
-                descriptors.ForEach(descriptor =>
-                    AddDescriptors(
-                        descriptor.Value,
-                        kind,
-                        call with
-                        {
-                            Condition = call.Condition.And(descriptor.Condition),
-                        },
-                        scope
-                    )
-                );
+                foreach (var descriptor in descriptors)
+                {
+                    var conditionalCall = call with { Condition = call.Condition.And(descriptor.Condition) };
+                    AddDescriptors(descriptor.Value, kind, conditionalCall, scope);
+                }
                 return call.Receiver;
             case "AddDbContext" or "AddDbContextPool" when call.TypeArguments is [var contract, var context]:
                 scope.Graph.Services.Add(new(contract, call) { Implementation = context });
@@ -138,6 +123,20 @@ internal sealed class ServiceIntrinsics : IIntrinsic
                     ? ReadDescriptor(call, scope)
                     : RegisterWithAutofac(call, scope);
         }
+    }
+
+    private static Value ConvertToHostedService(Value value, CallScope scope)
+    {
+        if (value is not ServiceDescription descriptor)
+        {
+            return value;
+        }
+
+        return descriptor with
+        {
+            Service = scope.Types.GetByName(HostedServiceTypeName),
+            IsSingleton = true,
+        };
     }
 
     private static List<Element> GetDescriptors(EvaluatedCall call, CallScope scope) =>
@@ -155,13 +154,8 @@ internal sealed class ServiceIntrinsics : IIntrinsic
         {
             if (value is ServiceDescription registration)
             {
-                scope.Graph.Services.Add(
-                    registration with
-                    {
-                        Kind = kind,
-                        Call = call with { Condition = call.Condition.And(condition) },
-                    }
-                );
+                var conditionalCall = call with { Condition = call.Condition.And(condition) };
+                scope.Graph.Services.Add(registration with { Kind = kind, Call = conditionalCall });
             }
         }
 

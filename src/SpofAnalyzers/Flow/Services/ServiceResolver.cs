@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
-/// Models dependency injection: resolves a service type to the object that the container returns. An interface that is declared in
-/// source and has no known registration resolves to its implementations, because a library can register them by scanning.
+/// Models dependency injection: resolves a service type to the object that the container returns. An interface that is declared
+/// in source and has no known registration resolves to its implementations, because a library can register them by scanning.
 /// </summary>
 internal sealed class ServiceResolver(CallGraph graph)
 {
@@ -29,7 +29,12 @@ internal sealed class ServiceResolver(CallGraph graph)
     /// <summary>Simplifies the conditions of all registrations, given that the host has started.</summary>
     public void AssumeHostStarted(Condition hostCondition)
     {
-        foreach (var list in _registrations.Values.Where(_ => !hostCondition.IsTrue))
+        if (hostCondition.IsTrue)
+        {
+            return;
+        }
+
+        foreach (var list in _registrations.Values)
         {
             for (var index = 0; index < list.Count; index++)
             {
@@ -49,11 +54,7 @@ internal sealed class ServiceResolver(CallGraph graph)
     /// <summary>Returns the possible values of an unknown expression, based on its static type.</summary>
     public Value InferValue(ClosedType type, CallScope scope)
     {
-        if (
-            IsRegistered(type)
-            && type.Name != "IHostedService"
-            && !(type.IsSystem && type.Name != "HttpClient" && graph.Dependencies.FindByType(type) is null)
-        )
+        if (IsRegistered(type) && type.Name != "IHostedService" && !IsPlainSystemType(type))
         {
             return Resolve(type, scope);
         }
@@ -61,6 +62,10 @@ internal sealed class ServiceResolver(CallGraph graph)
         return CreateConfigurationOrClient(type, null)
             ?? (IsImplementedInSource(type) ? graph.Types.GetPlaceholder(type, isExact: false) : Value.Unknown);
     }
+
+    /// <summary>Returns true for a type of the System namespaces that is not a client of a remote dependency.</summary>
+    private bool IsPlainSystemType(ClosedType type) =>
+        type.IsSystem && type.Name != "HttpClient" && graph.Dependencies.FindByType(type) is null;
 
     /// <summary>Returns the service of a type, and adds an edge to the code that creates it.</summary>
     /// <param name="type">The service type.</param>
@@ -115,27 +120,31 @@ internal sealed class ServiceResolver(CallGraph graph)
     public List<(ServiceDescription Registration, Value Value)> GetAll(ClosedType type, Value? key, CallScope scope)
     {
         var registrations = FindRegistrations(type, key, prefersClosed: false);
-        var removed = registrations.FindLastIndex(registration =>
+        var lastRemovalIndex = registrations.FindLastIndex(registration =>
             registration is { Kind: RegistrationKind.Remove, Call.Condition.IsTrue: true }
         );
-        return
-        [
-            .. registrations
-                .Skip(removed + 1)
-                .Where(
-                    (registration, index) =>
-                        registration.Kind == RegistrationKind.Add || (registration.Kind == RegistrationKind.TryAdd && index == 0)
-                )
-                .Select(registration =>
-                    (registration, CreateService(registration, type, null, scope.WithCondition(registration.Call.Condition)))
-                ),
-        ];
+        var effectiveRegistrations = registrations
+            .Skip(lastRemovalIndex + 1)
+            .Where(
+                (registration, index) =>
+                    registration.Kind == RegistrationKind.Add || (registration.Kind == RegistrationKind.TryAdd && index == 0)
+            );
+        var services = new List<(ServiceDescription Registration, Value Value)>();
+        foreach (var registration in effectiveRegistrations)
+        {
+            var conditionalScope = scope.WithCondition(registration.Call.Condition);
+            services.Add((registration, CreateService(registration, type, decorated: null, conditionalScope)));
+        }
+
+        return services;
     }
 
     /// <summary>Creates an object of a class by constructor injection, whether or not the class is registered.</summary>
     public Value Activate(ClosedType type, CallScope scope) => GetOrCreate(type, scope, inner => Construct(type, [], inner));
 
-    /// <summary>Calls the constructor with the most parameters. The supplied arguments are used where their types match.</summary>
+    /// <summary>
+    /// Calls the constructor with the most parameters. The supplied arguments are used where their types match.
+    /// </summary>
     public Value Construct(ClosedType type, IReadOnlyList<Value> explicitArguments, CallScope scope)
     {
         if (!type.IsSource || !type.IsConcrete)
@@ -176,7 +185,9 @@ internal sealed class ServiceResolver(CallGraph graph)
                 }
             );
 
-    /// <summary>Returns true for a service that its library registers, which overrides a <c>TryAdd</c> default in source.</summary>
+    /// <summary>
+    /// Returns true for a service that its library registers, which overrides a <c>TryAdd</c> default in source.
+    /// </summary>
     private bool IsRegisteredByLibrary(ClosedType type) =>
         !type.IsSource && graph.Dependencies.Models.Mediators.Any(mediator => mediator.Dispatchers.Any(type.HasName));
 
@@ -199,7 +210,10 @@ internal sealed class ServiceResolver(CallGraph graph)
             : Resolve(type, scope, GetKey(parameter, graph), parameter.IsOptional);
     }
 
-    /// <summary>Evaluates the creation of a service once, in a node of its own. A service that requires itself is unknown.</summary>
+    /// <summary>
+    /// Evaluates the creation of a service once, in a separate call-graph node. A service that depends on itself receives an
+    /// unknown value for that dependency.
+    /// </summary>
     private Value GetOrCreate(object key, CallScope scope, Func<CallScope, Value> create)
     {
         if (!_objects.TryGetValue(key, out var entry))
@@ -260,7 +274,9 @@ internal sealed class ServiceResolver(CallGraph graph)
         return graph.Types.CloseAs(open, service) is not null;
     }
 
-    /// <summary>Makes each keyed registration conditional on a key that is a setting or unknown.</summary>
+    /// <summary>
+    /// For a key that is a setting or is unknown, adds to each registration the condition that the key selects it.
+    /// </summary>
     private static List<ServiceDescription> SelectByKey(List<ServiceDescription> registrations, Value key, ClosedType type)
     {
         var choices = Condition.CreateChoice(
@@ -268,20 +284,15 @@ internal sealed class ServiceResolver(CallGraph graph)
             Math.Max(registrations.Count, 1),
             CallDispatcher.UnknownClassReason
         );
-        return
-        [
-            .. registrations.Select(
-                (registration, index) =>
-                {
-                    var test = ValueOperators.TestEqual(registration.Key!, key);
-                    var condition = test.WhenTrue.And(test.WhenFalse.Not().Or(choices[index]));
-                    return registration with
-                    {
-                        Call = registration.Call with { Condition = registration.Call.Condition.And(condition) },
-                    };
-                }
-            ),
-        ];
+        return [.. registrations.Select(AddKeyCondition)];
+
+        ServiceDescription AddKeyCondition(ServiceDescription registration, int index)
+        {
+            var test = ValueOperators.TestEqual(registration.Key!, key);
+            var isSelected = test.WhenTrue.And(test.WhenFalse.Not().Or(choices[index]));
+            var conditionalCall = registration.Call with { Condition = registration.Call.Condition.And(isSelected) };
+            return registration with { Call = conditionalCall };
+        }
     }
 
     /// <summary>Applies the rule that the last registration wins, for registrations that have conditions.</summary>
@@ -313,7 +324,8 @@ internal sealed class ServiceResolver(CallGraph graph)
         var options = new List<GuardedValue>();
         foreach (var (registration, own, index) in winners.Where(winner => !winner.Condition.IsFalse))
         {
-            // A required service exists, or its user would fail for a reason that is not an outage.
+            // A required service is assumed to be registered, because otherwise its consumer would fail even without an outage.
+            // So the first candidate also covers the case in which no registration applies.
             var condition = options.Count == 0 && !isOptional ? own.Or(registered.Not().And(own.GetPossibleSettings())) : own;
             var inner = scope.WithCondition(condition);
             var decorated =
@@ -352,7 +364,10 @@ internal sealed class ServiceResolver(CallGraph graph)
         );
     }
 
-    /// <summary>Returns true if the registered delegate is the service itself, not a factory that takes the service provider.</summary>
+    /// <summary>
+    /// Returns true if the registered delegate is the service itself, not a factory that takes the service provider. A parameter
+    /// type that the compiler could not infer is named "" or "?", and is assumed to be the service provider.
+    /// </summary>
     private static bool IsDelegateInstance(ServiceDescription registration) =>
         registration.Source is Function { Method.Parameters: not [{ Type.Name: nameof(IServiceProvider) or "" or "?" }, ..] };
 
@@ -361,13 +376,8 @@ internal sealed class ServiceResolver(CallGraph graph)
         if (registration.Source is { } factory)
         {
             var created = scope.Invoke(factory, decorated ?? Value.Unknown, registration.Key ?? Value.Unknown);
-            foreach (
-                var instance in created
-                    .GetOptions()
-                    .Select(option => option.Value)
-                    .OfType<Instance>()
-                    .Where(instance => !instance.IsPlaceholder)
-            )
+            var instances = created.GetOptions().Select(option => option.Value).OfType<Instance>();
+            foreach (var instance in instances.Where(instance => !instance.IsPlaceholder))
             {
                 instance.IsPinned = true;
             }
@@ -425,7 +435,9 @@ internal sealed class ServiceResolver(CallGraph graph)
         ]);
     }
 
-    /// <summary>Returns the classes that implement a service, without its decorators. A closed class wins over an open generic one.</summary>
+    /// <summary>
+    /// Returns the classes that implement a service, without its decorators. A closed class wins over an open generic one.
+    /// </summary>
     private List<ClosedType> FindImplementations(ClosedType service, bool includesGeneric = false)
     {
         var all = graph.Types.GetImplementations(service).ToList();

@@ -22,7 +22,10 @@ internal static class AttributeValues
         return false;
     }
 
-    /// <summary>Returns the application of an attribute as a constructor call. Named arguments include properties.</summary>
+    /// <summary>
+    /// Returns the application of an attribute as a constructor call. A property assignment, such as <c>Name = "x"</c>, becomes a
+    /// named argument with the position -1.
+    /// </summary>
     public static EvaluatedCall ToCall(this AttributeData attribute, CallGraph graph)
     {
         var syntax = (AttributeSyntax)attribute.ApplicationSyntaxReference!.GetSyntax(graph.Program.CancellationToken);

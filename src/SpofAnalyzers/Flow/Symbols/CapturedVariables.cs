@@ -33,11 +33,10 @@ internal sealed class CapturedVariables
             }
         }
 
-        _reassignedAfterCapture.UnionWith(
-            writes
-                .Where(write => _captures.TryGetValue(write.Variable, out var first) && write.Position > first)
-                .Select(write => write.Variable)
+        var writesAfterCapture = writes.Where(write =>
+            _captures.TryGetValue(write.Variable, out var firstCapture) && write.Position > firstCapture
         );
+        _reassignedAfterCapture.UnionWith(writesAfterCapture.Select(write => write.Variable));
     }
 
     /// <summary>The declarations, of the member and of its local functions, that contain <c>yield return</c>.</summary>
@@ -76,6 +75,7 @@ internal sealed class CapturedVariables
 
         if (FindWrite(reference) is { } write)
         {
+            // A write inside a lambda or local function can happen at any time, so it counts as later than every capture.
             writes.Add((variable, isCapture ? int.MaxValue : write.Syntax.Span.End));
         }
     }

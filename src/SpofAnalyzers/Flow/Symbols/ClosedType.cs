@@ -56,9 +56,12 @@ internal sealed class ClosedType
 
     public string Name => Symbol.Name;
 
+    /// <summary>True if the type is declared in the analyzed source code, as opposed to a library.</summary>
     public bool IsSource { get; }
 
-    /// <summary>True for a type that the compiler could not resolve, usually because its package is missing. Only its name is known.</summary>
+    /// <summary>
+    /// True for a type that the compiler could not resolve, usually because its package is missing. Only its name is known.
+    /// </summary>
     public bool IsMissing => Symbol.TypeKind == TypeKind.Error;
 
     public bool IsParameter => Symbol.TypeKind == TypeKind.TypeParameter;
@@ -104,7 +107,9 @@ internal sealed class ClosedType
     /// <summary>Returns the supertype that a library declares with the given simple name, or null if there is none.</summary>
     public ClosedType? FindLibraryType(string name) => Supertypes.FirstOrDefault(type => !type.IsSource && type.Name == name);
 
-    /// <summary>Returns true if the type has the given full name, ignoring arity. A missing type is compared by simple name.</summary>
+    /// <summary>
+    /// Returns true if the type has the given full name, ignoring arity. A missing type is compared by simple name.
+    /// </summary>
     public bool HasName(string fullName)
     {
         var start = fullName.LastIndexOf('.') + 1;
@@ -124,7 +129,9 @@ internal sealed class ClosedType
         return space?.Name == root;
     }
 
-    /// <summary>Returns true if a value of this type converts to another by reference. Unbound type parameters match any type.</summary>
+    /// <summary>
+    /// Returns true if a value of this type converts to another by reference. Unbound type parameters match any type.
+    /// </summary>
     public bool IsSubtypeOf(ClosedType other) =>
         other.Symbol.SpecialType == SpecialType.System_Object || Supertypes.Any(type => type.IsVariantOf(other));
 
@@ -138,7 +145,9 @@ internal sealed class ClosedType
             && Arguments.Zip(other.Arguments, (first, second) => first.Matches(second)).All(same => same)
         );
 
-    /// <summary>Returns true for the same generic definition. A package can be missing in one project and present in another.</summary>
+    /// <summary>
+    /// Returns true for the same generic definition. A package can be missing in one project and present in another.
+    /// </summary>
     public bool HasSameDefinitionAs(ClosedType other) =>
         Definition == other.Definition || ((IsMissing || other.IsMissing) && Symbol.MetadataName == other.Symbol.MetadataName);
 

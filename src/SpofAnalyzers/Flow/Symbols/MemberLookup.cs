@@ -40,7 +40,9 @@ internal sealed class MemberLookup(TypeTable types)
             .GetOrAdd((type, declaringType), static _ => new(SymbolEqualityComparer.Default))
             .GetOrAdd(method.OriginalDefinition, definition => Dispatch(type, definition, declaringType));
 
-    /// <summary>Pairs the method with the supertype that declares it. Returns null if the type does not inherit the method.</summary>
+    /// <summary>
+    /// Pairs the method with the supertype that declares it. Returns null if the type does not inherit the method.
+    /// </summary>
     public ClosedMethod? FindOwner(ClosedType type, IMethodSymbol method)
     {
         var declaring = types.Close(method.ContainingType.OriginalDefinition, null);

@@ -3,7 +3,9 @@ using Microsoft.CodeAnalysis.FlowAnalysis;
 
 namespace SpofAnalyzers.Flow;
 
-/// <summary>The control-flow graph of a method, accessor, lambda, local function or initializer. It is safe for concurrent use.</summary>
+/// <summary>
+/// The control-flow graph of a method, accessor, lambda, local function or initializer. It is safe for concurrent use.
+/// </summary>
 internal sealed class MethodBody
 {
     private readonly MethodBody? _parent;
@@ -49,7 +51,7 @@ internal sealed class MethodBody
     public bool HasSyntaxErrors =>
         Syntax.ContainsDiagnostics && Syntax.GetDiagnostics().Any(diagnostic => diagnostic.Severity == DiagnosticSeverity.Error);
 
-    /// <summary>Binds a declaration. Returns null if the compiler provides no control-flow graph for it.</summary>
+    /// <summary>Creates the body of a declaration. Returns null if the compiler provides no control-flow graph for it.</summary>
     public static MethodBody? Create(SyntaxNode code, SemanticModel model, CancellationToken cancellationToken)
     {
         if (ControlFlowGraph.Create(code, model, cancellationToken) is not { } graph)

@@ -1,6 +1,8 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Selects among methods with one name where the compiler could not: for dynamic calls, reflection and missing packages.</summary>
+/// <summary>
+/// Selects among methods with one name where the compiler could not: for dynamic calls, reflection and missing packages.
+/// </summary>
 internal static class Overloads
 {
     /// <summary>Returns the overloads that can accept the arguments of the call, best match first.</summary>
@@ -56,17 +58,21 @@ internal static class Overloads
         return instance.Type?.IsSubtypeOf(extended) == true || (!extended.IsSource && !extended.IsScalar);
     }
 
-    /// <summary>Infers the type arguments of a generic method from its arguments. Those that cannot be inferred stay unbound.</summary>
+    /// <summary>
+    /// Infers the type arguments of a generic method from its arguments. Those that cannot be inferred stay unbound.
+    /// </summary>
     public static ClosedType[] InferTypeArguments(IMethodSymbol method, EvaluatedCall call, TypeTable types)
     {
         TypeBinding? bindings = null;
         foreach (var (parameter, argument) in PairParametersWithArguments(method, call, types))
         {
-            if (
-                parameter is not null
-                && argument?.Supertypes.FirstOrDefault(type => parameter.IsParameter || type.HasSameDefinitionAs(parameter))
-                    is { } match
-            )
+            if (parameter is null)
+            {
+                continue;
+            }
+
+            var match = argument?.Supertypes.FirstOrDefault(type => parameter.IsParameter || type.HasSameDefinitionAs(parameter));
+            if (match is not null)
             {
                 TypeTable.TryUnify(parameter, match, ref bindings);
             }
@@ -96,7 +102,9 @@ internal static class Overloads
         }
     }
 
-    /// <summary>Returns true if the argument converts to the parameter, false for unrelated source types, and null if unknown.</summary>
+    /// <summary>
+    /// Returns true if the argument converts to the parameter, false for unrelated source types, and null if unknown.
+    /// </summary>
     private static bool? IsArgumentCompatible(ClosedType? parameter, ClosedType? argument)
     {
         if (parameter is null || argument is null || parameter.IsParameter)

@@ -3,7 +3,10 @@ using System.Runtime.CompilerServices;
 
 namespace SpofAnalyzers.Flow;
 
-/// <summary>The compilations that run in one process. Bodies are bound on first use and shared by all programs.</summary>
+/// <summary>
+/// The compilations whose code runs in one process: an application and the projects that it references. Method bodies are
+/// analyzed on first use, and the results are shared by all instances of this class.
+/// </summary>
 internal sealed class SourceProgram
 {
     private static readonly ConditionalWeakTable<Compilation, CompilationBindingCache> Cache = new();
@@ -13,7 +16,8 @@ internal sealed class SourceProgram
     private readonly Dictionary<string, AssignmentExpressionSyntax[]> _mutations = new(StringComparer.Ordinal);
     private ILookup<string, IMethodSymbol>? _extensionMethods;
 
-    /// <param name="compilations">The program, followed by the projects that it references.</param>
+    /// <summary>Initializes the program from its compilations.</summary>
+    /// <param name="compilations">The application, followed by the projects that it references.</param>
     /// <param name="cancellationToken">Cancels binding.</param>
     public SourceProgram(IReadOnlyList<Compilation> compilations, CancellationToken cancellationToken)
     {
@@ -39,23 +43,29 @@ internal sealed class SourceProgram
         MayBind is null ? Compilations.SelectMany(compilation => GetTypes(compilation.Assembly.GlobalNamespace)) : [];
 
     /// <summary>
-    /// An optional callback that restricts the program to a query about one body. If it is set, <see cref="Types"/> is empty and
-    /// bodies are available only while it returns true.
+    /// An optional callback that keeps a query about a single method cheap. If it is set, <see cref="Types"/> is empty, and
+    /// <see cref="GetBody"/> returns null whenever the callback returns false.
     /// </summary>
     public Func<bool>? MayBind { get; init; }
 
-    /// <summary>A type parameter that no source code binds.</summary>
+    /// <summary>
+    /// A type parameter that never receives an argument. It stands for an unknown type, and it matches any type.
+    /// </summary>
     public ITypeSymbol UnknownTypeParameter =>
         field ??= FindType("System.Converter`2")?.TypeParameters[0] ?? (ITypeSymbol)CreateMissingType("Unknown");
 
     /// <summary>Returns a type by its metadata name; null if no project references it.</summary>
     /// <remarks>A name without a namespace is searched only in the source, because searching all references is slow.</remarks>
-    public INamedTypeSymbol? FindType(string fullName) =>
-        fullName.Contains('.')
-            ? Compilations.SelectMany(compilation => compilation.GetTypesByMetadataName(fullName)).FirstOrDefault()
-            : Compilations
-                .Select(compilation => compilation.Assembly.GetTypeByMetadataName(fullName))
-                .FirstOrDefault(type => type is not null);
+    public INamedTypeSymbol? FindType(string fullName)
+    {
+        if (fullName.Contains('.'))
+        {
+            return Compilations.SelectMany(compilation => compilation.GetTypesByMetadataName(fullName)).FirstOrDefault();
+        }
+
+        var sourceTypes = Compilations.Select(compilation => compilation.Assembly.GetTypeByMetadataName(fullName));
+        return sourceTypes.FirstOrDefault(type => type is not null);
+    }
 
     public INamedTypeSymbol CreateMissingType(string name) => Compilations[0].CreateErrorTypeSymbol(null, name, 0);
 

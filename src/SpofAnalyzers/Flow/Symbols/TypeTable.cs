@@ -30,7 +30,9 @@ internal sealed class TypeTable
     public static IEnumerable<ITypeParameterSymbol> GetTypeParameters(ITypeSymbol? type) =>
         type is INamedTypeSymbol named ? GetTypeParameters(named.ContainingType).Concat(named.TypeParameters) : [];
 
-    /// <summary>Matches a type against a pattern that contains type parameters, and adds the inferred arguments to the bindings.</summary>
+    /// <summary>
+    /// Matches a type against a pattern that contains type parameters, and adds the inferred arguments to the bindings.
+    /// </summary>
     public static bool TryUnify(ClosedType pattern, ClosedType type, ref TypeBinding? bindings)
     {
         if (pattern.IsParameter)
@@ -53,7 +55,10 @@ internal sealed class TypeTable
         return matches;
     }
 
-    /// <summary>Substitutes type parameters. Returns null for <c>dynamic</c> and for a type that the compiler could not infer.</summary>
+    /// <summary>
+    /// Converts a symbol to a <see cref="ClosedType"/>, replacing its type parameters with their arguments in the bindings.
+    /// Returns null for <c>dynamic</c> and for a type that the compiler could not infer.
+    /// </summary>
     public ClosedType? Close(ITypeSymbol? symbol, TypeBinding? bindings)
     {
         if (symbol is null)
@@ -115,7 +120,10 @@ internal sealed class TypeTable
     public IEnumerable<ClosedType> GetSubclassesOfLibraryType(string name) =>
         GetSubclasses(name).Where(type => type.FindLibraryType(name) is not null);
 
-    /// <summary>Returns the concrete source classes that are subtypes of a type, closed accordingly (class hierarchy analysis).</summary>
+    /// <summary>
+    /// Returns the concrete source classes that are subtypes of a type (class hierarchy analysis). A generic class receives the
+    /// type arguments that make it a subtype.
+    /// </summary>
     public ClosedType[] GetImplementations(ClosedType type) =>
         _implementations.GetOrAdd(type, _ =>
             [
@@ -125,7 +133,10 @@ internal sealed class TypeTable
             ]
         );
 
-    /// <summary>Returns the concrete source classes that implement a generic type whose first type argument is given.</summary>
+    /// <summary>
+    /// Returns the concrete source classes that implement the named generic type with the given first type argument, such as the
+    /// implementations of <c>IRequestHandler&lt;CreateOrder, …&gt;</c>.
+    /// </summary>
     public IEnumerable<ClosedType> GetHandlers(string name, ClosedType argument) =>
         GetCandidates(name, argument)
             .SelectMany(
@@ -212,7 +223,9 @@ internal sealed class TypeTable
         return satisfiesConstraints ? Construct(open, open.Arguments.Select(argument => Substitute(argument, bindings))) : null;
     }
 
-    /// <summary>Returns true if the argument may satisfy the constraint. A missing supertype can derive from any library type.</summary>
+    /// <summary>
+    /// Returns true if the argument may satisfy the constraint. A missing supertype can derive from any library type.
+    /// </summary>
     private static bool MaySatisfyConstraint(ClosedType argument, ClosedType constraint) =>
         argument.IsSubtypeOf(constraint) || (!constraint.IsSource && argument.Supertypes.Any(type => type.IsMissing));
 

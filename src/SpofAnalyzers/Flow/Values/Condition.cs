@@ -40,6 +40,8 @@ internal sealed class Condition : IEquatable<Condition>
 {
     private const string TrueText = "true";
 
+    // An inner node tests one variable. It continues with the case for the variable's value, or with _otherwise if there
+    // is no such case. The two leaves, True and False, have no variable.
     private readonly ConditionVariable? _variable;
     private readonly (string Value, Condition Then)[] _cases = [];
     private readonly Condition? _otherwise;
@@ -81,7 +83,9 @@ internal sealed class Condition : IEquatable<Condition>
     public static Condition CreateEqualityTest(ConditionVariable variable, string value = TrueText) =>
         new(variable, [(value, True)], False);
 
-    /// <summary>Returns the condition that a setting has the given value, ignoring case. An empty value means "not set".</summary>
+    /// <summary>
+    /// Returns the condition that a setting has the given value, ignoring case. An empty value means "not set".
+    /// </summary>
     public static Condition CreateSettingTest(string key, string value) =>
         CreateEqualityTest(new(VariableKind.Setting, key), value.ToLowerInvariant());
 
@@ -123,13 +127,20 @@ internal sealed class Condition : IEquatable<Condition>
             : CreateNode(_variable, cases, otherwise);
     }
 
-    /// <summary>Returns the settings under which this condition can hold.</summary>
+    /// <summary>
+    /// Returns the condition on settings alone under which this one holds for some values of the other variables.
+    /// </summary>
     public Condition GetPossibleSettings() => Eliminate(static variable => variable.Kind != VariableKind.Setting);
 
-    /// <summary>Returns the settings under which this condition holds whatever the other variables are.</summary>
+    /// <summary>
+    /// Returns the condition on settings alone under which this one holds for all values of the other variables.
+    /// </summary>
     public Condition GetCertainSettings() => Not().GetPossibleSettings().Not();
 
-    /// <summary>Replaces the unresolved choices with one variable that keeps a reason, so that conditions do not grow from caller to caller.</summary>
+    /// <summary>
+    /// Replaces all <see cref="VariableKind.Choice"/> variables with a single one that has the reason of the first. This keeps
+    /// conditions from growing as they are passed from callee to caller.
+    /// </summary>
     public Condition MergeChoices()
     {
         if (FindChoice() is not { } first)
@@ -187,20 +198,15 @@ internal sealed class Condition : IEquatable<Condition>
     {
         if (_variable is null)
         {
-            return IsTrue
-                ?
-                [
-                    [],
-                ]
-                : [];
+            ConditionTerm[] emptyConjunction = [];
+            return IsTrue ? [emptyConjunction] : [];
         }
 
-        var branches = _cases
+        var caseBranches = _cases
             .GroupBy(@case => @case.Then, @case => @case.Value)
-            .Select(group => (Term: new ConditionTerm(_variable, [.. group], IsOneOf: true), Then: group.Key))
-            .Append(
-                (Term: new ConditionTerm(_variable, [.. _cases.Select(@case => @case.Value)], IsOneOf: false), Then: _otherwise!)
-            );
+            .Select(group => (Term: new ConditionTerm(_variable, [.. group], IsOneOf: true), Then: group.Key));
+        var otherwiseTerm = new ConditionTerm(_variable, [.. _cases.Select(@case => @case.Value)], IsOneOf: false);
+        var branches = caseBranches.Append((Term: otherwiseTerm, Then: _otherwise!));
         return branches.SelectMany(
             branch => branch.Then.GetConjunctions(),
             (branch, rest) => rest.Prepend(branch.Term).ToArray()
@@ -237,6 +243,7 @@ internal sealed class Condition : IEquatable<Condition>
         return distinct.Length == 0 ? otherwise : new(variable, distinct, otherwise);
     }
 
+    /// <summary>Computes the conjunction if <paramref name="absorbing"/> is false, and the disjunction if it is true.</summary>
     private static Condition Combine(Condition left, Condition right, Condition absorbing)
     {
         if (ReferenceEquals(left, absorbing) || ReferenceEquals(right, absorbing))

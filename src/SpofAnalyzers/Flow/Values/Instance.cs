@@ -20,16 +20,26 @@ internal sealed record Instance(ClosedType? Type) : Value
     /// <summary>True for an object whose creation was not analyzed. Nothing is known of it but its type.</summary>
     public bool IsPlaceholder { get; init; }
 
-    /// <summary>True for an object that lives as long as the process: a singleton service, or one that a singleton has created.</summary>
+    /// <summary>
+    /// True for an object that lives as long as the process: a singleton service, or one that a singleton has created.
+    /// </summary>
     public bool IsSingleton { get; init; }
 
-    /// <summary>True for a hosted service, job or consumer. For these, a failure that is only logged still counts as a failure.</summary>
+    /// <summary>
+    /// True for a hosted service, job or consumer. If such an object catches an exception and only logs it, its work is still not
+    /// done, so the call counts as failed.
+    /// </summary>
     public bool IsWorker { get; set; }
 
-    /// <summary>True if calling contexts must distinguish this object from other objects of its type.</summary>
+    /// <summary>
+    /// True if the object keeps its identity when it is passed to a method, as a service from the container does. Other objects
+    /// can be replaced with a placeholder for their type, to limit the number of calling contexts.
+    /// </summary>
     public bool IsPinned { get; set; }
 
-    /// <summary>True for an object that a method creates or returns after a failure. Callers see its state at the return.</summary>
+    /// <summary>
+    /// True for an object that a method creates or returns after a failure. Callers see its state at the return.
+    /// </summary>
     public bool IsFailureResult { get; set; }
 
     /// <summary>True if a method returns this object instead of its normal result, so its members signal the failure.</summary>

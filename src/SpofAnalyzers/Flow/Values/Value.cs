@@ -70,10 +70,12 @@ internal sealed record Setting(string Key) : Value
 
     public bool IsEnvironmentVariable { get; init; }
 
-    /// <summary>The setting or constant that an address has where this setting is not set; null if there is none.</summary>
+    /// <summary>The setting or constant that supplies the value if this setting is not set; null if there is none.</summary>
     public Value? Fallback { get; init; }
 
-    /// <summary>Returns the condition that the setting has a value. An empty value means that it is not set.</summary>
+    /// <summary>
+    /// Returns the condition that the setting equals the given value. The empty string tests that it is not set.
+    /// </summary>
     public Condition CreateValueTest(string value) => Condition.CreateSettingTest(ConfigurationKey.Normalize(Key), value);
 
     public Setting GetChild(string name) => new(ConfigurationApi.CombineKeys(Key, name));
@@ -90,7 +92,9 @@ internal sealed record TextValue(ValueList<Value> Parts) : Value;
 /// <param name="Syntax">The expression that supplies it; null if there is none.</param>
 internal sealed record TextHole(SyntaxNode? Syntax) : Value;
 
-/// <summary>Represents a Boolean that depends on condition variables. If both conditions hold, the result is unknown.</summary>
+/// <summary>Represents a Boolean that depends on condition variables. Where both conditions hold, its value is unknown.</summary>
+/// <param name="WhenTrue">The condition under which it can be true.</param>
+/// <param name="WhenFalse">The condition under which it can be false.</param>
 internal sealed record SymbolicBoolean(Condition WhenTrue, Condition WhenFalse) : Value
 {
     public static SymbolicBoolean Undecided { get; } = new(Condition.True, Condition.True);
@@ -165,7 +169,10 @@ internal sealed record Union(ValueList<GuardedValue> Options) : Value
         };
     }
 
-    /// <summary>Returns true for plain data. It cannot lead to code, so <see cref="Value.Unknown"/> can absorb it in a union.</summary>
+    /// <summary>
+    /// Returns true for a value through which no code can be called, so that <see cref="Value.Unknown"/> can replace it in a
+    /// union.
+    /// </summary>
     private static bool IsPlainData(Value value) => value is Constant or EnumMember or TextValue or SymbolicBoolean or TypeValue;
 
     private static void Add(List<GuardedValue> options, GuardedValue added)
@@ -219,7 +226,7 @@ internal sealed record ThrownException(ValueList<ClosedType> Types, bool IsOutag
 }
 
 /// <summary>Represents the result of a call that fails on every path.</summary>
-/// <param name="Outcome">A <see cref="ThrownException"/> exception, or the <see cref="ErrorValue"/> that the call reports.</param>
+/// <param name="Outcome">A <see cref="ThrownException"/>, or the <see cref="ErrorValue"/> that the call reports.</param>
 internal sealed record AbortedResult(Value Outcome) : Value;
 
 /// <summary>A task or lazy sequence that throws when it is awaited or enumerated.</summary>

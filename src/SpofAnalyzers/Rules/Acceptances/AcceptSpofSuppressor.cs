@@ -25,17 +25,19 @@ public sealed class AcceptSpofSuppressor : DiagnosticSuppressor
     {
         foreach (var diagnostic in context.ReportedDiagnostics)
         {
-            if (
-                DescriptorsByRuleId.TryGetValue(diagnostic.Id, out var descriptor)
-                && AcceptanceInCode.FindCovering(
-                    diagnostic.Id,
-                    diagnostic.Location,
-                    context.Compilation,
-                    context.GetSemanticModel,
-                    context.CancellationToken
-                )
-                    is not null
-            )
+            if (!DescriptorsByRuleId.TryGetValue(diagnostic.Id, out var descriptor))
+            {
+                continue;
+            }
+
+            var acceptance = AcceptanceInCode.FindCovering(
+                diagnostic.Id,
+                diagnostic.Location,
+                context.Compilation,
+                context.GetSemanticModel,
+                context.CancellationToken
+            );
+            if (acceptance is not null)
             {
                 context.ReportSuppression(Suppression.Create(descriptor, diagnostic));
             }

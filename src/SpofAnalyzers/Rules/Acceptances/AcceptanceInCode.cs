@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// Represents an <c>[AcceptSpof]</c> attribute, which accepts the findings of one rule in a member, a type or an assembly. Only the
-/// tool checks the expiration date, so that the result of a build does not depend on the day.
+/// Represents an <c>[AcceptSpof]</c> attribute, which accepts the findings of one rule in a member, a type or an assembly. Only
+/// the tool checks the expiration date, so that the result of a build does not depend on the day.
 /// </summary>
 /// <param name="Owner">The person or team that is responsible, or null if not specified.</param>
 /// <param name="Until">The last valid day, as written, or null if not specified.</param>
@@ -12,7 +12,9 @@ internal sealed record AcceptanceInCode(string? Owner, string? Until, string? Re
 {
     /// <summary>Returns the innermost acceptance that covers a finding, or null if there is none.</summary>
     /// <param name="ruleId">The ID of the rule.</param>
-    /// <param name="location">The location of the finding. Only an assembly attribute covers a location outside source code.</param>
+    /// <param name="location">
+    /// The location of the finding. Only an assembly attribute covers a location outside source code.
+    /// </param>
     /// <param name="compilation">The compilation.</param>
     /// <param name="getSemanticModel">Returns the semantic model of a file.</param>
     /// <param name="cancellationToken">Cancels the search.</param>
@@ -24,21 +26,13 @@ internal sealed record AcceptanceInCode(string? Owner, string? Until, string? Re
         CancellationToken cancellationToken
     )
     {
-        for (
-            var node = location
-                .SourceTree?.GetRoot(cancellationToken)
-                .FindNode(location.SourceSpan, getInnermostNodeForTie: true);
-            node is not null;
-            node = node.Parent
-        )
+        var innermostNode = location
+            .SourceTree?.GetRoot(cancellationToken)
+            .FindNode(location.SourceSpan, getInnermostNodeForTie: true);
+        for (var node = innermostNode; node is not null; node = node.Parent)
         {
             if (
-                node
-                    is MemberDeclarationSyntax
-                        and not BaseNamespaceDeclarationSyntax
-                        and not GlobalStatementSyntax
-                        or VariableDeclaratorSyntax
-                        or LocalFunctionStatementSyntax
+                MayDeclareSymbolWithAttributes(node)
                 && getSemanticModel(node.SyntaxTree).GetDeclaredSymbol(node, cancellationToken) is { } symbol
                 && FindInAttributes(symbol.GetAttributes(), ruleId, cancellationToken) is { } found
             )
@@ -49,6 +43,12 @@ internal sealed record AcceptanceInCode(string? Owner, string? Until, string? Re
 
         return FindInAttributes(compilation.Assembly.GetAttributes(), ruleId, cancellationToken);
     }
+
+    private static bool MayDeclareSymbolWithAttributes(SyntaxNode node) =>
+        node
+            is (MemberDeclarationSyntax and not (BaseNamespaceDeclarationSyntax or GlobalStatementSyntax))
+                or VariableDeclaratorSyntax
+                or LocalFunctionStatementSyntax;
 
     private static AcceptanceInCode? FindInAttributes(
         IEnumerable<AttributeData> attributes,
@@ -76,7 +76,9 @@ internal sealed record AcceptanceInCode(string? Owner, string? Until, string? Re
         return null;
     }
 
-    /// <summary>Returns true for the attribute class. It is matched by name if its package is missing, as can happen in the tool.</summary>
+    /// <summary>
+    /// Returns true for the attribute class. It is matched by name if its package is missing, as can happen in the tool.
+    /// </summary>
     private static bool IsAcceptSpofAttribute(INamedTypeSymbol? type) =>
         type
             is { TypeKind: TypeKind.Error, Name: "AcceptSpof" or "AcceptSpofAttribute" }

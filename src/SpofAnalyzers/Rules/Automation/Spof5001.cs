@@ -3,8 +3,8 @@ using SpofAnalyzers.Health;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF5001: Reports a web service without a health check endpoint. An orchestrator or load balancer cannot detect a broken instance,
-/// so the instance stays in rotation until someone notices.
+/// SPOF5001: Reports a web service without a health check endpoint. An orchestrator or load balancer cannot detect a broken
+/// instance, so the instance stays in rotation until someone notices.
 /// </summary>
 internal sealed class Spof5001() : OperationRule(Rule)
 {
@@ -79,7 +79,9 @@ internal sealed class Spof5001() : OperationRule(Rule)
         || CustomHealthEndpoints.MayExist(context, cancellationToken)
         || ExternalEndpointSetup.ExistsInProject(context, cancellationToken);
 
-    /// <summary>Returns true for the call that completes the setup: <c>app.Run()</c>, or <c>UseEndpoints</c> in a <c>Startup</c> class.</summary>
+    /// <summary>
+    /// Returns true for the call that completes the setup: <c>app.Run()</c>, or <c>UseEndpoints</c> in a <c>Startup</c> class.
+    /// </summary>
     private static bool CompletesApplicationSetup(IInvocationOperation call) =>
         call.TargetMethod.Name == "UseEndpoints"
             ? call.TargetMethod.ContainingType.Name == "EndpointRoutingApplicationBuilderExtensions"

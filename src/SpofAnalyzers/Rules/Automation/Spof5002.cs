@@ -64,8 +64,12 @@ internal sealed class Spof5002() : OperationRule(Rule)
         var all = HealthMappings.FindAll(context, cancellationToken).ToArray();
         var choice = DevelopmentOnlyCode.FindEnclosingEnvironmentCheck(mapping)?.Syntax;
         var scope = choice ?? mapping.Syntax.FirstAncestorOrSelf<MemberDeclarationSyntax>();
+        // Only the first mapping under each environment check is reported.
+        var hasEarlierMapping = all.Any(other =>
+            other.Syntax.SpanStart < mapping.Syntax.SpanStart && ContainsNode(scope, other.Syntax)
+        );
         if (
-            all.Any(m => m.Syntax.SpanStart < mapping.Syntax.SpanStart && ContainsNode(scope, m.Syntax)) // Report once per condition.
+            hasEarlierMapping
             || all.Any(m => !HealthMappings.IsDevelopmentOnly(m, context, cancellationToken))
             || CustomHealthEndpoints.MayExist(context, cancellationToken)
         )
@@ -87,8 +91,8 @@ internal sealed class Spof5002() : OperationRule(Rule)
         scope is not null && scope.SyntaxTree == node.SyntaxTree && scope.Span.Contains(node.Span);
 
     /// <summary>
-    /// Analyzes a call of <c>MapDefaultEndpoints</c>. The template maps health checks only in Development, unless its source is available
-    /// and shows otherwise.
+    /// Analyzes a call of <c>MapDefaultEndpoints</c>. The template maps health checks only in Development, unless its source is
+    /// available and shows otherwise.
     /// </summary>
     private RuleFinding? AnalyzeMapDefaultEndpoints(
         IInvocationOperation call,
@@ -123,8 +127,8 @@ internal sealed class Spof5002() : OperationRule(Rule)
         && !SymbolEqualityComparer.Default.Equals(method.ContainingAssembly, context.Compilation.Assembly);
 
     /// <summary>
-    /// Returns true if the method maps a health endpoint outside any check for Development. Only syntax is used, because the method is
-    /// in another project.
+    /// Returns true if the method maps a health endpoint outside any check for Development. Only syntax is used, because the
+    /// method is in another project.
     /// </summary>
     private static bool MapsInProduction(IMethodSymbol method, CancellationToken cancellationToken)
     {

@@ -2,7 +2,10 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>SPOF5004: Reports a worker whose loop is inside a <c>try</c> that swallows all exceptions, so the first one ends it.</summary>
+/// <summary>
+/// SPOF5004: Reports a worker whose loop is inside a <c>try</c> that swallows all exceptions, so the first exception ends the
+/// loop.
+/// </summary>
 internal sealed class Spof5004Worker() : TypeRule(Spof5004.Rule)
 {
     private const string Fix =
@@ -40,10 +43,14 @@ internal sealed class Spof5004Worker() : TypeRule(Spof5004.Rule)
         }
 
         var hasUnprotectedLoop =
-            last?.Body.Operations.OfType<ILoopOperation>()
-                .Any(l => !l.Descendants().OfType<ICatchClauseOperation>().Any(CatchesAll)) == true;
-        return hasUnprotectedLoop ? last!.Catches.FirstOrDefault(c => CatchesAll(c) && DoesNothing(c.Handler)) : null;
+            last is not null && last.Body.Operations.OfType<ILoopOperation>().Any(loop => !ContainsCatchAll(loop));
+        return hasUnprotectedLoop
+            ? last!.Catches.FirstOrDefault(clause => CatchesAll(clause) && DoesNothing(clause.Handler))
+            : null;
     }
+
+    private static bool ContainsCatchAll(ILoopOperation loop) =>
+        loop.Descendants().OfType<ICatchClauseOperation>().Any(CatchesAll);
 
     private static bool CatchesAll(ICatchClauseOperation handler) =>
         ((CatchClauseSyntax)handler.Syntax).Declaration is null

@@ -41,17 +41,28 @@ internal sealed class Spof5005() : OperationRule(Rule)
             {
                 TargetMethod: { Name: "UseShutdownTimeout", ContainingType.Name: "HostingAbstractionsWebHostBuilderExtensions" }
             } call when call.Arguments.FindArgument("timeout") is { } time => AnalyzeShutdownTimeout(time),
-            IInvocationOperation call
-                when EndsProcess(call, context)
-                    && CodePhase.RunsWhileServing(call, context)
-                    && !DevelopmentOnlyCode.IsDevelopmentOnly(call) => CreateFinding(
-                call.Syntax.GetLocation(),
-                ProcessExitFix,
-                $"'{call.TargetMethod.ContainingType.Name}.{call.TargetMethod.Name}' ends the process immediately",
-                "Call IHostApplicationLifetime.StopApplication instead"
-            ),
+            IInvocationOperation call => AnalyzeProcessExit(call, context),
             _ => null,
         };
+
+    private RuleFinding? AnalyzeProcessExit(IInvocationOperation call, FactContext context)
+    {
+        if (
+            !EndsProcess(call, context)
+            || !CodePhase.RunsWhileServing(call, context)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(call)
+        )
+        {
+            return null;
+        }
+
+        return CreateFinding(
+            call.Syntax.GetLocation(),
+            ProcessExitFix,
+            $"'{call.TargetMethod.ContainingType.Name}.{call.TargetMethod.Name}' ends the process immediately",
+            "Call IHostApplicationLifetime.StopApplication instead"
+        );
+    }
 
     private RuleFinding? AnalyzeShutdownTimeout(IOperation time) =>
         IsLessThanOneSecond(time) && !DevelopmentOnlyCode.IsDevelopmentOnly(time)

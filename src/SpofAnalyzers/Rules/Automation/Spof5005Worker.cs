@@ -2,7 +2,9 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>SPOF5005: Reports a worker that ignores its stopping token, so it keeps writing until the process is killed.</summary>
+/// <summary>
+/// SPOF5005: Reports a worker that ignores its stopping token, so it keeps writing until the process is killed.
+/// </summary>
 internal sealed class Spof5005Worker() : TypeRule(Spof5005.Rule)
 {
     private const string Fix = "Exit the loop when the token is canceled. Pass the token to every call that the loop awaits.";

@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF5006: Reports a database migration that every replica runs at startup. A failed migration or an unavailable database keeps all
-/// replicas from starting, and old replicas run against the new schema. The rule is off by default, because this is reasonable for a
-/// single replica.
+/// SPOF5006: Reports a database migration that every replica runs at startup. A failed migration or an unavailable database keeps
+/// all replicas from starting, and old replicas run against the new schema. The rule is off by default, because this is
+/// reasonable for a single replica.
 /// </summary>
 internal sealed class Spof5006() : OperationRule(Rule)
 {
@@ -68,21 +68,19 @@ internal sealed class Spof5006() : OperationRule(Rule)
     }
 
     /// <summary>
-    /// Returns true if a condition may restrict the call to one of several processes. A condition that only queries the database or
-    /// tests for Development does not count.
+    /// Returns true if a condition may restrict the call to one of several processes. A condition that only queries the database
+    /// or tests for Development does not count.
     /// </summary>
     private static bool MayBeBehindFeatureSwitch(IOperation call)
     {
         for (IOperation? ancestor = call.Parent, child = call; ancestor is not null; child = ancestor, ancestor = ancestor.Parent)
         {
-            if (
-                (
-                    ancestor is IConditionalOperation choice
-                    && child != choice.Condition
-                    && DevelopmentOnlyCode.IsTrueInDevelopmentOnly(choice.Condition) is null
-                    && !QueriesDatabaseStatus(choice.Condition)
-                ) || ancestor is ISwitchCaseOperation or ISwitchExpressionArmOperation
-            )
+            var isInSwitchedBranch =
+                ancestor is IConditionalOperation choice
+                && child != choice.Condition
+                && DevelopmentOnlyCode.IsTrueInDevelopmentOnly(choice.Condition) is null
+                && !QueriesDatabaseStatus(choice.Condition);
+            if (isInSwitchedBranch || ancestor is ISwitchCaseOperation or ISwitchExpressionArmOperation)
             {
                 return true;
             }
@@ -97,7 +95,9 @@ internal sealed class Spof5006() : OperationRule(Rule)
             .OfType<IInvocationOperation>()
             .Any(c => DatabaseStatusMethods.Contains(c.TargetMethod.Name));
 
-    /// <summary>Returns true if the program maps endpoints. A program that only migrates is the recommended fix and is not reported.</summary>
+    /// <summary>
+    /// Returns true if the program maps endpoints. A program that only migrates is the recommended fix and is not reported.
+    /// </summary>
     private static bool ServesRequests(FactContext context, CancellationToken cancellationToken) =>
         EndpointMappingMethods.Any(n => CallSearch.FindCallsByName(n, context, cancellationToken).Any());
 }

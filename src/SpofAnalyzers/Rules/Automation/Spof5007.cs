@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF5007: Reports Aspire AppHost resources that deploy as a single instance. By default, a data store is one container with one
-/// volume, and a project has one replica.
+/// SPOF5007: Reports Aspire AppHost resources that deploy as a single instance. By default, a data store is one container with
+/// one volume, and a project has one replica.
 /// </summary>
 internal sealed class Spof5007() : OperationRule(Rule)
 {
@@ -42,7 +42,7 @@ internal sealed class Spof5007() : OperationRule(Rule)
 
     public override IReadOnlyList<string> TriggerAssemblies => ["Aspire.Hosting"];
 
-    /// <summary>Includes tools, because an AppHost serves no requests and is classified as one.</summary>
+    /// <summary>Includes tool projects, because an AppHost serves no requests and is therefore classified as a tool.</summary>
     public override bool AppliesTo(FactContext context) =>
         context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Tool;
 
@@ -112,7 +112,9 @@ internal sealed class Spof5007() : OperationRule(Rule)
         );
     }
 
-    /// <summary>Returns true if there is no <c>WithReplicas</c> call, which means one replica, or if its count is below two.</summary>
+    /// <summary>
+    /// Returns true if there is no <c>WithReplicas</c> call, which means one replica, or if its count is below two.
+    /// </summary>
     private static bool IsSingleReplica(IInvocationOperation? replicas) =>
         replicas is null || replicas.Arguments.FindArgument("replicas").GetConstantInt32() is < 2;
 
@@ -121,7 +123,9 @@ internal sealed class Spof5007() : OperationRule(Rule)
         || method.StartsWith("AsAzure", StringComparison.Ordinal)
         || method == "ExcludeFromManifest";
 
-    /// <summary>Returns true inside any conditional branch, such as a test for publish mode. The deployed resource is then unknown.</summary>
+    /// <summary>
+    /// Returns true inside any conditional branch, such as a test for publish mode. What is deployed cannot be determined then.
+    /// </summary>
     private static bool IsConditional(IOperation operation)
     {
         for (

@@ -44,17 +44,25 @@ internal sealed class Spof5008() : FactRule(Rule)
         SyntaxNode node,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        from fact in context.GetOrCreate(c => AnalyzeEntryPoints(c, cancellationToken))[node]
-        let dependencyPhrases = fact
-            .Dependencies.GroupBy(DescribeDependencyStrength, n => $"'{(n.Dependency.RefinedFrom ?? n.Dependency).Id}'")
-            .Select(g => g.Key + " " + DiagnosticMessageFormatter.ListNames(g.Distinct()))
-        select CreateFinding(
+    )
+    {
+        var resultsByLocation = context.GetOrCreate(factContext => AnalyzeEntryPoints(factContext, cancellationToken));
+        return resultsByLocation[node].Select(result => CreateDependencyListFinding(node, result));
+    }
+
+    private RuleFinding CreateDependencyListFinding(SyntaxNode node, EntryPointAnalysisResult result)
+    {
+        var idsByStrength = result.Dependencies.GroupBy(DescribeDependencyStrength, used =>
+            $"'{(used.Dependency.RefinedFrom ?? used.Dependency).Id}'"
+        );
+        var phrases = idsByStrength.Select(ids => ids.Key + " " + DiagnosticMessageFormatter.ListNames(ids.Distinct()));
+        return CreateFinding(
             GetNameLocation(node),
             "Add a fallback to the route, or make its dependencies redundant.",
-            fact.Entry.Name,
-            string.Join(". It ", dependencyPhrases)
+            result.Entry.Name,
+            string.Join(". It ", phrases)
         );
+    }
 
     private static ILookup<SyntaxNode, EntryPointAnalysisResult> AnalyzeEntryPoints(
         FactContext context,
@@ -63,19 +71,17 @@ internal sealed class Spof5008() : FactRule(Rule)
     {
         SyntaxTree[] trees = [.. context.Compilation.SyntaxTrees];
         var (clients, _) = HttpFacts.Extract(context, trees, cancellationToken);
-        RemoteDependency[] dependencies =
-        [
-            .. clients.Facts.Where(c => !c.IsDevelopmentOnly).Select(c => DeclaredDependencies.FromClient(c.Name, c, c.Calls)),
-            .. ConnectionExtractor
-                .Extract(context, trees, cancellationToken)
-                .Facts.Where(c => !c.IsDevelopmentOnly)
-                .Select(c =>
-                    DeclaredDependencies.FromConnection(c.Address.Key ?? c.Name, c) with
-                    {
-                        Addresses = c.Address.Key is { } key ? [key] : [],
-                    }
-                ),
-        ];
+        var dependencies = clients
+            .Facts.Where(client => !client.IsDevelopmentOnly)
+            .Select(client => DeclaredDependencies.FromClient(client.Name, client, client.Calls))
+            .ToList();
+        var connections = ConnectionExtractor.Extract(context, trees, cancellationToken).Facts;
+        foreach (var connection in connections.Where(connection => !connection.IsDevelopmentOnly))
+        {
+            var key = connection.Address.Key;
+            var dependency = DeclaredDependencies.FromConnection(key ?? connection.Name, connection);
+            dependencies.Add(dependency with { Addresses = key is null ? [] : [key] });
+        }
         var graph = new CallGraph(new([context.Compilation], cancellationToken), new(dependencies, context.Options.Models));
         return ProgramAnalysis
             .Run(graph)

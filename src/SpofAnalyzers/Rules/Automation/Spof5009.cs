@@ -3,8 +3,8 @@ using SpofAnalyzers.Resilience;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF5009: Reports an unhandled remote call in the loop of a background service. Its exception stops the host, so the dependency
-/// of one loop becomes a dependency of every request that the process serves.
+/// SPOF5009: Reports an unhandled remote call in the loop of a background service. Its exception stops the host, so the
+/// dependency of one loop becomes a dependency of every request that the process serves.
 /// </summary>
 internal sealed class Spof5009() : TypeRule(Rule)
 {
@@ -50,7 +50,9 @@ internal sealed class Spof5009() : TypeRule(Rule)
             .WithAdditionalLocations(call.GetNameLocation());
     }
 
-    /// <summary>Returns true if the process may serve requests. A process that only runs the loop can safely exit and restart.</summary>
+    /// <summary>
+    /// Returns true if the process may serve requests. A process that only runs the loop can safely exit and restart.
+    /// </summary>
     private static bool ServesRequests(FactContext context, CancellationToken cancellationToken) =>
         context.Options.IsServerLibrary
         || context

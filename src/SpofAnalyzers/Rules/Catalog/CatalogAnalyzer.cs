@@ -54,35 +54,12 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
 
         if (table.HasAssignmentRules)
         {
-            context.RegisterOperationAction(
-                c =>
-                    AnalyzeOperation(
-                        c,
-                        ((ISimpleAssignmentOperation)c.Operation).Target is IMemberReferenceOperation target
-                            ? table.GetRulesForAssignment(target.Member.Name)
-                            : [],
-                        facts
-                    ),
-                OperationKind.SimpleAssignment
-            );
+            context.RegisterOperationAction(c => AnalyzeAssignment(c, table, facts), OperationKind.SimpleAssignment);
         }
 
         if (table.HasTypeRules)
         {
-            context.RegisterSymbolAction(
-                c =>
-                {
-                    if (c.Symbol is INamedTypeSymbol { TypeKind: TypeKind.Class } type)
-                    {
-                        Report(
-                            table.GetRulesForType(type).Select(r => r.AnalyzeType(type, facts, c.CancellationToken)),
-                            facts,
-                            c.ReportDiagnostic
-                        );
-                    }
-                },
-                SymbolKind.NamedType
-            );
+            context.RegisterSymbolAction(c => AnalyzeClass(c, table, facts), SymbolKind.NamedType);
         }
 
         if (table.SettingsRules.Count > 0)
@@ -94,6 +71,23 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
                     c.ReportDiagnostic
                 )
             );
+        }
+    }
+
+    private static void AnalyzeAssignment(OperationAnalysisContext context, RuleTable table, FactContext facts)
+    {
+        if (((ISimpleAssignmentOperation)context.Operation).Target is IMemberReferenceOperation target)
+        {
+            AnalyzeOperation(context, table.GetRulesForAssignment(target.Member.Name), facts);
+        }
+    }
+
+    private static void AnalyzeClass(SymbolAnalysisContext context, RuleTable table, FactContext facts)
+    {
+        if (context.Symbol is INamedTypeSymbol { TypeKind: TypeKind.Class } type)
+        {
+            var findings = table.GetRulesForType(type).Select(rule => rule.AnalyzeType(type, facts, context.CancellationToken));
+            Report(findings, facts, context.ReportDiagnostic);
         }
     }
 
@@ -131,6 +125,8 @@ public sealed class FactRulesAnalyzer()
 public sealed class DefaultRulesAnalyzer()
     : CatalogAnalyzer(RuleCatalog.All.Where(r => r is not FactRule && r.Descriptor.IsEnabledByDefault));
 
-/// <summary>Runs the rules that are disabled by default. The compiler skips this analyzer unless one of them is enabled.</summary>
+/// <summary>
+/// Runs the rules that are disabled by default. The compiler skips this analyzer unless one of them is enabled.
+/// </summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class OptInRulesAnalyzer() : CatalogAnalyzer(RuleCatalog.All.Where(r => !r.Descriptor.IsEnabledByDefault));

@@ -2,7 +2,10 @@ using SpofAnalyzers.Facts;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Runs the rule catalog over a whole compilation for the tool. Only syntax that matches a rule by name is bound.</summary>
+/// <summary>
+/// Runs the rule catalog over a whole compilation for the <c>spof</c> tool. Only syntax that matches a rule by name is analyzed
+/// semantically.
+/// </summary>
 internal static class CatalogRuleRunner
 {
     /// <summary>Returns the findings of all applicable rules.</summary>
@@ -19,49 +22,24 @@ internal static class CatalogRuleRunner
         CancellationToken cancellationToken
     )
     {
-        foreach (
-            var finding in RuleCatalog
-                .All.OfType<FactRule>()
-                .Where(r => IsEnabled(r, context) && r.AppliesTo(context))
-                .SelectMany(r => r.AnalyzeFacts(facts, context))
-        )
+        var factRules = RuleCatalog.All.OfType<FactRule>().Where(rule => IsEnabled(rule, context) && rule.AppliesTo(context));
+        foreach (var finding in factRules.SelectMany(rule => rule.AnalyzeFacts(facts, context)))
         {
             yield return finding;
         }
 
-        var table = new RuleTable(
-            [
-                .. RuleCatalog.All.Where(r =>
-                    r.AppliesTo(context)
-                    && (r.IsEnabledForMultipleReplicas || IsEnabled(r, context))
-                    && r.HasTriggerAssembly(context)
-                ),
-            ],
-            context.Options.Models
+        var activeRules = RuleCatalog.All.Where(rule =>
+            rule.AppliesTo(context)
+            && (rule.IsEnabledForMultipleReplicas || IsEnabled(rule, context))
+            && rule.HasTriggerAssembly(context)
         );
+        var table = new RuleTable([.. activeRules], context.Options.Models);
         foreach (var tree in trees)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            foreach (
-                var (node, rules) in FindNodesMatchingRules(table, SyntaxNameIndex.Get(tree, cancellationToken))
-                    .OrderBy(p => p.Node.SpanStart)
-            )
+            foreach (var finding in AnalyzeOperations(table, tree, context, cancellationToken))
             {
-                var applicableRules = Array.FindAll(rules, r => r.MayApplyToNode(node, context, cancellationToken));
-                if (
-                    applicableRules.Length > 0
-                    && context.GetSemanticModel(tree).GetOperation(node, cancellationToken) is { } operation
-                )
-                {
-                    foreach (
-                        var finding in applicableRules
-                            .Select(r => r.AnalyzeOperation(operation, context, cancellationToken))
-                            .OfType<RuleFinding>()
-                    )
-                    {
-                        yield return finding;
-                    }
-                }
+                yield return finding;
             }
 
             foreach (var finding in AnalyzeTypes(table, tree, context, cancellationToken))
@@ -70,12 +48,10 @@ internal static class CatalogRuleRunner
             }
         }
 
-        foreach (
-            var finding in from path in settingsPaths
-            from rule in table.SettingsRules
-            from finding in rule.AnalyzeSettings(path, context)
-            select finding
-        )
+        var settingsFindings = settingsPaths.SelectMany(path =>
+            table.SettingsRules.SelectMany(rule => rule.AnalyzeSettings(path, context))
+        );
+        foreach (var finding in settingsFindings)
         {
             yield return finding;
         }
@@ -114,24 +90,27 @@ internal static class CatalogRuleRunner
     }
 
     /// <summary>
-    /// Marks the finding of a disabled rule as dependent on the deployment. The finding gets an enabled descriptor, because the compiler's
-    /// filter would otherwise drop it. A rule that the user disables explicitly stays disabled.
+    /// If the rule is not enabled, marks its finding to be reported only when the deployment makes it relevant (several
+    /// replicas). The finding gets a descriptor that is enabled by default, because the compiler's filter would otherwise drop
+    /// it. A rule that the user disables explicitly stays disabled.
     /// </summary>
-    private static RuleFinding? DeferIfRuleIsDisabled(RuleFinding? finding, CodeRule rule, FactContext context) =>
-        finding is not { Rule: var descriptor } || IsEnabled(rule, context)
-            ? finding
-            : finding with
-            {
-                DependsOnDeployment = true,
-                Rule = new(
-                    descriptor.Id,
-                    descriptor.Title,
-                    descriptor.MessageFormat,
-                    descriptor.Category,
-                    descriptor.DefaultSeverity,
-                    isEnabledByDefault: true
-                ),
-            };
+    private static RuleFinding? DeferIfRuleIsDisabled(RuleFinding? finding, CodeRule rule, FactContext context)
+    {
+        if (finding is not { Rule: var descriptor } || IsEnabled(rule, context))
+        {
+            return finding;
+        }
+
+        var enabledDescriptor = new DiagnosticDescriptor(
+            descriptor.Id,
+            descriptor.Title,
+            descriptor.MessageFormat,
+            descriptor.Category,
+            descriptor.DefaultSeverity,
+            isEnabledByDefault: true
+        );
+        return finding with { DependsOnDeployment = true, Rule = enabledDescriptor };
+    }
 
     private static bool IsReported(ReportDiagnostic severity) =>
         severity is not (ReportDiagnostic.Suppress or ReportDiagnostic.Default or ReportDiagnostic.Hidden);
@@ -139,19 +118,46 @@ internal static class CatalogRuleRunner
     private static IEnumerable<(ExpressionSyntax Node, OperationRule[] Rules)> FindNodesMatchingRules(
         RuleTable table,
         SyntaxNameIndex names
-    ) =>
-        from named in new (
-            IEnumerable<KeyValuePair<string, OperationRule[]>> Names,
-            Func<string, IEnumerable<ExpressionSyntax>> Nodes
-        )[]
+    )
+    {
+        return Match(table.RulesByCalledMethod, names.GetCalls)
+            .Concat(Match(table.RulesByCreatedType, names.GetObjectCreations))
+            .Concat(Match(table.RulesByAssignedMember, names.GetAssignments));
+
+        static IEnumerable<(ExpressionSyntax Node, OperationRule[] Rules)> Match(
+            IEnumerable<KeyValuePair<string, OperationRule[]>> rulesByName,
+            Func<string, IEnumerable<ExpressionSyntax>> findNodes
+        ) => rulesByName.SelectMany(pair => findNodes(pair.Key).Select(node => (node, pair.Value)));
+    }
+
+    private static IEnumerable<RuleFinding> AnalyzeOperations(
+        RuleTable table,
+        SyntaxTree tree,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var matches = FindNodesMatchingRules(table, SyntaxNameIndex.Get(tree, cancellationToken));
+        foreach (var (node, rules) in matches.OrderBy(match => match.Node.SpanStart))
         {
-            (table.RulesByCalledMethod, names.GetCalls),
-            (table.RulesByCreatedType, names.GetObjectCreations),
-            (table.RulesByAssignedMember, names.GetAssignments),
+            var applicableRules = Array.FindAll(rules, rule => rule.MayApplyToNode(node, context, cancellationToken));
+            if (
+                applicableRules.Length == 0
+                || context.GetSemanticModel(tree).GetOperation(node, cancellationToken) is not { } operation
+            )
+            {
+                continue;
+            }
+
+            foreach (var rule in applicableRules)
+            {
+                if (rule.AnalyzeOperation(operation, context, cancellationToken) is { } finding)
+                {
+                    yield return finding;
+                }
+            }
         }
-        from rules in named.Names
-        from node in named.Nodes(rules.Key)
-        select (node, rules.Value);
+    }
 
     private static IEnumerable<RuleFinding> AnalyzeTypes(
         RuleTable table,
@@ -165,26 +171,26 @@ internal static class CatalogRuleRunner
             yield break;
         }
 
-        foreach (
-            var declaration in tree.GetCompilationUnitRoot(cancellationToken)
-                .DescendantNodes(n => n is not MemberDeclarationSyntax or BaseNamespaceDeclarationSyntax or TypeDeclarationSyntax)
-                .OfType<TypeDeclarationSyntax>()
-                .Where(d => d is ClassDeclarationSyntax or RecordDeclarationSyntax && d.BaseList is not null)
-        )
-        {
-            if (
-                context.GetSemanticModel(tree).GetDeclaredSymbol(declaration, cancellationToken) is INamedTypeSymbol
-                {
-                    TypeKind: TypeKind.Class
-                } type
+        var derivedClasses = tree.GetCompilationUnitRoot(cancellationToken)
+            .DescendantNodes(node =>
+                node is not MemberDeclarationSyntax or BaseNamespaceDeclarationSyntax or TypeDeclarationSyntax
             )
+            .OfType<TypeDeclarationSyntax>()
+            .Where(declaration =>
+                declaration is ClassDeclarationSyntax or RecordDeclarationSyntax && declaration.BaseList is not null
+            );
+        foreach (var declaration in derivedClasses)
+        {
+            var symbol = context.GetSemanticModel(tree).GetDeclaredSymbol(declaration, cancellationToken);
+            if (symbol is not INamedTypeSymbol { TypeKind: TypeKind.Class } type)
             {
-                foreach (
-                    var finding in table
-                        .GetRulesForType(type)
-                        .Select(r => DeferIfRuleIsDisabled(r.AnalyzeType(type, context, cancellationToken), r, context))
-                        .OfType<RuleFinding>()
-                )
+                continue;
+            }
+
+            foreach (var rule in table.GetRulesForType(type))
+            {
+                var finding = DeferIfRuleIsDisabled(rule.AnalyzeType(type, context, cancellationToken), rule, context);
+                if (finding is not null)
                 {
                     yield return finding;
                 }

@@ -7,7 +7,10 @@ internal abstract class CodeRule(DiagnosticDescriptor descriptor)
 {
     public DiagnosticDescriptor Descriptor { get; } = descriptor;
 
-    /// <summary>The simple names of assemblies, of which the project must reference one for the rule to run. If empty, it always runs.</summary>
+    /// <summary>
+    /// The simple names of assemblies. The rule runs only in a project that references one of them. If the list is empty, it
+    /// always runs.
+    /// </summary>
     public virtual IReadOnlyList<string> TriggerAssemblies => [];
 
     /// <summary>True for a rule that is disabled by default, but that the tool still reports if several replicas run.</summary>
@@ -24,7 +27,9 @@ internal abstract class CodeRule(DiagnosticDescriptor descriptor)
     /// <param name="id">The rule ID, such as <c>SPOF2001</c>. It also determines the help link.</param>
     /// <param name="severity">The default severity. An individual finding can override it.</param>
     /// <param name="title">A short statement of the problem.</param>
-    /// <param name="message">The message format, which states the problem, consequence and action. See <see cref="DiagnosticMessageFormatter"/>.</param>
+    /// <param name="message">
+    /// The message format, which states the problem, consequence and action. See <see cref="DiagnosticMessageFormatter"/>.
+    /// </param>
     /// <param name="description">One sentence that explains why the problem matters.</param>
     /// <param name="isEnabledByDefault">False for an opt-in rule.</param>
     protected static DiagnosticDescriptor CreateDescriptor(
@@ -61,7 +66,9 @@ internal abstract class OperationRule(DiagnosticDescriptor descriptor) : CodeRul
     /// <summary>The simple names of the types whose creations are analyzed.</summary>
     public virtual IReadOnlyList<string> CreatedTypeNames => [];
 
-    /// <summary>The names of the properties and fields whose assignments are analyzed, including those in object initializers.</summary>
+    /// <summary>
+    /// The names of the properties and fields whose assignments are analyzed, including those in object initializers.
+    /// </summary>
     public virtual IReadOnlyList<string> AssignedMemberNames => [];
 
     /// <summary>Returns the names that library models add to <see cref="CalledMethodNames"/>.</summary>
@@ -74,8 +81,8 @@ internal abstract class OperationRule(DiagnosticDescriptor descriptor) : CodeRul
     public virtual IEnumerable<string> GetModeledAssignments(LibraryModels models) => [];
 
     /// <summary>
-    /// Returns false if syntax alone shows that the rule does not apply to a node with a matching name. It is called before binding, so
-    /// that rules with common names stay cheap.
+    /// Returns false if syntax alone shows that the rule does not apply to a node with a matching name. It is called before
+    /// binding, so that rules with common names stay cheap.
     /// </summary>
     public virtual bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken) => true;
 
@@ -102,8 +109,8 @@ internal abstract class SettingsRule(DiagnosticDescriptor descriptor) : CodeRule
 }
 
 /// <summary>
-/// Represents a rule that analyzes extracted facts. The tool passes the facts of a whole compilation. The compiler and the IDE pass
-/// each operation or type instead.
+/// Represents a rule that analyzes facts: the clients, connections and state that were extracted from the code. The <c>spof</c>
+/// tool passes the facts of a whole compilation. The compiler and the IDE pass each operation or type instead.
 /// </summary>
 internal abstract class FactRule(DiagnosticDescriptor descriptor) : CodeRule(descriptor)
 {

@@ -4,10 +4,14 @@ using Microsoft.CodeAnalysis.Text;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Creates the <see cref="FactContext"/> of a compilation from the options that the compiler passes to an analyzer.</summary>
+/// <summary>
+/// Creates the <see cref="FactContext"/> of a compilation from the options that the compiler passes to an analyzer.
+/// </summary>
 internal static class FactContexts
 {
-    /// <summary>The contexts that all rules share. The key omits the options, because they never change for a compilation.</summary>
+    /// <summary>
+    /// The contexts that all rules share. The key omits the options, because they never change for a compilation.
+    /// </summary>
     private static readonly ConditionalWeakTable<Compilation, StrongBox<FactContext?>> ContextsByCompilation = new();
 
     /// <summary>Returns the shared context, or null for test and benchmark projects, which are not analyzed.</summary>

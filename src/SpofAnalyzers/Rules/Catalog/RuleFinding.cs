@@ -2,14 +2,16 @@ using System.Globalization;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Represents the result of a rule. The analyzer converts it to a diagnostic, and the tool converts it to a finding.</summary>
+/// <summary>
+/// Represents the result of a rule. The analyzer converts it to a diagnostic, and the tool converts it to a finding.
+/// </summary>
 /// <param name="Rule">The descriptor of the rule, which has the default severity.</param>
 /// <param name="Fix">The recommended fix, in one or two sentences.</param>
 /// <param name="Severity">The severity of this finding, which can differ from the default.</param>
 /// <param name="Location">The location to report.</param>
 /// <param name="AdditionalLocations">Related locations.</param>
 /// <param name="Arguments">The arguments of the message format.</param>
-/// <param name="Properties">The known values of dependencyKind, host, category, clientName and configKey.</param>
+/// <param name="Properties">The diagnostic properties: any of dependencyKind, host, category, clientName and configKey.</param>
 internal sealed record RuleFinding(
     DiagnosticDescriptor Rule,
     string Fix,
@@ -20,13 +22,18 @@ internal sealed record RuleFinding(
     ImmutableDictionary<string, string?> Properties
 )
 {
-    /// <summary>True if the code alone shows no problem. Only the tool reports the finding, once it knows the deployment.</summary>
+    /// <summary>
+    /// True if the code alone shows no problem. Analyzers then report nothing; only the <c>spof</c> tool can report the finding,
+    /// after it has read the deployment files.
+    /// </summary>
     public bool DependsOnDeployment { get; init; }
 
     /// <summary>The connection whose connection string a deployment may override, or null if there is none.</summary>
     public (ConnectionUse Use, AddressFact Address)? Connection { get; init; }
 
-    /// <summary>The values that <see cref="WithMultiReplicaImpact"/> sets, or null if the number of replicas does not matter.</summary>
+    /// <summary>
+    /// The values that <see cref="WithMultiReplicaImpact"/> sets, or null if the number of replicas does not matter.
+    /// </summary>
     public (string Consequence, string? Path)? MultiReplicaImpact { get; init; }
 
     /// <summary>Returns a copy that records what goes wrong if several replicas run. The tool then reports a warning.</summary>
@@ -51,7 +58,8 @@ internal sealed record RuleFinding(
     public RuleFinding WithInfoSeverity() => this with { Severity = DiagnosticSeverity.Info };
 
     /// <summary>
-    /// Returns the finding as a warning if a settings file supplies its host. For a host in code, SPOF1001 or SPOF1002 already warns.
+    /// Returns the finding as a warning if a settings file supplies its host. For a host in code, SPOF1001 or SPOF1002 already
+    /// warns.
     /// </summary>
     public RuleFinding WarnIfInSettings() =>
         AdditionalLocations.Any(place => place.Kind == LocationKind.ExternalFile)
@@ -69,8 +77,9 @@ internal sealed record RuleFinding(
         };
 
     /// <summary>
-    /// Returns the finding with a location inside the compilation. If its location is in another project, the first additional location
-    /// in the compilation replaces it. Returns null if there is none, because an analyzer cannot report in other projects.
+    /// Returns the finding with a location inside the compilation. If its location is in another project, the first additional
+    /// location in the compilation replaces it. Returns null if there is none, because an analyzer cannot report in other
+    /// projects.
     /// </summary>
     public RuleFinding? RelocateInto(Compilation compilation)
     {
@@ -90,8 +99,8 @@ internal sealed record RuleFinding(
     }
 
     /// <summary>
-    /// Formats the message within <see cref="DiagnosticMessageFormatter.MaxLength"/> characters. Returns an empty string for a finding about a
-    /// connection that depends on the deployment, because its arguments are not known yet.
+    /// Formats the message within <see cref="DiagnosticMessageFormatter.MaxLength"/> characters. Returns an empty string for a
+    /// finding about a connection that depends on the deployment, because the message arguments come from the deployment files.
     /// </summary>
     public string FormatMessage() =>
         this is { DependsOnDeployment: true, Connection: not null }

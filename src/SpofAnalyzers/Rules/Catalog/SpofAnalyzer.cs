@@ -2,7 +2,9 @@ using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>The base class of all analyzers. It enables concurrency, skips generated code and tests, and creates the shared context.</summary>
+/// <summary>
+/// The base class of all analyzers. It enables concurrency, skips generated code and tests, and creates the shared context.
+/// </summary>
 public abstract class SpofAnalyzer : DiagnosticAnalyzer
 {
     public sealed override void Initialize(AnalysisContext context)

@@ -6,8 +6,9 @@ namespace SpofAnalyzers.Rules;
 internal static class HardCodedAddress
 {
     /// <summary>
-    /// Returns the constant endpoint that a sink receives. Returns null for other sources, overridable defaults, relative addresses,
-    /// lists of hosts, and code that runs only in development.
+    /// Returns the constant endpoint that a sink (an API that connects to the address it is given) receives. Returns null for
+    /// addresses that are not constants, overridable defaults, relative addresses, lists of hosts, and code that runs only in
+    /// development.
     /// </summary>
     public static ParsedEndpoint? GetConstantEndpoint(EndpointSink sink, FactContext context)
     {
@@ -49,7 +50,9 @@ internal static class HardCodedAddress
         return namesHost && parsed.Endpoints.Count == 1 ? parsed.Endpoints[0] : null;
     }
 
-    /// <summary>Returns true for the default value of a parameter or a settable instance property, which callers can override.</summary>
+    /// <summary>
+    /// Returns true for the default value of a parameter or a settable instance property, which callers can override.
+    /// </summary>
     public static bool IsOverridable(Location location)
     {
         var node = location.SourceTree?.GetRoot().FindNode(location.SourceSpan, getInnermostNodeForTie: true);
@@ -62,10 +65,11 @@ internal static class HardCodedAddress
 
             if (node is EqualsValueClauseSyntax { Parent: PropertyDeclarationSyntax property })
             {
-                return property.AccessorList?.Accessors.Any(a =>
-                        a.IsKind(SyntaxKind.SetAccessorDeclaration) || a.IsKind(SyntaxKind.InitAccessorDeclaration)
-                    ) == true
-                    && !property.Modifiers.Any(SyntaxKind.StaticKeyword);
+                var isSettable =
+                    property.AccessorList?.Accessors.Any(accessor =>
+                        accessor.IsKind(SyntaxKind.SetAccessorDeclaration) || accessor.IsKind(SyntaxKind.InitAccessorDeclaration)
+                    ) == true;
+                return isSettable && !property.Modifiers.Any(SyntaxKind.StaticKeyword);
             }
         }
 

@@ -3,7 +3,10 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Distinguishes hosts that the application's owner operates from hosts of unlisted third parties.</summary>
 internal static class HostOwner
 {
-    /// <summary>The domains of hosting platforms. Code that names an application on one of them usually belongs to its operator.</summary>
+    /// <summary>
+    /// The domains of hosting platforms. An application on one of them usually belongs to the same owner as the code that calls
+    /// it.
+    /// </summary>
     private static readonly string[] HostingPlatformDomains =
     [
         "azurewebsites.net",
@@ -24,7 +27,8 @@ internal static class HostOwner
     ];
 
     /// <summary>
-    /// Returns true if the host is on a hosting platform, or shares its domain with an allowed CORS origin or a connection string.
+    /// Returns true if the host is on a hosting platform, or shares its domain with an allowed CORS origin or a connection
+    /// string.
     /// </summary>
     /// <param name="host">A public host name in lowercase.</param>
     /// <param name="context">The compilation and its configuration.</param>
@@ -71,16 +75,25 @@ internal static class HostOwner
         && HostClassifier.IsDomainOrSubdomain(endpoint.Host, domain);
 
     /// <summary>
-    /// Returns true if <see cref="IsOwnHost"/> does, or if the settings name at least three hosts in the same domain. That is too weak for a
-    /// warning, but enough not to treat the host as a third party.
+    /// Returns true if <see cref="IsOwnHost"/> does, or if the settings name at least three hosts in the same domain. The latter
+    /// is too weak as evidence for a warning, but enough not to treat the host as a third party.
     /// </summary>
-    public static bool IsLikelyOwnHost(string host, FactContext context) =>
-        IsOwnHost(host, context)
-        || context
-            .Configuration.GetKeysInSection("")
-            .SelectMany(context.Configuration.GetValues)
-            .SelectMany(v => UriEndpointParser.Parse(v.Value)?.Endpoints ?? [])
-            .Select(e => e.Host)
-            .Distinct()
-            .Count(h => HostClassifier.IsDomainOrSubdomain(h, HostClassifier.GetRegistrableDomain(host))) >= 3;
+    public static bool IsLikelyOwnHost(string host, FactContext context)
+    {
+        const int MinHostsInDomain = 3;
+        if (IsOwnHost(host, context))
+        {
+            return true;
+        }
+
+        var allValues = context.Configuration.GetKeysInSection("").SelectMany(context.Configuration.GetValues);
+        var configuredHosts = allValues
+            .SelectMany(setting => UriEndpointParser.Parse(setting.Value)?.Endpoints ?? [])
+            .Select(endpoint => endpoint.Host)
+            .Distinct();
+        var hostsInDomain = configuredHosts.Count(other =>
+            HostClassifier.IsDomainOrSubdomain(other, HostClassifier.GetRegistrableDomain(host))
+        );
+        return hostsInDomain >= MinHostsInDomain;
+    }
 }

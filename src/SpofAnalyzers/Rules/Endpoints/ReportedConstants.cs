@@ -2,7 +2,10 @@ using System.Collections.Concurrent;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Ensures that a constant with several uses is reported for only one. Analyzing that use again reports it again.</summary>
+/// <summary>
+/// Ensures that a constant with several uses is reported only for the first use that is analyzed. If the IDE analyzes that same
+/// use a second time, it still counts as the first.
+/// </summary>
 internal sealed class ReportedConstants
 {
     private readonly ConcurrentDictionary<(string Rule, Location Constant), Location> _uses = new();

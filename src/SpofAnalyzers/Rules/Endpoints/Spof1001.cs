@@ -4,8 +4,8 @@ using SpofAnalyzers.Facts;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF1001: Reports a constant remote host name that reaches an API that connects to it. A string that only looks like an address
-/// is not reported. IP addresses are left to SPOF1002, because their text does not show where they lead.
+/// SPOF1001: Reports a constant remote host name that reaches an API that connects to it. A string that only looks like an
+/// address is not reported. IP addresses are left to SPOF1002, because their text does not show where they lead.
 /// </summary>
 internal sealed class Spof1001() : FactRule(Rule)
 {
@@ -89,7 +89,10 @@ internal sealed class Spof1001() : FactRule(Rule)
         );
     }
 
-    /// <summary>Returns true if the client fails over without a new build: to a partner, through a listener or to the next endpoint of a list.</summary>
+    /// <summary>
+    /// Returns true if the client fails over without a new build: to a SQL Server failover partner, through an availability group
+    /// listener, or to the next endpoint of a list.
+    /// </summary>
     private static bool HasAlternatives(EndpointSink sink)
     {
         var node = sink.Address.Location.SourceTree?.GetRoot().FindNode(sink.Address.Location.SourceSpan);
@@ -98,18 +101,20 @@ internal sealed class Spof1001() : FactRule(Rule)
             item?.Parent
             is InitializerExpressionSyntax { Expressions.Count: > 1 }
                 or { Parent: CollectionExpressionSyntax { Elements.Count: > 1 } };
-        return !sink.Server.IsWeb
-            && (
-                isListed
-                || EndpointParser
-                    .Parse(sink.Address.Text!, sink.Server.ConnectionStringFormat)
-                    .Options.Any(SingleHostChecks.IsFailoverOption)
-            );
+        if (sink.Server.IsWeb)
+        {
+            return false;
+        }
+
+        return isListed
+            || EndpointParser
+                .Parse(sink.Address.Text!, sink.Server.ConnectionStringFormat)
+                .Options.Any(SingleHostChecks.IsFailoverOption);
     }
 
     /// <summary>
-    /// Returns true if the name identifies a fixed host. Service discovery or the platform resolves the short name of a web service, but
-    /// a connection string has no such indirection.
+    /// Returns true if the name identifies a fixed host. Service discovery or the platform resolves the short name of a web
+    /// service, but a connection string has no such indirection.
     /// </summary>
     private static bool IsFixedHost(HostClass kind, EndpointSink sink) =>
         kind switch
@@ -121,8 +126,8 @@ internal sealed class Spof1001() : FactRule(Rule)
         };
 
     /// <summary>
-    /// Returns true for a third-party host, which has one address that configuration cannot make safer. A public HTTP host counts as one
-    /// unless there is evidence of ownership. Databases, brokers and mail servers usually belong to the owner.
+    /// Returns true for a third-party host, which has one address that configuration cannot make safer. A public HTTP host counts
+    /// as one unless there is evidence of ownership. Databases, brokers and mail servers usually belong to the owner.
     /// </summary>
     private static bool IsThirdParty(HostClass kind, string host, EndpointSink sink, FactContext context) =>
         kind == HostClass.Saas || (kind == HostClass.PublicName && sink.Server.IsWeb && !HostOwner.IsOwnHost(host, context));

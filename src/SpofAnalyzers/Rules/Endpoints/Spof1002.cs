@@ -3,8 +3,8 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF1002: Reports a constant IP address that reaches an API that connects to it. The address belongs to one machine, and DNS cannot
-/// redirect it to another. An address that is only parsed or compared is not a dependency.
+/// SPOF1002: Reports a constant IP address that reaches an API that connects to it. The address belongs to one machine, and DNS
+/// cannot redirect it to another. An address that is only parsed or compared is not a dependency.
 /// </summary>
 internal sealed class Spof1002() : OperationRule(Rule)
 {

@@ -3,8 +3,8 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF1002: Reports a configuration file in which the only address of a service is a public IP address. A private address may be a
-/// virtual IP, so SPOF1003 reports it instead.
+/// SPOF1002: Reports a configuration file in which the only address of a service is a public IP address. A private address may be
+/// a virtual IP, so SPOF1003 reports it instead.
 /// </summary>
 internal sealed class Spof1002Settings() : SettingsRule(Spof1002.Rule)
 {

@@ -4,8 +4,8 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF1003: Reports a deployment configuration in which the only address of a service identifies one machine: a private IP address,
-/// or a host name with an instance number.
+/// SPOF1003: Reports a deployment configuration in which the only address of a service identifies one machine: a private IP
+/// address, or a host name with an instance number.
 /// </summary>
 internal sealed class Spof1003() : SettingsRule(Rule)
 {

@@ -3,7 +3,8 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF1004: Reports a cloud client whose region is a constant. If that region fails, the same build cannot run against another one.
+/// SPOF1004: Reports a cloud client whose region is a constant. If that region fails, the same build cannot run against another
+/// one.
 /// </summary>
 internal sealed class Spof1004() : OperationRule(Rule)
 {
@@ -22,7 +23,9 @@ internal sealed class Spof1004() : OperationRule(Rule)
         "Failing over to another region should not require a new build."
     );
 
-    /// <summary>The clients of regional AWS services. Global services (IAM, Route 53, CloudFront) require a fixed region.</summary>
+    /// <summary>
+    /// The clients of regional AWS services. Global services (IAM, Route 53, CloudFront) require a fixed region.
+    /// </summary>
     private static readonly string[] RegionalAwsClientTypes =
     [
         "AmazonS3Client",
@@ -117,17 +120,18 @@ internal sealed class Spof1004() : OperationRule(Rule)
             .WithProperty("dependencyKind", "cloud");
     }
 
-    /// <summary>Returns the type whose region the operation sets, and the region value. Returns null for other operations.</summary>
+    /// <summary>
+    /// Returns the type whose region the operation sets, and the region value. Returns null for other operations.
+    /// </summary>
     private static (string Owner, IOperation Value)? FindRegionSetting(IOperation operation, FactContext context)
     {
         switch (operation)
         {
             case IObjectCreationOperation creation when creation.Type.IsInNamespace("Amazon"):
-                return
-                    creation.Arguments.FirstOrDefault(a => context.IsType(a.Parameter?.Type, "Amazon.RegionEndpoint"))
-                        is { } region
-                    ? (creation.Type!.Name, region.Value)
-                    : null;
+                var regionArgument = creation.Arguments.FirstOrDefault(argument =>
+                    context.IsType(argument.Parameter?.Type, "Amazon.RegionEndpoint")
+                );
+                return regionArgument is null ? null : (creation.Type!.Name, regionArgument.Value);
             case IInvocationOperation { TargetMethod.ContainingType: var builder } call
                 when context.IsType(builder, "Microsoft.Azure.Cosmos.Fluent.CosmosClientBuilder"):
                 return call.Arguments.FindArgument("applicationRegion") is { } applicationRegion

@@ -4,7 +4,8 @@ namespace SpofAnalyzers.Rules;
 
 /// <summary>
 /// SPOF1005: Reports a client that accepts several servers but is configured with one. If that server fails, the client cannot
-/// fail over, even though the others may be up. Seed nodes and name servers only affect clients that start or reconnect.
+/// fail over, even though the others may be up. If the list only serves to discover the cluster, as with seed nodes, the failure
+/// affects only clients that start or reconnect.
 /// </summary>
 internal sealed class Spof1005() : OperationRule(Rule)
 {

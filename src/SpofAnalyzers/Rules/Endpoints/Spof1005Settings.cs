@@ -41,7 +41,9 @@ internal sealed class Spof1005Settings() : SettingsRule(Spof1005.Rule)
             return false;
         }
 
-        for (var index = 0; index < 3; index++)
+        // Checking the first few indexes is enough, because lists are numbered from 0.
+        const int CheckedIndexCount = 3;
+        for (var index = 0; index < CheckedIndexCount; index++)
         {
             var entryKey = listKey + ":" + index.ToString(System.Globalization.CultureInfo.InvariantCulture);
             var isOtherEntry = !entryKey.Equals(key, StringComparison.OrdinalIgnoreCase);

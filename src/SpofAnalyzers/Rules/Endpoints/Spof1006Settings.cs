@@ -13,9 +13,10 @@ internal sealed class Spof1006Settings() : SettingsRule(Spof1006.Rule)
     {
         foreach (var cluster in ProxyClusters.ReadClusters(path, context))
         {
-            var hasHealthChecks = HealthCheckKeySuffixes.Any(c =>
-                context.Configuration.GetValues(cluster.Key + c).Any(v => bool.TryParse(v.Value, out var isOn) && isOn)
+            var healthCheckValues = HealthCheckKeySuffixes.SelectMany(suffix =>
+                context.Configuration.GetValues(cluster.Key + suffix)
             );
+            var hasHealthChecks = healthCheckValues.Any(setting => bool.TryParse(setting.Value, out var isEnabled) && isEnabled);
             if (
                 GetDestinationHosts(cluster, context) is { } hosts
                 && Spof1006.DescribeClusterProblem(hosts, hasHealthChecks, context, CancellationToken.None) is var (text, fix)
@@ -40,11 +41,8 @@ internal sealed class Spof1006Settings() : SettingsRule(Spof1006.Rule)
     {
         var hosts = new List<string>();
         var hasValueFromThisFile = false;
-        foreach (
-            var key in context
-                .Configuration.GetKeysInSection(cluster.Key + ":Destinations:")
-                .Where(ProxyClusters.IsDestinationKey)
-        )
+        var keys = context.Configuration.GetKeysInSection(cluster.Key + ":Destinations:");
+        foreach (var key in keys.Where(ProxyClusters.IsDestinationKey))
         {
             var values = context.Configuration.GetValues(key);
             hasValueFromThisFile |= values.Any(v => cluster.Destinations.Any(d => d.Location.Equals(v.Location)));

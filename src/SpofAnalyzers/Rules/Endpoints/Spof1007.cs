@@ -188,7 +188,10 @@ internal sealed class Spof1007() : OperationRule(Rule)
         handler.UnwrapConversionsAndAwaits() is IObjectCreationOperation creation
         && Array.Exists(BuiltInHandlerTypeNames, h => context.IsType(creation.Type, h));
 
-    private static IEnumerable<(string Text, Location? Place)> GetAddressValues(AddressFact address, FactContext context) =>
+    private static IEnumerable<(string Text, Location? ConfigurationLocation)> GetAddressValues(
+        AddressFact address,
+        FactContext context
+    ) =>
         address switch
         {
             { Source: AddressSource.Literal or AddressSource.ServiceDiscovery, Text: { } text } => [(text, null)],

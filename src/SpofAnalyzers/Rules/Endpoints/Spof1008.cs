@@ -86,7 +86,7 @@ internal sealed class Spof1008() : OperationRule(Rule)
     /// Returns the single host that a constant or a configuration value specifies, or null if there is none. The location is
     /// set only for a configuration value.
     /// </summary>
-    private static (string Host, Location? Place)? FindSingleHost(EndpointSink sink, FactContext context)
+    private static (string Host, Location? ConfigurationLocation)? FindSingleHost(EndpointSink sink, FactContext context)
     {
         if (HardCodedAddress.GetConstantEndpoint(sink, context) is { } constant)
         {

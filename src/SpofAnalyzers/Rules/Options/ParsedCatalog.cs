@@ -69,15 +69,15 @@ internal sealed class ParsedCatalog
     /// Reads the catalogs among the files, highest precedence first. Company catalogs come before package catalogs, and
     /// catalogs nearer to the project come before those in parent directories.
     /// </summary>
-    public static IReadOnlyList<ParsedCatalog> ReadInPrecedenceOrder(IEnumerable<(string Path, SourceText Text)> files) =>
-        [
-            .. files
-                .Where(f => IsCatalogPath(f.Path))
-                .OrderBy(f => IsCompanyCatalog(f.Path) ? 0 : 1)
-                .ThenByDescending(f => f.Path.Length)
-                .ThenBy(f => f.Path, StringComparer.Ordinal)
-                .Select(f => FromText(f.Text)),
-        ];
+    public static IReadOnlyList<ParsedCatalog> ReadInPrecedenceOrder(IEnumerable<(string Path, SourceText Text)> files)
+    {
+        var orderedFiles = files
+            .Where(file => IsCatalogPath(file.Path))
+            .OrderByDescending(file => IsCompanyCatalog(file.Path))
+            .ThenByDescending(file => file.Path.Length)
+            .ThenBy(file => file.Path, StringComparer.Ordinal);
+        return [.. orderedFiles.Select(file => FromText(file.Text))];
+    }
 
     /// <summary>Returns true if the file name of a catalog has no package prefix.</summary>
     private static bool IsCompanyCatalog(string path) =>

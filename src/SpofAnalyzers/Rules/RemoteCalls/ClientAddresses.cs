@@ -5,7 +5,10 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Classifies the address of a client by how DNS and service discovery resolve it.</summary>
 internal static class ClientAddresses
 {
-    /// <summary>Returns true if the address has a constant host that service discovery does not replace.</summary>
+    /// <summary>
+    /// Returns true if the address has a constant host that service discovery does not replace, such as a public name or an IP
+    /// address.
+    /// </summary>
     public static bool IsFixedHost(AddressFact address, FactContext context) =>
         GetConstantHost(address) is { } host
         && HostClassifier.Classify(host, context.Options.Hosts).Class

@@ -21,7 +21,10 @@ internal sealed class PollyWrappedSdkIndex
     public static PollyWrappedSdkIndex GetOrCreate(FactContext context, CancellationToken cancellationToken) =>
         context.GetOrCreate(c => Build(c, cancellationToken));
 
-    /// <summary>Returns true if a pipeline calls a client of the vendor, or runs more code than was searched.</summary>
+    /// <summary>
+    /// Returns true if a pipeline calls a client of the vendor. Also returns true if the search reached its limit and may have
+    /// missed one.
+    /// </summary>
     public bool MayContain(string rootNamespace) => _isSearchIncomplete || _rootNamespaces.Contains(rootNamespace);
 
     private static PollyWrappedSdkIndex Build(FactContext context, CancellationToken cancellationToken)
@@ -29,12 +32,11 @@ internal sealed class PollyWrappedSdkIndex
         var pipelines = new PollyWrappedSdkIndex();
         foreach (var tree in context.Compilation.SyntaxTrees)
         {
-            var summary = FileWordFilter.Get(tree, cancellationToken);
-            foreach (
-                var syntax in ExecuteMethodNames
-                    .Where(summary.MayMention)
-                    .SelectMany(e => SyntaxNameIndex.Get(tree, cancellationToken).GetCalls(e))
-            )
+            var wordFilter = FileWordFilter.Get(tree, cancellationToken);
+            var executeCalls = ExecuteMethodNames
+                .Where(wordFilter.MayMention)
+                .SelectMany(name => SyntaxNameIndex.Get(tree, cancellationToken).GetCalls(name));
+            foreach (var syntax in executeCalls)
             {
                 if (
                     context.GetSemanticModel(tree).GetOperation(syntax, cancellationToken) is IInvocationOperation execution
@@ -60,11 +62,8 @@ internal sealed class PollyWrappedSdkIndex
         var bodies = Callees.Get(context).Search([body], Callees.GetCalls, cancellationToken);
         foreach (var call in bodies.GetNodes().SelectMany(Callees.GetCalls))
         {
-            _rootNamespaces.UnionWith(
-                new[] { call.TargetMethod.ContainingType, call.GetReceiver()?.UnwrapConversionsAndAwaits().Type }
-                    .Select(GetRootNamespace)
-                    .OfType<string>()
-            );
+            ITypeSymbol?[] usedTypes = [call.TargetMethod.ContainingType, call.GetReceiver()?.UnwrapConversionsAndAwaits().Type];
+            _rootNamespaces.UnionWith(usedTypes.Select(GetRootNamespace).OfType<string>());
         }
 
         _isSearchIncomplete |= bodies.IsCutShort;

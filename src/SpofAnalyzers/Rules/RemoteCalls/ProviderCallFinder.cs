@@ -2,7 +2,10 @@ using SpofAnalyzers.Clients;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Finds the remote call that follows a choice between providers.</summary>
+/// <summary>
+/// Finds the remote call that is made after code chooses between providers: interchangeable services, such as two payment
+/// gateways.
+/// </summary>
 internal sealed class ProviderCallFinder(FactContext context, CancellationToken cancellationToken)
 {
     private readonly CallFailureAnalysis _surroundings = new(context, cancellationToken);

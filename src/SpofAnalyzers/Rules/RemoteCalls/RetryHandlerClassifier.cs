@@ -26,14 +26,9 @@ internal static class RetryHandlerClassifier
     /// <summary>Returns true if the handler options exclude requests from retries based on their HTTP method.</summary>
     public static bool FiltersByHttpMethod(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         GetConfigurationDelegateBodies(call, context, cancellationToken)
-            .Any(o =>
-                o.Descendants()
-                    .OfType<IInvocationOperation>()
-                    .Any(i =>
-                        i.TargetMethod.Name.StartsWith("DisableFor", StringComparison.Ordinal)
-                        || i.TargetMethod.Name == "GetRequestMessage"
-                    )
-            );
+            .SelectMany(body => body.Descendants().OfType<IInvocationOperation>())
+            .Select(invocation => invocation.TargetMethod.Name)
+            .Any(name => name.StartsWith("DisableFor", StringComparison.Ordinal) || name == "GetRequestMessage");
 
     /// <summary>Returns true if the handler options assign their own <c>ShouldHandle</c> predicate.</summary>
     private static bool HasCustomFailurePredicate(
@@ -51,13 +46,7 @@ internal static class RetryHandlerClassifier
         CancellationToken cancellationToken
     )
     {
-        for (
-            IOperation? current = call;
-            current is IInvocationOperation invocation;
-            current = current.GetParentSkippingConversions() is IArgumentOperation { Parent: IInvocationOperation next }
-                    ? next
-                    : current.GetParentSkippingConversions()
-        )
+        for (IOperation? current = call; current is IInvocationOperation invocation; current = GetNextInChain(current))
         {
             foreach (var argument in invocation.Arguments.Where(a => a.Parameter is { Ordinal: > 0 }))
             {
@@ -67,6 +56,12 @@ internal static class RetryHandlerClassifier
                 }
             }
         }
+    }
+
+    private static IOperation? GetNextInChain(IOperation call)
+    {
+        var parent = call.GetParentSkippingConversions();
+        return parent is IArgumentOperation { Parent: IInvocationOperation extensionCall } ? extensionCall : parent;
     }
 
     private static bool DependsOnRequest(IOperation selector) =>

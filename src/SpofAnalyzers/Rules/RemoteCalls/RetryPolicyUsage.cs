@@ -19,13 +19,12 @@ internal sealed record RetryPolicyUsage(bool IsKnown, bool IsBackground, bool Is
         "IInvocable",
     ];
 
-    public static RetryPolicyUsage AnalyzePolicy(IOperation policy, FactContext context, CancellationToken cancellationToken) =>
-        Classify(
-            new FlowSearch<IOperation>([policy], p => GetNextUse(p, context, cancellationToken)).GetLeaves().FirstOrDefault()
-                ?? policy,
-            context,
-            cancellationToken
-        );
+    public static RetryPolicyUsage AnalyzePolicy(IOperation policy, FactContext context, CancellationToken cancellationToken)
+    {
+        var uses = new FlowSearch<IOperation>([policy], use => GetNextUse(use, context, cancellationToken));
+        var finalUse = uses.GetLeaves().FirstOrDefault() ?? policy;
+        return Classify(finalUse, context, cancellationToken);
+    }
 
     /// <summary>Returns true if the operation runs outside of request handling.</summary>
     public static bool IsInBackground(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
@@ -49,14 +48,19 @@ internal sealed record RetryPolicyUsage(bool IsKnown, bool IsBackground, bool Is
         var outermost = GetOutermostWrapper(policy);
         if (MayBeBounded(outermost, context, cancellationToken))
         {
-            return new(true, false, true, null);
+            return new(IsKnown: true, IsBackground: false, IsBounded: true, ClientName: null);
         }
 
         switch (outermost.GetParentSkippingConversions())
         {
             case IInvocationOperation { TargetMethod: { Name: var name } } execution
                 when name.StartsWith("Execute", StringComparison.Ordinal):
-                return new(true, IsInBackground(execution, context, cancellationToken), false, null);
+                return new(
+                    IsKnown: true,
+                    IsInBackground(execution, context, cancellationToken),
+                    IsBounded: false,
+                    ClientName: null
+                );
             case IArgumentOperation { Parent: IInvocationOperation receiver }:
                 return ClassifyByReceivingCall(receiver, context, cancellationToken);
             case IReturnOperation { Parent: IBlockOperation { Parent: IAnonymousFunctionOperation lambda } }:
@@ -88,7 +92,7 @@ internal sealed record RetryPolicyUsage(bool IsKnown, bool IsBackground, bool Is
                 CallTimeouts.GetInvocation(c, context, cancellationToken) is { } call
                 && IsInBackground(call, context, cancellationToken)
             );
-        return new(true, isBackground, client?.Resilience.HasCircuitBreaker == true, client?.Name);
+        return new(IsKnown: true, isBackground, IsBounded: client?.Resilience.HasCircuitBreaker == true, client?.Name);
     }
 
     /// <summary>
@@ -96,7 +100,7 @@ internal sealed record RetryPolicyUsage(bool IsKnown, bool IsBackground, bool Is
     /// worker type.
     /// </summary>
     private static RetryPolicyUsage CreateUnknownUsage(IOperation policy) =>
-        new(false, IsBackgroundType(policy.GetEnclosingSymbol()?.ContainingType), false, null);
+        new(IsKnown: false, IsBackgroundType(policy.GetEnclosingSymbol()?.ContainingType), IsBounded: false, ClientName: null);
 
     private static bool IsBackgroundType(INamedTypeSymbol? type) =>
         CodePhase.IsHostedService(type)

@@ -50,9 +50,16 @@ internal sealed class Spof3002() : OperationRule(Rule)
                     && !HasSecondProvider(client, call, context, cancellationToken)
                 )
                 {
-                    // A handler of the client is inside the default handlers, so its fallback would hide failures from their
-                    // retries.
-                    return CreateFallbackFinding(client, call, destination, client.Location, AddFallbackFixText, "")
+                    // A fallback that is added to this client runs inside the handlers of ConfigureHttpClientDefaults. It would hide
+                    // failures from their retries, so it is offered only if there are no such handlers.
+                    return CreateFallbackFinding(
+                            client,
+                            call,
+                            destination,
+                            client.Location,
+                            AddFallbackFixText,
+                            uncaughtExceptionsText: ""
+                        )
                         .WithProperty("canAddFallback", client.Defaults.Resilience.IsPresentOrUnknown ? "false" : "true");
                 }
 

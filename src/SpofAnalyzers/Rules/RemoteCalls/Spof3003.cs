@@ -147,25 +147,23 @@ internal sealed class Spof3003() : OperationRule(Rule)
     private static bool IsNeverReassigned(IOperation value, FactContext context, CancellationToken cancellationToken)
     {
         var sources = SourceOperations.Get(context);
-        var parts = ValueFlow.SearchSubexpressions(value, context, cancellationToken);
-        var isNeverReassigned = parts
-            .GetNodes()
-            .All(o =>
-                o switch
-                {
-                    ILocalReferenceOperation local => LocalWrites.GetSingleValue(local) is not null,
-                    IFieldReferenceOperation field => field.Field.IsReadOnly
-                        && (
-                            sources.GetInitializer(field.Field, cancellationToken) is null
-                            || !sources.GetAssignedValues(field.Field, cancellationToken).Any()
-                        ),
-                    IPropertyReferenceOperation { Property: { SetMethod: not null } property } => !property.Type.IsInNamespace(
-                        "Polly"
-                    ),
-                    _ => true,
-                }
-            );
-        return isNeverReassigned && !parts.IsCutShort;
+        var subexpressions = ValueFlow.SearchSubexpressions(value, context, cancellationToken);
+        return subexpressions.GetNodes().All(KeepsItsValue) && !subexpressions.IsCutShort;
+
+        bool KeepsItsValue(IOperation operation) =>
+            operation switch
+            {
+                ILocalReferenceOperation local => LocalWrites.GetSingleValue(local) is not null,
+                IFieldReferenceOperation reference => reference.Field.IsReadOnly && !IsInitializedAndAssigned(reference.Field),
+                IPropertyReferenceOperation { Property: { SetMethod: not null } property } => !property.Type.IsInNamespace(
+                    "Polly"
+                ),
+                _ => true,
+            };
+
+        bool IsInitializedAndAssigned(IFieldSymbol field) =>
+            sources.GetInitializer(field, cancellationToken) is not null
+            && sources.GetAssignedValues(field, cancellationToken).Any();
     }
 
     private static string? DescribeDisabledRetry(

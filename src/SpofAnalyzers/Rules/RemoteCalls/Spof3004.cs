@@ -45,12 +45,10 @@ internal sealed class Spof3004() : OperationRule(Rule)
             var outerHandlers = client
                 .Defaults.Handlers.Where(h => !BranchAnalysis.IsConditional(h.SetupCall.Syntax))
                 .Concat(GetOuterHandlers(client.Handlers, inner));
-            if (
-                outerHandlers.LastOrDefault(h =>
-                    RetryHandlerClassifier.RetriesTransientFailures(h, context, cancellationToken)
-                ) is
-                { } outer
-            )
+            var outer = outerHandlers.LastOrDefault(h =>
+                RetryHandlerClassifier.RetriesTransientFailures(h, context, cancellationToken)
+            );
+            if (outer is not null)
             {
                 return CreateStackedHandlersFinding(client.Name, inner, outer, client.Defaults.Handlers.Contains(outer));
             }
@@ -87,7 +85,9 @@ internal sealed class Spof3004() : OperationRule(Rule)
 
         var outerDefault = GetOuterHandlers(defaults, innerDefault)
             .LastOrDefault(h => RetryHandlerClassifier.RetriesTransientFailures(h, context, cancellationToken));
-        return outerDefault is null ? null : CreateStackedHandlersFinding("(all)", innerDefault, outerDefault, false);
+        return outerDefault is null
+            ? null
+            : CreateStackedHandlersFinding("(all)", innerDefault, outerDefault, isOuterDefault: false);
     }
 
     private RuleFinding CreateStackedHandlersFinding(string clientName, HandlerStep inner, HandlerStep outer, bool isOuterDefault)

@@ -142,7 +142,8 @@ internal sealed class Spof3006() : OperationRule(Rule)
     }
 
     /// <summary>
-    /// Follows a client that a factory method returns to the only caller, and returns the name of its owner there.
+    /// If a factory method returns the client and has exactly one caller, returns the name of the static or singleton member in
+    /// which that caller stores the client.
     /// </summary>
     private static string? FindLongLivedOwnerNameAtCaller(
         IObjectCreationOperation creation,

@@ -67,8 +67,8 @@ internal sealed class Spof3007() : OperationRule(Rule)
     }
 
     /// <summary>
-    /// Returns true if the operation sets a timeout of zero on a command in request code, or on all commands of a context. Other
-    /// code, such as a migration, is allowed to run without a timeout.
+    /// Returns true if the operation sets a timeout of zero (no limit) on a database command that runs while serving requests, or
+    /// on all commands of an EF Core <c>DbContext</c>. Other code, such as a migration, is allowed to run without a timeout.
     /// </summary>
     private static bool DisablesCommandTimeout(IOperation operation, FactContext context)
     {
@@ -127,11 +127,9 @@ internal sealed class Spof3007() : OperationRule(Rule)
             return null;
         }
 
-        foreach (
-            var client in HttpFacts
-                .GetAllClients(context, cancellationToken)
-                .All.Where(c => c.TimeoutAssignments.Contains(assignment.Syntax))
-        )
+        var clients = HttpFacts.GetAllClients(context, cancellationToken).All;
+        var clientsWithThisTimeout = clients.Where(c => c.TimeoutAssignments.Contains(assignment.Syntax));
+        foreach (var client in clientsWithThisTimeout)
         {
             if (
                 client.Resilience.HasTimeout == false

@@ -46,9 +46,10 @@ internal sealed class Spof3008() : OperationRule(Rule)
             return null;
         }
 
-        foreach (
-            var client in HttpFacts.GetClientsCreatedBy(operation, context, cancellationToken).Where(c => !c.IsDevelopmentOnly)
-        )
+        var productionClients = HttpFacts
+            .GetClientsCreatedBy(operation, context, cancellationToken)
+            .Where(c => !c.IsDevelopmentOnly);
+        foreach (var client in productionClients)
         {
             foreach (var handler in client.Defaults.Handlers)
             {

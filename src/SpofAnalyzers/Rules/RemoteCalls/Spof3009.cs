@@ -79,7 +79,10 @@ internal sealed class Spof3009() : OperationRule(Rule)
             && ValueFlow.GetDestinations(use, context, cancellationToken) is null;
     }
 
-    /// <summary>Returns the call that receives the builder if it only sets options.</summary>
+    /// <summary>
+    /// Returns the <c>Configure…</c> or <c>SelectPipeline…</c> call that is made on the hedging builder, or null for any other use.
+    /// These calls only set options.
+    /// </summary>
     private static IInvocationOperation? GetConfiguringCall(IOperation builder)
     {
         var consumer = (builder.GetParentSkippingConversions() as IArgumentOperation)?.Parent

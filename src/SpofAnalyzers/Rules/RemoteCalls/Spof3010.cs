@@ -39,32 +39,43 @@ internal sealed class Spof3010() : OperationRule(Rule)
 
     public override IReadOnlyList<string> AssignedMemberNames => ["MaxRetryAttempts"];
 
-    public override RuleFinding? AnalyzeOperation(
-        IOperation operation,
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        switch (operation)
+        {
+            case IInvocationOperation call when HttpClientMethods.IsRequestCall(call, context):
+                return AnalyzeRetryLoop(call, context, cancellationToken);
+            case IInvocationOperation call when call.TargetMethod.ContainingType.IsInNamespace("Polly"):
+                return AnalyzeRetryForeverCall(call, context, cancellationToken);
+            case ISimpleAssignmentOperation assignment:
+                return AnalyzeMaxRetryAttempts(assignment, context, cancellationToken);
+            default:
+                return null;
+        }
+    }
+
+    private RuleFinding? AnalyzeRetryForeverCall(
+        IInvocationOperation call,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        operation switch
+    )
+    {
+        if (IsPollingPolicy(call))
         {
-            IInvocationOperation call when HttpClientMethods.IsRequestCall(call, context) => AnalyzeRetryLoop(
-                call,
-                context,
-                cancellationToken
-            ),
-            IInvocationOperation { TargetMethod: { ContainingType: var type, Name: var name } } call
-                when type.IsInNamespace("Polly") => IsPollingPolicy(call)
-                ? null
-                : AnalyzeUnlimitedPolicy(
-                    call,
-                    call,
-                    $"'{name}'",
-                    name.StartsWith("Wait", StringComparison.Ordinal),
-                    context,
-                    cancellationToken
-                ),
-            ISimpleAssignmentOperation assignment => AnalyzeMaxRetryAttempts(assignment, context, cancellationToken),
-            _ => null,
-        };
+            return null;
+        }
+
+        var methodName = call.TargetMethod.Name;
+        var hasDelay = methodName.StartsWith("Wait", StringComparison.Ordinal);
+        return AnalyzeUnlimitedPolicy(
+            policy: call,
+            reportedOperation: call,
+            $"'{methodName}'",
+            hasDelay,
+            context,
+            cancellationToken
+        );
+    }
 
     /// <summary>
     /// Returns true if the policy retries only on results other than server errors, for example until a job completes or while
@@ -74,16 +85,13 @@ internal sealed class Spof3010() : OperationRule(Rule)
     {
         var builderCall = retry.GetReceiver()?.UnwrapConversionsAndAwaits() as IInvocationOperation;
         var isPolling = builderCall is not null;
-        for (
-            ;
-            builderCall is not null && isPolling;
-            builderCall = builderCall.GetReceiver()?.UnwrapConversionsAndAwaits() as IInvocationOperation
-        )
+        while (builderCall is not null && isPolling)
         {
             var arguments = (builderCall.Syntax as InvocationExpressionSyntax)?.ArgumentList.ToString() ?? "";
             isPolling =
                 builderCall.TargetMethod.Name is "HandleResult" or "OrResult"
                 && !Array.Exists(ServerErrorWords, w => arguments.IndexOf(w, StringComparison.Ordinal) >= 0);
+            builderCall = builderCall.GetReceiver()?.UnwrapConversionsAndAwaits() as IInvocationOperation;
         }
 
         return isPolling;
@@ -176,16 +184,12 @@ internal sealed class Spof3010() : OperationRule(Rule)
             scope = parent;
         }
 
-        return scope
-            .GetOperationsInSameFunction()
-            .OfType<IInvocationOperation>()
-            .Any(i =>
-                i.TargetMethod.Name == "AddCircuitBreaker"
-                || (
-                    i.TargetMethod.Name == "AddTimeout"
-                    && i.GetNameLocation().SourceSpan.Start < retry.GetNameLocation().SourceSpan.Start
-                )
-            );
+        var pipelineCalls = scope.GetOperationsInSameFunction().OfType<IInvocationOperation>();
+        return pipelineCalls.Any(call => call.TargetMethod.Name == "AddCircuitBreaker" || IsTimeoutAddedBeforeRetry(call));
+
+        bool IsTimeoutAddedBeforeRetry(IInvocationOperation call) =>
+            call.TargetMethod.Name == "AddTimeout"
+            && call.GetNameLocation().SourceSpan.Start < retry.GetNameLocation().SourceSpan.Start;
     }
 
     private RuleFinding? AnalyzeUnlimitedPolicy(

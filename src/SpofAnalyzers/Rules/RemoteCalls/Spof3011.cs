@@ -33,7 +33,7 @@ internal sealed class Spof3011() : OperationRule(Rule)
             return null;
         }
 
-        if (PollyWrappedSdkIndex.GetOrCreate(context, cancellationToken).MayContain(sdk.Root))
+        if (PollyWrappedSdkIndex.GetOrCreate(context, cancellationToken).MayContain(sdk.RootNamespace))
         {
             return null;
         }
@@ -43,7 +43,7 @@ internal sealed class Spof3011() : OperationRule(Rule)
             .WithProperty("clientName", sdk.Client);
     }
 
-    private static (string Subject, string Client, string Root)? DescribeRetriesDisabledByAssignment(
+    private static (string Subject, string Client, string RootNamespace)? DescribeRetriesDisabledByAssignment(
         ISimpleAssignmentOperation assignment,
         FactContext context
     )
@@ -78,7 +78,7 @@ internal sealed class Spof3011() : OperationRule(Rule)
         };
     }
 
-    private static (string Subject, string Client, string Root)? DescribeRetriesDisabledByConstructor(
+    private static (string Subject, string Client, string RootNamespace)? DescribeRetriesDisabledByConstructor(
         IObjectCreationOperation creation,
         FactContext context
     )

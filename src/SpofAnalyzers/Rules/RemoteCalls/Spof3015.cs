@@ -59,8 +59,9 @@ internal sealed class Spof3015() : UnprotectedClientRule(Rule)
     }
 
     /// <summary>
-    /// Describes the service that a client calls. Returns null for a local or allowed host, and for a server's unnamed client
-    /// without a known address, which usually fetches the URLs that its users supply.
+    /// Describes the service that a client calls, for use in the message. Returns null if the client should not be reported: the
+    /// host is on this machine, belongs to a third party or is in the allowed hosts option. Also returns null for an ad hoc client
+    /// in a server application whose address is unknown, because such a client usually fetches URLs that users supply.
     /// </summary>
     private static string? DescribeService(ClientFact client, AddressFact address, FactContext context)
     {

@@ -82,12 +82,16 @@ internal sealed class Spof3016() : OperationRule(Rule)
         }
 
         var writes = MemberWrites.Get(context);
-        return lazy.GetParentSkippingConversions() is ICoalesceAssignmentOperation
-            ? member.DeclaredAccessibility != Accessibility.Private
-                || writes
-                    .GetValues(member, cancellationToken)
-                    .Any(value => value.UnwrapConversionsAndAwaits().Syntax != lazy.Syntax)
-            : writes.GetSingleValue(member, cancellationToken) is null;
+        if (lazy.GetParentSkippingConversions() is not ICoalesceAssignmentOperation)
+        {
+            return writes.GetSingleValue(member, cancellationToken) is null;
+        }
+
+        // With 'member ??= new Lazy(...)', any other assignment, such as 'member = null', leads to a new lazy value.
+        return member.DeclaredAccessibility != Accessibility.Private
+            || writes
+                .GetValues(member, cancellationToken)
+                .Any(assigned => assigned.UnwrapConversionsAndAwaits().Syntax != lazy.Syntax);
     }
 
     /// <summary>

@@ -30,11 +30,10 @@ internal static class TcpReads
                 case IObjectCreationOperation { Type.Name: "CancellationTokenSource", Arguments.Length: > 0 }:
                     return false;
                 case IInvocationOperation read when IsStreamRead(read):
-                    if (
-                        read.Arguments.Any(a =>
-                            a is { ArgumentKind: ArgumentKind.Explicit, Parameter.Type.Name: "CancellationToken" }
-                        )
-                    )
+                    var passesCancellationToken = read.Arguments.Any(a =>
+                        a is { ArgumentKind: ArgumentKind.Explicit, Parameter.Type.Name: "CancellationToken" }
+                    );
+                    if (passesCancellationToken)
                     {
                         return false;
                     }

@@ -8,7 +8,10 @@ namespace SpofAnalyzers.Rules;
 /// <param name="Description">The text that identifies the third party in messages.</param>
 internal sealed record ThirdPartyDestination(string? Host, string? Category, string Description)
 {
-    /// <summary>Returns the third party of a call, or null if the target is local, internal, telemetry or unknown.</summary>
+    /// <summary>
+    /// Returns the third party that the call is sent to. Returns null if the call goes to this machine, to an internal service, to a
+    /// telemetry provider or to an address that cannot be determined.
+    /// </summary>
     public static ThirdPartyDestination? FindForCall(ClientFact client, ClientCallSite call, FactContext context)
     {
         var address = call.GetEffectiveAddress(client);
@@ -24,7 +27,8 @@ internal sealed record ThirdPartyDestination(string? Host, string? Category, str
         var configuredValues = address is { Source: AddressSource.ConfigurationKey, Key: { } setting }
             ? context.Configuration.GetValues(setting)
             : [];
-        foreach (var text in configuredValues.Select(s => s.Value).Append(address.Text ?? ""))
+        var candidateAddresses = configuredValues.Select(s => s.Value).Append(address.Text ?? "");
+        foreach (var text in candidateAddresses)
         {
             if (ParseSingleUriEndpoint(text) is not null)
             {

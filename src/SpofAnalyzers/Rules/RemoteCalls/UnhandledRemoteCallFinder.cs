@@ -32,25 +32,24 @@ internal sealed class UnhandledRemoteCallFinder(FactContext context, Cancellatio
     }
 
     /// <summary>Returns the first remote call whose failure propagates out of the code, or null if none is found.</summary>
-    public IInvocationOperation? FindUnhandledRemoteCall(IOperation code) =>
-        Callees
-            .Get(context)
-            .Search(
-                [code],
-                body =>
-                    GetCalls(body).Where(call => !call.TargetMethod.DeclaringSyntaxReferences.IsEmpty && PropagatesFailure(call)),
-                cancellationToken
-            )
-            .GetNodes()
-            .SelectMany(GetCalls)
-            .FirstOrDefault(call =>
-                (DescribeRemoteDependency(call, context) is not null || IsLibraryCallToServer(call)) && PropagatesFailure(call)
-            );
+    public IInvocationOperation? FindUnhandledRemoteCall(IOperation code)
+    {
+        var reachableBodies = Callees.Get(context).Search([code], GetUnhandledCallsToSourceMethods, cancellationToken).GetNodes();
+        return reachableBodies.SelectMany(GetCalls).FirstOrDefault(call => IsRemoteCall(call) && PropagatesFailure(call));
+    }
+
+    private IEnumerable<IInvocationOperation> GetUnhandledCallsToSourceMethods(IOperation body) =>
+        GetCalls(body).Where(call => !call.TargetMethod.DeclaringSyntaxReferences.IsEmpty && PropagatesFailure(call));
+
+    private bool IsRemoteCall(IInvocationOperation call) =>
+        DescribeRemoteDependency(call, context) is not null || IsLibraryCallToServer(call);
 
     private static IEnumerable<IInvocationOperation> GetCalls(IOperation body) =>
         body.GetOperationsInSameFunction().OfType<IInvocationOperation>();
 
-    /// <summary>Returns true if the call runs outside development and its exceptions propagate out of its function.</summary>
+    /// <summary>
+    /// Returns true if the call can run in production and an exception from it escapes the enclosing method or lambda.
+    /// </summary>
     private bool PropagatesFailure(IInvocationOperation call) =>
         !DevelopmentOnlyCode.IsDevelopmentOnly(call)
         && !MayBeHandledAtAwait(call)

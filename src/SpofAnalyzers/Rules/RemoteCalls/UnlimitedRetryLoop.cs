@@ -28,37 +28,36 @@ internal sealed record UnlimitedRetryLoop(bool HasDelay)
     }
 
     /// <summary>Returns true if the loop exits outside of a catch clause. A loop that never exits is a polling loop.</summary>
-    private static bool ExitsOnSuccess(ILoopOperation loop) =>
-        loop
+    private static bool ExitsOnSuccess(ILoopOperation loop)
+    {
+        var exits = loop
             .Body.GetOperationsInSameFunction()
-            .Any(o =>
-                o is IReturnOperation or IBranchOperation { BranchKind: BranchKind.Break }
-                && !o.GetAncestors().TakeWhile(a => a != loop).Any(a => a is ICatchClauseOperation)
-            );
+            .Where(o => o is IReturnOperation or IBranchOperation { BranchKind: BranchKind.Break });
+        return exits.Any(exit => !IsInCatchClause(exit));
+
+        bool IsInCatchClause(IOperation exit) =>
+            exit.GetAncestors().TakeWhile(a => a != loop).Any(a => a is ICatchClauseOperation);
+    }
 
     /// <summary>Returns true if the loop counts attempts, checks the time or observes a cancellation token.</summary>
     private static bool MayLimitAttempts(ILoopOperation loop) =>
-        loop
-            .Body.GetOperationsInSameFunction()
-            .Any(o =>
-                o switch
-                {
-                    IIncrementOrDecrementOperation or ICompoundAssignmentOperation => true,
-                    IPropertyReferenceOperation property => property.Property.Name
-                        is "IsCancellationRequested"
-                            or "Elapsed"
-                            or "ElapsedMilliseconds"
-                            or "UtcNow"
-                            or "Now",
-                    IInvocationOperation { TargetMethod.Name: "ThrowIfCancellationRequested" } => true,
-                    IArgumentOperation
-                    {
-                        Parameter.Type.Name: "CancellationToken",
-                        ArgumentKind: ArgumentKind.Explicit,
-                        Value: var token
-                    } => token.UnwrapConversionsAndAwaits()
-                        is not (IPropertyReferenceOperation { Property.Name: "None" } or IDefaultValueOperation),
-                    _ => false,
-                }
-            );
+        loop.Body.GetOperationsInSameFunction().Any(IsCounterClockOrCancellationUse);
+
+    private static bool IsCounterClockOrCancellationUse(IOperation operation) =>
+        operation switch
+        {
+            IIncrementOrDecrementOperation or ICompoundAssignmentOperation => true,
+            IPropertyReferenceOperation
+            {
+                Property.Name: "IsCancellationRequested" or "Elapsed" or "ElapsedMilliseconds" or "UtcNow" or "Now"
+            } => true,
+            IInvocationOperation { TargetMethod.Name: "ThrowIfCancellationRequested" } => true,
+            IArgumentOperation { Parameter.Type.Name: "CancellationToken", ArgumentKind: ArgumentKind.Explicit } argument =>
+                IsCancelableToken(argument.Value),
+            _ => false,
+        };
+
+    private static bool IsCancelableToken(IOperation token) =>
+        token.UnwrapConversionsAndAwaits()
+            is not (IPropertyReferenceOperation { Property.Name: "None" } or IDefaultValueOperation);
 }

@@ -17,8 +17,8 @@ internal abstract class UnprotectedClientRule(DiagnosticDescriptor descriptor) :
         context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Client;
 
     /// <summary>
-    /// Reports the clients that are marked for rule analysis. Other clients still appear in the system model, which takes their
-    /// confidence into account.
+    /// Analyzes only the clients that have <see cref="ClientFact.IsAnalyzedByRules"/> set. The other clients get no diagnostic, but
+    /// the <c>spof</c> tool still includes them in its model of the system, together with how certain their detection is.
     /// </summary>
     public override IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context) =>
         AnalyzeClients(facts.Clients.Where(c => c.IsAnalyzedByRules), context, CancellationToken.None);
@@ -29,7 +29,9 @@ internal abstract class UnprotectedClientRule(DiagnosticDescriptor descriptor) :
         CancellationToken cancellationToken
     ) => AnalyzeClients(HttpFacts.GetClientsCreatedBy(operation, context, cancellationToken), context, cancellationToken);
 
-    /// <summary>Returns the finding for a call whose failure propagates, or null if the rule does not cover its target.</summary>
+    /// <summary>
+    /// Returns the finding for a call whose failure reaches its caller, or null if another rule covers the call's destination.
+    /// </summary>
     protected abstract RuleFinding? AnalyzeCall(
         ClientFact client,
         ClientCallSite call,

@@ -53,17 +53,18 @@ internal static class ApplicationFolderPaths
     /// </summary>
     public static string GetRelativePath(IOperation path, FactContext context, CancellationToken cancellationToken)
     {
-        var folders = ValueFlow
-            .SplitPath(path, context, cancellationToken)!
-            .Select(part =>
-                part is IPropertyReferenceOperation { Property.Name: "WebRootPath" }
-                    ? "wwwroot"
-                    : part.ConstantValue.Value as string
-            )
-            .Where((folder, index) => index > 0 || folder is not null)
-            .TakeWhile(folder => folder is not null);
+        var segments = ValueFlow.SplitPath(path, context, cancellationToken)!.Select(GetConstantSegmentText);
+
+        // A first segment that is not constant, such as ContentRootPath, is the application's folder itself.
+        var relativeSegments = segments.Where((segment, index) => index > 0 || segment is not null);
+        var folders = relativeSegments.TakeWhile(segment => segment is not null);
         return string.Join("/", folders).TrimStart('/');
     }
+
+    private static string? GetConstantSegmentText(IOperation segment) =>
+        segment is IPropertyReferenceOperation { Property.Name: "WebRootPath" }
+            ? "wwwroot"
+            : segment.ConstantValue.Value as string;
 
     private static bool IsTemporaryPathSegment(IOperation part)
     {

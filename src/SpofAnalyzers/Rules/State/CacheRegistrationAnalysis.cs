@@ -20,7 +20,9 @@ internal static class CacheRegistrationAnalysis
         "AddLazyCache",
     };
 
-    /// <summary>The methods that register the in-memory distributed cache, the explicit one first.</summary>
+    /// <summary>
+    /// The methods that register the in-memory <c>IDistributedCache</c>. The first does so explicitly, and the others as a default.
+    /// </summary>
     private static readonly string[] MemoryCacheRegistrationMethodNames =
     [
         "AddDistributedMemoryCache",

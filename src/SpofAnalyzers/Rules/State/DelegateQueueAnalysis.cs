@@ -46,7 +46,7 @@ internal static class DelegateQueueAnalysis
     }
 
     /// <summary>Returns the domain type used by a lambda that is passed to the call or to its enclosing method.</summary>
-    private static (INamedTypeSymbol Item, Location Handed)? FindWorkItem(
+    private static (INamedTypeSymbol Item, Location EnqueueLocation)? FindWorkItem(
         IInvocationOperation call,
         FactContext context,
         CancellationToken cancellationToken
@@ -57,10 +57,12 @@ internal static class DelegateQueueAnalysis
             return (directItem, call.GetNameLocation());
         }
 
+        var enqueuesDelegateParameter = call.Arguments.Any(a =>
+            a.Value.UnwrapConversionsAndAwaits() is IParameterReferenceOperation { Type.TypeKind: TypeKind.Delegate }
+        );
         if (
-            !call.Arguments.Any(a =>
-                a.Value.UnwrapConversionsAndAwaits() is IParameterReferenceOperation { Type.TypeKind: TypeKind.Delegate }
-            ) || SourceOperations.Get(context).GetEnclosingMethod(call, cancellationToken) is not { } method
+            !enqueuesDelegateParameter
+            || SourceOperations.Get(context).GetEnclosingMethod(call, cancellationToken) is not { } method
         )
         {
             return null;
@@ -86,8 +88,9 @@ internal static class DelegateQueueAnalysis
         FactContext context
     )
     {
+        var lambda = arguments.Select(a => ObjectPropertyValues.GetLambda(a.Value)).FirstOrDefault(l => l is not null);
         if (
-            arguments.Select(a => ObjectPropertyValues.GetLambda(a.Value)).FirstOrDefault(l => l is not null) is not { } lambda
+            lambda is null
             || DevelopmentOnlyCode.IsDevelopmentOnly(enqueueCall)
             || WorkChannelAnalysis.HasPrecedingStoreWrite(enqueueCall)
         )
@@ -95,30 +98,34 @@ internal static class DelegateQueueAnalysis
             return null;
         }
 
-        return FireAndForgetTaskAnalysis
-            .GetCapturedTypes(lambda)
-            .Concat(lambda.Body.Descendants().OfType<IObjectCreationOperation>().Select(c => c.Type!))
+        var capturedTypes = FireAndForgetTaskAnalysis.GetCapturedTypes(lambda);
+        var createdTypes = lambda.Body.Descendants().OfType<IObjectCreationOperation>().Select(c => c.Type!);
+        return capturedTypes
+            .Concat(createdTypes)
             .Select(StateIndex.GetOrCreate(context).DomainTypes.FindDomainType)
             .FirstOrDefault(t => t is not null);
     }
 
-    /// <summary>Returns true if the owner is a hosted service, or exposes the delegates through a member that one uses.</summary>
+    /// <summary>
+    /// Returns true if the type that owns the queue is a hosted service, or has a member that hands out the queued delegates and is
+    /// used by a hosted service.
+    /// </summary>
     private static bool IsDequeuedByHostedService(
         INamedTypeSymbol owner,
         ITypeSymbol delegateType,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        CodePhase.IsHostedService(owner)
-        || owner
-            .GetMembers()
-            .Any(member =>
-                ExposesDelegateType(member, delegateType)
-                && Callers
-                    .Get(context)
-                    .FindReferences(member, cancellationToken)
-                    .Any(r => CodePhase.IsHostedService(r.GetContainingType(cancellationToken)))
-            );
+    )
+    {
+        return CodePhase.IsHostedService(owner)
+            || owner.GetMembers().Any(member => ExposesDelegateType(member, delegateType) && IsUsedByHostedService(member));
+
+        bool IsUsedByHostedService(ISymbol member)
+        {
+            var references = Callers.Get(context).FindReferences(member, cancellationToken);
+            return references.Any(r => CodePhase.IsHostedService(r.GetContainingType(cancellationToken)));
+        }
+    }
 
     private static bool ExposesDelegateType(ISymbol member, ITypeSymbol delegateType) =>
         member switch

@@ -43,17 +43,14 @@ internal static class FireAndForgetTaskAnalysis
     /// </summary>
     private static bool IsInRequestHandler(IOperation operation)
     {
-        if (
-            operation
-                .GetAncestors()
-                .OfType<IAnonymousFunctionOperation>()
-                .Select(l => l.GetReceivingCall()?.TargetMethod)
-                .FirstOrDefault(m => m is not null) is
-            { } receiver
-        )
+        var enclosingLambdas = operation.GetAncestors().OfType<IAnonymousFunctionOperation>();
+        var methodReceivingLambda = enclosingLambdas
+            .Select(l => l.GetReceivingCall()?.TargetMethod)
+            .FirstOrDefault(m => m is not null);
+        if (methodReceivingLambda is not null)
         {
-            return receiver.Name.StartsWith("Map", StringComparison.Ordinal)
-                && receiver.ContainingType.IsInNamespace("Microsoft");
+            return methodReceivingLambda.Name.StartsWith("Map", StringComparison.Ordinal)
+                && methodReceivingLambda.ContainingType.IsInNamespace("Microsoft");
         }
 
         return operation.GetEnclosingSymbol()?.ContainingType is { } type

@@ -35,7 +35,9 @@ internal static class MachineLocalLocks
     )
     {
         if (
-            arguments.FindArgument("share") is not { ConstantValue: { HasValue: true, Value: 0 } }
+            // The constant 0 is FileShare.None.
+            arguments.FindArgument("share")
+                is not { ConstantValue: { HasValue: true, Value: 0 } }
             || arguments.FindArgument("path") is not { } path
             || GetConstantPathEnd(path, context, cancellationToken) is not { } part
         )

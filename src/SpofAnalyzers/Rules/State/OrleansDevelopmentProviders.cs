@@ -23,29 +23,30 @@ internal static class OrleansDevelopmentProviders
     private static readonly OrleansDevelopmentProvider SingleSiloClustering = new(
         "keeps cluster membership in one silo's memory. If it stops, no silo can join. Use a shared store (for example, package Microsoft.Orleans.Clustering.Redis)",
         ClusteringFixText,
-        false,
+        IsRegisteredByName: false,
         IsProductionClusteringMethodName
     );
 
     private static readonly OrleansDevelopmentProvider SingleGatewayClustering = new(
         "gives clients a single gateway. If it fails, they reach no silo. Use a shared membership store (for example, package Microsoft.Orleans.Clustering.Redis)",
         ClusteringFixText,
-        false,
+        IsRegisteredByName: false,
         IsProductionClusteringMethodName
     );
 
     private static readonly OrleansDevelopmentProvider MemoryGrainStorage = new(
         "keeps grain state in a silo's memory. The state is lost with that silo. Use persistent storage (for example, package Microsoft.Orleans.Persistence.Redis)",
         StorageFixText,
-        true,
-        n => n.IndexOf("GrainStorage", StringComparison.Ordinal) >= 0 && n.IndexOf("Memory", StringComparison.Ordinal) < 0
+        IsRegisteredByName: true,
+        IsProductionMethodName: name =>
+            name.IndexOf("GrainStorage", StringComparison.Ordinal) >= 0 && name.IndexOf("Memory", StringComparison.Ordinal) < 0
     );
 
     private static readonly OrleansDevelopmentProvider MemoryReminders = new(
         "keeps reminders in one silo's memory. They are lost with that silo. Use persistent storage (for example, package Microsoft.Orleans.Reminders.Redis)",
         "Store reminders in a database or another shared store. For example, call 'UseRedisReminderService' (package Microsoft.Orleans.Reminders.Redis).",
-        false,
-        n =>
+        IsRegisteredByName: false,
+        IsProductionMethodName: n =>
             n.IndexOf("Reminder", StringComparison.Ordinal) >= 0
             && n.StartsWith("Use", StringComparison.Ordinal)
             && n.IndexOf("Memory", StringComparison.Ordinal) < 0
@@ -54,8 +55,8 @@ internal static class OrleansDevelopmentProviders
     private static readonly OrleansDevelopmentProvider MemoryStreams = new(
         "queues events in a silo's memory. Undelivered events are lost with that silo. Use a durable provider (for example, package Microsoft.Orleans.Streaming.EventHubs)",
         "Use a stream provider with a durable queue, such as Azure Queue Storage, Event Hubs (package Microsoft.Orleans.Streaming.EventHubs) or Kafka.",
-        true,
-        n =>
+        IsRegisteredByName: true,
+        IsProductionMethodName: n =>
             n.EndsWith("Streams", StringComparison.Ordinal)
             && n.IndexOf("Memory", StringComparison.Ordinal) < 0
             && n != "AddStreams"
@@ -103,13 +104,10 @@ internal static class OrleansDevelopmentProviders
     )
     {
         var name = GetProviderName(call);
-        return context
-            .Compilation.SyntaxTrees.SelectMany(t => SyntaxNameIndex.Get(t, cancellationToken).CallNames)
-            .Distinct(StringComparer.Ordinal)
-            .Where(provider.IsProductionMethodName)
-            .ToArray()
-            .SelectMany(n => CallSearch.FindCallsByName(n, context, cancellationToken))
-            .Any(other => GetProviderName(other) is not { } otherName || name is null || otherName == name);
+        var calledNames = context.Compilation.SyntaxTrees.SelectMany(t => SyntaxNameIndex.Get(t, cancellationToken).CallNames);
+        var productionMethodNames = calledNames.Distinct(StringComparer.Ordinal).Where(provider.IsProductionMethodName).ToArray();
+        var productionCalls = productionMethodNames.SelectMany(n => CallSearch.FindCallsByName(n, context, cancellationToken));
+        return productionCalls.Any(other => GetProviderName(other) is not { } otherName || name is null || otherName == name);
     }
 
     private static bool IsProductionClusteringMethodName(string name) =>

@@ -38,7 +38,10 @@ internal sealed class Spof4001() : FactRule(Rule)
             .Select(s => AnalyzeState(s, context))
             .OfType<RuleFinding>();
 
-    /// <summary>Returns a warning for state of tier A, or an informational finding for state of tier B.</summary>
+    /// <summary>
+    /// Returns a warning for state that is very likely critical (<see cref="StateTier.A"/>), or an informational finding for state
+    /// with weaker evidence (<see cref="StateTier.B"/>).
+    /// </summary>
     /// <returns>
     /// Null for ignored types, queues that a hosted service drains, saga or outbox persistence, and state below the configured
     /// minimum tier.
@@ -90,7 +93,9 @@ internal sealed class Spof4001() : FactRule(Rule)
         };
     }
 
-    /// <summary>Returns true if the project always registers a server as its distributed cache.</summary>
+    /// <summary>
+    /// Returns true if the project registers a cache server, such as Redis, as its distributed cache and never the in-memory one.
+    /// </summary>
     private static bool HasSharedCache(FactContext context) =>
         DistributedCaches
             .FindRegistrations(context, CancellationToken.None)

@@ -3,8 +3,8 @@ using SpofAnalyzers.State;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// Reports SPOF4001 for request data that is stored only in an <c>IMemoryCache</c>. Other entries are copies that can be
-/// reloaded, so any evidence of another source suppresses the finding.
+/// Reports SPOF4001 for request data that is stored only in an <c>IMemoryCache</c>. Most cache entries are copies that can be
+/// reloaded, so any evidence that the data also has another source suppresses the finding.
 /// </summary>
 internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
 {
@@ -12,9 +12,11 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
 
     public override IReadOnlyList<string> CalledMethodNames => ["Set"];
 
-    public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
-        FileWordFilter.Get(node.SyntaxTree, cancellationToken) is var summary
-        && (summary.MayMention(MemoryCacheInterfaceName) || summary.MayMention("MemoryCache"));
+    public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken)
+    {
+        var fileWords = FileWordFilter.Get(node.SyntaxTree, cancellationToken);
+        return fileWords.MayMention(MemoryCacheInterfaceName) || fileWords.MayMention("MemoryCache");
+    }
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
@@ -87,10 +89,8 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
     /// </summary>
     private static bool IsUnrecoverableEntry(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
-        var (key, value) = (
-            call.Arguments.FindArgument("key"),
-            call.Arguments.FindArgument("value")?.UnwrapConversionsAndAwaits()
-        );
+        var key = call.Arguments.FindArgument("key");
+        var value = call.Arguments.FindArgument("value")?.UnwrapConversionsAndAwaits();
         if (GetLocalInitializerOperations(key).Any(GeneratesRandomValue))
         {
             return true;
@@ -159,7 +159,8 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
         call.Arguments.FindArgument("value")?.UnwrapConversionsAndAwaits() as IParameterReferenceOperation;
 
     /// <summary>
-    /// Returns true if a cache factory creates entries of the type, or other code caches a non-parameter value of it.
+    /// Returns true if cached values of the type can also come from somewhere other than a request: a <c>GetOrCreate</c> factory
+    /// creates them, or another <c>Set</c> call stores one that is not a parameter.
     /// </summary>
     private static bool HasOtherSource(ITypeSymbol type, FactContext context, CancellationToken cancellationToken) =>
         new[] { "GetOrCreate", "GetOrCreateAsync" }

@@ -96,13 +96,13 @@ internal sealed class Spof4001Numbers() : OperationRule(Spof4001.Rule)
             return null;
         }
 
-        // An in-memory store gets its own finding.
+        // If the type also has a collection field, it is an in-memory store, and SPOF4001 reports that collection instead.
         if (owner.GetMembers().OfType<IFieldSymbol>().Any(f => StateContainer.FromType(f.Type) is not null))
         {
             return null;
         }
 
-        // A counter that is assigned elsewhere resumes from that value.
+        // A counter that other code assigns, for example from a database at startup, does not begin at zero after a restart.
         if (SourceOperations.Get(context).GetAssignedValues(field, cancellationToken).Any())
         {
             return null;

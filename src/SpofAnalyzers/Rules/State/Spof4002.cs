@@ -68,7 +68,7 @@ internal sealed class Spof4002() : OperationRule(Rule)
             "Task.Run",
             $"processes {item.Name} after the response is sent",
             IsCriticalDataName(item.Name),
-            []
+            additionalLocations: []
         );
     }
 

@@ -38,7 +38,7 @@ internal sealed class Spof4003() : OperationRule(Rule)
             return null;
         }
 
-        // A registered session stores nothing unless the middleware is added too.
+        // 'AddSession' stores nothing unless 'UseSession' also adds the session middleware.
         var hasSession =
             CallSearch.ContainsAnyIdentifier(context, cancellationToken, "AddSession")
             && CallSearch.ContainsAnyIdentifier(context, cancellationToken, "UseSession");
@@ -48,6 +48,7 @@ internal sealed class Spof4003() : OperationRule(Rule)
             return CreateConditionalCacheFinding(call, hasSession);
         }
 
+        // An application with sessions is reported at 'AddSession', and one without them at 'AddDistributedMemoryCache'.
         if (isSession != hasSession || CacheRegistrationAnalysis.MayHaveSharedCache(context, cancellationToken))
         {
             return null;
@@ -55,7 +56,10 @@ internal sealed class Spof4003() : OperationRule(Rule)
 
         if (!isSession)
         {
-            var cacheFinding = CreateInMemoryCacheFinding(call, CacheEntriesText, "") with { Severity = DiagnosticSeverity.Info };
+            var cacheFinding = CreateInMemoryCacheFinding(call, CacheEntriesText, qualifier: "") with
+            {
+                Severity = DiagnosticSeverity.Info,
+            };
             return CacheRegistrationAnalysis.HoldsOnlyCopyOfData(context, cancellationToken)
                 ? cacheFinding.WithMultiReplicaImpact(Spof4001.MultiReplicaConsequenceText)
                 : cacheFinding;
@@ -86,14 +90,19 @@ internal sealed class Spof4003() : OperationRule(Rule)
     /// <summary>
     /// Returns true if the project has controllers or pages and no source code uses the session. A package may still use it.
     /// </summary>
-    private static bool IsSessionUnused(FactContext context, CancellationToken cancellationToken) =>
-        CallSearch.ContainsAnyIdentifier(context, cancellationToken, "Controller", "PageModel")
-        && !context
-            .Sources.OtherCompilations.Prepend(context.Compilation)
-            .SelectMany(c => c.SyntaxTrees)
-            .Any(tree =>
-                Array.Exists(SessionUsageNames, name => IdentifierSearch.FindIdentifiers(name, tree, cancellationToken).Any())
-            );
+    private static bool IsSessionUnused(FactContext context, CancellationToken cancellationToken)
+    {
+        if (!CallSearch.ContainsAnyIdentifier(context, cancellationToken, "Controller", "PageModel"))
+        {
+            return false;
+        }
+
+        var allFiles = context.Sources.OtherCompilations.Prepend(context.Compilation).SelectMany(c => c.SyntaxTrees);
+        return !allFiles.Any(MentionsSession);
+
+        bool MentionsSession(SyntaxTree tree) =>
+            Array.Exists(SessionUsageNames, name => IdentifierSearch.FindIdentifiers(name, tree, cancellationToken).Any());
+    }
 
     private RuleFinding CreateInMemoryCacheFinding(IInvocationOperation call, string contents, string qualifier) =>
         CreateFinding(call.GetNameLocation(), FixText, call.TargetMethod.Name, contents, qualifier)

@@ -150,7 +150,7 @@ internal sealed class Spof4004() : OperationRule(Rule)
             : default;
         if (path is not { HasValue: true, Value: string folder })
         {
-            return CreateKeyStorageFinding(call, FormatMessage("a folder"), DiagnosticSeverity.Info, "");
+            return CreateKeyStorageFinding(call, FormatMessage("a folder"), DiagnosticSeverity.Info, folder: "");
         }
 
         return folder.StartsWith(@"\\", StringComparison.Ordinal)
@@ -186,18 +186,19 @@ internal sealed class Spof4004() : OperationRule(Rule)
         IInvocationOperation call,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        CookieIssuingMethods
-            .Where(i =>
-                i.Name is not ("AddMvc" or "AddControllersWithViews") || !IsApiOnlyApplication(context, cancellationToken)
-            )
-            .SelectMany(i =>
-                CallSearch
-                    .FindCallsByName(i.Name, context, cancellationToken)
-                    .Where(c => c.TargetMethod.ContainingType?.Name == i.Type && !DevelopmentOnlyCode.IsDevelopmentOnly(c))
-            )
-            .FirstOrDefault()
-            ?.Syntax == call.Syntax;
+    )
+    {
+        var relevantMethods = CookieIssuingMethods.Where(method =>
+            method.Name is not ("AddMvc" or "AddControllersWithViews") || !IsApiOnlyApplication(context, cancellationToken)
+        );
+        var primaryCall = relevantMethods.SelectMany(method => FindProductionCalls(method.Name, method.Type)).FirstOrDefault();
+        return primaryCall?.Syntax == call.Syntax;
+
+        IEnumerable<IInvocationOperation> FindProductionCalls(string methodName, string typeName) =>
+            CallSearch
+                .FindCallsByName(methodName, context, cancellationToken)
+                .Where(c => c.TargetMethod.ContainingType?.Name == typeName && !DevelopmentOnlyCode.IsDevelopmentOnly(c));
+    }
 
     private static bool IsKeyStorageConfigured(FactContext context, CancellationToken cancellationToken)
     {

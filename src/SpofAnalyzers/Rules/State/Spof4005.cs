@@ -145,10 +145,10 @@ internal sealed class Spof4005() : OperationRule(Rule)
         var hasHub = false;
         foreach (var tree in context.Compilation.SyntaxTrees)
         {
-            if (
+            var maySendToOtherClients =
                 IdentifierSearch.FindIdentifiers("IHubContext", tree, cancellationToken).Any()
-                || IdentifierSearch.FindIdentifiers("Clients", tree, cancellationToken).Any(MayTargetOtherClients)
-            )
+                || IdentifierSearch.FindIdentifiers("Clients", tree, cancellationToken).Any(MayTargetOtherClients);
+            if (maySendToOtherClients)
             {
                 return false;
             }

@@ -136,17 +136,24 @@ internal sealed class Spof4006() : OperationRule(Rule)
         IInvocationOperation call,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        RegistrationConditions.IsConditional(call.Syntax)
-        && CallSearch.ContainsAnyIdentifier(context, cancellationToken, "UsePersistentStore")
-            ? null
-            : CreateSchedulerFinding(
-                call,
-                QuartzFixText,
-                "Quartz",
-                "UseInMemoryStore",
-                "Scheduled jobs are lost on restart, and every replica fires every trigger. Call UsePersistentStore with UseClustering"
-            );
+    )
+    {
+        var isAlternativeToPersistentStore =
+            RegistrationConditions.IsConditional(call.Syntax)
+            && CallSearch.ContainsAnyIdentifier(context, cancellationToken, "UsePersistentStore");
+        if (isAlternativeToPersistentStore)
+        {
+            return null;
+        }
+
+        return CreateSchedulerFinding(
+            call,
+            QuartzFixText,
+            product: "Quartz",
+            apiName: "UseInMemoryStore",
+            "Scheduled jobs are lost on restart, and every replica fires every trigger. Call UsePersistentStore with UseClustering"
+        );
+    }
 
     /// <summary>
     /// Reports <c>AddQuartz</c> if neither code nor configuration selects a job store. The default is in memory.

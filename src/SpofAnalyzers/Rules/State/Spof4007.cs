@@ -78,7 +78,10 @@ internal sealed class Spof4007() : OperationRule(Rule)
         return OrleansDevelopmentProviders.MayBeReplacedByProductionProvider(call, provider, context, cancellationToken);
     }
 
-    /// <summary>Reports unconditional calls only. In an AppHost, a condition separates local runs from publishing.</summary>
+    /// <summary>
+    /// Reports a development provider in an Aspire AppHost, unless the call is under a condition. Such a condition usually limits
+    /// the call to local runs.
+    /// </summary>
     private RuleFinding? AnalyzeAspireCall(IInvocationOperation call)
     {
         if (OrleansDevelopmentProviders.FindByMethodName(call.TargetMethod.Name) is not { } provider)

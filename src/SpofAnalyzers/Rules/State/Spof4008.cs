@@ -41,7 +41,7 @@ internal sealed class Spof4008() : OperationRule(Rule)
                 creation,
                 "InMemorySagaRepository",
                 "saga state",
-                null,
+                isAlternativeMethodName: null,
                 context,
                 cancellationToken
             ),
@@ -186,12 +186,12 @@ internal sealed class Spof4008() : OperationRule(Rule)
         CancellationToken cancellationToken
     )
     {
-        if (
-            !call.TargetMethod.TypeArguments.Any(IsSagaOrOutboxInterface)
-            && !call.Arguments.Any(a =>
+        var registersSagaOrOutbox =
+            call.TargetMethod.TypeArguments.Any(IsSagaOrOutboxInterface)
+            || call.Arguments.Any(a =>
                 a.Value.UnwrapConversions() is ITypeOfOperation { TypeOperand: var operand } && IsSagaOrOutboxInterface(operand)
-            )
-        )
+            );
+        if (!registersSagaOrOutbox)
         {
             return null;
         }
@@ -206,11 +206,15 @@ internal sealed class Spof4008() : OperationRule(Rule)
         }
 
         var index = StateIndex.GetOrCreate(context);
-        if (
-            index.GetSingletonTypes(store, cancellationToken).Count == 0
-            || StateFactExtractor.ExtractFromType(store, index, cancellationToken).FirstOrDefault(f => f.IsMessagingPersistence)
-                is not { } fact
-        )
+        if (index.GetSingletonTypes(store, cancellationToken).Count == 0)
+        {
+            return null;
+        }
+
+        var fact = StateFactExtractor
+            .ExtractFromType(store, index, cancellationToken)
+            .FirstOrDefault(f => f.IsMessagingPersistence);
+        if (fact is null)
         {
             return null;
         }

@@ -133,6 +133,7 @@ internal sealed class Spof4009() : TypeRule(Rule)
             return false;
         }
 
+        // A job such as a heartbeat or a cache flush is meant to run on every replica.
         return !NameTokenizer.SplitIntoWords(job.Name).Any(PerInstanceJobWords.Contains);
     }
 
@@ -179,10 +180,14 @@ internal sealed class Spof4009() : TypeRule(Rule)
 
     private static bool MentionsLockOrLease(SyntaxNode code) =>
         code.DescendantTokens()
-            .Any(t =>
-                t.Text.Length > 3
-                && LockOrLeaseWords.Any(w =>
-                    t.Text.IndexOf(w, w[0] is >= 'a' ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal) >= 0
-                )
-            );
+            .Any(token => token.Text.Length > 3 && LockOrLeaseWords.Any(word => ContainsLockWord(token.Text, word)));
+
+    /// <summary>
+    /// Matches a capitalized word case-sensitively, so that "Lock" does not match "Block". Matches lowercase SQL names in any case.
+    /// </summary>
+    private static bool ContainsLockWord(string text, string word)
+    {
+        var comparison = word[0] is >= 'a' ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
+        return text.IndexOf(word, comparison) >= 0;
+    }
 }

@@ -48,11 +48,11 @@ internal sealed class Spof4010() : OperationRule(Rule)
     {
         var subject = operation switch
         {
-            IObjectCreationOperation creation when creation.Type.IsInNamespace("Medallion") =>
-                RegistrationConditions.IsConditional(creation.Syntax)
-                && CallSearch.ContainsAnyIdentifier(context, cancellationToken, DistributedLockProviderTypeNames)
-                    ? null
-                    : "'" + creation.Type!.Name + "'",
+            IObjectCreationOperation creation when creation.Type.IsInNamespace("Medallion") => DescribeMedallionLock(
+                creation,
+                context,
+                cancellationToken
+            ),
             IObjectCreationOperation { Type: { Name: "Mutex" or "Semaphore" or "EventWaitHandle" } type } creation
                 when type.IsInNamespace("System") => MachineLocalLocks.DescribeNamedPrimitive(
                 creation,
@@ -68,5 +68,21 @@ internal sealed class Spof4010() : OperationRule(Rule)
         return subject is null || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
             ? null
             : CreateFinding(operation.GetNameLocation(), FixText, subject).WithProperty("dependencyKind", "lock");
+    }
+
+    /// <summary>
+    /// Describes a machine-local lock of the DistributedLock library (namespace <c>Medallion</c>). Returns null if it is created
+    /// under a condition and the project also uses a provider that works across machines.
+    /// </summary>
+    private static string? DescribeMedallionLock(
+        IObjectCreationOperation creation,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var hasDistributedAlternative =
+            RegistrationConditions.IsConditional(creation.Syntax)
+            && CallSearch.ContainsAnyIdentifier(context, cancellationToken, DistributedLockProviderTypeNames);
+        return hasDistributedAlternative ? null : "'" + creation.Type!.Name + "'";
     }
 }

@@ -1,6 +1,9 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Reports SPOF4010 for a static flag that a method tests, sets and clears to keep other requests or runs out.</summary>
+/// <summary>
+/// Reports SPOF4010 for a static flag that is used as a lock: a method tests, sets and clears it so that only one request or job
+/// runs at a time.
+/// </summary>
 internal sealed class Spof4010Guards() : TypeRule(Spof4010.Rule)
 {
     /// <summary>The words that identify a flag that only describes the state of its own process.</summary>
@@ -23,14 +26,10 @@ internal sealed class Spof4010Guards() : TypeRule(Spof4010.Rule)
     {
         foreach (var flag in type.GetMembers().OfType<IFieldSymbol>().Where(IsCandidateFlag))
         {
-            if (
-                type.GetMembers()
-                    .OfType<IMethodSymbol>()
-                    .Any(m =>
-                        SourceOperations.Get(context).GetMethodBody(m, cancellationToken) is { } body
-                        && UsesFlagAsLock(body, flag)
-                    )
-            )
+            var methodBodies = type.GetMembers()
+                .OfType<IMethodSymbol>()
+                .Select(m => SourceOperations.Get(context).GetMethodBody(m, cancellationToken));
+            if (methodBodies.Any(body => body is not null && UsesFlagAsLock(body, flag)))
             {
                 return CreateFinding(flag.Locations[0], Spof4010.FixText, $"The static flag '{flag.Name}'")
                     .WithProperty("dependencyKind", "lock");

@@ -111,11 +111,10 @@ internal sealed class Spof4011() : OperationRule(Rule)
     /// <summary>Returns true if the file is deleted on close, or later in the same function.</summary>
     private static bool IsScratchFile(IOperation write, IOperation path, FactContext context)
     {
-        if (
-            write
-                .Descendants()
-                .Any(option => option is IFieldReferenceOperation { Field.Name: nameof(FileOptions.DeleteOnClose) })
-        )
+        var isDeletedOnClose = write
+            .Descendants()
+            .Any(option => option is IFieldReferenceOperation { Field.Name: nameof(FileOptions.DeleteOnClose) });
+        if (isDeletedOnClose)
         {
             return true;
         }

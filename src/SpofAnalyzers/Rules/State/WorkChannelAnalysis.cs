@@ -15,7 +15,8 @@ internal static class WorkChannelAnalysis
     private static readonly string[] ChannelReadMethodNames = ["ReadAllAsync", "ReadAsync", "TryRead"];
 
     /// <summary>
-    /// Returns the reference to the container of a call's receiver. For a channel's writer, this is the channel.
+    /// Returns the collection or channel that a call is made on: <c>queue</c> for <c>queue.Enqueue(…)</c>, and <c>channel</c> for
+    /// <c>channel.Writer.TryWrite(…)</c>.
     /// </summary>
     public static IOperation GetContainerReference(IOperation receiver) =>
         receiver.UnwrapConversions() is IPropertyReferenceOperation { Property.Name: "Writer", Instance: { } channel } writer
@@ -115,10 +116,15 @@ internal static class WorkChannelAnalysis
             );
 
     /// <summary>Returns true if the created object is passed to a singleton registration, directly or through a local.</summary>
-    private static bool IsRegisteredAsSingleton(IOperation creation) =>
-        new FlowSearch<IOperation>([creation], use =>
-            use.GetAncestors().OfType<IVariableDeclaratorOperation>().Take(1).SelectMany(v => ValueFlow.FindReads(v.Symbol, use))
-        ).Any(use =>
-            use.GetAncestors().TakeWhile(a => a is not IVariableDeclaratorOperation).Any(ServiceRegistrations.IsSingleton)
-        ) == true;
+    private static bool IsRegisteredAsSingleton(IOperation creation)
+    {
+        var uses = new FlowSearch<IOperation>([creation], GetReadsOfInitializedLocal);
+        return uses.Any(IsInSingletonRegistration) == true;
+
+        static IEnumerable<IOperation> GetReadsOfInitializedLocal(IOperation use) =>
+            use.GetAncestors().OfType<IVariableDeclaratorOperation>().Take(1).SelectMany(v => ValueFlow.FindReads(v.Symbol, use));
+
+        static bool IsInSingletonRegistration(IOperation use) =>
+            use.GetAncestors().TakeWhile(a => a is not IVariableDeclaratorOperation).Any(ServiceRegistrations.IsSingleton);
+    }
 }

@@ -3,8 +3,8 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// Evaluates a rule against the connection strings that are known in a compilation. Connection strings that a deployment supplies
-/// are left to the <c>spof</c> tool.
+/// Evaluates a rule against the connection strings that appear in a project's code and settings files. Connection strings that a
+/// deployment supplies, for example in environment variables, are left to the <c>spof</c> tool.
 /// </summary>
 internal static class ConnectionStringRuleEvaluator
 {
@@ -32,11 +32,12 @@ internal static class ConnectionStringRuleEvaluator
     ) => new(driver, name, address.Key, options, ConnectionValues.GetExemptHosts(context));
 
     /// <summary>
-    /// Returns the most severe finding for the known connection strings, with each file that has the same problem.
+    /// Returns the most severe finding for the values that the address has in code or settings files. Every settings file with the
+    /// same problem becomes an additional location.
     /// </summary>
     /// <returns>
-    /// If no known connection string has a problem: an unresolved finding if a deployment can override the value; otherwise,
-    /// null.
+    /// If no value has a problem: a finding marked <see cref="RuleFinding.DependsOnDeployment"/> if the address is read from
+    /// configuration, which a deployment can override; otherwise, null.
     /// </returns>
     public static RuleFinding? Evaluate(
         DiagnosticDescriptor rule,
@@ -49,21 +50,18 @@ internal static class ConnectionStringRuleEvaluator
         var finding = CreateBaseFinding(rule, location, use, address);
         var results = ConnectionValues
             .GetKnownConnectionStrings(address, context)
-            .Select(v => (v.Text, v.Source, Verdict: use.Analyze(rule.Id, v.Text, location: null)))
-            .Where(v => v.Verdict is not null)
-            .OrderByDescending(v => v.Verdict!.IsWarning)
+            .Select(v => (v.Text, v.Source, Issue: use.Analyze(rule.Id, v.Text, location: null)))
+            .Where(v => v.Issue is not null)
+            .OrderByDescending(v => v.Issue!.IsWarning)
             .ToArray();
         if (results is not [var worst, ..])
         {
             return address.Key is null ? null : finding with { DependsOnDeployment = true };
         }
 
-        var affectedValues = results
-            .Where(v => v.Verdict!.Fix == worst.Verdict!.Fix)
-            .Select(v => v.Source)
-            .OfType<ConfigurationValue>()
-            .ToArray();
-        var result = worst.Verdict!;
+        var resultsWithSameFix = results.Where(v => v.Issue!.Fix == worst.Issue!.Fix);
+        var affectedValues = resultsWithSameFix.Select(v => v.Source).OfType<ConfigurationValue>().ToArray();
+        var result = worst.Issue!;
         if (affectedValues.Length > 0)
         {
             var sourceNames = DiagnosticMessageFormatter.ListNames(affectedValues.Select(ConnectionValues.DescribeSource));

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Finds the server behind <c>IDistributedCache</c>.</summary>
+/// <summary>Finds the registrations that back <c>IDistributedCache</c> with a server, such as Redis.</summary>
 internal static class DistributedCaches
 {
     public const string InterfaceName = "IDistributedCache";

@@ -41,7 +41,10 @@ internal static class ExecutionStrategyFinder
         return calls.Where(SetsStrategy);
     }
 
-    /// <summary>Returns true if another statement adds a strategy to the same options, without an address of its own.</summary>
+    /// <summary>
+    /// Returns true if another statement sets an execution strategy for the same context without also setting a connection string,
+    /// so that it adds to this call instead of replacing it.
+    /// </summary>
     public static bool IsStrategySetSeparately(
         IInvocationOperation call,
         FactContext context,

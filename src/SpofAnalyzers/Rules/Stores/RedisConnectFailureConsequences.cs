@@ -10,7 +10,8 @@ internal static class RedisConnectFailureConsequences
     private const string AllConsumersFailText = "everything that uses the multiplexer fails";
 
     /// <summary>
-    /// Returns the message text, or null if the multiplexer is not process-wide or its creation time is unknown.
+    /// Returns the message text for a failed connection attempt. Returns null if the multiplexer is not shared by the whole process,
+    /// or if the analysis cannot tell when it is created.
     /// </summary>
     public static string? DescribeConsequence(
         IInvocationOperation connect,
@@ -57,7 +58,7 @@ internal static class RedisConnectFailureConsequences
         {
             var receiver when ServiceRegistrations.IsSingleton(receiver) => AllConsumersFailText,
 
-            // Only these Lazy<T> constructors are treated as caching the exception of the factory.
+            // Lazy<T>(factory) and Lazy<T>(factory, isThreadSafe: true) cache the factory's exception. Others are not reported.
             IObjectCreationOperation
             {
                 Type.Name: "Lazy",

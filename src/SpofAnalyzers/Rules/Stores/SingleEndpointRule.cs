@@ -35,7 +35,7 @@ internal abstract class SingleEndpointRule(DiagnosticDescriptor descriptor) : Op
     }
 
     /// <summary>
-    /// Creates the finding for a client with one endpoint. Returns null without an endpoint or in development code.
+    /// Creates the finding for a client with one endpoint. Returns null if the endpoint is null or the code is development-only.
     /// </summary>
     /// <param name="operation">The call, object creation or assignment that configures the client.</param>
     /// <param name="endpoint">The only configured endpoint, or null.</param>

@@ -4,9 +4,9 @@ using SpofAnalyzers.Facts;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2001: Reports a fully known relational connection string that names one machine and uses no driver failover. Names that
-/// may resolve to several machines, such as service names and managed services, are left to the <c>spof</c> tool, which reads the
-/// infrastructure.
+/// SPOF2001: Reports a relational connection string in code or settings that names one machine and uses no driver failover. Names
+/// that may resolve to several machines, such as service names and managed services, are left to the <c>spof</c> tool, which
+/// reads the infrastructure.
 /// </summary>
 internal sealed class Spof2001() : FactRule(Rule)
 {
@@ -69,7 +69,9 @@ internal sealed class Spof2001() : FactRule(Rule)
             && tree.ToString().IndexOf(name + "\"", StringComparison.OrdinalIgnoreCase) >= 0;
     }
 
-    /// <summary>Returns the finding for a connection, or null if it is unknown, has failover or is excluded.</summary>
+    /// <summary>
+    /// Returns the finding for a connection, or null if its address cannot be determined, it can fail over, or it is ignored.
+    /// </summary>
     private static RuleFinding? AnalyzeConnection(ConnectionFact fact, FactContext context)
     {
         if (context.Options.ApplicationKind != ApplicationKind.Server)

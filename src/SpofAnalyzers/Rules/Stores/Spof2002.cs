@@ -110,17 +110,24 @@ internal sealed class Spof2002() : OperationRule(Rule)
     /// Returns true if no Npgsql builder sets the target session attributes, and none combines a connection string with a
     /// <c>Host</c>. The connection string or the host list alone then determines the connection.
     /// </summary>
-    private static bool AreNpgsqlBuildersWithoutOverrides(FactContext context, CancellationToken cancellationToken) =>
-        !CallSearch.ContainsAnyIdentifier(context, cancellationToken, "TargetSessionAttributes")
-        && !CallSearch.ContainsWord("Session", context, cancellationToken)
-        && context
-            .Compilation.SyntaxTrees.SelectMany(tree =>
-                SyntaxNameIndex.Get(tree, cancellationToken).GetObjectCreations("NpgsqlConnectionStringBuilder")
-            )
-            .All(creation =>
-                creation.ArgumentList is not { Arguments.Count: > 0 }
-                || !CallSearch.ContainsAnyIdentifier(context, cancellationToken, "Host")
-            );
+    private static bool AreNpgsqlBuildersWithoutOverrides(FactContext context, CancellationToken cancellationToken)
+    {
+        var maySetSessionAttributes =
+            CallSearch.ContainsAnyIdentifier(context, cancellationToken, "TargetSessionAttributes")
+            || CallSearch.ContainsWord("Session", context, cancellationToken);
+        if (maySetSessionAttributes)
+        {
+            return false;
+        }
+
+        var builderCreations = context.Compilation.SyntaxTrees.SelectMany(tree =>
+            SyntaxNameIndex.Get(tree, cancellationToken).GetObjectCreations("NpgsqlConnectionStringBuilder")
+        );
+        return builderCreations.All(creation =>
+            creation.ArgumentList is not { Arguments.Count: > 0 }
+            || !CallSearch.ContainsAnyIdentifier(context, cancellationToken, "Host")
+        );
+    }
 
     private static ConnectionDriver GetDriver(IOperation operation, ConnectionFact fact)
     {
@@ -173,12 +180,12 @@ internal sealed class Spof2002() : OperationRule(Rule)
             return null;
         }
 
-        var assignedProperties = creation
-            .Initializer.Initializers.OfType<ISimpleAssignmentOperation>()
-            .Where(a =>
-                a.Target is IPropertyReferenceOperation
-                && a.Value.UnwrapConversionsAndAwaits().ConstantValue is not { HasValue: true, Value: null or "" or false }
-            )
+        var assignments = creation.Initializer.Initializers.OfType<ISimpleAssignmentOperation>();
+        var nonDefaultAssignments = assignments.Where(a =>
+            a.Target is IPropertyReferenceOperation
+            && a.Value.UnwrapConversionsAndAwaits().ConstantValue is not { HasValue: true, Value: null or "" or false }
+        );
+        var assignedProperties = nonDefaultAssignments
             .Select(a => ((IPropertyReferenceOperation)a.Target).Property.Name)
             .ToList();
         var hasRegion = assignedProperties.Contains("ApplicationRegion");
@@ -237,15 +244,16 @@ internal sealed class Spof2002() : OperationRule(Rule)
 
         public DatabaseUsageSummary(FactContext context, CancellationToken cancellationToken)
         {
-            if (
+            var writesData =
                 WriteMethodNames.SelectMany(FindMentions).Any()
                 || CallSearch.ContainsWord("INSERT", context, cancellationToken)
-                || CallSearch.ContainsWord("insert", context, cancellationToken)
-            )
+                || CallSearch.ContainsWord("insert", context, cancellationToken);
+            if (writesData)
             {
                 var connectionNames = FindMentions("GetConnectionString")
                     .Select(name => name.FirstAncestorOrSelf<InvocationExpressionSyntax>()?.ArgumentList.ToString());
-                Options = connectionNames.Distinct().Skip(1).Any()
+                var hasSeveralConnections = connectionNames.Distinct().Skip(1).Any();
+                Options = hasSeveralConnections
                     ? [ConnectionUse.WritesDataOption]
                     : [ConnectionUse.WritesDataOption, ConnectionUse.OnlyConnectionOption];
             }

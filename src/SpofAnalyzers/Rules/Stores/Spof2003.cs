@@ -18,7 +18,10 @@ internal sealed class Spof2003() : OperationRule(Rule)
     /// </summary>
     public const string ErrorNumberPropertyKey = "errorNumber";
 
-    /// <summary>The diagnostic property that is set for a host list, which only a derived strategy retries.</summary>
+    /// <summary>
+    /// The diagnostic property that is set if the connection string lists several hosts. <c>EnableRetryOnFailure</c> does not retry
+    /// such a connection, so it needs a custom strategy.
+    /// </summary>
     public const string HostListPropertyKey = "hostList";
 
     private const string TransactionAdvice = "Explicit transactions must then run inside 'CreateExecutionStrategy().Execute'.";
@@ -72,12 +75,7 @@ internal sealed class Spof2003() : OperationRule(Rule)
         if (
             DevelopmentOnlyCode.IsDevelopmentOnly(operation)
             || IsMigrationProject(context)
-            || CompilationIdentifiers
-                .Get(context)
-                .ContainsAny(
-                    [.. GlobalRetryConfigurationNames, .. context.Options.Models.IntegrationsByEnrichMethod.Keys],
-                    cancellationToken
-                )
+            || MayEnableRetriesGlobally(context, cancellationToken)
         )
         {
             return null;
@@ -93,8 +91,15 @@ internal sealed class Spof2003() : OperationRule(Rule)
             : finding;
     }
 
+    private static bool MayEnableRetriesGlobally(FactContext context, CancellationToken cancellationToken)
+    {
+        string[] retrySetupNames = [.. GlobalRetryConfigurationNames, .. context.Options.Models.IntegrationsByEnrichMethod.Keys];
+        return CompilationIdentifiers.Get(context).ContainsAny(retrySetupNames, cancellationToken);
+    }
+
     /// <summary>
-    /// Reports a call into a missing package only if no code sets a strategy, as its options cannot be analyzed.
+    /// Analyzes a provider call that does not compile because its package is not restored. Its options cannot be analyzed, so it is
+    /// reported only if no code in the project sets an execution strategy.
     /// </summary>
     private RuleFinding? AnalyzeUnboundCall(
         IOperation operation,
@@ -154,6 +159,8 @@ internal sealed class Spof2003() : OperationRule(Rule)
         }
 
         var retries = ExecutionStrategyFinder.FindStrategyCalls(call, context, cancellationToken).ToList();
+
+        // A null element stands for unavailable code. That code, like a custom strategy, may retry.
         if (
             retries.Exists(retry => retry is not { TargetMethod.Name: "EnableRetryOnFailure" })
             || (retries.Count == 0 && ExecutionStrategyFinder.IsStrategySetSeparately(call, context, cancellationToken))

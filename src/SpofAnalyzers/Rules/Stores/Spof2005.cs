@@ -73,6 +73,7 @@ internal sealed class Spof2005() : OperationRule(Rule)
             .Select(value => SqliteConnectionString.GetFilePath(value.Text))
             .Distinct()
             .ToList();
+        // An empty path means that the file is not known.
         var path = files is [{ } only] ? only : "";
         return finding?.WithProperty("clientName", name).WithMultiReplicaImpact("each has its own database file", path);
     }
@@ -127,11 +128,10 @@ internal sealed class Spof2005() : OperationRule(Rule)
             .DbContextProviderMethods.Concat(EmbeddedProviderMethodNames)
             .Where(name => name != currentName)
             .SelectMany(names.GetCalls);
-        if (
-            otherProviderCalls.Any(c =>
-                scope.Contains(c.Span) && c != operation.Syntax && !c.Span.Contains(operation.Syntax.Span)
-            )
-        )
+        var callsOtherProvider = otherProviderCalls.Any(c =>
+            scope.Contains(c.Span) && c != operation.Syntax && !c.Span.Contains(operation.Syntax.Span)
+        );
+        if (callsOtherProvider)
         {
             return true;
         }

@@ -53,15 +53,27 @@ internal sealed class Spof2006() : OperationRule(Rule)
             .WithProperty("clientName", name);
     }
 
-    /// <summary>Returns true for a self-configuring context that the project never references, and so exists for tests.</summary>
-    private static bool IsInUnusedContext(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        operation.GetEnclosingSymbol()?.ContainingType is { } type
-        && type.GetMembers("OnConfiguring").Length > 0
-        && !context.Compilation.SyntaxTrees.Any(tree =>
-            IdentifierSearch
-                .FindIdentifiers(type.Name, tree, cancellationToken)
-                .Any(m => !type.DeclaringSyntaxReferences.Any(r => r.SyntaxTree == tree && r.Span.Contains(m.Span)))
-        );
+    /// <summary>
+    /// Returns true if the operation is in a <c>DbContext</c> that overrides <c>OnConfiguring</c> and that no other code in the
+    /// project refers to. Such a context is assumed to exist only for tests.
+    /// </summary>
+    private static bool IsInUnusedContext(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        if (operation.GetEnclosingSymbol()?.ContainingType is not { } type || type.GetMembers("OnConfiguring").Length == 0)
+        {
+            return false;
+        }
+
+        return !context.Compilation.SyntaxTrees.Any(MentionsTypeOutsideItsDeclaration);
+
+        bool MentionsTypeOutsideItsDeclaration(SyntaxTree tree)
+        {
+            var mentions = IdentifierSearch.FindIdentifiers(type.Name, tree, cancellationToken);
+            return mentions.Any(mention =>
+                !type.DeclaringSyntaxReferences.Any(r => r.SyntaxTree == tree && r.Span.Contains(mention.Span))
+            );
+        }
+    }
 
     /// <summary>Returns true if the call's connection string, or that of its connection, selects an in-memory database.</summary>
     private static bool UsesInMemorySqlite(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)

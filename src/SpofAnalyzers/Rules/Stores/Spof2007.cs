@@ -54,13 +54,14 @@ internal sealed class Spof2007() : OperationRule(Rule)
             return null;
         }
 
-        return ConnectionStringRuleEvaluator.Evaluate(
-            Rule,
-            creation.GetNameLocation(),
-            ConnectionStringRuleEvaluator.CreateConnectionUse(ConnectionDriver.Other, "", address, [], context),
+        var use = ConnectionStringRuleEvaluator.CreateConnectionUse(
+            ConnectionDriver.Other,
+            name: "",
             address,
+            options: [],
             context
         );
+        return ConnectionStringRuleEvaluator.Evaluate(Rule, creation.GetNameLocation(), use, address, context);
     }
 
     private RuleFinding? AnalyzeDirectConnectionAssignment(
@@ -80,7 +81,7 @@ internal sealed class Spof2007() : OperationRule(Rule)
             return null;
         }
 
-        // Skip settings that are known to connect to a local server.
+        // A direct connection to a hard-coded server on this machine, such as localhost, is not reported.
         var settings = target.Instance is IInstanceReferenceOperation ? assignment.Parent?.Parent : target.Instance;
         if (
             settings is not null

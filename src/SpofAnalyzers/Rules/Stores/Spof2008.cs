@@ -87,7 +87,10 @@ internal sealed class Spof2008() : OperationRule(Rule)
         };
     }
 
-    /// <summary>Returns the issue of the first loopback value of the key, if all its loopback values have one.</summary>
+    /// <summary>
+    /// Analyzes the values of the configuration key that point to localhost, which are development settings. Returns the issue of the
+    /// first value if all of them have an issue; otherwise, null.
+    /// </summary>
     private static ConnectionStringIssue? FindIssueInDevelopmentSettings(string key, ConnectionUse use, FactContext context)
     {
         // A deployment replaces the host in a development setting, but usually keeps its options.

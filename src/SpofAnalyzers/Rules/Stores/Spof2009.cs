@@ -37,7 +37,7 @@ internal sealed class Spof2009() : OperationRule(Rule)
             return null;
         }
 
-        // The fix adds hosts to the connection string, so report it there if it is outside the call.
+        // The fix adds hosts to the connection string, so a literal that is declared outside the call is reported at its declaration.
         var addressLocation = fact.Address.Location;
         var isOutsideCall =
             fact.Address.Key is null

@@ -48,12 +48,16 @@ internal sealed class Spof2010() : OperationRule(Rule)
                 target.Property.ContainingType,
                 "Microsoft.Azure.Cosmos.CosmosClientOptions"
             ) && IsConstantTrue(value),
-            IInvocationOperation { TargetMethod: { ContainingType: var type }, Arguments: [{ Value: var value }] } => (
-                context.IsType(type, "Microsoft.Azure.Cosmos.Fluent.CosmosClientBuilder")
-                || context.IsType(type, "Microsoft.EntityFrameworkCore.Infrastructure.CosmosDbContextOptionsBuilder")
+            IInvocationOperation { TargetMethod.ContainingType: var type, Arguments: [{ Value: var value }] } => IsCosmosBuilder(
+                type,
+                context
             ) && IsConstantTrue(value),
             _ => false,
         };
+
+    private static bool IsCosmosBuilder(INamedTypeSymbol type, FactContext context) =>
+        context.IsType(type, "Microsoft.Azure.Cosmos.Fluent.CosmosClientBuilder")
+        || context.IsType(type, "Microsoft.EntityFrameworkCore.Infrastructure.CosmosDbContextOptionsBuilder");
 
     private static bool IsConstantTrue(IOperation value) =>
         value.UnwrapConversionsAndAwaits().ConstantValue is { HasValue: true, Value: true };
@@ -62,13 +66,17 @@ internal sealed class Spof2010() : OperationRule(Rule)
     /// Returns true if the enclosing member mentions the emulator or the local machine, or the file customizes certificate
     /// validation. The emulator has only one endpoint, and its options are usually set separately from its address.
     /// </summary>
-    private static bool IsForEmulator(IOperation operation, CancellationToken cancellationToken) =>
-        operation
-            .Syntax.FirstAncestorOrSelf<MemberDeclarationSyntax>()
-            ?.ToFullString()
-            .IndexOf("emulator", StringComparison.OrdinalIgnoreCase) >= 0
-        || IdentifierSearch
+    private static bool IsForEmulator(IOperation operation, CancellationToken cancellationToken)
+    {
+        var memberText = operation.Syntax.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.ToFullString();
+        if (memberText?.IndexOf("emulator", StringComparison.OrdinalIgnoreCase) >= 0)
+        {
+            return true;
+        }
+
+        var customizesCertificateValidation = IdentifierSearch
             .FindIdentifiers("ServerCertificateCustomValidationCallback", operation.Syntax.SyntaxTree, cancellationToken)
-            .Any()
-        || LocalhostDetector.IsLocalhostInEnclosingMember(operation);
+            .Any();
+        return customizesCertificateValidation || LocalhostDetector.IsLocalhostInEnclosingMember(operation);
+    }
 }

@@ -12,6 +12,8 @@ internal sealed class Spof2011() : SingleEndpointRule(Rule)
 
     private const string ListMoreHostsAdvice = "List more hosts";
 
+    private const string CouchbaseOptionsTypeName = "Couchbase.ClusterOptions";
+
     private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2011",
         DiagnosticSeverity.Info,
@@ -93,8 +95,6 @@ internal sealed class Spof2011() : SingleEndpointRule(Rule)
             ),
             _ => null,
         };
-
-    private const string CouchbaseOptionsTypeName = "Couchbase.ClusterOptions";
 
     private RuleFinding? AnalyzeSearchClientCreation(
         IObjectCreationOperation creation,

@@ -29,38 +29,86 @@ internal sealed class Spof2012() : OperationRule(Rule)
     ) =>
         operation switch
         {
-            ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value }
-                when IsConstantOne(value) && GetResourceKind(target, context) is { } resourceKind => CreateSingleReplicaFinding(
-                value,
-                target.Property.Name,
-                resourceKind
-            )
-                ?.WithProperty("server", (resourceKind == "topic" ? Server.Kafka : Server.Nats).Name)
-                .WithProperty("destination", GetResourceName(GetConfiguredObject(target), context, cancellationToken)),
-
-            // A JetStream stream has one replica by default. That is not an explicit choice, so the finding is informational.
-            IObjectCreationOperation creation
-                when context.IsType(creation.Type, StreamConfigTypeName)
-                    && !CallSearch.ContainsAnyIdentifier(context, cancellationToken, "NumReplicas")
-                    && CreateSingleReplicaFinding(creation, "NumReplicas", "stream") is { } finding => finding
-                .WithProperty("server", Server.Nats.Name)
-                .WithProperty("destination", GetResourceName(creation, context, cancellationToken)) with
-            {
-                Severity = DiagnosticSeverity.Info,
-            },
-            IInvocationOperation
-            {
-                TargetMethod: { Name: var name, ContainingType: { Name: "ReplicationStrategies" } type },
-                Arguments: [{ Value: var value }]
-            } when type.IsInNamespace("Cassandra") && IsConstantOne(value) => CreateSingleReplicaFinding(value, name, "keyspace"),
+            ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value } =>
+                AnalyzeReplicaCountAssignment(target, value, context, cancellationToken),
+            IObjectCreationOperation creation => AnalyzeStreamWithDefaultReplicas(creation, context, cancellationToken),
+            IInvocationOperation call => AnalyzeCassandraReplication(call),
             _ => null,
         };
+
+    private RuleFinding? AnalyzeReplicaCountAssignment(
+        IPropertyReferenceOperation target,
+        IOperation value,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!IsConstantOne(value) || GetResourceKind(target, context) is not { } resourceKind)
+        {
+            return null;
+        }
+
+        if (CreateSingleReplicaFinding(value, target.Property.Name, resourceKind) is not { } finding)
+        {
+            return null;
+        }
+
+        var server = resourceKind == "topic" ? Server.Kafka : Server.Nats;
+        var resourceName = GetResourceName(GetConfiguredObject(target), context, cancellationToken);
+        return finding.WithProperty("server", server.Name).WithProperty("destination", resourceName);
+    }
+
+    /// <summary>
+    /// Reports a JetStream stream that keeps the default of one replica. That is not an explicit choice, so the finding is
+    /// informational.
+    /// </summary>
+    private RuleFinding? AnalyzeStreamWithDefaultReplicas(
+        IObjectCreationOperation creation,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            !context.IsType(creation.Type, StreamConfigTypeName)
+            || CallSearch.ContainsAnyIdentifier(context, cancellationToken, "NumReplicas")
+        )
+        {
+            return null;
+        }
+
+        if (CreateSingleReplicaFinding(creation, "NumReplicas", "stream") is not { } finding)
+        {
+            return null;
+        }
+
+        var streamName = GetResourceName(creation, context, cancellationToken);
+        finding = finding.WithProperty("server", Server.Nats.Name).WithProperty("destination", streamName);
+        return finding with { Severity = DiagnosticSeverity.Info };
+    }
+
+    private RuleFinding? AnalyzeCassandraReplication(IInvocationOperation call)
+    {
+        if (
+            call
+            is not {
+                TargetMethod.ContainingType: { Name: "ReplicationStrategies" } type,
+                Arguments: [{ Value: var replicationFactor }]
+            }
+        )
+        {
+            return null;
+        }
+
+        var hasSingleReplica = type.IsInNamespace("Cassandra") && IsConstantOne(replicationFactor);
+        return hasSingleReplica ? CreateSingleReplicaFinding(replicationFactor, call.TargetMethod.Name, "keyspace") : null;
+    }
 
     private RuleFinding? CreateSingleReplicaFinding(IOperation value, string setting, string resourceKind) =>
         DevelopmentOnlyCode.IsDevelopmentOnly(value) || LocalhostDetector.IsLocalhostInEnclosingMember(value)
             ? null
             : CreateFinding(value.Syntax.GetLocation(), FixText, setting, resourceKind);
 
+    /// <summary>Returns the object whose property is assigned. In an object initializer, this is the <c>new</c> expression.</summary>
     private static IOperation? GetConfiguredObject(IPropertyReferenceOperation target) =>
         target.Instance is IInstanceReferenceOperation ? target.Parent?.Parent?.Parent : target.Instance;
 

@@ -118,17 +118,19 @@ internal sealed class Spof2013() : SingleEndpointRule(Rule)
         IInvocationOperation call,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        call.Arguments.Any(a =>
-            a.ArgumentKind != ArgumentKind.DefaultValue
-            && a.Parameter?.Type.TypeKind == TypeKind.Delegate
-            && SourceOperations
-                .Get(context)
-                .GetDelegateBody(a.Value, cancellationToken)
-                ?.Descendants()
-                .OfType<IInvocationOperation>()
-                .Any(c => c.TargetMethod.Name == "UseCluster") != false
+    )
+    {
+        var delegateArguments = call.Arguments.Where(a =>
+            a.ArgumentKind != ArgumentKind.DefaultValue && a.Parameter?.Type.TypeKind == TypeKind.Delegate
         );
+        var delegateBodies = delegateArguments.Select(a =>
+            SourceOperations.Get(context).GetDelegateBody(a.Value, cancellationToken)
+        );
+        return delegateBodies.Any(body => body is null || CallsUseCluster(body));
+    }
+
+    private static bool CallsUseCluster(IOperation body) =>
+        body.Descendants().OfType<IInvocationOperation>().Any(c => c.TargetMethod.Name == "UseCluster");
 
     private static bool IsMqttOptionsBuilder(INamedTypeSymbol type) =>
         type.Name == "MqttClientOptionsBuilder" && type.IsInNamespace("MQTTnet");

@@ -76,18 +76,26 @@ internal sealed class Spof2014() : OperationRule(Rule)
         && CreateConnectionMethodNames.SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls).Any();
 
     /// <summary>Returns true if the file opens a new connection for each task, either in a loop or in a using scope.</summary>
-    private static bool OpensConnectionPerTask(SyntaxTree tree, CancellationToken cancellationToken) =>
-        CreateConnectionMethodNames
-            .SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls)
-            .Any(call =>
-            {
-                var ancestors = call.Ancestors().TakeWhile(n => n is not MemberDeclarationSyntax).ToArray();
-                var isClosed = ancestors.Any(n =>
-                    n is UsingStatementSyntax or LocalDeclarationStatementSyntax { UsingKeyword.RawKind: not 0 }
-                );
-                return (ancestors.Any(IsLoop) && !IsInitialConnectRetryLoop(call, ancestors, tree, cancellationToken))
-                    || (isClosed && call.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.DescendantNodes().Any(IsLoop) == false);
-            });
+    private static bool OpensConnectionPerTask(SyntaxTree tree, CancellationToken cancellationToken)
+    {
+        var connectCalls = CreateConnectionMethodNames.SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls);
+        return connectCalls.Any(call => IsPerTaskConnection(call, tree, cancellationToken));
+    }
+
+    private static bool IsPerTaskConnection(SyntaxNode call, SyntaxTree tree, CancellationToken cancellationToken)
+    {
+        var ancestors = call.Ancestors().TakeWhile(n => n is not MemberDeclarationSyntax).ToArray();
+        if (ancestors.Any(IsLoop) && !IsInitialConnectRetryLoop(call, ancestors, tree, cancellationToken))
+        {
+            return true;
+        }
+
+        // A disposed connection is short-lived only if its method has no loop that keeps it open.
+        var isDisposed = ancestors.Any(n =>
+            n is UsingStatementSyntax or LocalDeclarationStatementSyntax { UsingKeyword.RawKind: not 0 }
+        );
+        return isDisposed && call.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.DescendantNodes().Any(IsLoop) == false;
+    }
 
     /// <summary>
     /// Returns true if the loop returns the first connection that succeeds and its method is not itself called in a loop. Such a

@@ -99,7 +99,8 @@ internal sealed class Spof2015() : OperationRule(Rule)
     }
 
     /// <summary>
-    /// Returns the constant name of the queue, or the key of the setting that names a queue that is not durable.
+    /// Returns the name of the queue if it is a constant. For a non-durable queue whose name is read from configuration, returns
+    /// the configuration key instead. Otherwise, returns null.
     /// </summary>
     private static string? FindQueueName(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         call.Arguments.FindArgument("queue") switch
@@ -119,8 +120,8 @@ internal sealed class Spof2015() : OperationRule(Rule)
             : null;
 
     /// <summary>
-    /// Returns true if the queue arguments are known and select no queue type. Any nearby mention of a queue type is assumed to
-    /// belong to them.
+    /// Returns true if the queue's arguments are absent or created in place, and select no queue type. A mention of
+    /// <c>XQueueType</c> in the file or of "x-queue-type" in the method is assumed to belong to these arguments.
     /// </summary>
     private static bool HasNoQueueTypeArgument(IInvocationOperation call, CancellationToken cancellationToken)
     {

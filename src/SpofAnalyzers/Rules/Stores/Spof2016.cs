@@ -47,17 +47,16 @@ internal sealed class Spof2016() : OperationRule(Rule)
 
     /// <summary>Returns true if the name of an enclosing type, member or variable indicates data that is safe to lose.</summary>
     private static bool IsForExpendableData(IOperation operation) =>
-        operation
-            .Syntax.Ancestors()
-            .Any(n =>
-                n switch
-                {
-                    TypeDeclarationSyntax type => ExpendableData.IsExpendableName(type.Identifier.ValueText),
-                    MethodDeclarationSyntax method => ExpendableData.IsExpendableName(method.Identifier.ValueText),
-                    LocalFunctionStatementSyntax function => ExpendableData.IsExpendableName(function.Identifier.ValueText),
-                    PropertyDeclarationSyntax property => ExpendableData.IsExpendableName(property.Identifier.ValueText),
-                    VariableDeclaratorSyntax variable => ExpendableData.IsExpendableName(variable.Identifier.ValueText),
-                    _ => false,
-                }
-            );
+        operation.Syntax.Ancestors().Any(node => GetDeclaredName(node) is { } name && ExpendableData.IsExpendableName(name));
+
+    private static string? GetDeclaredName(SyntaxNode node) =>
+        node switch
+        {
+            TypeDeclarationSyntax type => type.Identifier.ValueText,
+            MethodDeclarationSyntax method => method.Identifier.ValueText,
+            LocalFunctionStatementSyntax function => function.Identifier.ValueText,
+            PropertyDeclarationSyntax property => property.Identifier.ValueText,
+            VariableDeclaratorSyntax variable => variable.Identifier.ValueText,
+            _ => null,
+        };
 }

@@ -10,7 +10,8 @@ internal sealed class Spof2017() : OperationRule(Rule)
         "Use a broker or database transport in production. Keep this transport for development and tests.";
 
     /// <summary>
-    /// The MassTransit methods that add a broker transport or rider. With one, the in-memory bus is only local.
+    /// The MassTransit methods that add a broker transport or a rider (such as Kafka). If the project calls one, the in-memory bus
+    /// is assumed to carry only messages within the process, and is not reported.
     /// </summary>
     private static readonly string[] BrokerTransportMethodNames =
     [
@@ -61,6 +62,7 @@ internal sealed class Spof2017() : OperationRule(Rule)
             return null;
         }
 
+        // The names differ only for the learning transport of NServiceBus, which is reported even if a broker is also used.
         if (
             transport == call.TargetMethod.Name
             && BrokerTransportMethodNames.Any(n => CallSearch.FindCallsByName(n, context, cancellationToken).Any())
@@ -92,9 +94,10 @@ internal sealed class Spof2017() : OperationRule(Rule)
             return null;
         }
 
-        return method
-            .TypeArguments.Concat(call.Arguments.Select(a => a.Value.UnwrapConversionsAndAwaits().Type).OfType<ITypeSymbol>())
-            .FirstOrDefault(t => t is { Name: "LearningTransport" or "LearningPersistence" } && t.IsInNamespace("NServiceBus"))
-            ?.Name;
+        var argumentTypes = call.Arguments.Select(a => a.Value.UnwrapConversionsAndAwaits().Type).OfType<ITypeSymbol>();
+        var learningType = method
+            .TypeArguments.Concat(argumentTypes)
+            .FirstOrDefault(t => t is { Name: "LearningTransport" or "LearningPersistence" } && t.IsInNamespace("NServiceBus"));
+        return learningType?.Name;
     }
 }

@@ -61,10 +61,8 @@ internal sealed class Spof2018() : OperationRule(Rule)
             .OfType<IInvocationOperation>()
             .Where(c => c.Syntax.SpanStart >= read.Syntax.Span.End)
             .ToList();
-        if (
-            laterCalls.Find(c => IsCacheCall(c) && MethodNameVerbs.StartsWithWord(c.TargetMethod.Name, CacheWriteVerbs))
-            is not { } write
-        )
+        var write = laterCalls.Find(c => IsCacheCall(c) && MethodNameVerbs.StartsWithWord(c.TargetMethod.Name, CacheWriteVerbs));
+        if (write is null)
         {
             return null;
         }
@@ -89,22 +87,24 @@ internal sealed class Spof2018() : OperationRule(Rule)
     private static bool IsCacheCall(IInvocationOperation call) => CacheInterfaceNames.Contains(call.GetReceiver()?.Type?.Name);
 
     /// <summary>
-    /// Returns true if a handler of the client's exception only logs or does nothing. Most reads have one, and the exception flow
-    /// would cost the editor several milliseconds for each.
+    /// Returns true if a catch clause around the read catches the cache client's exception and only logs it or does nothing. This is
+    /// a quick check for the common case: the full exception analysis would cost the editor several milliseconds per read.
     /// </summary>
-    private static bool HasObviousHandler(IInvocationOperation read, FactContext context) =>
-        LocalExceptionFlow
-            .GetTryStatements(read)
-            .SelectMany(statement => statement.Catches)
-            .Any(clause =>
-                clause.Filter is null
-                && !clause.Handler.Descendants().Any(MayEndInFailure)
-                && CallFailureMode
-                    .GetForServerCall(read, context)
-                    .Exceptions.Any(name =>
-                        context.Compilation.HasImplicitConversion(context.GetTypeByMetadataName(name), clause.ExceptionType)
-                    )
+    private static bool HasObviousHandler(IInvocationOperation read, FactContext context)
+    {
+        var catchClauses = LocalExceptionFlow.GetTryStatements(read).SelectMany(statement => statement.Catches);
+        return catchClauses.Any(clause =>
+            clause.Filter is null && !clause.Handler.Descendants().Any(MayEndInFailure) && CatchesCacheException(clause)
+        );
+
+        bool CatchesCacheException(ICatchClauseOperation clause)
+        {
+            var exceptionNames = CallFailureMode.GetForServerCall(read, context).Exceptions;
+            return exceptionNames.Any(name =>
+                context.Compilation.HasImplicitConversion(context.GetTypeByMetadataName(name), clause.ExceptionType)
             );
+        }
+    }
 
     private static bool MayEndInFailure(IOperation operation) =>
         operation switch
@@ -142,22 +142,26 @@ internal sealed class Spof2018() : OperationRule(Rule)
     /// Returns true if a condition after the cache read leads to the source call or returns before it. A call that always runs
     /// only supplements the cached data and is not a fallback.
     /// </summary>
-    private static bool RunsOnlyOnCacheMiss(IOperation source, IOperation read, IOperation function) =>
-        function
+    private static bool RunsOnlyOnCacheMiss(IOperation source, IOperation read, IOperation function)
+    {
+        var operationsBetween = function
             .GetOperationsInSameFunction()
-            .Any(choice =>
-                choice.Syntax.Span.End >= read.Syntax.Span.End
-                && choice.Syntax.SpanStart < source.Syntax.SpanStart
-                && choice switch
-                {
-                    IConditionalOperation branch => branch.Syntax.Contains(source.Syntax)
-                        || SourceOperations
-                            .GetReturnedValues(branch)
-                            .Any(r => r.DescendantsAndSelf().Any(o => o is ILocalReferenceOperation)),
-                    ICoalesceOperation or ICoalesceAssignmentOperation => choice.Syntax.Contains(source.Syntax),
-                    _ => false,
-                }
-            );
+            .Where(o => o.Syntax.Span.End >= read.Syntax.Span.End && o.Syntax.SpanStart < source.Syntax.SpanStart);
+        return operationsBetween.Any(GuardsSourceCall);
+
+        bool GuardsSourceCall(IOperation operation) =>
+            operation switch
+            {
+                IConditionalOperation branch => branch.Syntax.Contains(source.Syntax) || ReturnsLocal(branch),
+                ICoalesceOperation or ICoalesceAssignmentOperation => operation.Syntax.Contains(source.Syntax),
+                _ => false,
+            };
+    }
+
+    private static bool ReturnsLocal(IConditionalOperation branch) =>
+        SourceOperations
+            .GetReturnedValues(branch)
+            .Any(value => value.DescendantsAndSelf().Any(o => o is ILocalReferenceOperation));
 
     private static bool IsFailureHandled(IInvocationOperation read, FactContext context, CancellationToken cancellationToken) =>
         CallProtection.Analyze(read, context, cancellationToken).Pipeline is { HasFallback: not false }

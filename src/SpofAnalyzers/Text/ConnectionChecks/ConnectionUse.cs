@@ -21,7 +21,7 @@ internal enum ConnectionDriver
 /// Represents a rule's result for a connection string. Contains keywords and hosts, but never the whole string.
 /// </summary>
 /// <param name="Fix">The recommended fix.</param>
-/// <param name="IsWarning">True for a warning, or false for a note.</param>
+/// <param name="IsWarning">True for a warning, or false for an informational finding.</param>
 /// <param name="Arguments">The format arguments of the rule's message.</param>
 internal sealed record ConnectionStringIssue(string Fix, bool IsWarning, params string[] Arguments)
 {
@@ -36,7 +36,7 @@ internal sealed record ConnectionStringIssue(string Fix, bool IsWarning, params 
 
 /// <summary>
 /// Describes how the code uses a connection string, and analyzes the string in that context. The analyzers pass strings from
-/// literals and settings files. The tool also passes those from environment variables, ConfigMaps and Secrets.
+/// literals and settings files. The <c>spof</c> tool also passes those from environment variables, ConfigMaps and Secrets.
 /// </summary>
 /// <param name="Driver">The client library that parses the connection string.</param>
 /// <param name="Name">The name of the connection in messages.</param>
@@ -51,7 +51,10 @@ internal sealed record ConnectionUse(
     IReadOnlyList<string> ExemptHosts
 )
 {
-    /// <summary>The option for a connection whose target server role must be set in code, not in the connection string.</summary>
+    /// <summary>
+    /// The option for an Npgsql connection that must choose between primary and standby in code, because its data source rejects
+    /// <c>Target Session Attributes</c> in the connection string.
+    /// </summary>
     public const string RoleInCodeOption = "roleInCode";
 
     /// <summary>The option that is set on every connection of a program that writes data.</summary>

@@ -3,7 +3,10 @@ namespace Spof.Text;
 /// <summary>Describes failover settings in a connection string that the driver rejects or that do not work together.</summary>
 /// <param name="Reason">The problem, as shown in the message. Contains only keywords, never values.</param>
 /// <param name="Fix">The recommended fix.</param>
-/// <param name="IsCertain">True if the driver throws, already uses standbys, or may send writes to a standby.</param>
+/// <param name="IsCertain">
+/// True if the conflict is serious enough for a warning: the driver throws, already balances load across standbys, or may send
+/// writes to a standby.
+/// </param>
 /// <param name="Edit">The kind of edit that fixes the conflict, or null if the fix needs a decision by the user.</param>
 /// <param name="EditValue">The text to remove, respell (as <c>old=new</c>) or append.</param>
 internal sealed record FailoverConflict(
@@ -15,8 +18,8 @@ internal sealed record FailoverConflict(
 )
 {
     /// <summary>
-    /// The name of a diagnostic property that requests an edit from the code fix, as do the following constants. The edit applies
-    /// to the string or initializer at the diagnostic's first additional location.
+    /// The name of the diagnostic property that asks the code fix to remove a keyword. The next three constants name the properties
+    /// for the other edits. An edit applies to the string or initializer at the diagnostic's first additional location.
     /// </summary>
     public const string RemoveKeywordProperty = "removeKeyword";
 

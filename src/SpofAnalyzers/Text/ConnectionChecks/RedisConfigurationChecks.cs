@@ -5,6 +5,16 @@ internal static class RedisConfigurationChecks
 {
     public const string NoAbortOnConnectOption = "abortConnect=false";
 
+    private static readonly string[] AzureDomainSuffixes =
+    [
+        ".windows.net",
+        ".azure.net",
+        ".azure.com",
+        ".chinacloudapi.cn",
+        ".usgovcloudapi.net",
+        ".sovcloud-api.de",
+        ".sovcloud-api.fr",
+    ];
     private const string AddEndpointsAdvice =
         "List the replicas or other cluster members ('a:6379,b:6379'), or use Sentinel ('serviceName'). The additional servers must exist first.";
 
@@ -14,8 +24,8 @@ internal static class RedisConfigurationChecks
 
     /// <summary>
     /// Reports a configuration that throws if Redis is unavailable when connecting. Returns null for Azure, where the client
-    /// retries by default. A local host is reported only in a setting, because a deployment replaces the host and usually keeps
-    /// the options.
+    /// retries by default. A host such as localhost is reported only if it comes from a settings file, because a deployment then
+    /// replaces the host but usually keeps the options.
     /// </summary>
     public static ConnectionStringIssue? AnalyzeAbortOnConnect(string configuration, ConnectionUse use)
     {
@@ -51,14 +61,5 @@ internal static class RedisConfigurationChecks
 
     private static bool IsAzureRedisHost(string host) =>
         (host.IndexOf(".redis.", StringComparison.Ordinal) > 0 || host.IndexOf(".redisenterprise.", StringComparison.Ordinal) > 0)
-        && new[]
-        {
-            ".windows.net",
-            ".azure.net",
-            ".azure.com",
-            ".chinacloudapi.cn",
-            ".usgovcloudapi.net",
-            ".sovcloud-api.de",
-            ".sovcloud-api.fr",
-        }.Any(s => host.EndsWith(s, StringComparison.Ordinal));
+        && AzureDomainSuffixes.Any(suffix => host.EndsWith(suffix, StringComparison.Ordinal));
 }

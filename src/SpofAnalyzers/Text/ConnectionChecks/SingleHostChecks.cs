@@ -40,7 +40,7 @@ internal static class SingleHostChecks
             return null;
         }
 
-        return new(RelationalFailoverAdvice, !isReader, use.Name, host, locationSuffix, GetFailoverAdvice(server, use))
+        return new(RelationalFailoverAdvice, IsWarning: !isReader, use.Name, host, locationSuffix, GetFailoverAdvice(server, use))
         {
             Host = host,
         };
@@ -74,7 +74,7 @@ internal static class SingleHostChecks
 
     /// <summary>
     /// Returns true if the host identifies a single machine: an IP address, a public name, or an internal name with an instance
-    /// number. Service names and managed services are left to the tool, which can see the deployment behind them.
+    /// number. Service names and managed services are left to the <c>spof</c> tool, which can see the deployment behind them.
     /// </summary>
     public static bool IsSingleMachine(string host, IReadOnlyList<string> exemptHosts) =>
         HostClassifier.Classify(host, HostClassifierOptions.Empty).Class switch
