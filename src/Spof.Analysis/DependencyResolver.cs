@@ -34,7 +34,7 @@ public sealed class DependencyResolver
         [
             .. route
                 .ComponentIds.SelectMany(id =>
-                    _dependenciesByComponent.GetOrAdd(_index.IndexOf(id), component => [.. FindDependencies(component)])
+                    _dependenciesByComponent.GetOrAdd(_index.IndexOf(id), component => [.. FindComponentDependencies(component)])
                 )
                 .Where(dependency => dependency.ComponentId != service.Id)
                 .OrderByDescending(dependency => dependency.Kind)
@@ -43,13 +43,13 @@ public sealed class DependencyResolver
 
     private DependencySearch[] CreateSearches()
     {
-        OperationMode[] serving = _index.AreReadAndWriteEquivalent
+        OperationMode[] servingModes = _index.AreReadAndWriteEquivalent
             ? [OperationMode.Read]
             : [OperationMode.Read, OperationMode.Write];
         DependencyKind[] kinds = [DependencyKind.Required, DependencyKind.Possible, DependencyKind.Soft];
         return
         [
-            .. serving.SelectMany(mode =>
+            .. servingModes.SelectMany(mode =>
                 kinds.Zip(ModeSimulation.BuildGraphs(_index, mode), (kind, graph) => new DependencySearch(kind, graph))
             ),
             new DependencySearch(
@@ -59,11 +59,11 @@ public sealed class DependencyResolver
         ];
     }
 
-    private IEnumerable<RouteDependency> FindDependencies(int start)
+    private IEnumerable<RouteDependency> FindComponentDependencies(int componentIndex)
     {
         foreach (var search in _searches.Value)
         {
-            List<int> required = [.. search.FindRequired(start)];
+            List<int> required = [.. search.FindRequired(componentIndex)];
             var requiredComponents = required.Select(index => _index.Components[index]).Where(c => c.Kind != ComponentKind.Route);
             foreach (var component in requiredComponents)
             {
@@ -72,12 +72,12 @@ public sealed class DependencyResolver
 
             // Calls to unresolved addresses count as dependencies too. Possible dependencies include the calls made by mere
             // alternatives: if A or B suffices and A requires X, then an unresolved call by B may also lead to X.
-            var callers = search.Kind == DependencyKind.Possible ? search.FindReachable(start) : required;
-            foreach (var number in callers)
+            var callers = search.Kind == DependencyKind.Possible ? search.FindReachable(componentIndex) : required;
+            foreach (var callerIndex in callers)
             {
-                foreach (var (endpoint, use) in _unresolvedUsesByCaller[number])
+                foreach (var (endpoint, use) in _unresolvedUsesByCaller[callerIndex])
                 {
-                    if (GetUnresolvedDependencyKind(search.Kind, use, _index.BackgroundRoles[number]) is { } kind)
+                    if (GetUnresolvedDependencyKind(search.Kind, use, _index.BackgroundRoles[callerIndex]) is { } kind)
                     {
                         yield return new(endpoint.Describe(), null, kind);
                     }
@@ -91,15 +91,15 @@ public sealed class DependencyResolver
     /// Returns null when the route does not use the address.
     /// </summary>
     private static DependencyKind? GetUnresolvedDependencyKind(
-        DependencyKind path,
+        DependencyKind pathKind,
         EndpointUse use,
         BackgroundWork.BackgroundRole background
     )
     {
-        if (path == DependencyKind.Startup)
+        if (pathKind == DependencyKind.Startup)
         {
             return use.Strength == DependencyStrength.Hard && (use.Phase & (UsagePhases.Startup | UsagePhases.Request)) != 0
-                ? path
+                ? pathKind
                 : null;
         }
 
@@ -108,13 +108,13 @@ public sealed class DependencyResolver
             return null;
         }
 
-        var own = use.Strength switch
+        var useKind = use.Strength switch
         {
             DependencyStrength.Hard => DependencyKind.Required,
             DependencyStrength.Unknown => DependencyKind.Possible,
             _ => DependencyKind.Soft,
         };
-        return own < path ? own : path;
+        return useKind < pathKind ? useKind : pathKind;
     }
 
     /// <summary>Finds dependencies of one kind by walking the dependency graph that was built for that kind.</summary>

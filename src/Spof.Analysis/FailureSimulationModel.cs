@@ -39,8 +39,10 @@ public sealed class FailureSimulationModel
         Held =
         [
             .. index
-                .Components.Select((part, c) => new HostedComponent(c, [.. FailedNodeSet.FindHostingComponents(index, part)]))
-                .Where(held => held.Holders.Length > 0),
+                .Components.Select(
+                    (component, c) => new HostedComponent(c, [.. FailedNodeSet.FindHostingComponents(index, component)])
+                )
+                .Where(hosted => hosted.Holders.Length > 0),
         ];
         Unreached = [.. target.Unreached];
         var readGraphs = EncodeGraphs(OperationMode.Read);
@@ -53,8 +55,8 @@ public sealed class FailureSimulationModel
         Loads = Array.Exists(index.Components, c => c.Capacity is not null)
             ?
             [
-                .. new[] { AnalysisCase.BestCase, AnalysisCase.WorstCase }.Select(how =>
-                    new OverloadCascadeSimulator(index, how).ToLoadModel(EncodeGraph)
+                .. new[] { AnalysisCase.BestCase, AnalysisCase.WorstCase }.Select(analysisCase =>
+                    new OverloadCascadeSimulator(index, analysisCase).ToLoadModel(EncodeGraph)
                 ),
             ]
             : [];

@@ -55,8 +55,11 @@ public static class FailureSimulator
         var uncertainEntryPointIds = unresolvedCalls.Select(o => o.EntryPointId).ToHashSet(StringComparer.Ordinal);
 
         // A deployed component presumably has a caller. If none was found, any entry point may depend on it.
-        var unreached = failed.Ids.Where(target.Unreached.Contains).Select(index.Services.GetName).FirstOrDefault();
-        var hasUnknownCallers = unreached is not null;
+        var failedNodeWithoutCallers = failed
+            .Ids.Where(target.Unreached.Contains)
+            .Select(index.Services.GetName)
+            .FirstOrDefault();
+        var hasUnknownCallers = failedNodeWithoutCallers is not null;
         var outcomes = entryPoints.SelectMany(_ => Modes.All, GetOutcome).ToImmutableArray();
         var worstStates = outcomes
             .Where(o => o.Mode != OperationMode.Start)
@@ -78,7 +81,7 @@ public static class FailureSimulator
                 index,
                 scenarios,
                 unresolvedCallSimulator.FindUnknownComponents(failed.GetFailedFunctions),
-                unreached
+                failedNodeWithoutCallers
             ).Create(),
             Outcomes = outcomes,
             Steps = CreatePropagationSteps(index, scenarios),
@@ -96,8 +99,8 @@ public static class FailureSimulator
         }
     }
 
-    private static EntryPointState AdjustForUnresolvedCalls(EntryPointState known, bool mayDependOnFailure) =>
-        mayDependOnFailure && known < EntryPointState.Unknown ? EntryPointState.Unknown : known;
+    private static EntryPointState AdjustForUnresolvedCalls(EntryPointState simulatedState, bool mayDependOnFailure) =>
+        mayDependOnFailure && simulatedState < EntryPointState.Unknown ? EntryPointState.Unknown : simulatedState;
 
     /// <summary>Returns the target with the given fixes applied.</summary>
     /// <exception cref="ArgumentException">There is no such fix.</exception>
@@ -117,17 +120,17 @@ public static class FailureSimulator
     /// </summary>
     public static bool CanSimulateAllAdvice(Assessment assessment) =>
         assessment
-            .Targets.Where(answer => !answer.Advice.IsEmpty)
-            .All(answer =>
+            .Targets.Where(targetAssessment => !targetAssessment.Advice.IsEmpty)
+            .All(targetAssessment =>
             {
-                var target = assessment.System.Targets.First(t => t.Id == answer.TargetId);
+                var target = assessment.System.Targets.First(t => t.Id == targetAssessment.TargetId);
                 var fixes = GetFixIds(assessment.System, target, NamedNode.GetAllInTarget(target).Select(node => node.Id));
-                return !answer.Advice.Select(advice => advice.Id).Except(fixes).Any();
+                return !targetAssessment.Advice.Select(advice => advice.Id).Except(fixes).Any();
             });
 
-    /// <summary>Returns the IDs of the components and domains that match the text. See <see cref="NodeNameResolver.Find"/>.</summary>
+    /// <summary>Returns the IDs of the components and domains that match the text. See <see cref="NodeNameResolver.FindMatchingIds"/>.</summary>
     public static ImmutableArray<string> FindNodeIds(DeploymentTarget target, string text) =>
-        NodeNameResolver.Find([.. NamedNode.GetAllInTarget(target)], text);
+        NodeNameResolver.FindMatchingIds([.. NamedNode.GetAllInTarget(target)], text);
 
     private static DeploymentTarget ApplyFixes(SystemModel system, TargetIndex originalIndex, IReadOnlyList<string> fixIds)
     {

@@ -64,17 +64,17 @@ internal sealed class CodeAnalysisRun
         _budget.Run("searching the projects for uses of clients", () =>
             CrossProjectClientUsage.MarkUsedByOtherProjects(order, _projects, _parallelOptions.CancellationToken)
         );
-        Parallel.ForEach(_projects.Values, _parallelOptions, reading =>
-            RunProjectPhase(reading.File, "mapping the dependencies of a project", _ => reading.MapDependencies())
+        Parallel.ForEach(_projects.Values, _parallelOptions, project =>
+            RunProjectPhase(project.File, "mapping the dependencies of a project", _ => project.MapDependencies())
         );
         var programs = _projects
             .Values.Where(r => r.File.Kind is ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console)
             .ToList();
-        Parallel.ForEach(programs, _parallelOptions, reading =>
-            RunProjectPhase(reading.File, "following the entry points of a project", token =>
+        Parallel.ForEach(programs, _parallelOptions, project =>
+            RunProjectPhase(project.File, "following the entry points of a project", token =>
             {
-                reading.EntryPointAnalysis = AnalyzeEntryPoints(reading, order, programs.Count, token);
-                reading.RemoveUnusedClientFindings();
+                project.EntryPointAnalysis = AnalyzeEntryPoints(project, order, programs.Count, token);
+                project.RemoveUnusedClientFindings();
             })
         );
 
@@ -89,7 +89,7 @@ internal sealed class CodeAnalysisRun
             PackageCatalogues = [.. projectsByPath.SelectMany(r => r.Catalogs.ManifestCatalogs).Distinct()],
             InternalDomains = [.. _projects.Values.SelectMany(r => r.InternalDomains).Distinct().Order(StringComparer.Ordinal)],
             Findings = SharedFileFindingMerger.Merge(_projects.Values.SelectMany(r => r.Findings)),
-            OpenFindings = [.. projectsByPath.SelectMany(r => r.OpenFindings)],
+            OpenFindings = [.. projectsByPath.SelectMany(r => r.DeferredFindings)],
             Assumptions = CreateAssumptions(),
             Gaps = [.. CollectGaps(discovery, order)],
         };
@@ -139,24 +139,24 @@ internal sealed class CodeAnalysisRun
         IReadOnlyList<DiscoveredProject> discovered
     )
     {
-        var files = new ProjectGraphLoader(_root, _isExcluded, _gaps);
+        var projectLoader = new ProjectGraphLoader(_root, _isExcluded, _gaps);
         var projects = _budget.Run("evaluating the project files", () =>
-            files.Read(discovered, _parallelOptions.CancellationToken)
+            projectLoader.Read(discovered, _parallelOptions.CancellationToken)
         );
-        files.ReportUnlisted(_root.GetTargetPath(_options.TargetPath), discovery.UnlistedProjects);
+        projectLoader.ReportUnlisted(_root.GetTargetPath(_options.TargetPath), discovery.UnlistedProjects);
         if (_options.BinaryLogPath is { } path && new FileInfo(path) is { Exists: true } logFile)
         {
             _budget.AddInput(logFile.FullName, logFile.Length);
         }
 
-        var exact = new BuildBasedProjectLoader(_root, _gaps, projects);
+        var buildBasedLoader = new BuildBasedProjectLoader(_root, _gaps, projects);
         if (_options.BinaryLogPath is { } log)
         {
-            projects = exact.LoadFromBinaryLog(Path.GetFullPath(log), _parallelOptions.CancellationToken);
+            projects = buildBasedLoader.LoadFromBinaryLog(Path.GetFullPath(log), _parallelOptions.CancellationToken);
         }
         else if (_options.UseDesignTimeBuild)
         {
-            projects = await exact.EvaluateAsync(_parallelOptions.CancellationToken);
+            projects = await buildBasedLoader.EvaluateAsync(_parallelOptions.CancellationToken);
         }
 
         var withSubstitutedPackages = PackageToProjectSubstitution.ReplacePackagesWithProjects(projects, _packages, _root);
@@ -191,20 +191,20 @@ internal sealed class CodeAnalysisRun
         );
         var sources = new ProjectSourceParser(_root, _budget);
         var analyzerConfigs = new AnalyzerConfigFiles(_root, _isExcluded);
-        var catalogues = new ProjectCatalogLoader(_root, _isExcluded);
+        var catalogs = new ProjectCatalogLoader(_root, _isExcluded);
         Parallel.ForEach(projects, _parallelOptions, project => RunProjectPhase(project, "loading a project", token =>
             {
-                var reading = _projects[project.Path];
-                reading.References = resolver.Resolve(project, order.GetTransitiveReferences(project));
-                reading.Sources = sources.Parse(project, token);
-                reading.AnalyzerConfig = analyzerConfigs.ReadForProject(project);
-                reading.Catalogs = catalogues.ReadForProject(project, reading.References.Packages);
-                reading.Configuration = AppSettingsFileReader.Read(
+                var state = _projects[project.Path];
+                state.References = resolver.Resolve(project, order.GetTransitiveReferences(project));
+                state.Sources = sources.Parse(project, token);
+                state.AnalyzerConfig = analyzerConfigs.ReadForProject(project);
+                state.Catalogs = catalogs.ReadForProject(project, state.References.Packages);
+                state.Configuration = AppSettingsFileReader.Read(
                     _root,
                     project.Directory,
                     project.AssemblyName,
                     _isExcluded,
-                    AddedJsonFilePatterns.FindInSources(reading.Sources.HandwrittenTrees, token)
+                    AddedJsonFilePatterns.FindInSources(state.Sources.HandwrittenTrees, token)
                 );
             }));
     }
@@ -227,26 +227,31 @@ internal sealed class CodeAnalysisRun
     {
         foreach (var server in order.SortedProjects.Where(p => p.Kind is ProjectKind.Web or ProjectKind.Worker))
         {
-            foreach (var part in order.GetTransitiveReferences(server).Append(server))
+            foreach (var project in order.GetTransitiveReferences(server).Append(server))
             {
-                _projects[part.Path].IsServerCode = true;
+                _projects[project.Path].IsServerCode = true;
             }
         }
     }
 
     private void ExtractFacts(ProjectDependencyOrder order)
     {
-        var users = new LibraryConsumerIndex(order, _projects);
-        var facts = FactOptions.Default with
+        var libraryConsumers = new LibraryConsumerIndex(order, _projects);
+        var factOptions = FactOptions.Default with
         {
             Hosts = new HostClassifierOptions(_options.InternalDomains, [], []),
             ResilienceMethods = _options.ResilienceMethods,
         };
         var progress = new ProjectProgressTracker(_progress, _projects.Count);
-        Parallel.ForEach(_projects.Values, _parallelOptions, reading =>
-            progress.Run(_root.GetRelativePath(reading.File.Path), () =>
-                RunProjectPhase(reading.File, "analyzing the code of a project", token =>
-                    reading.ExtractFactsAndFindings(facts, _options.Environment, users.GetConsumers(reading), token)
+        Parallel.ForEach(_projects.Values, _parallelOptions, project =>
+            progress.Run(_root.GetRelativePath(project.File.Path), () =>
+                RunProjectPhase(project.File, "analyzing the code of a project", token =>
+                    project.ExtractFactsAndFindings(
+                        factOptions,
+                        _options.Environment,
+                        libraryConsumers.GetConsumers(project),
+                        token
+                    )
                 )
             )
         );
@@ -278,15 +283,19 @@ internal sealed class CodeAnalysisRun
             return ProgramAnalysisResult.None;
         }
 
-        ProjectAnalysisState[] parts = [program, .. order.GetTransitiveReferences(program.File).Select(p => _projects[p.Path])];
-        var source = ProgramSource.FromProjects(parts);
-        var steps = _budget.GetCallGraphSteps(source.Trees.Sum(tree => (long)tree.Length), programCount);
+        ProjectAnalysisState[] programProjects =
+        [
+            program,
+            .. order.GetTransitiveReferences(program.File).Select(p => _projects[p.Path]),
+        ];
+        var source = ProgramSource.FromProjects(programProjects);
+        var maxCallGraphSteps = _budget.GetCallGraphStepLimit(source.Trees.Sum(tree => (long)tree.Length), programCount);
         return EntryPointAnalysisCache.GetOrAnalyze(_options.CacheFolder, program.File.Path, source, () =>
             ProgramEntryPointMapper.Analyze(
                 source,
-                parts.SelectMany(part => part.Dependencies),
+                programProjects.SelectMany(project => project.Dependencies),
                 _root.CreatePosition(program.File.Path),
-                steps,
+                maxCallGraphSteps,
                 cancellationToken
             )
         );
@@ -294,25 +303,25 @@ internal sealed class CodeAnalysisRun
 
     /// <summary>Returns a gap for each project with calls that the linker counts as unresolved endpoints.</summary>
     private IEnumerable<Gap> GetUnresolvedCallGaps() =>
-        from reading in _projects.Values
-        where reading.UnresolvedCallCount > 0
+        from project in _projects.Values
+        where project.UnresolvedCallCount > 0
         select new Gap(
-            _root.CreatePosition(reading.File.Path),
-            $"{reading.UnresolvedCallCount} of {reading.Facts.CandidateCallCount} possible remote calls could not be resolved or matched by name. They count as unresolved endpoints.",
+            _root.CreatePosition(project.File.Path),
+            $"{project.UnresolvedCallCount} of {project.Facts.CandidateCallCount} possible remote calls could not be resolved or matched by name. They count as unresolved endpoints.",
             GapKind.Note
         );
 
     /// <summary>Returns a gap for each referenced vendor SDK whose calls are not analyzed.</summary>
     private IEnumerable<Gap> GetVendorSdkGaps() =>
-        from reading in _projects.Values
-        where reading.IsServerCode
-        from package in reading.File.Packages
-        from library in reading.Models.Libraries
+        from project in _projects.Values
+        where project.IsServerCode
+        from package in project.File.Packages
+        from library in project.Models.Libraries
         where
             library.Vendor is { ClientTypeSuffixes: [] }
             && library.Packages.Contains(package.Id, StringComparer.OrdinalIgnoreCase)
         select new Gap(
-            _root.CreatePosition(reading.File.Path),
+            _root.CreatePosition(project.File.Path),
             $"Calls through '{package.Id}' are not analyzed, so the dependencies on {library.Vendor!.Host} are unknown. Declare them under 'links' in spof.yml."
         );
 
@@ -354,47 +363,47 @@ internal sealed class CodeAnalysisRun
         }
     }
 
-    private CodeProject CreateCodeProject(ProjectAnalysisState reading, ProjectDiscovery discovery) =>
+    private CodeProject CreateCodeProject(ProjectAnalysisState project, ProjectDiscovery discovery) =>
         new()
         {
-            Id = "code:" + reading.File.LogicalName,
-            AssemblyName = reading.File.AssemblyName,
-            RootNamespace = reading.File.RootNamespace,
-            Path = _root.GetRelativePath(reading.File.Path),
-            Kind = reading.File.Kind,
-            References = [.. reading.File.ProjectReferences.Select(_root.GetRelativePath).Order(StringComparer.Ordinal)],
+            Id = "code:" + project.File.LogicalName,
+            AssemblyName = project.File.AssemblyName,
+            RootNamespace = project.File.RootNamespace,
+            Path = _root.GetRelativePath(project.File.Path),
+            Kind = project.File.Kind,
+            References = [.. project.File.ProjectReferences.Select(_root.GetRelativePath).Order(StringComparer.Ordinal)],
             Packages =
             [
-                .. reading
+                .. project
                     .File.Packages.Select(p => p.Id)
                     .Distinct(StringComparer.OrdinalIgnoreCase)
                     .Order(StringComparer.Ordinal),
             ],
-            Solutions = [.. discovery.GetContainingSolutions(reading.File.Path).Select(_root.GetRelativePath)],
-            Dependencies = reading
-                .Dependencies.RemoveAll(d => reading.EntryPointAnalysis.SupersededDependencies.Contains(d.Id))
-                .AddRange(reading.EntryPointAnalysis.Dependencies),
-            SupersededDependencies = reading.EntryPointAnalysis.SupersededDependencies,
-            ConditionalDependencies = reading.EntryPointAnalysis.ConditionalDependencies,
-            State = reading.State,
-            Entries = reading.EntryPointAnalysis.Entries,
-            Messages = reading.EntryPointAnalysis.Messages,
-            AsksForQuorumQueues = reading.EntryPointAnalysis.AsksForQuorumQueues,
-            OwnEndpoint = reading.Facts.FirstGatewayEndpoint is { } endpoint ? EvidenceMapper.ToEvidence(endpoint) : null,
-            Configuration = reading.Configuration.Files,
+            Solutions = [.. discovery.GetContainingSolutions(project.File.Path).Select(_root.GetRelativePath)],
+            Dependencies = project
+                .Dependencies.RemoveAll(d => project.EntryPointAnalysis.SupersededDependencies.Contains(d.Id))
+                .AddRange(project.EntryPointAnalysis.Dependencies),
+            SupersededDependencies = project.EntryPointAnalysis.SupersededDependencies,
+            ConditionalDependencies = project.EntryPointAnalysis.ConditionalDependencies,
+            State = project.State,
+            Entries = project.EntryPointAnalysis.Entries,
+            Messages = project.EntryPointAnalysis.Messages,
+            AsksForQuorumQueues = project.EntryPointAnalysis.AsksForQuorumQueues,
+            OwnEndpoint = project.Facts.FirstGatewayEndpoint is { } endpoint ? EvidenceMapper.ToEvidence(endpoint) : null,
+            Configuration = project.Configuration.Files,
             Load = new LoadQuality
             {
-                Loader = reading.File.Loader,
-                LoaderReason = reading.File.SourceFallbackReason,
-                Files = reading.File.Sources.Length,
-                PackagesResolved = reading.References.ResolvedPackageCount,
-                PackagesRestored = reading.References.PackagesRestored,
-                PackagesLocal = reading.References.PackagesLocal,
-                PackagesMissing = reading.References.PackagesMissing,
-                PackagesStubbed = reading.References.PackagesStubbed,
-                Candidates = reading.Facts.CandidateCallCount,
-                Bound = reading.Facts.BoundCallCount,
-                MatchedByName = reading.Facts.NameMatchedCallCount,
+                Loader = project.File.Loader,
+                LoaderReason = project.File.SourceFallbackReason,
+                Files = project.File.Sources.Length,
+                PackagesResolved = project.References.ResolvedPackageCount,
+                PackagesRestored = project.References.PackagesRestored,
+                PackagesLocal = project.References.PackagesLocal,
+                PackagesMissing = project.References.PackagesMissing,
+                PackagesStubbed = project.References.PackagesStubbed,
+                Candidates = project.Facts.CandidateCallCount,
+                Bound = project.Facts.BoundCallCount,
+                MatchedByName = project.Facts.NameMatchedCallCount,
             },
         };
 }

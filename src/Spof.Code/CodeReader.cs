@@ -31,13 +31,13 @@ public sealed class CodeReader
         }
 
         // Restore first, because the restored packages are inputs of the analysis and of the cache key.
-        var notRestored = options.ShouldRestorePackages ? await PackageRestore.RunAsync(root, options, cancellationToken) : [];
+        var restoreGaps = options.ShouldRestorePackages ? await PackageRestore.RunAsync(root, options, cancellationToken) : [];
         var model = await ReadAsync(root, options, progress, cancellationToken);
-        return notRestored.IsEmpty
+        return restoreGaps.IsEmpty
             ? model
             : model with
             {
-                Gaps = [.. model.Gaps.Concat(notRestored).OrderBy(g => g.At).ThenBy(g => g.Reason, StringComparer.Ordinal)],
+                Gaps = [.. model.Gaps.Concat(restoreGaps).OrderBy(g => g.At).ThenBy(g => g.Reason, StringComparer.Ordinal)],
             };
     }
 
@@ -49,9 +49,9 @@ public sealed class CodeReader
     )
     {
         var cache = CodeModelCache.CreateIfEnabled(root, options, cancellationToken);
-        if (cache?.Find() is { } known)
+        if (cache?.Find() is { } cachedModel)
         {
-            return known;
+            return cachedModel;
         }
 
         var discovery = new ProjectDiscovery(root, new PathGlobSet(options.Exclude).CreateFullPathPredicate(root));
@@ -89,8 +89,8 @@ public sealed class CodeReader
     // This is a separate method, because the runtime loads Roslyn when it compiles a method that refers to Roslyn types.
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static Task<CodeModel> ReadProjectsAsync(
-        CodeAnalysisRun reading,
+        CodeAnalysisRun analysisRun,
         ProjectDiscovery discovery,
         IReadOnlyList<DiscoveredProject> discovered
-    ) => reading.RunAsync(discovery, discovered);
+    ) => analysisRun.RunAsync(discovery, discovered);
 }

@@ -11,22 +11,22 @@ internal sealed class LibraryConsumerIndex
     private readonly IReadOnlyDictionary<string, ProjectAnalysisState> _projects;
     private readonly Dictionary<string, HashSet<string>> _projectsInSameProcess = new(ScanRoot.PathComparer);
 
-    public LibraryConsumerIndex(ProjectDependencyOrder order, IReadOnlyDictionary<string, ProjectAnalysisState> readings)
+    public LibraryConsumerIndex(ProjectDependencyOrder order, IReadOnlyDictionary<string, ProjectAnalysisState> projects)
     {
-        _projects = readings;
+        _projects = projects;
         foreach (var project in order.SortedProjects.Where(p => p.Kind is not (ProjectKind.Test or ProjectKind.AppHost)))
         {
-            var closure = order.GetTransitiveReferences(project);
-            foreach (var library in closure)
+            var references = order.GetTransitiveReferences(project);
+            foreach (var library in references)
             {
-                if (!_projectsInSameProcess.TryGetValue(library.Path, out var together))
+                if (!_projectsInSameProcess.TryGetValue(library.Path, out var projectPaths))
                 {
-                    together = new(ScanRoot.PathComparer);
-                    _projectsInSameProcess.Add(library.Path, together);
+                    projectPaths = new(ScanRoot.PathComparer);
+                    _projectsInSameProcess.Add(library.Path, projectPaths);
                 }
 
-                together.Add(project.Path);
-                together.UnionWith(closure.Select(p => p.Path));
+                projectPaths.Add(project.Path);
+                projectPaths.UnionWith(references.Select(p => p.Path));
             }
         }
     }

@@ -44,7 +44,7 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
     public ImmutableArray<CodeFinding> Findings { get; private set; } = [];
 
     /// <summary>The findings that can be confirmed or dismissed only once the deployment is known.</summary>
-    public ImmutableArray<DeferredFinding> OpenFindings { get; private set; } = [];
+    public ImmutableArray<DeferredFinding> DeferredFindings { get; private set; } = [];
 
     /// <summary>The rule id of each finding that is suppressed in code or disabled by configuration.</summary>
     public ImmutableArray<string> SuppressedRuleIds { get; private set; } = [];
@@ -134,11 +134,11 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
         var options = ReadFactOptions(defaults with { ApplicationKind = FactMapper.GetApplicationKind(File.Kind, IsServerCode) });
         InternalDomains = options.Hosts.OwnDomains;
         Models = options.Models;
-        var ignored = options
+        var ignoredEnvironments = options
             .IgnoredEnvironments.Where(e => !e.Equals(environment, StringComparison.OrdinalIgnoreCase))
             .ToArray();
-        var configuration = ConfigurationView.FromFiles(Configuration.Texts, ignored);
-        var effectiveOptions = options with { IgnoredEnvironments = ignored };
+        var configuration = ConfigurationView.FromFiles(Configuration.Texts, ignoredEnvironments);
+        var effectiveOptions = options with { IgnoredEnvironments = ignoredEnvironments };
         var consumerCompilations = consumers.Select(consumer => consumer.Compilation).OfType<CSharpCompilation>();
         var context = new FactContext(Compilation, configuration, effectiveOptions, [.. consumerCompilations])
         {
@@ -177,7 +177,7 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
             .ToArray();
         var mapper = new DeploymentDependentFindingMapper(compilation, cancellationToken);
         Findings = [.. mapped.Where(f => !f.Original.DependsOnDeployment).Select(f => f.Finding)];
-        OpenFindings = [.. mapped.Select(f => mapper.ToOpenFinding(f.Original, f.Finding)).OfType<DeferredFinding>()];
+        DeferredFindings = [.. mapped.Select(f => mapper.ToDeferredFinding(f.Original, f.Finding)).OfType<DeferredFinding>()];
 
         CodeFinding MapFinding(RuleFinding finding)
         {
@@ -189,7 +189,7 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
                 context.GetSemanticModel,
                 cancellationToken
             );
-            return codeFinding with { Stated = FindingMapper.ToStatedAcceptance(acceptance) };
+            return codeFinding with { Stated = FindingMapper.ToDeclaredAcceptance(acceptance) };
         }
     }
 
@@ -219,13 +219,15 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
             return;
         }
 
-        var needed = EntryPointAnalysis.Entries.SelectMany(e => e.Needs).Select(n => n.Dependency).ToHashSet();
-        var unused = Facts
+        var usedDependencyIds = EntryPointAnalysis.Entries.SelectMany(e => e.Needs).Select(n => n.Dependency).ToHashSet();
+        var unusedClientNames = Facts
             .Clients.Where(c =>
-                c.ExternalRegistration is not null && !Dependencies.Any(d => d.Name == c.Name && needed.Contains(d.Id))
+                c.ExternalRegistration is not null && !Dependencies.Any(d => d.Name == c.Name && usedDependencyIds.Contains(d.Id))
             )
             .Select(c => c.Name)
             .ToHashSet();
-        Findings = Findings.RemoveAll(f => f.Properties.TryGetValue("clientName", out var client) && unused.Contains(client));
+        Findings = Findings.RemoveAll(f =>
+            f.Properties.TryGetValue("clientName", out var client) && unusedClientNames.Contains(client)
+        );
     }
 }

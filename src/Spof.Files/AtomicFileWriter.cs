@@ -36,7 +36,7 @@ internal sealed class AtomicFileWriter : IDisposable
             options.UnixCreateMode = mode ??= File.Exists(target) ? File.GetUnixFileMode(target) : null;
         }
 
-        (Stream, _cleanup) = ExitCleanup.RunBeforeExit(() =>
+        (Stream, _cleanup) = ExitCleanup.RunUnlessExiting(() =>
             (new FileStream(path, options), new ExitCleanup(() => File.Delete(path)))
         );
 

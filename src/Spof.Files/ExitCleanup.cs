@@ -45,7 +45,7 @@ internal sealed class ExitCleanup : IDisposable
     /// Runs a short step under the cleanup lock, so that exit cleanup cannot start between creating a resource and registering
     /// its cleanup. If the process is already exiting, the call blocks forever.
     /// </summary>
-    public static T RunBeforeExit<T>(Func<T> step)
+    public static T RunUnlessExiting<T>(Func<T> step)
     {
         lock (Gate)
         {

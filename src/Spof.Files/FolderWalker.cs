@@ -45,12 +45,12 @@ internal sealed class FolderWalker(ScanRoot root, ICollection<Gap> gaps)
                 OnToolOutputFolder(current.Path, entries);
             }
 
-            var folders = new List<FileSystemInfo>();
+            var subfolders = new List<FileSystemInfo>();
             foreach (var entry in entries)
             {
                 if (entry is not DirectoryInfo)
                 {
-                    if (!isToolOutput && CheckLinkTarget(entry, "file"))
+                    if (!isToolOutput && IsLinkSafeOrReportGap(entry, "file"))
                     {
                         yield return entry.FullName;
                     }
@@ -59,7 +59,7 @@ internal sealed class FolderWalker(ScanRoot root, ICollection<Gap> gaps)
                 {
                     if (entry.LinkTarget is null)
                     {
-                        folders.Add(entry);
+                        subfolders.Add(entry);
                     }
                     else if (root.Resolve(entry.FullName) is { } target)
                     {
@@ -68,9 +68,11 @@ internal sealed class FolderWalker(ScanRoot root, ICollection<Gap> gaps)
                 }
             }
 
-            for (var i = folders.Count - 1; i >= 0; i--)
+            for (var i = subfolders.Count - 1; i >= 0; i--)
             {
-                pending.Push((folders[i].FullName, ToolFolderClassifier.GetContentKind(subfolderKind!.Value, folders[i].Name)));
+                pending.Push(
+                    (subfolders[i].FullName, ToolFolderClassifier.GetContentKind(subfolderKind!.Value, subfolders[i].Name))
+                );
             }
         }
     }
@@ -105,10 +107,10 @@ internal sealed class FolderWalker(ScanRoot root, ICollection<Gap> gaps)
         (IncludeHiddenFolders || !folder.Name.StartsWith('.'))
         && !ToolFolderClassifier.IsAlwaysIgnored(folder.Name)
         && !ShouldSkipFolder(folder.FullName)
-        && CheckLinkTarget(folder, "folder");
+        && IsLinkSafeOrReportGap(folder, "folder");
 
     /// <summary>Returns false and reports a gap if the entry is a link that leaves the root or leads into tool output.</summary>
-    private bool CheckLinkTarget(FileSystemInfo entry, string entryKind)
+    private bool IsLinkSafeOrReportGap(FileSystemInfo entry, string entryKind)
     {
         if (entry.LinkTarget is null || (root.Resolve(entry.FullName) is { } target && !IsInToolOutputFolder(target)))
         {

@@ -27,7 +27,7 @@ internal static class RepositoryLock
 
         for (var isFirst = true; ; isFirst = false)
         {
-            if (ExitCleanup.RunBeforeExit(() => TryLock(path)) is { } held)
+            if (ExitCleanup.RunUnlessExiting(() => TryLock(path)) is { } held)
             {
                 return held;
             }

@@ -52,8 +52,8 @@ internal sealed class ScanRoot
         // A path inside an ignored folder such as .git is rejected. The folder itself is accepted, for example for the MSBuild
         // condition Exists('.git'), unless it is reached through a symbolic link.
         var resolved = Rebase(real, _realPath, Path);
-        var isLinked = !PathComparer.Equals(resolved, System.IO.Path.TrimEndingDirectorySeparator(fullPath));
-        var checkedNames = GetPathSegments(real).SkipLast(isLinked ? 0 : 1);
+        var hasSymbolicLink = !PathComparer.Equals(resolved, System.IO.Path.TrimEndingDirectorySeparator(fullPath));
+        var checkedNames = GetPathSegments(real).SkipLast(hasSymbolicLink ? 0 : 1);
         return checkedNames.Any(ToolFolderClassifier.IsAlwaysIgnored) ? null : resolved;
     }
 

@@ -14,7 +14,7 @@ internal sealed class ScratchFolder : IDisposable
     /// <param name="prefix">The prefix of the folder name.</param>
     /// <exception cref="IOException">The folder cannot be created.</exception>
     public ScratchFolder(string prefix) =>
-        (Path, _cleanup) = ExitCleanup.RunBeforeExit(() =>
+        (Path, _cleanup) = ExitCleanup.RunUnlessExiting(() =>
         {
             var folder = Directory.CreateTempSubdirectory(prefix);
             return (folder.FullName, new ExitCleanup(() => Delete(folder)));

@@ -57,7 +57,9 @@ internal static class ReferenceAssemblyWriter
     private static void StripImplementation(TypeDefinition type)
     {
         RemoveIrrelevantAttributes(type);
-        RetainWhere(type.Interfaces, i => i.InterfaceType.GetElementType() is not TypeDefinition own || ShouldKeepType(own));
+        RetainWhere(type.Interfaces, i =>
+            i.InterfaceType.GetElementType() is not TypeDefinition localInterface || ShouldKeepType(localInterface)
+        );
         RetainWhere(type.Fields, f => f.IsPublic || f.IsFamily || f.IsFamilyOrAssembly);
         RetainWhere(type.Methods, IsVisible);
         foreach (var method in type.Methods)

@@ -15,10 +15,10 @@ public static class Linker
     /// <inheritdoc cref="Link"/>
     public static PartialSystem LinkAsFragment(CodeModel code, ManifestModel manifests, LinkOptions options)
     {
-        var (system, targets) = LinkTargets(code, manifests, options with { IsFragment = true });
+        var (system, targetLinker) = LinkTargets(code, manifests, options with { IsFragment = true });
         return new(
             system,
-            [.. system.AnalyzedTargets.Select(t => targets.ExternalConnectionsByTargetId[t.Id])],
+            [.. system.AnalyzedTargets.Select(t => targetLinker.ExternalConnectionsByTargetId[t.Id])],
             options.Environment ?? options.Settings.Environment
         );
     }
@@ -33,20 +33,20 @@ public static class Linker
         var matcher = new ProjectMatcher(code.Projects, manifests.Targets);
         var overlay = new SettingsOverlay(options.Settings);
         var environment = options.Environment ?? options.Settings.Environment ?? "Production";
-        var choice = new TargetSelection(code, manifests, matcher, environment, options.AnalyzedTarget);
+        var selection = new TargetSelection(code, manifests, matcher, environment, options.AnalyzedTarget);
         var targets = new TargetLinker(
             code,
             matcher,
             options,
             overlay,
-            choice.UndeployedPrograms,
+            selection.UndeployedPrograms,
             OwnDomains.Collect(code, manifests)
         );
 
         // A target counts as production if the user selects it explicitly or disables the minimum coverage.
         var isProduction = options.AnalyzedTarget is not null || options.Settings.MinimumCoverage <= 0;
-        var manifestGaps = isProduction ? [] : manifests.Gaps.Select(choice.DowngradeIfOutOfScope);
-        var analyzedTargets = choice.AnalyzedDeployments.Select(f =>
+        var manifestGaps = isProduction ? [] : manifests.Gaps.Select(selection.DowngradeIfOutOfScope);
+        var analyzedTargets = selection.AnalyzedDeployments.Select(f =>
             targets.Link(f.Target, TargetRole.Judged) with
             {
                 StandsInFor = f.FindUnreadProductionFormat(manifestGaps),
@@ -56,10 +56,10 @@ public static class Linker
         var forwardingTargets = manifests
             .Targets.Where(t => options.IsFragment && IsForwardingOnly(t))
             .Select(t => targets.Link(t, TargetRole.Judged));
-        var developmentTargets = choice.SkippedTargets.Select(t => targets.Link(t, TargetRole.Development));
-        var codeOnlyTargets = LinkCodeOnlyTargets(code, choice, targets)
+        var developmentTargets = selection.SkippedTargets.Select(t => targets.Link(t, TargetRole.Development));
+        var codeOnlyTargets = LinkCodeOnlyTargets(code, selection, targets)
             .Select(t => ApplyTargetSelection(t, options.AnalyzedTarget));
-        var linked = analyzedTargets
+        var linkedTargets = analyzedTargets
             .Concat(forwardingTargets)
             .Concat(developmentTargets)
             .Concat(codeOnlyTargets)
@@ -68,7 +68,7 @@ public static class Linker
             .Select(t => DeploymentFindingRefiner.AddScaleOutBlockers(t, code, targets.RunningPrograms))
             .ToImmutableArray();
         var excludedProjectIds = code
-            .Projects.Where(p => !choice.ShouldReportFindings(p))
+            .Projects.Where(p => !selection.ShouldReportFindings(p))
             .Select(p => p.Id)
             .ToHashSet(StringComparer.Ordinal);
 
@@ -76,27 +76,27 @@ public static class Linker
         {
             Name = options.Settings.SystemName ?? options.SystemName,
             Environment = environment,
-            Targets = linked,
-            Variants = VariantComparison.Compare(manifests.Targets, [.. choice.AnalyzedDeployments.Select(f => f.Target)]),
+            Targets = linkedTargets,
+            Variants = VariantComparison.Compare(manifests.Targets, [.. selection.AnalyzedDeployments.Select(f => f.Target)]),
             Inputs = [.. manifests.Inputs, .. code.Projects.Select(p => new InputFile(p.Path, "C# project"))],
             // The code reader and the manifest reader walk the same tree, so they can report the same gap.
             Gaps =
             [
                 .. code
                     .Gaps.Concat(manifests.Gaps)
-                    .Concat(choice.AnalyzedDeployments.SelectMany(f => f.Target.Gaps))
+                    .Concat(selection.AnalyzedDeployments.SelectMany(f => f.Target.Gaps))
                     .Distinct()
-                    .Select(choice.DowngradeIfOutOfScope)
+                    .Select(selection.DowngradeIfOutOfScope)
                     .OrderBy(g => g.At),
             ],
-            Remarks = [.. overlay.GetUnmatchedSettingRemarks(linked).OrderBy(r => r.At)],
+            Remarks = [.. overlay.GetUnmatchedSettingRemarks(linkedTargets).OrderBy(r => r.At)],
             Suppressions = manifests.Suppressions,
-            Assumptions = [.. DeploymentAssumptions.Collect(linked, manifests.Targets), .. code.Assumptions],
+            Assumptions = [.. DeploymentAssumptions.Collect(linkedTargets, manifests.Targets), .. code.Assumptions],
             Projects = code.Projects,
             CodeFindings =
             [
                 .. DeploymentFindingRefiner
-                    .RefineFindings(code, targets.RunningPrograms, linked)
+                    .RefineFindings(code, targets.RunningPrograms, linkedTargets)
                     .Where(f => !overlay.IsFindingOverridden(f) && !excludedProjectIds.Contains(f.ProjectId)),
             ],
         };
@@ -130,21 +130,25 @@ public static class Linker
     /// Creates the deployments that are derived from code alone: one for each folder of non-production programs and, if no
     /// manifest is analyzed, one for each group of connected programs that no manifest deploys.
     /// </summary>
-    private static IEnumerable<DeploymentTarget> LinkCodeOnlyTargets(CodeModel code, TargetSelection choice, TargetLinker targets)
+    private static IEnumerable<DeploymentTarget> LinkCodeOnlyTargets(
+        CodeModel code,
+        TargetSelection selection,
+        TargetLinker targetLinker
+    )
     {
-        var developmentTargets = choice.NonProductionPrograms.Select(folder =>
-            targets.LinkCodeOnlyTarget(folder.Key, [.. folder], TargetRole.Development)
+        var developmentTargets = selection.NonProductionPrograms.Select(folder =>
+            targetLinker.LinkCodeOnlyTarget(folder.Key, [.. folder], TargetRole.Development)
         );
-        if (!choice.AnalyzedDeployments.IsEmpty || choice.UndeployedPrograms.IsEmpty)
+        if (!selection.AnalyzedDeployments.IsEmpty || selection.UndeployedPrograms.IsEmpty)
         {
             return developmentTargets;
         }
 
-        var combined = targets.LinkCodeOnlyTarget("code", choice.UndeployedPrograms, TargetRole.Judged);
-        var systems = ConnectedPrograms.GroupIntoSystems(choice.UndeployedPrograms, code.Projects, combined);
+        var combined = targetLinker.LinkCodeOnlyTarget("code", selection.UndeployedPrograms, TargetRole.Judged);
+        var systems = ConnectedPrograms.GroupIntoSystems(selection.UndeployedPrograms, code.Projects, combined);
 
         // If there is a server, unconnected console programs without endpoints are treated as development tools.
-        var hasServer = choice.UndeployedPrograms.Any(p => p.Kind != ProjectKind.Console);
+        var hasServer = selection.UndeployedPrograms.Any(p => p.Kind != ProjectKind.Console);
         if (systems.Count == 1)
         {
             return developmentTargets.Concat([combined]);
@@ -152,7 +156,7 @@ public static class Linker
 
         var separateTargets = systems.Select(system =>
         {
-            var target = targets.LinkCodeOnlyTarget("code:" + system.Name, [.. system.Programs], TargetRole.Judged);
+            var target = targetLinker.LinkCodeOnlyTarget("code:" + system.Name, [.. system.Programs], TargetRole.Judged);
             var isTool = hasServer && system.Programs.All(p => p.Kind == ProjectKind.Console) && target.Coverage.Endpoints == 0;
             return isTool ? target with { Role = TargetRole.Development } : target;
         });

@@ -41,7 +41,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
 
     /// <summary>Returns the dependencies of a component in the order in which they were added.</summary>
     public IReadOnlyList<Dependency> GetDependencies(string id) =>
-        _dependenciesBySourceId.TryGetValue(id, out var own) ? own : [];
+        _dependenciesBySourceId.TryGetValue(id, out var dependencies) ? dependencies : [];
 
     /// <summary>Returns the workloads that match <c>appId</c> or <c>appId.namespace</c>, preferring the caller's scope.</summary>
     public List<WorkloadDeclaration> FindDaprApps(string appId, string? scope)
@@ -252,11 +252,11 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
 
     private void AddToSourceIndex(Dependency dependency)
     {
-        var own = _dependenciesBySourceId.GetOrAddNew(dependency.From);
-        own.Add(dependency);
+        var dependencies = _dependenciesBySourceId.GetOrAddNew(dependency.From);
+        dependencies.Add(dependency);
     }
 
-    private Coverage CalculateCoverage(ImmutableArray<Component> components, int unreached)
+    private Coverage CalculateCoverage(ImmutableArray<Component> components, int unreachedCount)
     {
         // Each value that affects the analysis yields one element: null if the value is known, or else the reason it is not.
         UnknownFact?[] values = [.. OutcomeRelevantValues.Enumerate(components, _dependencies)];
@@ -264,7 +264,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
             _resolvedEndpointCount,
             _endpointCount,
             values.Count(v => v is null),
-            values.Length + _unknowns.Count + unreached
+            values.Length + _unknowns.Count + unreachedCount
         );
     }
 }

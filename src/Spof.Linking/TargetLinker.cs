@@ -13,7 +13,7 @@ internal sealed class TargetLinker(
     OwnDomains ownDomains
 )
 {
-    private readonly ProjectReferenceGraph _closure = new(code.Projects);
+    private readonly ProjectReferenceGraph _projectReferences = new(code.Projects);
     private readonly Dictionary<string, CodeProject> _projectsById = IndexProjectsById(code.Projects);
 
     private readonly List<RunningProgram> _runningPrograms = [];
@@ -109,7 +109,7 @@ internal sealed class TargetLinker(
 
         IEnumerable<CodeFinding> GetFindings(Component component) =>
             component
-                .Projects.SelectMany(id => _closure.GetProjectAndReferences(_projectsById[id]))
+                .Projects.SelectMany(id => _projectReferences.GetProjectAndReferences(_projectsById[id]))
                 .SelectMany(p => byProject[p.Id]);
     }
 
@@ -120,7 +120,7 @@ internal sealed class TargetLinker(
     {
         foreach (var unknown in graph.Declaration.Unknowns)
         {
-            if (unknown is { UnresolvedCallerId: { } id, At: { } at } && graph.FindComponent(id) is { } component)
+            if (unknown is { UnresolvedCallerId: { } id, At: { } position } && graph.FindComponent(id) is { } component)
             {
                 graph.AddUnlinkedEndpoint(
                     new UnlinkedEndpoint(
@@ -128,7 +128,7 @@ internal sealed class TargetLinker(
                         unknown.Reason,
                         component.Id,
                         Candidates: [],
-                        [new Evidence(EvidenceLayer.Manifest, at, component.Name)]
+                        [new Evidence(EvidenceLayer.Manifest, position, component.Name)]
                     )
                 );
             }
@@ -146,8 +146,8 @@ internal sealed class TargetLinker(
         ContainerDeclaration container
     )
     {
-        var missing = workload.Unknowns.FirstOrDefault(u => u.What == UnknownFact.EnvironmentSubject);
-        if (missing is not { At: { } at })
+        var unknownEnvironment = workload.Unknowns.FirstOrDefault(u => u.What == UnknownFact.EnvironmentSubject);
+        if (unknownEnvironment is not { At: { } position })
         {
             return;
         }
@@ -162,10 +162,10 @@ internal sealed class TargetLinker(
             return;
         }
 
-        var evidence = new Evidence(EvidenceLayer.Manifest, at, "envFrom");
+        var evidence = new Evidence(EvidenceLayer.Manifest, position, "envFrom");
         graph.CountEndpoint(resolved: false);
         graph.AddUnlinkedEndpoint(
-            new($"{workload.Name}'s environment", missing.Reason, component.Id, Candidates: [], [evidence])
+            new($"{workload.Name}'s environment", unknownEnvironment.Reason, component.Id, Candidates: [], [evidence])
         );
     }
 
@@ -220,7 +220,7 @@ internal sealed class TargetLinker(
             .. workload
                 .Containers.Select(c => matcher.Match(workload, c))
                 .OfType<DeployedProject>()
-                .Select(run => run with { Project = DaprEdges.WithSubscriptions(run.Project, workload.Dapr) }),
+                .Select(deployed => deployed with { Project = DaprEdges.WithSubscriptions(deployed.Project, workload.Dapr) }),
         ];
 
     /// <summary>
@@ -235,14 +235,18 @@ internal sealed class TargetLinker(
     /// <summary>Adds the dependencies of an undeployed project from its code and its own configuration files.</summary>
     private void AddEdges(TargetGraph graph, CodeProject project, string scope, CodeEdges codeEdges)
     {
-        var closure = _closure.GetProjectAndReferences(project).ToArray();
-        var configuration = new EffectiveConfiguration(closure.Reverse().SelectMany(p => p.Configuration), null, Environment);
-        graph.ExternalConnections?.AddProgram(project.Id, scope, closure, configuration);
+        var projectAndReferences = _projectReferences.GetProjectAndReferences(project).ToArray();
+        var configuration = new EffectiveConfiguration(
+            projectAndReferences.Reverse().SelectMany(p => p.Configuration),
+            null,
+            Environment
+        );
+        graph.ExternalConnections?.AddProgram(project.Id, scope, projectAndReferences, configuration);
         codeEdges.AddCodeEdges(
             graph.FindComponent(project.Id)!,
             scope,
             new DeployedProject(project, new ContainerDeclaration { Name = project.AssemblyName }, []),
-            closure,
+            projectAndReferences,
             configuration
         );
     }
@@ -264,9 +268,9 @@ internal sealed class TargetLinker(
             var deployedProject = deployed.FirstOrDefault(d => ReferenceEquals(d.Container, container));
             if (deployedProject is not null)
             {
-                var closure = _closure.GetProjectAndReferences(deployedProject.Project).ToArray();
+                var projectAndReferences = _projectReferences.GetProjectAndReferences(deployedProject.Project).ToArray();
                 var configuration = new EffectiveConfiguration(
-                    closure.Reverse().SelectMany(p => p.Configuration),
+                    projectAndReferences.Reverse().SelectMany(p => p.Configuration),
                     container,
                     Environment
                 )
@@ -274,14 +278,16 @@ internal sealed class TargetLinker(
                     HasUnknownSources = workload.Unknowns.Any(unknown => unknown.What == UnknownFact.EnvironmentSubject),
                     IsComplete = graph.Declaration.Kind.SuppliesAllAddresses,
                 };
-                usedKeys.UnionWith(codeEdges.AddCodeEdges(component, workload.Scope, deployedProject, closure, configuration));
+                usedKeys.UnionWith(
+                    codeEdges.AddCodeEdges(component, workload.Scope, deployedProject, projectAndReferences, configuration)
+                );
                 ProbeEdges.AddProbeEdges(graph, component, container);
-                graph.ExternalConnections?.AddProgram(component.Id, workload.Scope, closure, configuration);
-                _runningPrograms.Add(new RunningProgram(graph, workload, closure, configuration));
+                graph.ExternalConnections?.AddProgram(component.Id, workload.Scope, projectAndReferences, configuration);
+                _runningPrograms.Add(new RunningProgram(graph, workload, projectAndReferences, configuration));
 
                 // If an address is unresolved, any otherwise unused environment variable may contain it.
                 var isFullyAnalyzed =
-                    closure.All(p => p.Load is { Unknown: 0, PackagesMissing.IsEmpty: true })
+                    projectAndReferences.All(p => p.Load is { Unknown: 0, PackagesMissing.IsEmpty: true })
                     && !graph.HasUnlinkedEndpoints(component.Id);
                 fullyAnalyzedAssembly = isFullyAnalyzed ? deployedProject.Project.AssemblyName : null;
             }
@@ -323,14 +329,14 @@ internal sealed class TargetLinker(
         AddUnresolvedCalls(graph);
         foreach (var project in undeployedProjects)
         {
-            var at = new Evidence(EvidenceLayer.Code, new SourcePosition(project.Path, 1), project.AssemblyName);
+            var evidence = new Evidence(EvidenceLayer.Code, new SourcePosition(project.Path, 1), project.AssemblyName);
             graph.AddUnlinkedEndpoint(
                 new UnlinkedEndpoint(
                     project.AssemblyName,
                     "no workload of this target runs the project",
                     project.Id,
                     Candidates: [],
-                    [at]
+                    [evidence]
                 )
             );
         }
@@ -354,25 +360,32 @@ internal sealed class TargetLinker(
     /// </summary>
     private void CountUnboundCalls(TargetGraph graph)
     {
-        var counted = new HashSet<string>(StringComparer.Ordinal);
+        var countedProjectPaths = new HashSet<string>(StringComparer.Ordinal);
         foreach (var component in graph.Components.Where(c => !c.Projects.IsEmpty).ToArray())
         {
             var projects = component
-                .Projects.SelectMany(id => _closure.GetProjectAndReferences(_projectsById[id]))
+                .Projects.SelectMany(id => _projectReferences.GetProjectAndReferences(_projectsById[id]))
                 .DistinctBy(p => p.Path)
                 .ToArray();
-            graph.CountUnboundCalls(projects.Where(p => counted.Add(p.Path)).Sum(p => p.Load.Unknown));
-            var (unknown, calls) = (projects.Sum(p => p.Load.Unknown), projects.Sum(p => p.Load.Candidates));
-            if (unknown * 2 > calls)
+            graph.CountUnboundCalls(projects.Where(p => countedProjectPaths.Add(p.Path)).Sum(p => p.Load.Unknown));
+            var (unboundCallCount, candidateCallCount) = (
+                projects.Sum(p => p.Load.Unknown),
+                projects.Sum(p => p.Load.Candidates)
+            );
+            if (unboundCallCount * 2 > candidateCallCount)
             {
-                var at = new Evidence(EvidenceLayer.Code, new SourcePosition(projects[0].Path, 1), projects[0].AssemblyName);
+                var evidence = new Evidence(
+                    EvidenceLayer.Code,
+                    new SourcePosition(projects[0].Path, 1),
+                    projects[0].AssemblyName
+                );
                 graph.AddUnlinkedEndpoint(
                     new UnlinkedEndpoint(
-                        $"{unknown} of {calls} calls",
+                        $"{unboundCallCount} of {candidateCallCount} calls",
                         "the called methods could not be resolved or matched by name",
                         component.Id,
                         Candidates: [],
-                        [at]
+                        [evidence]
                     )
                 );
             }

@@ -47,71 +47,75 @@ public static class ManifestReader
         budget.ScanBudget.AddInput(options.Root, (long)BudgetBytesPerFolderEntry * paths.Count);
         var systemName = options.SystemName ?? new DirectoryInfo(options.Root).Name;
         var files = new ScannedFiles(options.Root, paths, options.MaxFileSize) { FolderLinks = links, Budget = budget };
-        var reading = new ManifestScanContext(files, options.Environment, systemName)
+        var scanContext = new ManifestScanContext(files, options.Environment, systemName)
         {
             ConfiguredDeployments = options.ConfiguredDeployments,
             Models = DeploymentModels.Read(files, options.Catalogs),
             AreWorkloadChecksEnabled = options.AreWorkloadChecksEnabled,
             Cancellation = cancellation,
         };
-        reading.AddGaps(gaps.Concat(reading.Models.Gaps));
+        scanContext.AddGaps(gaps.Concat(scanContext.Models.Gaps));
 
         // Runs on one thread. The parsers of YamlDotNet 18.1.0 share one buffer pool, so two threads use twice the CPU time and
         // finish no sooner.
-        var owners = paths.ConvertAll(path =>
-            DetectFormat(path, reading, HelmChart.IsChartInternalFile(path, reading.Files) ? [] : formats)
+        var detectedFiles = paths.ConvertAll(path =>
+            DetectFormat(path, scanContext, HelmChart.IsChartInternalFile(path, scanContext.Files) ? [] : formats)
         );
-        var chartTests = owners.Where(o => o.Format is not null && HelmChart.IsChartTestFile(o.Path, reading.Files)).ToHashSet();
-        reading.AddGaps(
+        var chartTests = detectedFiles
+            .Where(o => o.Format is not null && HelmChart.IsChartTestFile(o.Path, scanContext.Files))
+            .ToHashSet();
+        scanContext.AddGaps(
             chartTests.Select(o => new Gap(
                 new(o.Path, 1),
                 "Helm: not deployed, because it belongs to the tests of a chart",
                 GapKind.Note
             ))
         );
-        owners.RemoveAll(chartTests.Contains);
+        detectedFiles.RemoveAll(chartTests.Contains);
         foreach (var format in formats)
         {
             cancellation.ThrowIfCancellationRequested();
-            var claimed = owners.Where(o => o.Format == format).Select(o => o.File!).ToList();
+            var claimed = detectedFiles.Where(o => o.Format == format).Select(o => o.File!).ToList();
             foreach (var file in claimed)
             {
-                reading.AddInput(file.Path, format.Name);
+                scanContext.AddInput(file.Path, format.Name);
             }
 
-            reading.RunIsolated(RootPosition, $"reading all {format.Name} files", () => format.Read(claimed, reading));
+            scanContext.RunIsolated(RootPosition, $"reading all {format.Name} files", () => format.Read(claimed, scanContext));
         }
 
-        reading.RunIsolated(RootPosition, "reading azure.yaml files", () =>
-            Clouds.AzureDeveloperProject.FindAll(reading).ToList().ForEach(project => project.LinkServicesToWorkloads())
+        scanContext.RunIsolated(RootPosition, "reading azure.yaml files", () =>
+            Clouds.AzureDeveloperProject.FindAll(scanContext).ToList().ForEach(project => project.LinkServicesToWorkloads())
         );
         var unused = Clouds.CloudFormat.FindUnusedUserInputs(
-            [.. owners.Where(o => o.Format is Clouds.CloudFormat).Select(o => o.File!)],
-            reading
+            [.. detectedFiles.Where(o => o.Format is Clouds.CloudFormat).Select(o => o.File!)],
+            scanContext
         );
-        var unclaimed = owners.Where(o => o.Format is null).Select(o => o.Path);
+        var unclaimed = detectedFiles.Where(o => o.Format is null).Select(o => o.Path);
         var unread = unclaimed
-            .Where(path => !HelmChart.IsChartInternalFile(path, reading.Files) && !reading.WasRead(path))
+            .Where(path => !HelmChart.IsChartInternalFile(path, scanContext.Files) && !scanContext.WasRead(path))
             .ToList();
-        var manifestFolders = owners
+        var manifestFolders = detectedFiles
             .Where(o => o.Format is not null)
             .Select(o => o.File!.Folder)
             .ToHashSet(StringComparer.Ordinal);
-        UnsupportedFormatReporter.AddGaps(unread, reading, manifestFolders);
-        return reading.ToModel() with { UnusedArguments = [.. unused] };
+        UnsupportedFormatReporter.AddGaps(unread, scanContext, manifestFolders);
+        return scanContext.ToModel() with { UnusedArguments = [.. unused] };
     }
 
     private static (string Path, ManifestFile? File, IManifestFormat? Format) DetectFormat(
         string path,
-        ManifestScanContext reading,
+        ManifestScanContext scanContext,
         IReadOnlyList<IManifestFormat> formats
     )
     {
-        reading.Cancellation.ThrowIfCancellationRequested();
+        scanContext.Cancellation.ThrowIfCancellationRequested();
         IManifestFormat? format = null;
-        reading.RunIsolated(new(path, 1), "detecting the file format", () =>
-            format = formats.FirstOrDefault(f => f.IsCandidate(path) && reading.Files.Open(path) is { } file && f.CanRead(file))
+        scanContext.RunIsolated(new(path, 1), "detecting the file format", () =>
+            format = formats.FirstOrDefault(f =>
+                f.IsCandidate(path) && scanContext.Files.Open(path) is { } file && f.CanRead(file)
+            )
         );
-        return (path, format is null ? null : reading.Files.Open(path), format);
+        return (path, format is null ? null : scanContext.Files.Open(path), format);
     }
 }

@@ -14,7 +14,7 @@ internal static class Git
     /// <exception cref="UserError">Git is not installed.</exception>
     public static Process Start(string folder, params string[] arguments)
     {
-        var start = new ProcessStartInfo("git", ["-C", folder, "-c", "core.fsmonitor=false", .. arguments])
+        var startInfo = new ProcessStartInfo("git", ["-C", folder, "-c", "core.fsmonitor=false", .. arguments])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
@@ -29,8 +29,8 @@ internal static class Git
         };
         try
         {
-            start.FileName = ExecutableLocator.Find(start.FileName);
-            var git = Process.Start(start)!;
+            startInfo.FileName = ExecutableLocator.Find(startInfo.FileName);
+            var git = Process.Start(startInfo)!;
             git.BeginErrorReadLine();
             return git;
         }

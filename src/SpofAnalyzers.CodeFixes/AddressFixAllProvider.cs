@@ -74,12 +74,12 @@ internal sealed class AddressFixAllProvider : FixAllProvider
     /// <summary>Returns the solution with the moved addresses written to the project's <c>appsettings.json</c>.</summary>
     public static Solution ApplySettingsChanges(Solution solution, Project project, AddressMovePlanner planner)
     {
-        if (AppSettingsEditor.FindSettingsDocument(project) is not { } file || !file.TryGetText(out var before))
+        if (AppSettingsEditor.FindSettingsDocument(project) is not { } file || !file.TryGetText(out var originalText))
         {
             return solution;
         }
 
-        if (planner.SettingsText is not { } settings || settings == before)
+        if (planner.SettingsText is not { } settings || settings == originalText)
         {
             return solution;
         }

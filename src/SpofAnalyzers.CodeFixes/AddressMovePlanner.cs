@@ -53,7 +53,7 @@ internal sealed class AddressMovePlanner(SourceText? settings, bool canChangeSet
             return null;
         }
 
-        if (uses.Expressions.Any(place => ConfigurationAccessGenerator.FindConfigurationExpression(place, model) is null))
+        if (uses.Expressions.Any(usage => ConfigurationAccessGenerator.FindConfigurationExpression(usage, model) is null))
         {
             return null;
         }
@@ -64,30 +64,32 @@ internal sealed class AddressMovePlanner(SourceText? settings, bool canChangeSet
 
         // A connection string with a password belongs in a secret store, not in a file in the repository.
         var canMove = canChangeSettings && SettingsText is not null && !MayHoldSecret(text);
-        var moved = canMove ? AppSettingsEditor.AddSetting(SettingsText!, section, name, text, _valuesByReservedKey) : null;
-        var kind = moved is null ? KeepAsDefaultTitle : MoveToSettingsTitle;
-        if (title is not null && title != kind)
+        var addedSetting = canMove
+            ? AppSettingsEditor.AddSetting(SettingsText!, section, name, text, _valuesByReservedKey)
+            : null;
+        var fixTitle = addedSetting is null ? KeepAsDefaultTitle : MoveToSettingsTitle;
+        if (title is not null && title != fixTitle)
         {
             return null;
         }
 
-        if (moved is var (changed, movedKey))
+        if (addedSetting is var (changedSettings, movedKey))
         {
-            SettingsText = changed;
+            SettingsText = changedSettings;
             var reads = uses.Expressions.ToDictionary(
-                place => place,
-                place => ConfigurationAccessGenerator.CreateReadExpression(movedKey, place, model)
+                usage => usage,
+                usage => ConfigurationAccessGenerator.CreateReadExpression(movedKey, usage, model)
             );
-            return new(kind, reads, uses.Declaration);
+            return new(fixTitle, reads, uses.Declaration);
         }
 
         var key = AppSettingsEditor.FindAvailableKey(SettingsText, section, name, text, _valuesByReservedKey);
         _valuesByReservedKey[key] = text;
         var readsWithDefault = uses.Expressions.ToDictionary(
-            place => place,
-            place => ConfigurationAccessGenerator.CreateReadWithDefault(key, place, model)
+            usage => usage,
+            usage => ConfigurationAccessGenerator.CreateReadWithDefault(key, usage, model)
         );
-        return new(kind, readsWithDefault, UnusedDeclaration: null);
+        return new(fixTitle, readsWithDefault, UnusedDeclaration: null);
     }
 
     /// <summary>
@@ -141,16 +143,18 @@ internal sealed record AddressMove(
     public static SyntaxNode Apply(SyntaxNode root, IReadOnlyList<AddressMove> moves)
     {
         var reads = moves.SelectMany(move => move.Replacements).ToDictionary(read => read.Key, read => read.Value);
-        var removed = moves.Select(move => move.UnusedDeclaration).OfType<SyntaxNode>().ToList();
-        var tracked = root.TrackNodes(removed.Concat(reads.Keys));
-        var current = reads.ToDictionary(read => tracked.GetCurrentNode(read.Key)!, read => read.Value);
-        tracked = tracked.ReplaceNodes(current.Keys, (old, _) => current[old].WithTriviaFrom(old));
-        foreach (var declaration in removed)
+        var unusedDeclarations = moves.Select(move => move.UnusedDeclaration).OfType<SyntaxNode>().ToList();
+        var trackedRoot = root.TrackNodes(unusedDeclarations.Concat(reads.Keys));
+        var replacementsByCurrentNode = reads.ToDictionary(read => trackedRoot.GetCurrentNode(read.Key)!, read => read.Value);
+        trackedRoot = trackedRoot.ReplaceNodes(replacementsByCurrentNode.Keys, (old, _) =>
+            replacementsByCurrentNode[old].WithTriviaFrom(old)
+        );
+        foreach (var declaration in unusedDeclarations)
         {
-            tracked = RemoveDeclaration(tracked, tracked.GetCurrentNode(declaration)!);
+            trackedRoot = RemoveDeclaration(trackedRoot, trackedRoot.GetCurrentNode(declaration)!);
         }
 
-        return tracked;
+        return trackedRoot;
     }
 
     /// <summary>Removes a declaration, and keeps the blank lines before it for the code that follows.</summary>

@@ -52,17 +52,17 @@ internal static class BuilderChainSyntax
     /// <summary>Returns the initial receiver of the chain and its calls up to <paramref name="last"/>, in source order.</summary>
     public static (ExpressionSyntax Head, List<InvocationExpressionSyntax> Links) SplitChain(InvocationExpressionSyntax last)
     {
-        var links = new List<InvocationExpressionSyntax>();
+        var calls = new List<InvocationExpressionSyntax>();
         ExpressionSyntax current = last;
         while (
-            current is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Expression: var receiver } } link
+            current is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Expression: var receiver } } call
         )
         {
-            links.Insert(0, link);
+            calls.Insert(0, call);
             current = receiver;
         }
 
-        return (current, links);
+        return (current, calls);
     }
 
     public static string GetMethodName(InvocationExpressionSyntax call) =>
@@ -70,8 +70,8 @@ internal static class BuilderChainSyntax
 
     /// <summary>Rebuilds a chain of calls on a different receiver.</summary>
     public static ExpressionSyntax RebuildChain(ExpressionSyntax receiver, IEnumerable<InvocationExpressionSyntax> calls) =>
-        calls.Aggregate(receiver, (at, link) =>
-            link.WithExpression(((MemberAccessExpressionSyntax)link.Expression).WithExpression(at)).WithoutTrivia()
+        calls.Aggregate(receiver, (chain, call) =>
+            call.WithExpression(((MemberAccessExpressionSyntax)call.Expression).WithExpression(chain)).WithoutTrivia()
         );
 
     /// <summary>Returns true if the value of the expression is discarded, so that a fix may change its type.</summary>

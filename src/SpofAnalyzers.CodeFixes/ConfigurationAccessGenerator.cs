@@ -28,7 +28,7 @@ internal static class ConfigurationAccessGenerator
             if (
                 IsConfiguration(type)
                 && HasStringIndexer(symbol.Name, node, model)
-                && RootConfigurationDetector.CanHoldRootConfiguration(symbol, model.Compilation)
+                && RootConfigurationDetector.IsLikelyRootConfiguration(symbol, model.Compilation)
             )
             {
                 return symbol.Name;
@@ -116,9 +116,9 @@ internal static class ConfigurationAccessGenerator
     /// </summary>
     private static bool CanReadVariables(SyntaxNode node)
     {
-        foreach (var at in node.AncestorsAndSelf())
+        foreach (var ancestor in node.AncestorsAndSelf())
         {
-            switch (at)
+            switch (ancestor)
             {
                 case AttributeSyntax
                 or ParameterSyntax

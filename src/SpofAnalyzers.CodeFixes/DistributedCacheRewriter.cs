@@ -87,9 +87,9 @@ internal sealed class DistributedCacheRewriter
     /// <summary>Adds a constructor parameter for the cache, and the helper methods that <see cref="Rewrite"/> has used.</summary>
     public ClassDeclarationSyntax AddMembers(ClassDeclarationSyntax owner, SyntaxNode root)
     {
-        var line = StatementExpander.GetEndOfLine(root);
-        var methods = GenerateUsedMethods().Select(lines => ParseMember(lines, line));
-        return AddCacheInjection(owner, line).AddMembers([.. methods]);
+        var endOfLine = StatementExpander.GetEndOfLine(root);
+        var methods = GenerateUsedMethods().Select(lines => ParseMember(lines, endOfLine));
+        return AddCacheInjection(owner, endOfLine).AddMembers([.. methods]);
     }
 
     private (SyntaxNode, Func<SyntaxNode, SyntaxNode>) ReplaceWithCall(
@@ -150,8 +150,11 @@ internal sealed class DistributedCacheRewriter
     private static ParameterListSyntax AddParameter(ParameterListSyntax list, ParameterSyntax parameter) =>
         list.AddParameters(parameter).WithAdditionalAnnotations(Formatter.Annotation);
 
-    private static MemberDeclarationSyntax ParseMember(string[] lines, SyntaxTrivia line) =>
-        CodeSnippets.ParseMember(string.Join(line.ToString(), lines)).WithLeadingTrivia(line).WithTrailingTrivia(line);
+    private static MemberDeclarationSyntax ParseMember(string[] lines, SyntaxTrivia endOfLine) =>
+        CodeSnippets
+            .ParseMember(string.Join(endOfLine.ToString(), lines))
+            .WithLeadingTrivia(endOfLine)
+            .WithTrailingTrivia(endOfLine);
 
     private IEnumerable<string[]> GenerateUsedMethods()
     {

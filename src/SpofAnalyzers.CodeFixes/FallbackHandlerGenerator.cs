@@ -22,17 +22,17 @@ internal static class FallbackHandlerGenerator
         CancellationToken cancellationToken
     )
     {
-        var links = new List<InvocationExpressionSyntax>();
+        var chainedCalls = new List<InvocationExpressionSyntax>();
         for (
-            var link = BuilderChainSyntax.GetNextCall(registration);
-            link is not null;
-            link = BuilderChainSyntax.GetNextCall(link)
+            var chainedCall = BuilderChainSyntax.GetNextCall(registration);
+            chainedCall is not null;
+            chainedCall = BuilderChainSyntax.GetNextCall(chainedCall)
         )
         {
-            links.Add(link);
+            chainedCalls.Add(chainedCall);
         }
 
-        var chain = links.LastOrDefault() ?? registration;
+        var chain = chainedCalls.LastOrDefault() ?? registration;
         if (
             !ResilienceHandlerGenerator.IsPackageReferenced(model.Compilation)
             || !BuilderChainSyntax.IsHttpClientBuilder(registration, model, cancellationToken)
@@ -49,9 +49,9 @@ internal static class FallbackHandlerGenerator
             statements.Add($"{addHandler(builder)};");
         }
 
-        if (links.Count > 0)
+        if (chainedCalls.Count > 0)
         {
-            statements.Add($"{BuilderChainSyntax.RebuildChain(builder, links)};");
+            statements.Add($"{BuilderChainSyntax.RebuildChain(builder, chainedCalls)};");
         }
 
         var changed = StatementExpander.ReplaceWithStatements(

@@ -23,10 +23,10 @@ internal sealed record HardCodedAddressReferences(IReadOnlyList<ExpressionSyntax
 
         var identifiers = model.SyntaxTree.GetRoot().DescendantNodes().OfType<IdentifierNameSyntax>();
         var references = identifiers.Where(RefersToConstant).Select(IncludeQualifier);
-        var isLocal =
+        var isVisibleOnlyInFile =
             constant is ILocalSymbol or { DeclaredAccessibility: Accessibility.Private, ContainingType.Locations.Length: 1 };
         var declaration = list.Parent!.Parent as GlobalStatementSyntax ?? list.Parent;
-        return new([.. references], isLocal && list.Variables.Count == 1 ? declaration : null);
+        return new([.. references], isVisibleOnlyInFile && list.Variables.Count == 1 ? declaration : null);
 
         bool RefersToConstant(IdentifierNameSyntax name) =>
             name.Identifier.ValueText == constant.Name

@@ -102,13 +102,13 @@ internal static class JsonTextEditor
         return source.Substring(start, end - start);
     }
 
-    private static bool IsFirstOnLine(string source, int at)
+    private static bool IsFirstOnLine(string source, int offset)
     {
-        while (at > 0 && source[at - 1] is ' ' or '\t')
+        while (offset > 0 && source[offset - 1] is ' ' or '\t')
         {
-            at--;
+            offset--;
         }
 
-        return at == 0 || source[at - 1] == '\n';
+        return offset == 0 || source[offset - 1] == '\n';
     }
 }

@@ -20,7 +20,7 @@ internal static class NpgsqlExecutionStrategyGenerator
             {
                 Expression: MemberAccessExpressionSyntax access,
                 ArgumentList.Arguments.Count: 0
-            } old
+            } retryCall
         )
         {
             return null;
@@ -28,7 +28,7 @@ internal static class NpgsqlExecutionStrategyGenerator
 
         var call = (InvocationExpressionSyntax)SyntaxFactory.ParseExpression(strategyCallText);
         var replacement = call.WithExpression(access.WithName((SimpleNameSyntax)call.Expression));
-        return providerCall.ReplaceNode(old, replacement.WithTrailingTrivia(old.GetTrailingTrivia()));
+        return providerCall.ReplaceNode(retryCall, replacement.WithTrailingTrivia(retryCall.GetTrailingTrivia()));
     }
 
     /// <summary>
@@ -43,21 +43,21 @@ internal static class NpgsqlExecutionStrategyGenerator
         }
 
         // A file-local class lets Fix All declare it in several files.
-        var access =
+        var accessModifier =
             ((CSharpParseOptions)model.SyntaxTree.Options).LanguageVersion >= LanguageVersion.CSharp11 ? "file" : "internal";
-        var exception = model.GetNullableContext(position).AnnotationsEnabled()
+        var exceptionType = model.GetNullableContext(position).AnnotationsEnabled()
             ? "global::System.Exception?"
             : "global::System.Exception";
         var text = $$"""
 
 
             /// <summary>Also retries while no host is the primary, which Npgsql does not treat as a transient error.</summary>
-            {{access}} sealed class {{ClassName}} : global::Npgsql.EntityFrameworkCore.PostgreSQL.NpgsqlRetryingExecutionStrategy
+            {{accessModifier}} sealed class {{ClassName}} : global::Npgsql.EntityFrameworkCore.PostgreSQL.NpgsqlRetryingExecutionStrategy
             {
                 public {{ClassName}}(global::Microsoft.EntityFrameworkCore.Storage.ExecutionStrategyDependencies dependencies)
                     : base(dependencies) { }
 
-                protected override bool ShouldRetryOn({{exception}} exception) =>
+                protected override bool ShouldRetryOn({{exceptionType}} exception) =>
                     base.ShouldRetryOn(exception) || (exception is global::Npgsql.NpgsqlException && !(exception is global::Npgsql.PostgresException));
             }
 

@@ -23,15 +23,15 @@ internal static class ResilienceHandlerGenerator
             builder
                 is InvocationExpressionSyntax
                 {
-                    Expression: MemberAccessExpressionSyntax { Expression: var before, OperatorToken: var last }
+                    Expression: MemberAccessExpressionSyntax { Expression: var previousReceiver, OperatorToken: var previousDot }
                 }
-            && before.GetTrailingTrivia().Any(SyntaxKind.EndOfLineTrivia)
+            && previousReceiver.GetTrailingTrivia().Any(SyntaxKind.EndOfLineTrivia)
         )
         {
             // If the chain has one call per line, put the new call on its own line too.
-            receiver = receiver.WithTrailingTrivia(before.GetTrailingTrivia().Last());
+            receiver = receiver.WithTrailingTrivia(previousReceiver.GetTrailingTrivia().Last());
             dot = dot.WithLeadingTrivia(
-                last.LeadingTrivia.Reverse().TakeWhile(trivia => trivia.IsKind(SyntaxKind.WhitespaceTrivia))
+                previousDot.LeadingTrivia.Reverse().TakeWhile(trivia => trivia.IsKind(SyntaxKind.WhitespaceTrivia))
             );
         }
 

@@ -58,8 +58,8 @@ internal sealed record RetryableStatementRange(int StartIndex, int Count, bool I
         }
 
         var isAsync = nodes.Any(IsAwait);
-        var returned = nodes.OfType<ReturnStatementSyntax>().ToList();
-        var returnsValue = returned.Any(r => r.Expression is not null);
+        var returnStatements = nodes.OfType<ReturnStatementSyntax>().ToList();
+        var returnsValue = returnStatements.Any(r => r.Expression is not null);
         if (!HasCompatibleReturns() || (isAsync && !isAsyncFunction))
         {
             return null;
@@ -71,7 +71,7 @@ internal sealed record RetryableStatementRange(int StartIndex, int Count, bool I
         {
             if (!returnsValue)
             {
-                return returned.Count == 0 || block == body;
+                return returnStatements.Count == 0 || block == body;
             }
 
             if (flow.EndPointIsReachable || GetResultType(returnType, isAsyncFunction, model) is not { } result)
@@ -79,7 +79,7 @@ internal sealed record RetryableStatementRange(int StartIndex, int Count, bool I
                 return false;
             }
 
-            return returned.All(r => HasExactType(r.Expression!, result, model));
+            return returnStatements.All(r => HasExactType(r.Expression!, result, model));
         }
     }
 

@@ -7,7 +7,7 @@ namespace SpofAnalyzers.CodeFixes;
 internal static class RootConfigurationDetector
 {
     /// <summary>Returns false if the source shows that the variable may hold a section or null.</summary>
-    public static bool CanHoldRootConfiguration(ISymbol variable, Compilation compilation)
+    public static bool IsLikelyRootConfiguration(ISymbol variable, Compilation compilation)
     {
         if (variable is IParameterSymbol parameter)
         {

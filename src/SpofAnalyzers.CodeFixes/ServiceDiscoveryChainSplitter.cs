@@ -23,33 +23,38 @@ internal static class ServiceDiscoveryChainSplitter
         SemanticModel model
     )
     {
-        var (head, links) = BuilderChainSyntax.SplitChain(chain);
-        var discoveryIndex = links.FindIndex(l => BuilderChainSyntax.GetMethodName(l) == DiscoveryMethodName);
+        var (head, calls) = BuilderChainSyntax.SplitChain(chain);
+        var discoveryIndex = calls.FindIndex(l => BuilderChainSyntax.GetMethodName(l) == DiscoveryMethodName);
         if (discoveryIndex < 0)
         {
             return null;
         }
 
         var statements = new List<StatementSyntax>();
-        var before = links.Take(discoveryIndex).ToList();
+        var callsBeforeDiscovery = calls.Take(discoveryIndex).ToList();
         ExpressionSyntax builder = head.WithoutTrivia();
-        if (before.Count > 0 || head is not IdentifierNameSyntax)
+        if (callsBeforeDiscovery.Count > 0 || head is not IdentifierNameSyntax)
         {
             var name = FindUnusedClientName(chain, model);
-            var start = before.Count == 0 ? head.WithoutTrivia() : ((ExpressionSyntax)before[before.Count - 1]).WithoutTrivia();
+            var start =
+                callsBeforeDiscovery.Count == 0
+                    ? head.WithoutTrivia()
+                    : ((ExpressionSyntax)callsBeforeDiscovery[callsBeforeDiscovery.Count - 1]).WithoutTrivia();
             statements.Add(ParseStatement($"var {name} = {start.ToFullString()};"));
             builder = SyntaxFactory.IdentifierName(name);
         }
 
-        var resilienceIndex = links.FindIndex(discoveryIndex, l => isResilience(l));
-        var resilience = resilienceIndex < 0 ? [] : links.Skip(resilienceIndex).ToList();
-        var rest = links
+        var resilienceIndex = calls.FindIndex(discoveryIndex, l => isResilience(l));
+        var resilienceCalls = resilienceIndex < 0 ? [] : calls.Skip(resilienceIndex).ToList();
+        var discoveryCalls = calls
             .Skip(discoveryIndex)
-            .Take((resilienceIndex < 0 ? links.Count : resilienceIndex) - discoveryIndex)
+            .Take((resilienceIndex < 0 ? calls.Count : resilienceIndex) - discoveryIndex)
             .ToList();
-        var first = addResilience is null ? BuilderChainSyntax.RebuildChain(builder, resilience) : addResilience(builder);
-        statements.Add(ParseStatement(first.ToFullString() + ";"));
-        statements.Add(ParseStatement(BuilderChainSyntax.RebuildChain(builder, rest).ToFullString() + ";"));
+        var resilienceChain = addResilience is null
+            ? BuilderChainSyntax.RebuildChain(builder, resilienceCalls)
+            : addResilience(builder);
+        statements.Add(ParseStatement(resilienceChain.ToFullString() + ";"));
+        statements.Add(ParseStatement(BuilderChainSyntax.RebuildChain(builder, discoveryCalls).ToFullString() + ";"));
         return statements;
     }
 

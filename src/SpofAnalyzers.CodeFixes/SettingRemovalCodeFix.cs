@@ -15,9 +15,9 @@ public abstract class SettingRemovalCodeFix(string rule, string title) : SpofCod
         var setting = node.FirstAncestorOrSelf<ExpressionSyntax>(n =>
             n is AssignmentExpressionSyntax or InvocationExpressionSyntax
         );
-        if (setting is not null && SettingRemover.RemoveSetting(root, setting) is { } without)
+        if (setting is not null && SettingRemover.RemoveSetting(root, setting) is { } rootWithoutSetting)
         {
-            RegisterFix(context, diagnostic, title, () => without);
+            RegisterFix(context, diagnostic, title, () => rootWithoutSetting);
         }
 
         return Task.CompletedTask;

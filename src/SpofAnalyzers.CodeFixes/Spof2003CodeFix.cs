@@ -39,14 +39,14 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
             return;
         }
 
-        if (operation.TargetMethod.Parameters.FirstOrDefault(IsProviderOptions) is not { } options)
+        if (operation.TargetMethod.Parameters.FirstOrDefault(IsProviderOptionsCallback) is not { } optionsParameter)
         {
             return;
         }
 
         if (diagnostic.Properties.ContainsKey(Spof2003.HostListPropertyKey))
         {
-            RegisterFailoverStrategyFix(context, diagnostic, root, operation, options, model);
+            RegisterFailoverStrategyFix(context, diagnostic, root, operation, optionsParameter, model);
             return;
         }
 
@@ -62,9 +62,16 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
             return;
         }
 
-        var optionsBuilderType = ((INamedTypeSymbol)options.Type).TypeArguments.Last();
+        var optionsBuilderType = ((INamedTypeSymbol)optionsParameter.Type).TypeArguments.Last();
         var enableRetryCall = $"{EnableRetryMethodName}({FormatErrorNumberArguments(optionsBuilderType, errorNumber)})";
-        var callWithRetries = AddProviderOptionsCall(call, operation, options, enableRetryCall, model, context.CancellationToken);
+        var callWithRetries = AddProviderOptionsCall(
+            call,
+            operation,
+            optionsParameter,
+            enableRetryCall,
+            model,
+            context.CancellationToken
+        );
         if (callWithRetries is null)
         {
             return;
@@ -76,8 +83,14 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
             return;
         }
 
-        var warned = callWithRetries.WithAdditionalAnnotations(WarningAnnotation.Create(TransactionWarning));
-        RegisterFix(context, diagnostic, Title + TransactionHint, () => root.ReplaceNode(call, warned), supportsFixAll: false);
+        var callWithWarning = callWithRetries.WithAdditionalAnnotations(WarningAnnotation.Create(TransactionWarning));
+        RegisterFix(
+            context,
+            diagnostic,
+            Title + TransactionHint,
+            () => root.ReplaceNode(call, callWithWarning),
+            supportsFixAll: false
+        );
     }
 
     private static InvocationExpressionSyntax? FindExistingRetryCall(Diagnostic diagnostic, SyntaxNode root)
@@ -98,7 +111,7 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
         Diagnostic diagnostic,
         SyntaxNode root,
         IInvocationOperation operation,
-        IParameterSymbol options,
+        IParameterSymbol optionsParameter,
         SemanticModel model
     )
     {
@@ -107,22 +120,22 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
         var setStrategy = $"ExecutionStrategy({argument} => new {NpgsqlExecutionStrategyGenerator.ClassName}({argument}))";
         var changed = diagnostic.AdditionalLocations switch
         {
-            [] => AddProviderOptionsCall(call, operation, options, setStrategy, model, context.CancellationToken),
+            [] => AddProviderOptionsCall(call, operation, optionsParameter, setStrategy, model, context.CancellationToken),
             [var location] when location.SourceTree == root.SyntaxTree && call.Span.Contains(location.SourceSpan) =>
                 NpgsqlExecutionStrategyGenerator.ReplaceRetryCall(call, location, setStrategy),
             _ => null,
         };
         if (changed is not null)
         {
-            var isRepeatable = !diagnostic.Properties.ContainsKey(Spof2003.TransactionsPropertyKey);
-            var title = isRepeatable ? StrategyTitle : StrategyTitle + TransactionHint;
+            var supportsFixAll = !diagnostic.Properties.ContainsKey(Spof2003.TransactionsPropertyKey);
+            var title = supportsFixAll ? StrategyTitle : StrategyTitle + TransactionHint;
             RegisterFix(
                 context,
                 diagnostic,
                 title,
                 () =>
                     NpgsqlExecutionStrategyGenerator.AddClassDeclaration(root.ReplaceNode(call, changed), model, call.SpanStart),
-                isRepeatable
+                supportsFixAll
             );
         }
     }
@@ -131,14 +144,14 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
     /// Formats the arguments that add an error number to the retried errors. Older provider versions have only the overload with
     /// all parameters, which then gets the default values.
     /// </summary>
-    private static string FormatErrorNumberArguments(ITypeSymbol options, string? number)
+    private static string FormatErrorNumberArguments(ITypeSymbol optionsBuilderType, string? number)
     {
         if (number is null)
         {
             return "";
         }
 
-        var hasErrorNumbersOverload = options
+        var hasErrorNumbersOverload = optionsBuilderType
             .GetMembers(EnableRetryMethodName)
             .OfType<IMethodSymbol>()
             .Any(m => m.Parameters is [{ Name: "errorNumbersToAdd" }]);
@@ -248,7 +261,7 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
         }
     }
 
-    private static bool IsProviderOptions(IParameterSymbol parameter)
+    private static bool IsProviderOptionsCallback(IParameterSymbol parameter)
     {
         if (parameter.Type is not INamedTypeSymbol { Name: "Action", TypeArguments: { Length: > 0 } types })
         {

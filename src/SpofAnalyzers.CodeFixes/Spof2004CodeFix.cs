@@ -39,21 +39,21 @@ public sealed class Spof2004CodeFix() : SpofCodeFix("SPOF2004")
         }
 
         var model = await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false);
-        if (model is null || RetryableStatementRange.TryCreate(first, block, model) is not { } repeatable)
+        if (model is null || RetryableStatementRange.TryCreate(first, block, model) is not { } retryableRange)
         {
             return;
         }
 
-        var wrappedBlock = WrapInExecutionStrategy(block, repeatable, database, StatementExpander.GetEndOfLine(root));
+        var wrappedBlock = WrapInExecutionStrategy(block, retryableRange, database, StatementExpander.GetEndOfLine(root));
         var changed = root.ReplaceNode(block, wrappedBlock);
-        var final = UsingDirectiveEditor.AddUsingIfMissing(
+        var rootWithUsing = UsingDirectiveEditor.AddUsingIfMissing(
             changed,
             model,
             call.SpanStart,
             EntityFrameworkNamespace,
             "ExecutionStrategyExtensions"
         );
-        RegisterFix(context, diagnostic, Title, () => final);
+        RegisterFix(context, diagnostic, Title, () => rootWithUsing);
     }
 
     private static bool IsMemberAccessChain(ExpressionSyntax expression) =>
@@ -82,14 +82,14 @@ public sealed class Spof2004CodeFix() : SpofCodeFix("SPOF2004")
         );
         var lambda = CreateLambda(body, range.IsAsync, endOfLine);
         var statement = CreateExecuteStatement(database, lambda, range);
-        var placed = statement
+        var formattedStatement = statement
             .WithLeadingTrivia(leadingTrivia)
             .WithTrailingTrivia(endOfLine)
             .WithAdditionalAnnotations(WarningAnnotation.Create(SideEffectWarning));
         return block.WithStatements(
             SyntaxFactory.List([
                 .. block.Statements.Take(range.StartIndex),
-                placed,
+                formattedStatement,
                 .. block.Statements.Skip(range.StartIndex + range.Count),
             ])
         );

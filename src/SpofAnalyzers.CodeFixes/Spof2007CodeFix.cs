@@ -58,18 +58,18 @@ public sealed class Spof2007CodeFix() : SpofCodeFix("SPOF2007")
     private static string? RemoveDirectConnection(string text)
     {
         const string Option = "directConnection=true";
-        var at = text.IndexOf(Option, StringComparison.OrdinalIgnoreCase);
-        if (at <= 0 || text[at - 1] is not ('?' or '&'))
+        var start = text.IndexOf(Option, StringComparison.OrdinalIgnoreCase);
+        if (start <= 0 || text[start - 1] is not ('?' or '&'))
         {
             return null;
         }
 
-        var end = at + Option.Length;
+        var end = start + Option.Length;
         if (end == text.Length)
         {
-            return text.Substring(0, at - 1);
+            return text.Substring(0, start - 1);
         }
 
-        return text[end] == '&' ? text.Remove(at, Option.Length + 1) : null;
+        return text[end] == '&' ? text.Remove(start, Option.Length + 1) : null;
     }
 }

@@ -24,9 +24,9 @@ public sealed class Spof2008CodeFix() : SpofCodeFix("SPOF2008")
             );
         }
         else if (
-            diagnostic.AdditionalLocations.FirstOrDefault() is { IsInSource: true } place
-            && place.SourceTree == diagnostic.Location.SourceTree
-            && root.FindNode(place.SourceSpan, getInnermostNodeForTie: true) is BaseObjectCreationExpressionSyntax creation
+            diagnostic.AdditionalLocations.FirstOrDefault() is { IsInSource: true } location
+            && location.SourceTree == diagnostic.Location.SourceTree
+            && root.FindNode(location.SourceSpan, getInnermostNodeForTie: true) is BaseObjectCreationExpressionSyntax creation
         )
         {
             RegisterNodeReplacement(context, diagnostic, Title, root, creation, () => DisableAbortConnectInInitializer(creation));

@@ -22,8 +22,8 @@ public sealed class Spof2011CodeFix() : SpofCodeFix("SPOF2011")
     {
         var creation = node.FirstAncestorOrSelf<ObjectCreationExpressionSyntax>();
         if (
-            creation is not { Initializer: null, ArgumentList.Arguments: [var only] }
-            || only.Expression is ImplicitObjectCreationExpressionSyntax
+            creation is not { Initializer: null, ArgumentList.Arguments: [var nodeArgument] }
+            || nodeArgument.Expression is ImplicitObjectCreationExpressionSyntax
         )
         {
             return;
@@ -31,7 +31,7 @@ public sealed class Spof2011CodeFix() : SpofCodeFix("SPOF2011")
 
         if (
             GetSimpleName(creation.Type) is not { } name
-            || !MultiNodePoolNames.TryGetValue(name.Identifier.ValueText, out var pool)
+            || !MultiNodePoolNames.TryGetValue(name.Identifier.ValueText, out var poolTypeName)
         )
         {
             return;
@@ -45,8 +45,10 @@ public sealed class Spof2011CodeFix() : SpofCodeFix("SPOF2011")
 
         RegisterNodeReplacement(context, diagnostic, Title, root, creation, () =>
         {
-            var poolType = creation.Type.ReplaceNode(name, SyntaxFactory.IdentifierName(pool).WithTriviaFrom(name));
-            var nodeArray = CodeSnippets.ParseExpression("new[] { " + only.Expression.WithoutTrivia().ToFullString() + " }");
+            var poolType = creation.Type.ReplaceNode(name, SyntaxFactory.IdentifierName(poolTypeName).WithTriviaFrom(name));
+            var nodeArray = CodeSnippets.ParseExpression(
+                "new[] { " + nodeArgument.Expression.WithoutTrivia().ToFullString() + " }"
+            );
             var arguments = SyntaxFactory.ArgumentList(SyntaxFactory.SingletonSeparatedList(SyntaxFactory.Argument(nodeArray)));
             return creation.WithType(poolType).WithArgumentList(arguments).WithTrailingTrivia(creation.GetTrailingTrivia());
         });

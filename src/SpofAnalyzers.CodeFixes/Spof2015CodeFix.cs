@@ -20,12 +20,12 @@ public sealed class Spof2015CodeFix() : SpofCodeFix("SPOF2015")
     )
     {
         if (
-            node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { ArgumentList: var list }
-            && MakeDurable(list) is { } durable
-            && AddQueueType(durable) is { } quorum
+            node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { ArgumentList: var argumentList }
+            && MakeDurable(argumentList) is { } durableArguments
+            && AddQueueType(durableArguments) is { } quorumArguments
         )
         {
-            RegisterNodeReplacement(context, diagnostic, Title, root, list, () => quorum);
+            RegisterNodeReplacement(context, diagnostic, Title, root, argumentList, () => quorumArguments);
         }
 
         return Task.CompletedTask;

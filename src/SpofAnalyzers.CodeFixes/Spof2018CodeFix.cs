@@ -47,17 +47,20 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
             return;
         }
 
-        var local = variable.Identifier.Text;
+        var localName = variable.Identifier.Text;
         var typeName = type.WithNullableAnnotation(NullableAnnotation.None).ToMinimalDisplayString(model, read.SpanStart);
         var isNullable = type.IsReferenceType && model.GetNullableContext(read.SpanStart).AnnotationsEnabled();
         var nullableSuffix = isNullable ? "?" : "";
-        var declaration = CodeSnippets.ParseStatement($"{typeName}{nullableSuffix} {local} = default;");
+        var declaration = CodeSnippets.ParseStatement($"{typeName}{nullableSuffix} {localName} = default;");
         RegisterFix(context, diagnostic, Title, () =>
         {
-            var line = StatementExpander.GetEndOfLine(root);
+            var endOfLine = StatementExpander.GetEndOfLine(root);
             var editor = new SyntaxEditor(root, context.Document.Project.Solution.Services);
-            editor.InsertBefore(read, declaration.WithLeadingTrivia(read.GetLeadingTrivia()).WithTrailingTrivia(line));
-            editor.ReplaceNode(read, WrapInTryCatch($"{local} = {value};", "The cache is unavailable, so this is a miss.", read));
+            editor.InsertBefore(read, declaration.WithLeadingTrivia(read.GetLeadingTrivia()).WithTrailingTrivia(endOfLine));
+            editor.ReplaceNode(
+                read,
+                WrapInTryCatch($"{localName} = {value};", "The cache is unavailable, so this is a miss.", read)
+            );
             editor.ReplaceNode(
                 write,
                 WrapInTryCatch(write.ToString(), "The value is cached by a later request.", write)
@@ -65,9 +68,9 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
             );
             return editor.GetChangedRoot();
 
-            StatementSyntax WrapInTryCatch(string statement, string comment, StatementSyntax old)
+            StatementSyntax WrapInTryCatch(string statement, string comment, StatementSyntax replacedStatement)
             {
-                var name = CodeSnippets.FindUnusedName("exception", model, old.SpanStart);
+                var name = CodeSnippets.FindUnusedName("exception", model, replacedStatement.SpanStart);
                 var filter =
                     ((CSharpParseOptions)root.SyntaxTree.Options).LanguageVersion >= LanguageVersion.CSharp9
                         ? $"{name} is not global::System.OperationCanceledException"
@@ -84,8 +87,8 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
                     "}",
                 ];
                 return CodeSnippets
-                    .ParseStatement(string.Join(line.ToString(), lines))
-                    .WithTrailingTrivia(old.GetTrailingTrivia())
+                    .ParseStatement(string.Join(endOfLine.ToString(), lines))
+                    .WithTrailingTrivia(replacedStatement.GetTrailingTrivia())
                     .WithAdditionalAnnotations(Formatter.Annotation);
             }
         });
@@ -93,7 +96,7 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
 
     private static ExpressionStatementSyntax? FindCacheWrite(Diagnostic diagnostic, SyntaxNode root)
     {
-        if (diagnostic.AdditionalLocations is not [var source, var writeLocation, ..])
+        if (diagnostic.AdditionalLocations is not [var dataSourceLocation, var writeLocation, ..])
         {
             return null;
         }
@@ -104,7 +107,9 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
             return null;
         }
 
-        return IsDirectCallResult(write.Expression, writeNode) && !write.Span.Contains(source.SourceSpan) ? write : null;
+        return IsDirectCallResult(write.Expression, writeNode) && !write.Span.Contains(dataSourceLocation.SourceSpan)
+            ? write
+            : null;
     }
 
     private static bool IsSupportedValueType(ITypeSymbol type) =>
@@ -125,10 +130,10 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
                         or SingleVariableDesignationSyntax
                         or AssignmentExpressionSyntax { Parent: not InitializerExpressionSyntax }
             );
-        var caches = GetReceiverTypes(read).Take(1).Concat(GetReceiverTypes(write).Take(1)).ToList();
-        var uses = GetReceiverTypes(read.FirstAncestorOrSelf<BlockSyntax>()!)
-            .Count(type => caches.Contains(type, SymbolEqualityComparer.Default));
-        return !hasSideEffects && uses == caches.Count;
+        var cacheTypes = GetReceiverTypes(read).Take(1).Concat(GetReceiverTypes(write).Take(1)).ToList();
+        var cacheUseCount = GetReceiverTypes(read.FirstAncestorOrSelf<BlockSyntax>()!)
+            .Count(type => cacheTypes.Contains(type, SymbolEqualityComparer.Default));
+        return !hasSideEffects && cacheUseCount == cacheTypes.Count;
 
         IEnumerable<ITypeSymbol?> GetReceiverTypes(SyntaxNode code) =>
             code.DescendantNodesAndSelf()

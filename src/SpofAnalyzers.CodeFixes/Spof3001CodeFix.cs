@@ -37,7 +37,7 @@ public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001", "SPOF3015")
             return;
         }
 
-        var isReadOnlyClient = diagnostic.Properties.TryGetValue("readsOnly", out var reads) && reads == "true";
+        var isReadOnlyClient = diagnostic.Properties.TryGetValue("readsOnly", out var readsOnly) && readsOnly == "true";
         if (AddResilienceHandler(root, chain, isReadOnlyClient, model, context.CancellationToken) is not { } changed)
         {
             return;
@@ -51,8 +51,10 @@ public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001", "SPOF3015")
         }
 
         var title = isReadOnlyClient ? Title : Title + " (no retries for unsafe methods)";
-        var final = isReadOnlyClient ? changed : ResilienceHandlerGenerator.AddResilienceUsing(changed, model, chain.SpanStart);
-        RegisterFix(context, diagnostic, title, () => final);
+        var rootWithHandler = isReadOnlyClient
+            ? changed
+            : ResilienceHandlerGenerator.AddResilienceUsing(changed, model, chain.SpanStart);
+        RegisterFix(context, diagnostic, title, () => rootWithHandler);
 
         var withFallback = FallbackHandlerGenerator.AddFallbackHandler(
             root,
@@ -63,10 +65,16 @@ public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001", "SPOF3015")
         );
         if (diagnostic.Id == "SPOF3001" && withFallback is not null)
         {
-            var imported = isReadOnlyClient
+            var rootWithFallback = isReadOnlyClient
                 ? withFallback
                 : ResilienceHandlerGenerator.AddResilienceUsing(withFallback, model, chain.SpanStart);
-            RegisterFix(context, diagnostic, Title + " and a fallback to complete", () => imported, supportsFixAll: false);
+            RegisterFix(
+                context,
+                diagnostic,
+                Title + " and a fallback to complete",
+                () => rootWithFallback,
+                supportsFixAll: false
+            );
         }
     }
 
@@ -115,14 +123,14 @@ public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001", "SPOF3015")
 
     private static SyntaxNode? InsertStatementAfter(SyntaxNode root, StatementSyntax statement, StatementSyntax added)
     {
-        var placed = added.WithoutLeadingTrivia().WithTrailingTrivia(StatementExpander.GetEndOfLine(root));
+        var formatted = added.WithoutLeadingTrivia().WithTrailingTrivia(StatementExpander.GetEndOfLine(root));
         return statement.Parent switch
         {
             BlockSyntax => root.InsertNodesAfter(
                 statement,
-                [placed.WithAdditionalAnnotations(Microsoft.CodeAnalysis.Formatting.Formatter.Annotation)]
+                [formatted.WithAdditionalAnnotations(Microsoft.CodeAnalysis.Formatting.Formatter.Annotation)]
             ),
-            GlobalStatementSyntax global => root.InsertNodesAfter(global, [SyntaxFactory.GlobalStatement(placed)]),
+            GlobalStatementSyntax global => root.InsertNodesAfter(global, [SyntaxFactory.GlobalStatement(formatted)]),
             _ => null,
         };
     }

@@ -38,8 +38,8 @@ public sealed class Spof3008CodeFix() : SpofCodeFix("SPOF3008")
         };
         if (changed is not null)
         {
-            var final = ResilienceHandlerGenerator.AddResilienceUsing(changed, model, handler.SpanStart);
-            RegisterFix(context, diagnostic, Title, () => final);
+            var rootWithUsing = ResilienceHandlerGenerator.AddResilienceUsing(changed, model, handler.SpanStart);
+            RegisterFix(context, diagnostic, Title, () => rootWithUsing);
         }
     }
 

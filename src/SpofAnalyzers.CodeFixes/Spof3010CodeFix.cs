@@ -53,13 +53,13 @@ public sealed class Spof3010CodeFix() : SpofCodeFix("SPOF3010")
         string name
     )
     {
-        var limited = name switch
+        var limitedMethodName = name switch
         {
             "RetryForeverAsync" or "WaitAndRetryForeverAsync" => "WaitAndRetryAsync",
             "RetryForever" or "WaitAndRetryForever" => "WaitAndRetry",
             _ => null,
         };
-        if (limited is null)
+        if (limitedMethodName is null)
         {
             return null;
         }
@@ -71,13 +71,13 @@ public sealed class Spof3010CodeFix() : SpofCodeFix("SPOF3010")
             return null;
         }
 
-        var count = SyntaxFactory.Argument(
+        var retryCount = SyntaxFactory.Argument(
             SyntaxFactory.LiteralExpression(SyntaxKind.NumericLiteralExpression, SyntaxFactory.Literal(3))
         );
         IEnumerable<ArgumentSyntax> arguments = hasDelayArgument
-            ? [count, .. existingArguments]
-            : [count, SyntaxFactory.Argument(CodeSnippets.ParseExpression(BackoffDelayCode))];
-        return call.WithExpression(access.WithName(SyntaxFactory.IdentifierName(limited)))
+            ? [retryCount, .. existingArguments]
+            : [retryCount, SyntaxFactory.Argument(CodeSnippets.ParseExpression(BackoffDelayCode))];
+        return call.WithExpression(access.WithName(SyntaxFactory.IdentifierName(limitedMethodName)))
             .WithArgumentList(call.ArgumentList.WithArguments(AddSpacesAfterCommas(SyntaxFactory.SeparatedList(arguments))));
     }
 
@@ -106,11 +106,11 @@ public sealed class Spof3010CodeFix() : SpofCodeFix("SPOF3010")
         var three = SyntaxFactory
             .LiteralExpression(SyntaxKind.NumericLiteralExpression, SyntaxFactory.Literal(3))
             .WithTriviaFrom(assignment.Right);
-        var limited = initializer.ReplaceNode(assignment, assignment.WithRight(three));
+        var limitedMethodName = initializer.ReplaceNode(assignment, assignment.WithRight(three));
         var assignmentIndex = initializer.Expressions.IndexOf(assignment);
-        var limitedAssignment = limited.Expressions[assignmentIndex];
+        var limitedAssignment = limitedMethodName.Expressions[assignmentIndex];
         var trailingTrivia = limitedAssignment.GetTrailingTrivia();
-        var expressions = limited.Expressions.Replace(limitedAssignment, limitedAssignment.WithoutTrailingTrivia());
+        var expressions = limitedMethodName.Expressions.Replace(limitedAssignment, limitedAssignment.WithoutTrailingTrivia());
         for (var i = 0; i < added.Count; i++)
         {
             expressions = expressions.Insert(assignmentIndex + 1 + i, added[i].WithLeadingTrivia(SyntaxFactory.Space));
@@ -118,6 +118,8 @@ public sealed class Spof3010CodeFix() : SpofCodeFix("SPOF3010")
 
         // The whitespace that followed the assignment now follows the last added setting.
         var lastChanged = expressions[assignmentIndex + added.Count];
-        return limited.WithExpressions(expressions.Replace(lastChanged, lastChanged.WithTrailingTrivia(trailingTrivia)));
+        return limitedMethodName.WithExpressions(
+            expressions.Replace(lastChanged, lastChanged.WithTrailingTrivia(trailingTrivia))
+        );
     }
 }

@@ -58,13 +58,13 @@ public sealed class Spof4001CodeFix() : SpofCodeFix("SPOF4001")
             return;
         }
 
-        var accessors = new DistributedCacheRewriter(field, model, declaration.SpanStart);
+        var rewriter = new DistributedCacheRewriter(field, model, declaration.SpanStart);
         var identifiers = owner.DescendantNodes().OfType<IdentifierNameSyntax>();
         var fieldReferences = identifiers.Where(name =>
             SymbolEqualityComparer.Default.Equals(model.GetSymbolInfo(name, cancellationToken).Symbol, field)
         );
         var replacements = fieldReferences
-            .Select(name => accessors.Rewrite(GetConsumingOperation(name, model, cancellationToken)))
+            .Select(name => rewriter.Rewrite(GetConsumingOperation(name, model, cancellationToken)))
             .ToList();
         if (replacements.Contains(null))
         {
@@ -80,8 +80,8 @@ public sealed class Spof4001CodeFix() : SpofCodeFix("SPOF4001")
                 editor.ReplaceNode(use, (current, _) => rewrite(current).WithTriviaFrom(current));
             }
 
-            editor.ReplaceNode(declaration, accessors.CreateField().WithTriviaFrom(declaration));
-            editor.ReplaceNode(owner, (current, _) => accessors.AddMembers((ClassDeclarationSyntax)current, root));
+            editor.ReplaceNode(declaration, rewriter.CreateField().WithTriviaFrom(declaration));
+            editor.ReplaceNode(owner, (current, _) => rewriter.AddMembers((ClassDeclarationSyntax)current, root));
             var changed = UsingDirectiveEditor.AddUsingIfMissing(
                 editor.GetChangedRoot(),
                 model,
@@ -124,10 +124,10 @@ public sealed class Spof4001CodeFix() : SpofCodeFix("SPOF4001")
         var isEmpty =
             value.ToString() == "[]"
             || model.GetOperation(value, cancellationToken) is IObjectCreationOperation { Arguments: [], Initializer: null };
-        var hasTextKey =
+        var hasSupportedKeyType =
             key.SpecialType is SpecialType.System_String or SpecialType.System_Int32 or SpecialType.System_Int64
             || key.ToDisplayString() == "System.Guid";
-        return isEmpty && hasTextKey;
+        return isEmpty && hasSupportedKeyType;
     }
 
     /// <summary>Returns true if the class can get a constructor parameter without a change to other code.</summary>

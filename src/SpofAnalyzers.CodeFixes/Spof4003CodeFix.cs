@@ -44,16 +44,16 @@ public sealed class Spof4003CodeFix() : SpofCodeFix("SPOF4003")
             return;
         }
 
-        var redis = SyntaxFactory.ParseArgumentList($"(options => options.Configuration = {connection})");
+        var redisArguments = SyntaxFactory.ParseArgumentList($"(options => options.Configuration = {connection})");
         if (GetMethodName(call) != "AddDistributedMemoryCache")
         {
             // MVC registers the memory cache implicitly. The Redis cache takes precedence regardless of registration order.
-            var registered = SyntaxFactory.InvocationExpression(
+            var redisRegistration = SyntaxFactory.InvocationExpression(
                 access.WithName(SyntaxFactory.IdentifierName(AddRedisCacheMethodName)).WithTrailingTrivia(),
-                redis.WithTrailingTrivia(access.Expression.GetTrailingTrivia())
+                redisArguments.WithTrailingTrivia(access.Expression.GetTrailingTrivia())
             );
             RegisterNodeReplacement(context, diagnostic, Title, root, access.Expression, () =>
-                registered.WithLeadingTrivia(access.Expression.GetLeadingTrivia())
+                redisRegistration.WithLeadingTrivia(access.Expression.GetLeadingTrivia())
             );
         }
         else if (call.ArgumentList.Arguments.Count == 0)
@@ -62,7 +62,8 @@ public sealed class Spof4003CodeFix() : SpofCodeFix("SPOF4003")
             RegisterNodeReplacement(context, diagnostic, Title, root, call, () =>
             {
                 var name = SyntaxFactory.IdentifierName(AddRedisCacheMethodName).WithTriviaFrom(access.Name);
-                return call.WithExpression(access.WithName(name)).WithArgumentList(redis.WithTriviaFrom(call.ArgumentList));
+                return call.WithExpression(access.WithName(name))
+                    .WithArgumentList(redisArguments.WithTriviaFrom(call.ArgumentList));
             });
         }
     }

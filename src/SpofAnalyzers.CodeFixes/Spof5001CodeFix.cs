@@ -15,13 +15,13 @@ public sealed class Spof5001CodeFix() : SpofCodeFix("SPOF5001")
         SyntaxNode node
     )
     {
-        var run = node.FirstAncestorOrSelf<InvocationExpressionSyntax>();
-        if (run is not { Expression: MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax app } })
+        var runCall = node.FirstAncestorOrSelf<InvocationExpressionSyntax>();
+        if (runCall is not { Expression: MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax app } })
         {
             return Task.CompletedTask;
         }
 
-        var runStatement = run.FirstAncestorOrSelf<ExpressionStatementSyntax>();
+        var runStatement = runCall.FirstAncestorOrSelf<ExpressionStatementSyntax>();
         if (runStatement is null || GetSiblingStatements(runStatement) is not { } statements)
         {
             return Task.CompletedTask;

@@ -57,11 +57,11 @@ public sealed class Spof5002CodeFix() : SpofCodeFix("SPOF5002")
         StatementSyntax[] mappings
     )
     {
-        var rest = block.Statements.Where(s => !mappings.Contains(s)).ToArray();
+        var remainingStatements = block.Statements.Where(s => !mappings.Contains(s)).ToArray();
         var statements = new List<StatementSyntax>();
-        if (rest.Length > 0 || branch.Else is not null)
+        if (remainingStatements.Length > 0 || branch.Else is not null)
         {
-            statements.Add(branch.WithStatement(block.WithStatements(SyntaxFactory.List(rest))));
+            statements.Add(branch.WithStatement(block.WithStatements(SyntaxFactory.List(remainingStatements))));
             statements.AddRange(mappings);
         }
         else
@@ -71,10 +71,10 @@ public sealed class Spof5002CodeFix() : SpofCodeFix("SPOF5002")
             statements.AddRange(mappings.Skip(1));
         }
 
-        var finished = statements.Select(s => s.WithAdditionalAnnotations(Formatter.Annotation));
+        var formattedStatements = statements.Select(s => s.WithAdditionalAnnotations(Formatter.Annotation));
         return branch.Parent is GlobalStatementSyntax global
-            ? root.ReplaceNode(global, finished.Select(s => SyntaxFactory.GlobalStatement(s)))
-            : root.ReplaceNode(branch, finished);
+            ? root.ReplaceNode(global, formattedStatements.Select(s => SyntaxFactory.GlobalStatement(s)))
+            : root.ReplaceNode(branch, formattedStatements);
     }
 
     private static bool IsHealthCheckMapping(StatementSyntax statement) =>

@@ -19,17 +19,20 @@ public sealed class Spof5003CodeFix() : SpofCodeFix("SPOF5003")
         SyntaxNode node
     )
     {
-        if (node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not { ArgumentList: var list })
+        if (node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not { ArgumentList: var argumentList })
         {
             return Task.CompletedTask;
         }
 
-        var options = list.Arguments.Select(a => a.Expression).OfType<BaseObjectCreationExpressionSyntax>().FirstOrDefault();
+        var options = argumentList
+            .Arguments.Select(a => a.Expression)
+            .OfType<BaseObjectCreationExpressionSyntax>()
+            .FirstOrDefault();
         if (options is not null)
         {
             if (
-                options.Initializer is { Expressions: var set }
-                && !set.OfType<AssignmentExpressionSyntax>().Any(a => a.Left.ToString() == "Predicate")
+                options.Initializer is { Expressions: var assignedMembers }
+                && !assignedMembers.OfType<AssignmentExpressionSyntax>().Any(a => a.Left.ToString() == "Predicate")
             )
             {
                 RegisterNodeReplacement(context, diagnostic, Title, root, options, () =>
@@ -38,12 +41,12 @@ public sealed class Spof5003CodeFix() : SpofCodeFix("SPOF5003")
             }
         }
         else if (
-            list.Arguments
+            argumentList.Arguments
             is [{ NameColon: null, Expression: LiteralExpressionSyntax or IdentifierNameSyntax or MemberAccessExpressionSyntax }]
         )
         {
-            RegisterNodeReplacement(context, diagnostic, Title, root, list, () =>
-                list.AddArguments(SyntaxFactory.Argument(CodeSnippets.ParseExpression(LivenessOptionsCode)))
+            RegisterNodeReplacement(context, diagnostic, Title, root, argumentList, () =>
+                argumentList.AddArguments(SyntaxFactory.Argument(CodeSnippets.ParseExpression(LivenessOptionsCode)))
             );
         }
 

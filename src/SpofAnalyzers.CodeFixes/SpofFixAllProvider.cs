@@ -56,13 +56,13 @@ internal sealed class SpofFixAllProvider : FixAllProvider
         {
             if (context.Solution.GetDocument(diagnostic.Location.SourceTree) is { } document)
             {
-                var offer = new CodeFixContext(
+                var codeFixContext = new CodeFixContext(
                     document,
                     diagnostic,
                     (action, _) => actions.Add(action),
                     context.CancellationToken
                 );
-                await context.CodeFixProvider.RegisterCodeFixesAsync(offer).ConfigureAwait(false);
+                await context.CodeFixProvider.RegisterCodeFixesAsync(codeFixContext).ConfigureAwait(false);
             }
         }
 
@@ -82,7 +82,7 @@ internal sealed class SpofFixAllProvider : FixAllProvider
         var changes = new Dictionary<TextDocument, HashSet<TextChange>>();
         foreach (var action in actions)
         {
-            var changed = await GetSolutionAsync(action, cancellationToken).ConfigureAwait(false) ?? original;
+            var changed = await GetChangedSolutionAsync(action, cancellationToken).ConfigureAwait(false) ?? original;
             var projectChanges = changed.GetChanges(original).GetProjectChanges();
             var changedFileIds = projectChanges.SelectMany(project => project.GetChangedAdditionalDocuments());
             foreach (var id in changedFileIds)
@@ -95,7 +95,7 @@ internal sealed class SpofFixAllProvider : FixAllProvider
         }
 
         var batch = await BatchFixer.GetFixAsync(context).ConfigureAwait(false);
-        var solution = await GetSolutionAsync(batch, cancellationToken).ConfigureAwait(false) ?? original;
+        var solution = await GetChangedSolutionAsync(batch, cancellationToken).ConfigureAwait(false) ?? original;
         foreach (var file in changes.Keys)
         {
             var text = await file.GetTextAsync(cancellationToken).ConfigureAwait(false);
@@ -108,7 +108,7 @@ internal sealed class SpofFixAllProvider : FixAllProvider
         return solution;
     }
 
-    private static async Task<Solution?> GetSolutionAsync(CodeAction? action, CancellationToken cancellationToken)
+    private static async Task<Solution?> GetChangedSolutionAsync(CodeAction? action, CancellationToken cancellationToken)
     {
         if (action is null)
         {

@@ -18,15 +18,15 @@ internal static class SyntaxIndenter
 
     private static IEnumerable<SyntaxTrivia> Indent(SyntaxTriviaList trivia, bool startsLine)
     {
-        foreach (var one in trivia)
+        foreach (var item in trivia)
         {
-            if (startsLine && !one.IsKind(SyntaxKind.EndOfLineTrivia) && !one.IsDirective)
+            if (startsLine && !item.IsKind(SyntaxKind.EndOfLineTrivia) && !item.IsDirective)
             {
-                yield return SyntaxFactory.Whitespace(GetIndentUnit(one));
+                yield return SyntaxFactory.Whitespace(GetIndentUnit(item));
             }
 
-            yield return one;
-            startsLine = one.IsKind(SyntaxKind.EndOfLineTrivia);
+            yield return item;
+            startsLine = item.IsKind(SyntaxKind.EndOfLineTrivia);
         }
     }
 }

@@ -29,14 +29,14 @@ internal static class UsingDirectiveEditor
             .NormalizeWhitespace()
             .WithTrailingTrivia(StatementExpander.GetEndOfLine(root))
             .WithAdditionalAnnotations(Formatter.Annotation);
-        var after = unit.Usings.LastOrDefault(u =>
+        var precedingUsing = unit.Usings.LastOrDefault(u =>
             u.Alias is null
             && u.StaticKeyword.IsKind(SyntaxKind.None)
             && string.CompareOrdinal(u.Name?.ToString(), namespaceName) < 0
         );
-        if (after is not null)
+        if (precedingUsing is not null)
         {
-            return unit.InsertNodesAfter(after, [import]);
+            return unit.InsertNodesAfter(precedingUsing, [import]);
         }
 
         if (unit.Usings.Count > 0)

@@ -65,7 +65,7 @@ public sealed class ServiceMapTests
     {
         var map = CreateMap(CreateSystemBehindGateway(catalogRoutes: 2));
 
-        var gateway = map.Find("catalog-route-1")!;
+        var gateway = map.FindByComponentId("catalog-route-1")!;
         Assert.Equal(("edge", ServiceRole.Gateway), (gateway.Name, gateway.Role));
         Assert.Equal(["catalog", "catalog", "orders"], gateway.Routes.Select(r => r.Backend));
         Assert.Equal(["catalog", "orders", "edge"], map.Services.Select(s => s.Name));

@@ -7,21 +7,21 @@ namespace Spof.Analysis.Acceptances;
 internal static class InlineAcceptanceConverter
 {
     /// <exception cref="SettingsException">A field is missing or invalid.</exception>
-    public static RiskEntry ToRiskEntry(DeclaredAcceptance stated, Finding finding, DateOnly today) =>
+    public static RiskEntry ToRiskEntry(DeclaredAcceptance acceptance, Finding finding, DateOnly today) =>
         new()
         {
             FingerprintPrefix = finding.Fingerprint,
-            Owner = stated.Owner ?? throw CreateMissingFieldException(stated, "Owner"),
-            Reason = stated.Reason ?? throw CreateMissingFieldException(stated, "Reason"),
+            Owner = acceptance.Owner ?? throw CreateMissingFieldException(acceptance, "Owner"),
+            Reason = acceptance.Reason ?? throw CreateMissingFieldException(acceptance, "Reason"),
             ExpiryDate = RiskEntry.ParseExpiryDate(
-                stated.Until ?? throw CreateMissingFieldException(stated, "Until"),
-                stated.At,
+                acceptance.Until ?? throw CreateMissingFieldException(acceptance, "Until"),
+                acceptance.At,
                 today
             ),
-            Ticket = stated.Ticket,
-            Location = stated.At,
+            Ticket = acceptance.Ticket,
+            Location = acceptance.At,
         };
 
-    private static SettingsException CreateMissingFieldException(DeclaredAcceptance stated, string field) =>
-        new(stated.At, $"'{field}' is missing");
+    private static SettingsException CreateMissingFieldException(DeclaredAcceptance acceptance, string field) =>
+        new(acceptance.At, $"'{field}' is missing");
 }

@@ -21,12 +21,12 @@ internal static class RepositorySettingsApplier
             .ToDictionary(e => e.Id, e => ownership.FindByPosition(e.Evidence.FirstOrDefault()?.At)?.Repository);
         var entryPointsByRepository = repositoryByEntryPoint.ToLookup(e => e.Value, e => e.Key);
         var rules = fragments.ToDictionary(f => f.Head.Repository, f => f.Body.Rules);
-        var found = assessment.Findings.Select(f => (f.RuleId, f.NodeId)).ToHashSet();
+        var reportedRulesAndNodes = assessment.Findings.Select(f => (f.RuleId, f.NodeId)).ToHashSet();
         ImmutableArray<RiskEntry> risks =
         [
             .. from fragment in fragments.OrderBy(f => f.Head.Repository, StringComparer.Ordinal)
             from risk in fragment.Body.Risks
-            where found.Contains((risk.RuleId, risk.NodeId))
+            where reportedRulesAndNodes.Contains((risk.RuleId, risk.NodeId))
             select new RiskEntry
             {
                 Rule = risk.RuleId,

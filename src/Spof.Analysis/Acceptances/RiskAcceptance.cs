@@ -44,13 +44,13 @@ internal static class RiskAcceptance
 
         for (var i = 0; i < findings.Length && !risks.ShouldIgnoreAcceptances; i++)
         {
-            if (!entryByFindingIndex.ContainsKey(i) && findings[i].Stated is { } stated)
+            if (!entryByFindingIndex.ContainsKey(i) && findings[i].Stated is { } inlineAcceptance)
             {
                 try
                 {
                     findings[i] = ApplyAcceptance(
                         findings[i],
-                        InlineAcceptanceConverter.ToRiskEntry(stated, findings[i], today),
+                        InlineAcceptanceConverter.ToRiskEntry(inlineAcceptance, findings[i], today),
                         today
                     );
                 }
@@ -131,7 +131,7 @@ internal static class RiskAcceptance
             || ResolveNodeIds(finding.TargetId ?? NoTargetKey).Contains(finding.NodeId);
         ImmutableArray<string> ResolveNodeIds(string target)
         {
-            var ids = nodeIdsByTarget.GetOrAdd(target, _ => NodeNameResolver.Find(nodes[target], entry.Node!));
+            var ids = nodeIdsByTarget.GetOrAdd(target, _ => NodeNameResolver.FindMatchingIds(nodes[target], entry.Node!));
             if (ids.Length > 1)
             {
                 throw new SettingsException(

@@ -35,19 +35,19 @@ public sealed record RiskEntry
 
     /// <summary>Parses and validates the expiry date of an acceptance.</summary>
     /// <exception cref="SettingsException">The text is not a date, or the date is too far in the future.</exception>
-    public static DateOnly ParseExpiryDate(string text, SourcePosition at, DateOnly today)
+    public static DateOnly ParseExpiryDate(string text, SourcePosition location, DateOnly today)
     {
-        if (!DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var until))
+        if (!DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var expiryDate))
         {
-            throw new SettingsException(at, $"'until' is not a date; write it as 2027-03-31");
+            throw new SettingsException(location, $"'until' is not a date; write it as 2027-03-31");
         }
 
-        if (until.DayNumber - today.DayNumber > MaxAcceptanceDays)
+        if (expiryDate.DayNumber - today.DayNumber > MaxAcceptanceDays)
         {
-            throw new SettingsException(at, $"'until' is more than {MaxAcceptanceDays} days away");
+            throw new SettingsException(location, $"'until' is more than {MaxAcceptanceDays} days away");
         }
 
-        return until;
+        return expiryDate;
     }
 }
 

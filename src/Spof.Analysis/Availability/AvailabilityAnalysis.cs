@@ -17,7 +17,7 @@ internal sealed class AvailabilityAnalysis
 
     private const string SystemTooLargeReason = "the system is too large, so only the more critical entry points are estimated";
     private readonly TargetIndex _index;
-    private readonly EventProbabilities _figures;
+    private readonly EventProbabilities _eventProbabilities;
     private readonly CancellationToken _cancellation;
 
     /// <summary>The solved trees of each entry point. Different modes and assumptions often produce the same tree.</summary>
@@ -26,26 +26,26 @@ internal sealed class AvailabilityAnalysis
     private int _nodeLimit = MaxDiagramNodeLimit;
     private int _remainingTreeNodes;
 
-    private AvailabilityAnalysis(TargetIndex index, AvailabilityDefaults figures, CancellationToken cancellation)
+    private AvailabilityAnalysis(TargetIndex index, AvailabilityDefaults defaults, CancellationToken cancellation)
     {
         _index = index;
-        _figures = new EventProbabilities(index, figures);
-        _usedFigures = new AvailabilityFigureCollector(_figures);
+        _eventProbabilities = new EventProbabilities(index, defaults);
+        _usedFigures = new AvailabilityFigureCollector(_eventProbabilities);
         _cancellation = cancellation;
         _solvedTreesByEntryPoint = [.. index.Target.EntryPoints.Select(_ => new List<SolvedEntryPoint>())];
     }
 
     /// <summary>Estimates the read and write availability of every entry point.</summary>
     /// <param name="index">The target, including any availability that the user configured for its components.</param>
-    /// <param name="figures">The defaults for components without a configured availability.</param>
+    /// <param name="defaults">The defaults for components without a configured availability.</param>
     /// <param name="cancellation">A token that cancels the operation.</param>
     public static AvailabilityAssessment Estimate(
         TargetIndex index,
-        AvailabilityDefaults figures,
+        AvailabilityDefaults defaults,
         CancellationToken cancellation = default
     )
     {
-        var analysis = new AvailabilityAnalysis(index, figures, cancellation);
+        var analysis = new AvailabilityAnalysis(index, defaults, cancellation);
         var read = analysis.EstimateMode(OperationMode.Read);
         var write = index.AreReadAndWriteEquivalent
             ? [.. read.Select(e => e with { Mode = OperationMode.Write })]
@@ -64,11 +64,11 @@ internal sealed class AvailabilityAnalysis
     /// </summary>
     public static Dictionary<(string EntryPointId, OperationMode Mode), SolvedEntryPoint> SolveEntryPoints(
         TargetIndex index,
-        AvailabilityDefaults figures,
+        AvailabilityDefaults defaults,
         CancellationToken cancellation = default
     )
     {
-        var analysis = new AvailabilityAnalysis(index, figures, cancellation);
+        var analysis = new AvailabilityAnalysis(index, defaults, cancellation);
         var estimates = new Dictionary<(string, OperationMode), SolvedEntryPoint>();
         foreach (var mode in Modes.Serving)
         {
@@ -76,13 +76,13 @@ internal sealed class AvailabilityAnalysis
             {
                 var system = new QuantifiedSystemTree(
                     FunctionGraphBuilder.Build(index, mode, AnalysisCase.BestCase),
-                    analysis._figures
+                    analysis._eventProbabilities
                 );
-                var known = new Dictionary<int, SolvedEntryPoint>();
+                var solvedByTopNode = new Dictionary<int, SolvedEntryPoint>();
                 foreach (var e in analysis.ResetBudgetAndOrderEntryPoints())
                 {
                     var top = system.PrunedTree.GetTopNode(e);
-                    if (!known.TryGetValue(top, out var solved))
+                    if (!solvedByTopNode.TryGetValue(top, out var solved))
                     {
                         if (analysis._remainingTreeNodes <= 0)
                         {
@@ -90,7 +90,7 @@ internal sealed class AvailabilityAnalysis
                         }
 
                         solved = analysis.SolveEntryPoint(system, e);
-                        known.Add(top, solved);
+                        solvedByTopNode.Add(top, solved);
                     }
 
                     estimates[(index.Target.EntryPoints[e].Id, mode)] = solved;
@@ -110,19 +110,22 @@ internal sealed class AvailabilityAnalysis
         var entryPoints = _index.Target.EntryPoints;
         try
         {
-            var favourable = new QuantifiedSystemTree(FunctionGraphBuilder.Build(_index, mode, AnalysisCase.BestCase), _figures);
-            var unfavourable = new QuantifiedSystemTree(
+            var bestCase = new QuantifiedSystemTree(
+                FunctionGraphBuilder.Build(_index, mode, AnalysisCase.BestCase),
+                _eventProbabilities
+            );
+            var worstCase = new QuantifiedSystemTree(
                 FunctionGraphBuilder.Build(_index, mode, AnalysisCase.WorstCase),
-                _figures
+                _eventProbabilities
             );
 
             // The expected case treats a dependency of unknown strength as hard, so missing information never lowers the downtime.
             var expected = _index.Target.Dependencies.Any(d => d.Strength == DependencyStrength.Unknown)
                 ? new QuantifiedSystemTree(
                     FunctionGraphBuilder.Build(_index, mode, AnalysisCase.BestCase, includeUnknown: true),
-                    _figures
+                    _eventProbabilities
                 )
-                : favourable;
+                : bestCase;
 
             // Entry points of the same component share one estimate.
             var estimatesByTopNodes = new Dictionary<(int, int, int), EntryPointAvailability>();
@@ -130,9 +133,9 @@ internal sealed class AvailabilityAnalysis
             foreach (var e in ResetBudgetAndOrderEntryPoints())
             {
                 var tops = (
-                    favourable.PrunedTree.GetTopNode(e),
+                    bestCase.PrunedTree.GetTopNode(e),
                     expected.PrunedTree.GetTopNode(e),
-                    unfavourable.PrunedTree.GetTopNode(e)
+                    worstCase.PrunedTree.GetTopNode(e)
                 );
                 if (!estimatesByTopNodes.TryGetValue(tops, out var estimate))
                 {
@@ -141,9 +144,9 @@ internal sealed class AvailabilityAnalysis
                             ? EstimateEntryPoint(
                                 entryPoints[e],
                                 mode,
-                                SolveEntryPoint(favourable, e),
+                                SolveEntryPoint(bestCase, e),
                                 SolveEntryPoint(expected, e),
-                                SolveEntryPoint(unfavourable, e)
+                                SolveEntryPoint(worstCase, e)
                             )
                             : new EntryPointAvailability
                             {
@@ -188,9 +191,9 @@ internal sealed class AvailabilityAnalysis
     private EntryPointAvailability EstimateEntryPoint(
         EntryPoint entryPoint,
         OperationMode mode,
-        SolvedEntryPoint favourable,
+        SolvedEntryPoint bestCase,
         SolvedEntryPoint expected,
-        SolvedEntryPoint unfavourable
+        SolvedEntryPoint worstCase
     )
     {
         // When all instances are required, a less reliable domain takes them down together, which is one outage instead of
@@ -202,16 +205,16 @@ internal sealed class AvailabilityAnalysis
             EntryPointId = entryPoint.Id,
             Mode = mode,
             Percent = percent,
-            HighestPercent = Math.Max(percent, ToAvailabilityPercent(favourable.ComputeUnavailability(f => f.Best).Lower)),
-            LowestPercent = Math.Min(percent, ToAvailabilityPercent(unfavourable.ComputeUnavailability(f => f.Worst).Upper)),
-            AtMostPercent = favourable.HasMeasuredEvent
-                ? ToAvailabilityPercent(favourable.ComputeUnavailability(f => f.Measured).Lower)
+            HighestPercent = Math.Max(percent, ToAvailabilityPercent(bestCase.ComputeUnavailability(f => f.Best).Lower)),
+            LowestPercent = Math.Min(percent, ToAvailabilityPercent(worstCase.ComputeUnavailability(f => f.Worst).Upper)),
+            AtMostPercent = bestCase.HasMeasuredEvent
+                ? ToAvailabilityPercent(bestCase.ComputeUnavailability(f => f.Measured).Lower)
                 : null,
             IsStated = expected.IsBasedOnConfiguredValues,
-            WhyNotExact = expected.InexactReason ?? favourable.InexactReason ?? unfavourable.InexactReason,
+            WhyNotExact = expected.InexactReason ?? bestCase.InexactReason ?? worstCase.InexactReason,
             Shares = expected.DowntimeShares,
         };
-        return FindUnknownReplicaCount(expected) is { } name
+        return FindComponentNameWithUnknownReplicaCount(expected) is { } name
             ? estimate with
             {
                 Percent = null,
@@ -226,11 +229,11 @@ internal sealed class AvailabilityAnalysis
     /// Returns the name of a deployed component in the tree whose replica count is unknown, or null if there is none. The default
     /// figure for a whole service suits external and managed services, but is too optimistic if only one instance runs.
     /// </summary>
-    private string? FindUnknownReplicaCount(SolvedEntryPoint tree) =>
+    private string? FindComponentNameWithUnknownReplicaCount(SolvedEntryPoint tree) =>
         tree
             .NodeIds.Select(_index.IndexOf)
-            .Where(number => number >= 0)
-            .Select(number => _index.Components[number])
+            .Where(componentIndex => componentIndex >= 0)
+            .Select(componentIndex => _index.Components[componentIndex])
             .FirstOrDefault(IsDeployedWithUnknownReplicaCount)
             ?.Name;
 
@@ -256,12 +259,13 @@ internal sealed class AvailabilityAnalysis
         var solved = _solvedTreesByEntryPoint[entryPointIndex].Find(s => s.IsSolutionFor(tree));
         if (solved is null)
         {
-            var isStated =
-                tree.Events.Length > 0 && tree.Events.All(x => _figures.GetReportedFigure(x).Grade == FigureGrade.Stated);
+            var isBasedOnConfiguredValues =
+                tree.Events.Length > 0
+                && tree.Events.All(x => _eventProbabilities.GetReportedFigure(x).Grade == FigureGrade.Stated);
             solved = new SolvedEntryPoint(
                 tree,
                 [.. tree.Events.Select(x => system.ProbabilityByEvent[x])],
-                isStated,
+                isBasedOnConfiguredValues,
                 _nodeLimit,
                 _cancellation
             );

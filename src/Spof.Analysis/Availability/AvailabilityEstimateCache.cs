@@ -10,16 +10,16 @@ namespace Spof.Analysis.Availability;
 internal sealed class AvailabilityEstimateCache
 {
     private readonly DeploymentTarget _target;
-    private readonly AvailabilityDefaults _figures;
+    private readonly AvailabilityDefaults _defaults;
     private readonly CancellationToken _cancellation;
     private readonly Dictionary<(string EntryPointId, OperationMode Mode), SolvedEntryPoint> _solved;
 
-    public AvailabilityEstimateCache(TargetIndex index, AvailabilityDefaults figures, CancellationToken cancellation)
+    public AvailabilityEstimateCache(TargetIndex index, AvailabilityDefaults defaults, CancellationToken cancellation)
     {
         _target = index.Target;
-        _figures = figures;
+        _defaults = defaults;
         _cancellation = cancellation;
-        _solved = AvailabilityAnalysis.SolveEntryPoints(index, figures, cancellation);
+        _solved = AvailabilityAnalysis.SolveEntryPoints(index, defaults, cancellation);
         BaselinePercentages = ToAvailabilityPercentages(_solved);
     }
 
@@ -32,16 +32,19 @@ internal sealed class AvailabilityEstimateCache
 
     public Dictionary<(string EntryPointId, OperationMode Mode), double> EstimateAfterChange(DeploymentTarget changed)
     {
-        if (GetChangedFailureProbabilities(changed) is not { } losses)
+        if (GetChangedFailureProbabilities(changed) is not { } probabilitiesByMode)
         {
             return ToAvailabilityPercentages(
-                AvailabilityAnalysis.SolveEntryPoints(new TargetIndex(changed), _figures, _cancellation)
+                AvailabilityAnalysis.SolveEntryPoints(new TargetIndex(changed), _defaults, _cancellation)
             );
         }
 
         return _solved.ToDictionary(
             s => s.Key,
-            s => AvailabilityAnalysis.ToAvailabilityPercent(s.Value.ComputeUnavailabilityWithOverrides(losses[s.Key.Mode]))
+            s =>
+                AvailabilityAnalysis.ToAvailabilityPercent(
+                    s.Value.ComputeUnavailabilityWithOverrides(probabilitiesByMode[s.Key.Mode])
+                )
         );
     }
 
@@ -116,22 +119,22 @@ internal sealed class AvailabilityEstimateCache
             Kind = EntryPointKind.Ingress,
             ComponentId = component.Id,
         };
-        ImmutableArray<EntryPoint> own =
+        ImmutableArray<EntryPoint> entryPoints =
         [
             .. _target.EntryPoints.Where(e => e.ComponentId == component.Id).DefaultIfEmpty(syntheticEntryPoint),
         ];
-        var alone = new TargetIndex(
+        var isolatedIndex = new TargetIndex(
             _target with
             {
                 Components = [component],
                 Dependencies = [],
                 Domains = [],
-                EntryPoints = own,
+                EntryPoints = entryPoints,
             }
         );
         return AvailabilityAnalysis
-            .SolveEntryPoints(alone, _figures, _cancellation)
-            .Where(s => s.Key.EntryPointId == own[0].Id)
+            .SolveEntryPoints(isolatedIndex, _defaults, _cancellation)
+            .Where(s => s.Key.EntryPointId == entryPoints[0].Id)
             .ToDictionary(s => s.Key.Mode, s => s.Value);
     }
 }

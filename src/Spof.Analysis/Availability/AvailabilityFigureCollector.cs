@@ -4,7 +4,7 @@ using Spof.Text;
 namespace Spof.Analysis.Availability;
 
 /// <summary>Collects the distinct availability figures used in estimates, with their nodes, most reliable source first.</summary>
-internal sealed class AvailabilityFigureCollector(EventProbabilities figures)
+internal sealed class AvailabilityFigureCollector(EventProbabilities eventProbabilities)
 {
     /// <summary>
     /// Keyed by reference, because comparing the strings for every event dominates the run time of a large system.
@@ -15,7 +15,7 @@ internal sealed class AvailabilityFigureCollector(EventProbabilities figures)
     {
         foreach (var e in events)
         {
-            var figure = figures.GetReportedFigure(e);
+            var figure = eventProbabilities.GetReportedFigure(e);
             var nodes = _nodeIdsByFigure.GetOrAddNew(figure);
             nodes.Add(e.Failure.NodeId);
         }

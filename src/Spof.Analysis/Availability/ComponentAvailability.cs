@@ -55,9 +55,18 @@ internal sealed record ComponentAvailability(
             .FirstOrDefault(row => row is not null);
         var isThirdParty = component.Kind == ComponentKind.ThirdParty;
         var isPerInstance = isThirdParty || (hostDefault is null && !component.Instances.IsUnknown);
-        var parts = isPerInstance && !isThirdParty ? defaults.GetInstanceDefault(component.Repair, component.Relocation) : null;
-        var row = hostDefault ?? parts?.Combined ?? (isThirdParty ? defaults.ThirdPartyDefault : defaults.ExternalServiceDefault);
-        return new(row.Unavailability, isPerInstance, IsComponentSpecific: hostDefault is not null, row.ReportedFigure, parts);
+        var breakdown =
+            isPerInstance && !isThirdParty ? defaults.GetInstanceDefault(component.Repair, component.Relocation) : null;
+        var row = hostDefault
+            ?? breakdown?.Combined
+            ?? (isThirdParty ? defaults.ThirdPartyDefault : defaults.ExternalServiceDefault);
+        return new(
+            row.Unavailability,
+            isPerInstance,
+            IsComponentSpecific: hostDefault is not null,
+            row.ReportedFigure,
+            breakdown
+        );
     }
 
     private const string HostPrefix = "host:";

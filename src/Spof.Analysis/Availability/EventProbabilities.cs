@@ -92,26 +92,26 @@ internal sealed class EventProbabilities
         IReadOnlyCollection<FailureDomainKind> unnamedDomainKinds
     )
     {
-        if (_components[component].Breakdown is { } parts)
+        if (_components[component].Breakdown is { } breakdown)
         {
             // This value consists of process and host failures only, so there is no zone or region contribution to subtract.
             return
                 unnamedDomainKinds.Contains(FailureDomainKind.Host)
                 || _index.Distributions[component].GetLayouts(FailureDomainKind.Host).Length > 0
-                ? parts.Process
-                : parts.Combined.Unavailability;
+                ? breakdown.Process
+                : breakdown.Combined.Unavailability;
         }
 
-        var own = _components[component].Unavailability;
+        var unavailability = _components[component].Unavailability;
         foreach (var layout in _index.Distributions[component].DeclaredLayouts)
         {
             // Instances in different domains share one probability, so subtract only the contribution of the most reliable
             // domain.
-            var around = layout.Domains.Select(GetUnavailabilityIncludingParents).MinBy(f => f.Expected);
-            own = UnavailabilityRange.Combine(own, around, SubtractIndependentCause);
+            var domainUnavailability = layout.Domains.Select(GetUnavailabilityIncludingParents).MinBy(f => f.Expected);
+            unavailability = UnavailabilityRange.Combine(unavailability, domainUnavailability, SubtractIndependentCause);
         }
 
-        return unnamedDomainKinds.Aggregate(own, (rest, kind) =>
+        return unnamedDomainKinds.Aggregate(unavailability, (rest, kind) =>
             UnavailabilityRange.Combine(rest, GetUnnamedDomainUnavailability(kind, component), SubtractIndependentCause)
         );
 
@@ -121,16 +121,16 @@ internal sealed class EventProbabilities
     /// <summary>Returns the probability that a domain, or any domain that contains it, is down.</summary>
     private UnavailabilityRange GetUnavailabilityIncludingParents(int domain)
     {
-        var lost = UnavailabilityRange.Zero;
+        var unavailability = UnavailabilityRange.Zero;
         for (var kind = _index.Domains.GetKind(domain); kind <= FailureDomainKind.Region; kind++)
         {
-            if (_index.Domains.FindAncestorOrSelf(domain, kind) is >= 0 and var around)
+            if (_index.Domains.FindAncestorOrSelf(domain, kind) is >= 0 and var ancestor)
             {
-                lost = UnavailabilityRange.CombineIndependentCauses(lost, _domains[around]);
+                unavailability = UnavailabilityRange.CombineIndependentCauses(unavailability, _domains[ancestor]);
             }
         }
 
-        return lost;
+        return unavailability;
     }
 
     /// <summary>
@@ -138,16 +138,16 @@ internal sealed class EventProbabilities
     /// instances are rescheduled.
     /// </summary>
     private UnavailabilityRange GetUnnamedDomainUnavailability(FailureDomainKind kind, int component) =>
-        kind == FailureDomainKind.Host && _components[component].Breakdown is { } parts
-            ? parts.Host
+        kind == FailureDomainKind.Host && _components[component].Breakdown is { } breakdown
+            ? breakdown.Host
             : CapAtInstanceUnavailability(_defaults.GetDomainDefault(kind).Unavailability, component);
 
     /// <summary>
     /// Caps the unavailability of a domain, which must be at least as available as any instance that runs in it.
     /// </summary>
     private UnavailabilityRange CapAtInstanceUnavailability(UnavailabilityRange domain, int component) =>
-        _components[component] is { IsComponentSpecific: true, IsPerInstance: true } stated
-            ? UnavailabilityRange.Combine(domain, stated.Unavailability, Math.Min)
+        _components[component] is { IsComponentSpecific: true, IsPerInstance: true } availability
+            ? UnavailabilityRange.Combine(domain, availability.Unavailability, Math.Min)
             : domain;
 
     /// <summary>Returns the probability that a failover fails, or is still in progress, while the primary is down.</summary>
@@ -155,10 +155,12 @@ internal sealed class EventProbabilities
     {
         const double SecondsInMinute = 60;
         var store = _index.Components[component];
-        var wait =
+        var failoverTimeFraction =
             store is { Failover.Seconds: { } seconds, Availability.RepairMinutes: { } repair } && repair > 0
                 ? Math.Min(1, seconds / SecondsInMinute / repair)
                 : 0;
-        return _defaults.FailoverDefault.Unavailability.Select(fails => fails + wait - (fails * wait));
+        return _defaults.FailoverDefault.Unavailability.Select(fails =>
+            fails + failoverTimeFraction - (fails * failoverTimeFraction)
+        );
     }
 }

@@ -9,25 +9,33 @@ namespace Spof.Analysis.Availability;
 internal static class InstanceThresholdProbability
 {
     /// <summary>Computes the probability of the event for one threshold, such as "at least 2 of 3 instances are down".</summary>
-    /// <param name="rung">The number of failed instances and the pool size, for this threshold and the previous one.</param>
-    /// <param name="q">The probability that one instance is down.</param>
+    /// <param name="step">The number of failed instances and the pool size, for this threshold and the previous one.</param>
+    /// <param name="instanceUnavailability">The probability that one instance is down.</param>
     /// <returns>The probability that, combined with the previous threshold's event, gives the total for this threshold.</returns>
-    public static double ComputeIncrementalProbability(InstanceFailureStep rung, double q)
+    public static double ComputeIncrementalProbability(InstanceFailureStep step, double instanceUnavailability)
     {
-        var before = rung.PreviousFailedCount == 0 ? 0 : GetThresholdProbability(rung.PreviousFailedCount, rung.PreviousPoolSize);
-        return before >= 1 ? 0 : Math.Max(0, (GetThresholdProbability(rung.FailedCount, rung.PoolSize) - before) / (1 - before));
+        var previousProbability =
+            step.PreviousFailedCount == 0 ? 0 : GetThresholdProbability(step.PreviousFailedCount, step.PreviousPoolSize);
+        return previousProbability >= 1
+            ? 0
+            : Math.Max(
+                0,
+                (GetThresholdProbability(step.FailedCount, step.PoolSize) - previousProbability) / (1 - previousProbability)
+            );
 
         // Returns the probability that enough instances are down. When the primary has already failed, the threshold is one
         // lower than usual, so only the extra case counts: exactly that many are down, given that no more than that are down.
-        double GetThresholdProbability(int lost, int pool)
+        double GetThresholdProbability(int failedCount, int pool)
         {
-            if (!rung.IsAfterPrimaryFailure)
+            if (!step.IsAfterPrimaryFailure)
             {
-                return BinomialDistribution.GetProbabilityOfAtLeast(lost, pool, q);
+                return BinomialDistribution.GetProbabilityOfAtLeast(failedCount, pool, instanceUnavailability);
             }
 
-            var moreFailures = BinomialDistribution.GetProbabilityOfAtLeast(lost + 1, pool, q);
-            return moreFailures >= 1 ? 0 : BinomialDistribution.GetProbabilityOfExactly(lost, pool, q) / (1 - moreFailures);
+            var moreFailures = BinomialDistribution.GetProbabilityOfAtLeast(failedCount + 1, pool, instanceUnavailability);
+            return moreFailures >= 1
+                ? 0
+                : BinomialDistribution.GetProbabilityOfExactly(failedCount, pool, instanceUnavailability) / (1 - moreFailures);
         }
     }
 }

@@ -7,14 +7,17 @@ namespace Spof.Analysis.Availability;
 internal sealed class QuantifiedSystemTree
 {
     /// <exception cref="SystemTreeException">The system has no fault tree.</exception>
-    public QuantifiedSystemTree(FunctionGraph graph, EventProbabilities figures)
+    public QuantifiedSystemTree(FunctionGraph graph, EventProbabilities eventProbabilities)
     {
-        var all = SystemTree.FromGraph(graph, EventScope.Everything, figures.IsEventApplicable);
-        var unnamed = all
+        var fullTree = SystemTree.FromGraph(graph, EventScope.Everything, eventProbabilities.IsEventApplicable);
+        var unnamedDomainKindsByComponent = fullTree
             .Events.Where(e => e.Kind == SystemEventKind.UnnamedDomain)
             .ToLookup(e => e.NodeIndex, e => EventProbabilities.GetDomainKind(e.Failure.Class));
-        ProbabilityByEvent = all.Events.ToDictionary(e => e, e => figures.GetEventProbability(e, [.. unnamed[e.NodeIndex]]));
-        Tree = all.FilterEvents(e => ProbabilityByEvent[e].MaxValue > 0);
+        ProbabilityByEvent = fullTree.Events.ToDictionary(
+            e => e,
+            e => eventProbabilities.GetEventProbability(e, [.. unnamedDomainKindsByComponent[e.NodeIndex]])
+        );
+        Tree = fullTree.FilterEvents(e => ProbabilityByEvent[e].MaxValue > 0);
         PrunedTree = Tree.WithoutNegligibleGates(e => ProbabilityByEvent[e].MaxValue);
     }
 

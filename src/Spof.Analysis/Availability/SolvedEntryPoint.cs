@@ -15,23 +15,23 @@ internal sealed class SolvedEntryPoint
 
     /// <summary>Solves the fault tree of an entry point.</summary>
     /// <param name="tree">The fault tree of the entry point.</param>
-    /// <param name="figures">The probability of each event, in the order of the tree's events.</param>
-    /// <param name="isStated">True when the user configured all of the probabilities.</param>
+    /// <param name="eventProbabilities">The probability of each event, in the order of the tree's events.</param>
+    /// <param name="isBasedOnConfiguredValues">True when the user configured all of the probabilities.</param>
     /// <param name="nodeLimit">The maximum number of BDD nodes. If it is exceeded, only bounds are computed.</param>
     /// <param name="cancellation">A token that cancels the operation.</param>
     public SolvedEntryPoint(
         EntryPointTree tree,
-        ImmutableArray<UnavailabilityRange> figures,
-        bool isStated,
+        ImmutableArray<UnavailabilityRange> eventProbabilities,
+        bool isBasedOnConfiguredValues,
         int nodeLimit,
         CancellationToken cancellation
     )
     {
-        IsBasedOnConfiguredValues = isStated;
+        IsBasedOnConfiguredValues = isBasedOnConfiguredValues;
         _tree = tree;
-        _eventProbabilities = figures;
+        _eventProbabilities = eventProbabilities;
         var solution = FaultTreeSolution.Solve(
-            tree.WithProbabilities([.. figures.Select(f => f.Expected)]),
+            tree.WithProbabilities([.. eventProbabilities.Select(f => f.Expected)]),
             new FaultTreeOptions { ShouldFindCutSets = false, NodeLimit = nodeLimit },
             cancellation
         );
@@ -64,7 +64,9 @@ internal sealed class SolvedEntryPoint
     public double ComputeUnavailabilityWithOverrides(IReadOnlyDictionary<string, double> overrides) =>
         ComputeUnavailability([
             .. _tree.Events.Zip(_eventProbabilities, (e, f) =>
-                e.Kind != SystemEventKind.Domain && overrides.TryGetValue(e.Failure.NodeId, out var loss) ? loss : f.Expected
+                e.Kind != SystemEventKind.Domain && overrides.TryGetValue(e.Failure.NodeId, out var probability)
+                    ? probability
+                    : f.Expected
             ),
         ]).Upper;
 
@@ -93,7 +95,7 @@ internal sealed class SolvedEntryPoint
         const double MinCriticality = 0.001;
         const double RelativeTolerance = 1e-12;
         double[] events = [.. _eventProbabilities.Select(f => f.Expected)];
-        if (_topEventFunction?.Differentiate(events) is not (> 0 and var top, var derivatives))
+        if (_topEventFunction?.Differentiate(events) is not (> 0 and var topProbability, var derivatives))
         {
             return [];
         }
@@ -111,21 +113,25 @@ internal sealed class SolvedEntryPoint
         AvailabilityShare CreateShare(FailureClass failureClass, string node, int[] eventIndexes)
         {
             // The probability that the entry point is down when this node has certainly failed, and when it never fails.
-            var (with, without) = eventIndexes is [var e]
-                ? (top + ((1 - events[e]) * derivatives[e]), top - (events[e] * derivatives[e]))
+            var (downIfFailed, downIfPerfect) = eventIndexes is [var e]
+                ? (topProbability + ((1 - events[e]) * derivatives[e]), topProbability - (events[e] * derivatives[e]))
                 : (ComputeTopProbability(eventIndexes, 1), ComputeTopProbability(eventIndexes, 0));
-            without = Math.Max(0, without);
-            var birnbaum = with - without;
-            var fussellVesely = birnbaum > 0 ? (top - without) / birnbaum * with / top : 0;
+            downIfPerfect = Math.Max(0, downIfPerfect);
+            var birnbaum = downIfFailed - downIfPerfect;
+            var fussellVesely = birnbaum > 0 ? (topProbability - downIfPerfect) / birnbaum * downIfFailed / topProbability : 0;
             return new AvailabilityShare(
                 failureClass,
                 node,
-                MinutesPerYear: ReportRounding.RoundToSixDigits((top - without) * EntryPointAvailability.MinutesInYear),
+                MinutesPerYear: ReportRounding.RoundToSixDigits(
+                    (topProbability - downIfPerfect) * EntryPointAvailability.MinutesInYear
+                ),
                 Birnbaum: ReportRounding.RoundToSixDigits(birnbaum),
-                Criticality: ReportRounding.RoundToSixDigits((top - without) / top),
+                Criticality: ReportRounding.RoundToSixDigits((topProbability - downIfPerfect) / topProbability),
                 FussellVesely: ReportRounding.RoundToSixDigits(fussellVesely),
-                RiskAchievementWorth: ReportRounding.RoundToSixDigits(with / top),
-                RiskReductionWorth: without > top * RelativeTolerance ? ReportRounding.RoundToSixDigits(top / without) : null
+                RiskAchievementWorth: ReportRounding.RoundToSixDigits(downIfFailed / topProbability),
+                RiskReductionWorth: downIfPerfect > topProbability * RelativeTolerance
+                    ? ReportRounding.RoundToSixDigits(topProbability / downIfPerfect)
+                    : null
             );
         }
 

@@ -38,24 +38,32 @@ public static class SystemFaultTree
             }
         }
 
-        var (events, inner, numberOf) = gates.RenumberForFaultTree([.. tops.Select(t => t.Node)]);
-        ImmutableArray<FaultTreeGate> all = [.. inner, .. tops.Select(t => CreateTopGate(t.Name, t.Node, numberOf))];
+        var (events, innerGates, treeNumberByNode) = gates.RenumberForFaultTree([.. tops.Select(t => t.Node)]);
+        ImmutableArray<FaultTreeGate> allGates =
+        [
+            .. innerGates,
+            .. tops.Select(t => CreateTopGate(t.Name, t.Node, treeNumberByNode)),
+        ];
         return new FaultTree(
             target.Id,
-            all[^1].Name,
+            allGates[^1].Name,
             [.. events.Select(e => new BasicEvent(e.Name, probabilities[e]))],
-            all,
-            events.Length + all.Length - 1
+            allGates,
+            events.Length + allGates.Length - 1
         );
     }
 
-    private static QuantifiedSystemTree CreateTreeForMode(TargetIndex index, OperationMode mode, EventProbabilities figures)
+    private static QuantifiedSystemTree CreateTreeForMode(
+        TargetIndex index,
+        OperationMode mode,
+        EventProbabilities eventProbabilities
+    )
     {
         try
         {
             return new QuantifiedSystemTree(
                 FunctionGraphBuilder.Build(index, mode, AnalysisCase.BestCase, includeUnknown: true),
-                figures
+                eventProbabilities
             );
         }
         catch (SystemTreeException problem)
@@ -65,11 +73,11 @@ public static class SystemFaultTree
     }
 
     /// <summary>Creates the named gate of an entry point. A gate without children fails always (threshold 0) or never (1).</summary>
-    private static FaultTreeGate CreateTopGate(string name, int node, Dictionary<int, int> numberOf) =>
+    private static FaultTreeGate CreateTopGate(string name, int node, Dictionary<int, int> treeNumberByNode) =>
         node switch
         {
             GateTable.NeverFails => new FaultTreeGate(name, 1, []),
             GateTable.AlwaysFails => new FaultTreeGate(name, 0, []),
-            _ => new FaultTreeGate(name, 1, [numberOf[node]]),
+            _ => new FaultTreeGate(name, 1, [treeNumberByNode[node]]),
         };
 }

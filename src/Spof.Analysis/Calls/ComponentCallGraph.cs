@@ -24,13 +24,13 @@ internal sealed class ComponentCallGraph
 
             foreach (var target in dependency.Targets)
             {
-                var named = index.IndexOf(target);
-                if (named < 0)
+                var targetIndex = index.IndexOf(target);
+                if (targetIndex < 0)
                 {
                     continue;
                 }
 
-                var to = index.Components[named].PartOf is { } called ? index.IndexOf(called) : named;
+                var to = index.Components[targetIndex].PartOf is { } program ? index.IndexOf(program) : targetIndex;
                 if (
                     to != from
                     && index.Components[to].Kind is not (ComponentKind.Volume or ComponentKind.Node or ComponentKind.Network)
@@ -71,13 +71,13 @@ internal sealed class ComponentCallGraph
         || ((dependency.Phase & UsagePhases.Background) != 0 && background == BackgroundWork.BackgroundRole.Essential);
 
     /// <summary>Converts the calls to a function graph, to reuse the cycle detection of <see cref="EvaluationOrder"/>.</summary>
-    private static int[] FindStronglyConnectedGroups(TargetIndex index, List<ComponentCall>[] hops)
+    private static int[] FindStronglyConnectedGroups(TargetIndex index, List<ComponentCall>[] callsByCaller)
     {
-        var count = hops.Length;
-        var start = new int[count + 1];
+        var count = callsByCaller.Length;
+        var offsets = new int[count + 1];
         for (var c = 0; c < count; c++)
         {
-            start[c + 1] = start[c] + hops[c].Count;
+            offsets[c + 1] = offsets[c] + callsByCaller[c].Count;
         }
 
         int[] identity = [.. Enumerable.Range(0, count)];
@@ -90,8 +90,8 @@ internal sealed class ComponentCallGraph
             ComponentByFunction = identity,
             PrimaryFunctionByComponent = identity,
             Redundancy = [],
-            HardEdgeOffsets = start,
-            HardEdgeTargets = [.. hops.SelectMany(h => h).Select(h => h.To)],
+            HardEdgeOffsets = offsets,
+            HardEdgeTargets = [.. callsByCaller.SelectMany(h => h).Select(h => h.To)],
             DependencyByHardEdge = [],
             GateOffsets = new int[count + 1],
             GateThresholds = [],

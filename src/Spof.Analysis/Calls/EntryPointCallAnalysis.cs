@@ -7,11 +7,11 @@ internal sealed class EntryPointCallAnalysis
 {
     private readonly ComponentCallGraph _graph;
 
-    public EntryPointCallAnalysis(ComponentCallGraph graph, EntryPoint entryPoint, int entry)
+    public EntryPointCallAnalysis(ComponentCallGraph graph, EntryPoint entryPoint, int entryComponent)
     {
         _graph = graph;
         EntryPoint = entryPoint;
-        var paths = new RequestPaths(graph, entry);
+        var paths = new RequestPaths(graph, entryComponent);
         var worst = new WorstRetryPaths(paths);
         RetryAmplificationPaths = [.. RetryAmplificationPath.FindReportablePaths(paths, worst)];
         TimeoutConflicts = [.. TimeoutConflictFinder.FindConflicts(paths)];

@@ -25,7 +25,7 @@ internal static class IncompleteEstimateFilter
 
     private static EntryPointAvailability WithdrawIncompleteEstimates(
         EntryPointAvailability estimate,
-        UnresolvedCallList? callsByEntryPoint
+        UnresolvedCallList? unresolvedCalls
     )
     {
         const double FullAvailabilityPercent = 100;
@@ -35,12 +35,12 @@ internal static class IncompleteEstimateFilter
         }
 
         var hasNoKnownFailure = estimate.LowestPercent >= FullAvailabilityPercent;
-        if (callsByEntryPoint is null && !hasNoKnownFailure)
+        if (unresolvedCalls is null && !hasNoKnownFailure)
         {
             return estimate;
         }
 
-        var reason = callsByEntryPoint is null ? "none of its dependencies is known" : DescribeUnresolvedCalls(callsByEntryPoint);
+        var reason = unresolvedCalls is null ? "none of its dependencies is known" : DescribeUnresolvedCalls(unresolvedCalls);
         return estimate with
         {
             Percent = null,

@@ -17,17 +17,17 @@ internal static class RequestAnalysis
         }
 
         var graph = new ComponentCallGraph(index);
-        var entryPoints = ImmutableArray.CreateBuilder<EntryPointCallAnalysis>();
+        var analyses = ImmutableArray.CreateBuilder<EntryPointCallAnalysis>();
         foreach (var entryPoint in index.Target.EntryPoints)
         {
             cancellation.ThrowIfCancellationRequested();
-            if (index.IndexOf(entryPoint.ComponentId) is >= 0 and var entry)
+            if (index.IndexOf(entryPoint.ComponentId) is >= 0 and var entryComponent)
             {
-                entryPoints.Add(new EntryPointCallAnalysis(graph, entryPoint, entry));
+                analyses.Add(new EntryPointCallAnalysis(graph, entryPoint, entryComponent));
             }
         }
 
-        return entryPoints.ToImmutable();
+        return analyses.ToImmutable();
     }
 
     private static bool HasRetryOrTimeoutSettings(Resilience? client) =>

@@ -9,11 +9,11 @@ internal sealed class RequestPaths
     private readonly Dictionary<int, int> _distanceFromEntry = [];
     private readonly Dictionary<int, ComponentCall> _firstIncomingCall = [];
 
-    public RequestPaths(ComponentCallGraph graph, int entry)
+    public RequestPaths(ComponentCallGraph graph, int entryComponent)
     {
-        EntryComponent = entry;
-        var pending = new Queue<int>([entry]);
-        _distanceFromEntry.Add(entry, 0);
+        EntryComponent = entryComponent;
+        var pending = new Queue<int>([entryComponent]);
+        _distanceFromEntry.Add(entryComponent, 0);
         while (pending.TryDequeue(out var caller))
         {
             foreach (var hop in graph.GetOutgoingCalls(caller))

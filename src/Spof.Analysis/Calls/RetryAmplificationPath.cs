@@ -27,11 +27,11 @@ internal sealed record RetryAmplificationPath(double AmplificationFactor, bool I
         foreach (var component in paths.Components.Where(c => worst.GetMultiLayerFactor(c) >= MinReportedFactor))
         {
             var isSustained = sustained.GetMultiLayerFactor(component) >= MinReportedFactor;
-            var shown = isSustained ? sustained : worst;
-            var hops = shown.GetMultiLayerPath(component).Select(h => h.Hop).SkipWhile(h => !h.HasRetries).ToArray();
+            var reportedPaths = isSustained ? sustained : worst;
+            var hops = reportedPaths.GetMultiLayerPath(component).Select(h => h.Hop).SkipWhile(h => !h.HasRetries).ToArray();
             if (hops[^1].HasRetries)
             {
-                yield return new RetryAmplificationPath(shown.GetMultiLayerFactor(component), isSustained, hops);
+                yield return new RetryAmplificationPath(reportedPaths.GetMultiLayerFactor(component), isSustained, hops);
             }
         }
     }

@@ -24,11 +24,11 @@ internal static class TimeoutConflictFinder
     /// <summary>Returns at most one conflict for each component, in component order.</summary>
     public static IEnumerable<TimeoutConflict> FindConflicts(RequestPaths paths)
     {
-        var callers = paths.Calls.ToLookup(h => h.To);
-        var calls = paths.Calls.ToLookup(h => h.From);
+        var incomingCalls = paths.Calls.ToLookup(h => h.To);
+        var outgoingCalls = paths.Calls.ToLookup(h => h.From);
         foreach (var component in paths.Components)
         {
-            if (FindCallWithShortestTimeout(callers[component]) is not { } outer)
+            if (FindCallWithShortestTimeout(incomingCalls[component]) is not { } outer)
             {
                 continue;
             }
@@ -36,7 +36,7 @@ internal static class TimeoutConflictFinder
             var seconds = outer.ClientResilience!.TimeoutSeconds!.Value;
             ComponentCall[] longer =
             [
-                .. calls[component]
+                .. outgoingCalls[component]
                     .Where(h => h.MaxWaitSeconds > seconds && (h.Dependency.Access & outer.Dependency.Access) != 0)
                     .OrderByDescending(h => h.ClientResilience!.DefaultLimit is null)
                     .ThenByDescending(h => h.MaxWaitSeconds)

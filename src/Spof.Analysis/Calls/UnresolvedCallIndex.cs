@@ -83,14 +83,17 @@ internal sealed class UnresolvedCallIndex
     public IEnumerable<int> FindCallsThatMayReach(IEnumerable<int> components)
     {
         // Two candidates per client kind are enough, because at most one of them is the caller.
-        int[] all = [.. components.Select(GetServingComponent).Distinct()];
-        var ends = _calls
+        int[] servingComponents = [.. components.Select(GetServingComponent).Distinct()];
+        var candidatesByClientKind = _calls
             .Select(GetClientKind)
             .Distinct()
-            .ToDictionary(client => client, client => all.Where(c => CanReach(client, _index.Components[c])).Take(2).ToArray());
+            .ToDictionary(
+                client => client,
+                client => servingComponents.Where(c => CanReach(client, _index.Components[c])).Take(2).ToArray()
+            );
         return Enumerable
             .Range(0, _calls.Length)
-            .Where(c => ends[GetClientKind(_calls[c])].Any(e => e != GetProgram(_callers[c])));
+            .Where(c => candidatesByClientKind[GetClientKind(_calls[c])].Any(e => e != GetProgram(_callers[c])));
     }
 
     /// <summary>
@@ -210,13 +213,17 @@ internal sealed class UnresolvedCallIndex
             || ((phase & UsagePhases.Background) != 0 && background != BackgroundWork.BackgroundRole.Incidental)
         );
 
-    private static HashSet<int> FindReachableComponents(IEnumerable<int> from, List<int>?[] next, Func<int, bool> shouldVisit)
+    private static HashSet<int> FindReachableComponents(
+        IEnumerable<int> startComponents,
+        List<int>?[] neighbors,
+        Func<int, bool> shouldVisit
+    )
     {
-        var reached = from.ToHashSet();
+        var reached = startComponents.ToHashSet();
         var pending = new Stack<int>(reached);
         while (pending.TryPop(out var component))
         {
-            foreach (var other in next[component] ?? [])
+            foreach (var other in neighbors[component] ?? [])
             {
                 if (shouldVisit(other) && reached.Add(other))
                 {

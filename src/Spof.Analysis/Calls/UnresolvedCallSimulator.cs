@@ -55,10 +55,10 @@ internal sealed class UnresolvedCallSimulator(TargetIndex index)
         var suspectCalls = new HashSet<int>();
         foreach (var (graph, propagation) in _propagations.Value)
         {
-            int[] lost = [.. getInitialFailures(graph).Distinct()];
-            propagation.Run(lost);
+            int[] initialFailures = [.. getInitialFailures(graph).Distinct()];
+            propagation.Run(initialFailures);
             downEntryPoints.UnionWith(UnresolvedCalls.AffectedEntryPoints.Where(IsDown));
-            suspectCalls.UnionWith(PropagateThroughUnresolvedCalls(graph, propagation, lost));
+            suspectCalls.UnionWith(PropagateThroughUnresolvedCalls(graph, propagation, initialFailures));
             possiblyDownEntryPoints.UnionWith(UnresolvedCalls.AffectedEntryPoints.Where(IsDown));
 
             bool IsDown(int entryPoint) =>
@@ -85,21 +85,21 @@ internal sealed class UnresolvedCallSimulator(TargetIndex index)
         var unknown = new Dictionary<int, UnlinkedEndpoint>();
         foreach (var (graph, propagation) in UnresolvedCalls.IsEmpty ? [] : _propagations.Value)
         {
-            int[] lost = [.. getInitialFailures(graph).Distinct()];
-            propagation.Run(lost);
-            var down = propagation.DownFunctions.ToHashSet();
-            var calls = PropagateThroughUnresolvedCalls(graph, propagation, lost).ToLookup(UnresolvedCalls.GetCaller);
-            var origins = new Dictionary<int, int>();
-            foreach (var function in propagation.DownFunctions.Where(f => !down.Contains(f)))
+            int[] initialFailures = [.. getInitialFailures(graph).Distinct()];
+            propagation.Run(initialFailures);
+            var downWithoutUnresolvedCalls = propagation.DownFunctions.ToHashSet();
+            var calls = PropagateThroughUnresolvedCalls(graph, propagation, initialFailures).ToLookup(UnresolvedCalls.GetCaller);
+            var responsibleCallByFunction = new Dictionary<int, int>();
+            foreach (var function in propagation.DownFunctions.Where(f => !downWithoutUnresolvedCalls.Contains(f)))
             {
                 // Graph nodes are listed after the node that caused their failure, so the cause already has its responsible call.
                 var component = graph.ComponentByFunction[function];
-                origins[function] = calls.Contains(component)
+                responsibleCallByFunction[function] = calls.Contains(component)
                     ? calls[component].Min()
-                    : origins.GetValueOrDefault(propagation.GetCause(function), calls.First().First());
+                    : responsibleCallByFunction.GetValueOrDefault(propagation.GetCause(function), calls.First().First());
                 if (graph.Mode != OperationMode.Read || !graph.IsPrimary(function))
                 {
-                    unknown.TryAdd(component, UnresolvedCalls.GetEndpoint(origins[function]));
+                    unknown.TryAdd(component, UnresolvedCalls.GetEndpoint(responsibleCallByFunction[function]));
                 }
             }
         }
@@ -110,25 +110,29 @@ internal sealed class UnresolvedCallSimulator(TargetIndex index)
     /// <summary>
     /// Fails every caller whose unresolved call may reach a failed component, until nothing more fails. Returns those calls.
     /// </summary>
-    private HashSet<int> PropagateThroughUnresolvedCalls(FunctionGraph graph, FailurePropagation propagation, int[] lost)
+    private HashSet<int> PropagateThroughUnresolvedCalls(
+        FunctionGraph graph,
+        FailurePropagation propagation,
+        int[] initialFailures
+    )
     {
         var suspectCalls = new HashSet<int>();
         while (true)
         {
-            int[] more =
+            int[] newSuspectCalls =
             [
                 .. UnresolvedCalls
                     .FindCallsThatMayReach(propagation.DownFunctions.Select(f => graph.ComponentByFunction[f]))
                     .Where(c => !suspectCalls.Contains(c)),
             ];
-            if (more.Length == 0)
+            if (newSuspectCalls.Length == 0)
             {
                 return suspectCalls;
             }
 
-            suspectCalls.UnionWith(more);
+            suspectCalls.UnionWith(newSuspectCalls);
             var callerFunctions = suspectCalls.SelectMany(call => GetComponentFunctions(graph, UnresolvedCalls.GetCaller(call)));
-            propagation.Run(lost.Concat(callerFunctions).Distinct());
+            propagation.Run(initialFailures.Concat(callerFunctions).Distinct());
         }
     }
 

@@ -80,7 +80,7 @@ internal sealed class WorstRetryPaths
     private void RecordIfLarger(RetryPathStep step, bool isMultiLayer)
     {
         var key = (step.Call.To, isMultiLayer);
-        if (!_largestSteps.TryGetValue(key, out var known) || step.CumulativeFactor > known.CumulativeFactor)
+        if (!_largestSteps.TryGetValue(key, out var largest) || step.CumulativeFactor > largest.CumulativeFactor)
         {
             _largestSteps[key] = step;
         }

@@ -97,7 +97,7 @@ internal static class CapacityAnalysis
         int[] candidates
     )
     {
-        var isCandidate = candidates.ToHashSet();
+        var candidateSet = candidates.ToHashSet();
         foreach (var c in candidates)
         {
             var failureClass = Redundancy.IsThirdParty(index.Components[c]) ? FailureClass.ThirdParty : FailureClass.Instance;
@@ -109,12 +109,12 @@ internal static class CapacityAnalysis
             var kind = FailureEventTable.GetDomainKind(failureClass);
             foreach (var domain in Enumerable.Range(0, index.Domains.Count).Where(d => index.Domains.GetKind(d) == kind))
             {
-                var lost = index
+                var failedInstances = index
                     .GetComponentsInDomain(domain)
                     .ToDictionary(c => c, c => index.Distributions[c].CountFailedInstances(kind, domain, -1));
-                if (lost.Keys.Any(isCandidate.Contains))
+                if (failedInstances.Keys.Any(candidateSet.Contains))
                 {
-                    yield return (new FailureEvent(failureClass, index.Domains.GetId(domain)), lost);
+                    yield return (new FailureEvent(failureClass, index.Domains.GetId(domain)), failedInstances);
                 }
             }
         }

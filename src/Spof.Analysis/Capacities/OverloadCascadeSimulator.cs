@@ -21,14 +21,14 @@ internal sealed class OverloadCascadeSimulator
 
     /// <summary>Prepares the capacities and dependency graphs of a deployment.</summary>
     /// <param name="index">The deployment to analyze.</param>
-    /// <param name="reading">The best case uses only declared loads. The worst case also uses loads implied by autoscalers.</param>
-    public OverloadCascadeSimulator(TargetIndex index, AnalysisCase reading)
+    /// <param name="analysisCase">The best case uses only declared loads. The worst case also uses loads implied by autoscalers.</param>
+    public OverloadCascadeSimulator(TargetIndex index, AnalysisCase analysisCase)
     {
         _index = index;
         _loadRedistribution = new LoadRedistribution(index);
         for (var c = 0; c < index.Components.Length; c++)
         {
-            if (GetKnownCapacity(index.Components[c], reading) is { } group)
+            if (GetKnownCapacity(index.Components[c], analysisCase) is { } group)
             {
                 _capacityByComponent.Add(c, group);
             }
@@ -44,7 +44,7 @@ internal sealed class OverloadCascadeSimulator
         [
             .. Modes.Serving.Select(mode =>
             {
-                var graph = FunctionGraphBuilder.Build(unloaded, mode, reading);
+                var graph = FunctionGraphBuilder.Build(unloaded, mode, analysisCase);
                 return (graph, new FailurePropagation(graph));
             }),
         ];
@@ -82,8 +82,8 @@ internal sealed class OverloadCascadeSimulator
                 .ToArray();
             if (newOverloads.Length == 0)
             {
-                ImmutableArray<(OperationMode, int)> stops = steps.Count == 0 ? [] : [.. GetDownEntryPoints()];
-                return (steps.ToImmutable(), stops, [.. stops.Where(s => !downBeforeOverload.Contains(s))]);
+                ImmutableArray<(OperationMode, int)> downEntryPoints = steps.Count == 0 ? [] : [.. GetDownEntryPoints()];
+                return (steps.ToImmutable(), downEntryPoints, [.. downEntryPoints.Where(s => !downBeforeOverload.Contains(s))]);
             }
 
             if (round == 1)
@@ -201,7 +201,7 @@ internal sealed class OverloadCascadeSimulator
         );
     }
 
-    private static (Capacity, int)? GetKnownCapacity(Component component, AnalysisCase reading)
+    private static (Capacity, int)? GetKnownCapacity(Component component, AnalysisCase analysisCase)
     {
         var instances = Redundancy.IsThirdParty(component) ? 1 : component.Instances.Min ?? 0;
         if (!component.CanFail || instances <= 0 || component.Capacity is not { Most: not null } capacity)
@@ -209,7 +209,8 @@ internal sealed class OverloadCascadeSimulator
             return null;
         }
 
-        var isKnown = capacity.Source == LoadSource.Declared ? component.Instances.IsExact : reading == AnalysisCase.WorstCase;
+        var isKnown =
+            capacity.Source == LoadSource.Declared ? component.Instances.IsExact : analysisCase == AnalysisCase.WorstCase;
         return isKnown ? (capacity, instances) : null;
     }
 }

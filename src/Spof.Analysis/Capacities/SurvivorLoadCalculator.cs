@@ -17,7 +17,11 @@ internal static class SurvivorLoadCalculator
     {
         var component = index.Components[componentIndex];
         var instances = Redundancy.IsThirdParty(component) ? 1 : component.Instances.Min;
-        if (component is not { CanFail: true, Capacity: { } capacity } || instances is not { } n || n == 0)
+        if (
+            component is not { CanFail: true, Capacity: { } capacity }
+            || instances is not { } instanceCount
+            || instanceCount == 0
+        )
         {
             return new ComponentLoad
             {
@@ -27,25 +31,29 @@ internal static class SurvivorLoadCalculator
             };
         }
 
-        var load = capacity.GetTotalLoad(n);
-        SurvivorLoad[] losses =
+        var load = capacity.GetTotalLoad(instanceCount);
+        SurvivorLoad[] loadsAfterFailure =
         [
-            .. EnumerateFailures(index, componentIndex, n).Select(l => ComputeLoadAfterFailure(component, capacity, n, l)),
+            .. EnumerateFailures(index, componentIndex, instanceCount)
+                .Select(l => ComputeLoadAfterFailure(component, capacity, instanceCount, l)),
         ];
         return new ComponentLoad
         {
             ComponentId = component.Id,
-            Instances = n,
+            Instances = instanceCount,
             Load = load,
             Unit = capacity.Unit,
-            Utilisation = Math.Round(load / (CountServingInstances(component, n) * capacity.Assured), RatioDecimalPlaces),
+            Utilisation = Math.Round(
+                load / (CountServingInstances(component, instanceCount) * capacity.Assured),
+                RatioDecimalPlaces
+            ),
             Needed = Redundancy.IsLoadShared(component) ? capacity.GetRequiredInstances(load) : 1,
-            Losses = [.. losses],
+            Losses = [.. loadsAfterFailure],
             Verdict = GetWorstResult([
-                .. losses.Select(l => l.Verdict),
-                AnalyzeLoad(component, capacity, n, CountServingInstances(component, n)).Verdict,
+                .. loadsAfterFailure.Select(l => l.Verdict),
+                AnalyzeLoad(component, capacity, instanceCount, CountServingInstances(component, instanceCount)).Verdict,
             ]),
-            Margin = losses.Min(l => l.Margin),
+            Margin = loadsAfterFailure.Min(l => l.Margin),
         };
     }
 
@@ -77,54 +85,54 @@ internal static class SurvivorLoadCalculator
     /// Returns the worst result. The last element is the result without any failure. A failure that leaves no instance is not a
     /// capacity problem, so it is returned only when no failure leaves an instance.
     /// </summary>
-    private static LoadOutcome GetWorstResult(LoadOutcome[] verdicts)
+    private static LoadOutcome GetWorstResult(LoadOutcome[] outcomes)
     {
-        if (verdicts.Contains(LoadOutcome.Overloaded))
+        if (outcomes.Contains(LoadOutcome.Overloaded))
         {
             return LoadOutcome.Overloaded;
         }
 
-        if (verdicts.Contains(LoadOutcome.Unknown))
+        if (outcomes.Contains(LoadOutcome.Unknown))
         {
             return LoadOutcome.Unknown;
         }
 
-        return verdicts[..^1].Contains(LoadOutcome.Carried) ? LoadOutcome.Carried : LoadOutcome.NoneLeft;
+        return outcomes[..^1].Contains(LoadOutcome.Carried) ? LoadOutcome.Carried : LoadOutcome.NoneLeft;
     }
 
     private static SurvivorLoad ComputeLoadAfterFailure(
         Component component,
         Capacity capacity,
         int instances,
-        InstanceLossRange loss
+        InstanceLossRange failure
     )
     {
-        var servingInstances = CountServingInstances(component, instances - loss.MinFailedInstances);
+        var servingInstances = CountServingInstances(component, instances - failure.MinFailedInstances);
         if (servingInstances == 0)
         {
-            return new SurvivorLoad(loss.Class, loss.MinFailedInstances, null, null, LoadOutcome.NoneLeft);
+            return new SurvivorLoad(failure.Class, failure.MinFailedInstances, null, null, LoadOutcome.NoneLeft);
         }
 
         var load = capacity.GetTotalLoad(instances);
         var totalCapacity = servingInstances * capacity.Assured;
-        var (verdict, reason) = AnalyzeLoad(component, capacity, instances, servingInstances);
-        if (loss.MaxFailedInstances > loss.MinFailedInstances && verdict == LoadOutcome.Carried)
+        var (outcome, reason) = AnalyzeLoad(component, capacity, instances, servingInstances);
+        if (failure.MaxFailedInstances > failure.MinFailedInstances && outcome == LoadOutcome.Carried)
         {
             var (worst, _) = AnalyzeLoad(
                 component,
                 capacity,
                 instances,
-                CountServingInstances(component, instances - loss.MaxFailedInstances)
+                CountServingInstances(component, instances - failure.MaxFailedInstances)
             );
-            (verdict, reason) = worst == LoadOutcome.Carried ? (verdict, reason) : (LoadOutcome.Unknown, loss.Reason);
+            (outcome, reason) = worst == LoadOutcome.Carried ? (outcome, reason) : (LoadOutcome.Unknown, failure.Reason);
         }
 
         return new SurvivorLoad(
-            loss.Class,
-            loss.MinFailedInstances,
+            failure.Class,
+            failure.MinFailedInstances,
             Math.Round(load / totalCapacity, RatioDecimalPlaces),
             load == 0 ? null : Math.Round((totalCapacity * capacity.MaxUtilisation / load) - 1, RatioDecimalPlaces),
-            verdict,
+            outcome,
             reason
         );
     }
@@ -172,27 +180,36 @@ internal static class SurvivorLoadCalculator
         ];
         foreach (var (kind, failureClass) in domainFailures)
         {
-            var named = 0;
+            var maxInNamedDomain = 0;
             foreach (var layout in index.Distributions[componentIndex].GetLayouts(kind))
             {
-                named = Math.Max(named, Enumerable.Range(0, layout.Domains.Length).Max(i => layout.CountInstancesAt(i, i)));
+                maxInNamedDomain = Math.Max(
+                    maxInNamedDomain,
+                    Enumerable.Range(0, layout.Domains.Length).Max(i => layout.CountInstancesAt(i, i))
+                );
             }
 
-            var unnamed = index
+            var countInUnnamedDomain = index
                 .Components[componentIndex]
                 .Placements.FirstOrDefault(p => p.Kind == kind && p.Shares.IsEmpty)
                 ?.Together;
-            if (named == 0 && unnamed is null)
+            if (maxInNamedDomain == 0 && countInUnnamedDomain is null)
             {
                 continue;
             }
 
-            var least = Math.Clamp(Math.Max(named, unnamed is null ? 0 : unnamed.Min ?? 1), 1, instances);
+            var minFailed = Math.Clamp(
+                Math.Max(maxInNamedDomain, countInUnnamedDomain is null ? 0 : countInUnnamedDomain.Min ?? 1),
+                1,
+                instances
+            );
             yield return new InstanceLossRange(
                 failureClass,
-                least,
-                unnamed is null ? least : Math.Clamp(unnamed.Max ?? instances, least, instances),
-                unnamed?.Reason
+                minFailed,
+                countInUnnamedDomain is null
+                    ? minFailed
+                    : Math.Clamp(countInUnnamedDomain.Max ?? instances, minFailed, instances),
+                countInUnnamedDomain?.Reason
             );
         }
     }

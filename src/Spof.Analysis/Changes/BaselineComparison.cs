@@ -12,21 +12,21 @@ public sealed class BaselineComparison
     private readonly Dictionary<string, BaselineFinding> _currentFindingsByFingerprint;
     private readonly Dictionary<string, Lazy<ServiceMap>> _serviceMapsByTarget;
 
-    private BaselineComparison(Assessment now, Baseline before)
+    private BaselineComparison(Assessment current, Baseline baseline)
     {
-        (_current, _baseline) = (now, before);
-        _targetIds = [.. now.System.AnalyzedTargets.Select(t => t.Id)];
-        _entryPoints = now
+        (_current, _baseline) = (current, baseline);
+        _targetIds = [.. current.System.AnalyzedTargets.Select(t => t.Id)];
+        _entryPoints = current
             .System.AnalyzedTargets.SelectMany(t => t.EntryPoints, (t, e) => (Key: ((string?)t.Id, e.Id), e))
             .DistinctBy(e => e.Key)
             .ToDictionary();
-        _baselineEntryPointsById = before.EntryPoints.ToLookup(e => ((string?)e.TargetId, GetBaseEntryPointId(e.Id, e.Routes)));
-        _baselineEntryPointsByName = before.EntryPoints.ToLookup(e => e.Name, StringComparer.Ordinal);
-        _serviceMapsByTarget = now
+        _baselineEntryPointsById = baseline.EntryPoints.ToLookup(e => ((string?)e.TargetId, GetBaseEntryPointId(e.Id, e.Routes)));
+        _baselineEntryPointsByName = baseline.EntryPoints.ToLookup(e => e.Name, StringComparer.Ordinal);
+        _serviceMapsByTarget = current
             .System.AnalyzedTargets.DistinctBy(t => t.Id)
             .ToDictionary(t => t.Id, t => new Lazy<ServiceMap>(() => new(t)));
         _currentFindingsByFingerprint = BaselineBuilder
-            .GetFindings(now)
+            .GetFindings(current)
             .DistinctBy(f => f.Fingerprint)
             .ToDictionary(f => f.Fingerprint, StringComparer.Ordinal);
     }
@@ -44,8 +44,10 @@ public sealed class BaselineComparison
     public static Assessment Compare(Assessment now, Baseline before, Func<Assessment, Assessment>? applySettings = null)
     {
         // A stored result may come from an earlier comparison, so remove the findings that the comparison added.
-        var plain = now with { Findings = now.Findings.RemoveAll(f => ChangeRuleIds.Contains(f.RuleId)) };
-        return new BaselineComparison(plain, before).CompareWithBaseline(applySettings ?? (assessment => assessment));
+        var withoutChangeFindings = now with { Findings = now.Findings.RemoveAll(f => ChangeRuleIds.Contains(f.RuleId)) };
+        return new BaselineComparison(withoutChangeFindings, before).CompareWithBaseline(
+            applySettings ?? (assessment => assessment)
+        );
     }
 
     /// <summary>
@@ -58,11 +60,15 @@ public sealed class BaselineComparison
     /// </param>
     public static Assessment AddFindingsHiddenBySettings(Assessment compared, Assessment withEarlierSettings)
     {
-        var levels = compared.AnalyzedFindings.ToLookup(f => f.Fingerprint, f => f.Level, StringComparer.Ordinal);
+        var severitiesByFingerprint = compared.AnalyzedFindings.ToLookup(
+            f => f.Fingerprint,
+            f => f.Level,
+            StringComparer.Ordinal
+        );
         ImmutableArray<Finding> hidden =
         [
             .. withEarlierSettings.UnacceptedFindings.Where(f =>
-                f.Level >= FindingLevel.Warning && levels[f.Fingerprint].All(level => level < f.Level)
+                f.Level >= FindingLevel.Warning && severitiesByFingerprint[f.Fingerprint].All(severity => severity < f.Level)
             ),
         ];
         var fingerprints = hidden.Select(f => f.Fingerprint).ToHashSet(StringComparer.Ordinal);
@@ -123,10 +129,13 @@ public sealed class BaselineComparison
             .Where(c => c.Kind <= FindingChangeKind.Worse)
             .Select(c => c.Now!.Fingerprint)
             .ToHashSet(StringComparer.Ordinal);
-        ImmutableArray<Gap> broken = [.. _current.System.Gaps.Where(g => g.IsError).ExceptBy(_baseline.Broken, g => g.At.Path)];
+        ImmutableArray<Gap> newErrorGaps =
+        [
+            .. _current.System.Gaps.Where(g => g.IsError).ExceptBy(_baseline.Broken, g => g.At.Path),
+        ];
 
         // Components declared in an unreadable file would wrongly appear to be removed.
-        var findingsAboutChange = broken.IsEmpty ? ChangeFindings.Find(_current.System, _baseline, changes) : [];
+        var findingsAboutChange = newErrorGaps.IsEmpty ? ChangeFindings.Find(_current.System, _baseline, changes) : [];
         var changeAssessment = applySettings(_current with { Findings = findingsAboutChange });
         changes.InsertRange(0, changeAssessment.AnalyzedFindings.Select(f => DescribeFindingChange(f, before: null)!));
 
@@ -152,7 +161,7 @@ public sealed class BaselineComparison
                 Findings = [.. changes.OrderBy(c => c.Kind)],
                 Downtimes = [.. GetSortedDowntimeChanges()],
                 Parts = _baseline.Source is { } source ? [.. FindComponentChanges(source)] : [],
-                Broken = broken,
+                Broken = newErrorGaps,
                 KnownBefore = GetBaselineCoverageIfReduced(),
             },
         };
@@ -191,7 +200,7 @@ public sealed class BaselineComparison
     /// </summary>
     private Dictionary<string, BaselineFinding> MatchBaselineFindings()
     {
-        var earlier = _baseline
+        var baselineByFingerprint = _baseline
             .Findings.Where(f => _currentFindingsByFingerprint.ContainsKey(f.Fingerprint))
             .DistinctBy(f => f.Fingerprint)
             .ToDictionary(f => f.Fingerprint, StringComparer.Ordinal);
@@ -200,7 +209,7 @@ public sealed class BaselineComparison
             .Findings.Where(f => f.TargetId is not null && !_currentFindingsByFingerprint.ContainsKey(f.Fingerprint))
             .ToLookup(GetFallbackMatchKey);
         var unmatchedCurrentFindings = _currentFindingsByFingerprint
-            .Values.Where(f => f.TargetId is not null && !earlier.ContainsKey(f.Fingerprint))
+            .Values.Where(f => f.TargetId is not null && !baselineByFingerprint.ContainsKey(f.Fingerprint))
             .ToLookup(GetFallbackMatchKey);
         foreach (var currentGroup in unmatchedCurrentFindings)
         {
@@ -216,12 +225,12 @@ public sealed class BaselineComparison
                 var isRenamed = (current.TargetId, current.NodeId) != (baseline.TargetId, baseline.NodeId);
                 if (isRenamed)
                 {
-                    earlier.Add(current.Fingerprint, baseline);
+                    baselineByFingerprint.Add(current.Fingerprint, baseline);
                 }
             }
         }
 
-        return earlier;
+        return baselineByFingerprint;
 
         (string, string?, FailureClass?, string?) GetFallbackMatchKey(BaselineFinding finding)
         {
@@ -237,16 +246,17 @@ public sealed class BaselineComparison
 
     private FindingChange? DescribeFindingChange(Finding now, BaselineFinding? before)
     {
-        var stopped = (before?.Stops ?? []).ToHashSet(StringComparer.Ordinal);
-        var added =
+        var previouslyDownIds = (before?.Stops ?? []).ToHashSet(StringComparer.Ordinal);
+        var newlyDownIds =
             from id in before is null ? [] : now.Stops
             let entryPoint = _entryPoints.GetValueOrDefault((now.TargetId, id))
             where
-                entryPoint is not null && FindBaselineEntryPoints(before!.TargetId, entryPoint).Any(e => !stopped.Contains(e.Id))
+                entryPoint is not null
+                && FindBaselineEntryPoints(before!.TargetId, entryPoint).Any(e => !previouslyDownIds.Contains(e.Id))
             select id;
-        var alsoStops = DescribeAffectedServices(now.TargetId, [.. added]);
-        return ClassifyChange(now, before, affectsMoreEntryPoints: !alsoStops.IsEmpty) is { } kind
-            ? new(kind, now, before, alsoStops)
+        var newlyAffectedServices = DescribeAffectedServices(now.TargetId, [.. newlyDownIds]);
+        return ClassifyChange(now, before, affectsMoreEntryPoints: !newlyAffectedServices.IsEmpty) is { } kind
+            ? new(kind, now, before, newlyAffectedServices)
             : null;
     }
 
@@ -334,7 +344,7 @@ public sealed class BaselineComparison
         var hasSeveralTargets = _targetIds.Count > 1;
         var before = GetComponentsThatCanFail(source).ToLookup(GetMatchKey, p => p.Part);
         var now = GetComponentsThatCanFail(_current).ToLookup(GetMatchKey, p => p.Part);
-        var keys = now.Concat(before).Select(same => same.Key).Distinct();
+        var keys = now.Concat(before).Select(group => group.Key).Distinct();
         return keys.Select(key => FindChange(before[key].FirstOrDefault(), now[key].FirstOrDefault())).OfType<ComponentChange>();
 
         static ComponentChange? FindChange(Component? previous, Component? current)
@@ -349,7 +359,7 @@ public sealed class BaselineComparison
             return new ComponentChange(component.Id, component.Name, isThirdParty, previous?.Instances, current?.Instances);
         }
 
-        (string?, string) GetMatchKey((string Target, Component Part) one) =>
-            (hasSeveralTargets ? one.Target : null, one.Part.Name);
+        (string?, string) GetMatchKey((string Target, Component Part) entry) =>
+            (hasSeveralTargets ? entry.Target : null, entry.Part.Name);
     }
 }

@@ -21,10 +21,10 @@ internal static class ChangeFindings
         if (found.Count == 0 && system.HasProductionDeployment)
         {
             found = outages.FindAll();
-            var explained = found.Select(f => f.NodeId).ToHashSet(StringComparer.Ordinal);
+            var nodeIdsWithOutage = found.Select(f => f.NodeId).ToHashSet(StringComparer.Ordinal);
             var unknowns = new NewUnknownFindings(diff, outages).FindAll(changes, hasOutage: found.Count > 0);
-            var losses = new RedundancyFindings(diff, changes).FindAll();
-            found.AddRange(unknowns.Concat(losses).Where(f => !explained.Contains(f.NodeId)));
+            var lostRedundancy = new RedundancyFindings(diff, changes).FindAll();
+            found.AddRange(unknowns.Concat(lostRedundancy).Where(f => !nodeIdsWithOutage.Contains(f.NodeId)));
         }
 
         return [.. found.Select(f => f.ToFinding()).DistinctBy(f => f.Fingerprint).OrderByDescending(f => f.Level)];

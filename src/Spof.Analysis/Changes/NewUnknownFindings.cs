@@ -34,11 +34,14 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
     )
         where TKey : notnull
     {
-        var available = removed.GroupBy(getKey).ToDictionary(same => same.Key, same => new Queue<TEarlier>(same));
-        List<T> rest = [.. added.Where(item => available.GetValueOrDefault(getKey(getFacts(item)))?.TryDequeue(out _) != true)];
+        var available = removed.GroupBy(getKey).ToDictionary(group => group.Key, group => new Queue<TEarlier>(group));
+        List<T> unpaired =
+        [
+            .. added.Where(item => available.GetValueOrDefault(getKey(getFacts(item)))?.TryDequeue(out _) != true),
+        ];
         removed.Clear();
-        removed.AddRange(available.Values.SelectMany(same => same));
-        return rest;
+        removed.AddRange(available.Values.SelectMany(group => group));
+        return unpaired;
     }
 
     private static string DescribeLinkFix(UnlinkedEndpoint endpoint) =>
@@ -63,7 +66,9 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
 
         var reason = finding.Unknowns is [var unknown, ..] ? $": {unknown.Reason}" : "";
         var problem = $"'{finding.NodeName}' was a single point of failure, and whether it still is one is unknown{reason}.";
-        ImmutableArray<Evidence> chain = finding.PrimaryEvidence is { } place ? [place, .. finding.Chain.Remove(place)] : [];
+        ImmutableArray<Evidence> chain = finding.PrimaryEvidence is { } location
+            ? [location, .. finding.Chain.Remove(location)]
+            : [];
         return new(ChangeRuleIds.NewUnknown, finding.NodeId, finding.NodeName, problem, finding.Fix, chain)
         {
             TargetId = finding.TargetId,
@@ -72,20 +77,22 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
 
     private IEnumerable<ChangeFinding> FindUnknownRedundancy()
     {
-        var added = diff
+        var componentsByIsNew = diff
             .Components.Where(c => c.Facts is { IsRedundancyKnown: false, Usage: not ComponentUsage.Optional })
             .ToLookup(c => diff.FindBaselineComponent(c) is null);
         List<BaselineComponent> removed =
         [
             .. diff.Baseline.Components.Where(c => !c.IsRedundancyKnown && !diff.FindCurrentComponents(c).Any()),
         ];
-        var existing = added[false]
+        var existing = componentsByIsNew[false]
             .Where(c => diff.FindBaselineComponent(c) is { IsRedundancyKnown: true } || IsNewlyRequired(c));
-        var newComponents = RemoveRenamed(added[true].Where(IsNewlyRequired), removed, c => c.Facts, c => c.Kind);
+        var newComponents = RemoveRenamed(componentsByIsNew[true].Where(IsNewlyRequired), removed, c => c.Facts, c => c.Kind);
         foreach (var component in existing.Concat(newComponents))
         {
             var unknown = OutcomeRelevantValues.Enumerate([component.Component], []).OfType<UnknownFact>().First();
-            var reason = component.Component.Instances is { Min: null, Reason: { } known } ? known : unknown.Reason;
+            var reason = component.Component.Instances is { Min: null, Reason: { } instanceCountReason }
+                ? instanceCountReason
+                : unknown.Reason;
             var problem = $"{Phrases.Capitalize(unknown.What)} is unknown: {reason}.";
             var fix =
                 $"Set it in the manifest, or under 'nodes' in spof.yml. The entry starts with match: '{component.Facts.Id}'.";
@@ -105,15 +112,15 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
     {
         if (
             current.Facts.Usage == ComponentUsage.Optional
-            || diff.FindBaselineComponent(current) is not { } earlier
-            || earlier.DeclaredObjects <= current.Facts.DeclaredObjects
+            || diff.FindBaselineComponent(current) is not { } baselineComponent
+            || baselineComponent.DeclaredObjects <= current.Facts.DeclaredObjects
         )
         {
             yield break;
         }
 
         var newlyMissing = (current.Component.RequiredObjects ?? []).Where(o =>
-            !o.IsDeclared && !earlier.MissingObjects.Contains(o.Name)
+            !o.IsDeclared && !baselineComponent.MissingObjects.Contains(o.Name)
         );
         foreach (var required in newlyMissing)
         {
@@ -195,27 +202,27 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
         var byKind = addresses.ToLookup(a => a.Endpoint.Kind);
         var addedKinds = diff.Components.Where(IsAdded).Select(c => (diff.GetMatchScope(c.Facts), c.Facts.Kind)).ToHashSet();
         var previouslyNeeded = diff.Baseline.Components.Where(c => c is { IsDeployed: true, Usage: not ComponentUsage.Optional });
-        foreach (var earlier in previouslyNeeded)
+        foreach (var baselineComponent in previouslyNeeded)
         {
-            var current = diff.FindCurrentComponents(earlier).FirstOrDefault()?.Facts;
-            var lostNames = GetHostNames(earlier)
+            var current = diff.FindCurrentComponents(baselineComponent).FirstOrDefault()?.Facts;
+            var lostNames = GetHostNames(baselineComponent)
                 .Except(current is null ? [] : GetHostNames(current), StringComparer.OrdinalIgnoreCase);
             var isLostStore =
                 current is null
-                && earlier.Kind.IsStore()
-                && earlier.Usage == ComponentUsage.Unknown
-                && !addedKinds.Contains((diff.GetMatchScope(earlier), earlier.Kind));
+                && baselineComponent.Kind.IsStore()
+                && baselineComponent.Usage == ComponentUsage.Unknown
+                && !addedKinds.Contains((diff.GetMatchScope(baselineComponent), baselineComponent.Kind));
             var caller = lostNames.SelectMany(name => byName[name]).FirstOrDefault()
-                ?? (isLostStore ? byKind[earlier.Kind].Concat(byKind[null]).FirstOrDefault() : null);
+                ?? (isLostStore ? byKind[baselineComponent.Kind].Concat(byKind[null]).FirstOrDefault() : null);
             if (caller is not null)
             {
                 var change = current is null ? "was removed" : $"no longer has the host name '{caller.FirstHostLabel}'";
                 var problem =
-                    $"'{earlier.Name}' {change}, and '{caller.Facts.Caller}' may reach it through the unresolved '{caller.Endpoint.Describe()}'.";
+                    $"'{baselineComponent.Name}' {change}, and '{caller.Facts.Caller}' may reach it through the unresolved '{caller.Endpoint.Describe()}'.";
                 yield return new(
                     ChangeRuleIds.NewUnknown,
-                    earlier.Id,
-                    earlier.Name,
+                    baselineComponent.Id,
+                    baselineComponent.Name,
                     problem,
                     DescribeLinkFix(caller.Endpoint),
                     [.. caller.Evidence]
@@ -288,13 +295,13 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
             return true;
         }
 
-        var earlier = diff.FindBaselineComponent(caller);
-        if (earlier is { IsDeployed: true } && !caller.Facts.IsDeployed)
+        var baselineCaller = diff.FindBaselineComponent(caller);
+        if (baselineCaller is { IsDeployed: true } && !caller.Facts.IsDeployed)
         {
             // The caller has lost its whole configuration, which is reported as an outage.
             return false;
         }
 
-        return address.Facts.Technology is not null || caller.Facts.Dependencies < earlier?.Dependencies;
+        return address.Facts.Technology is not null || caller.Facts.Dependencies < baselineCaller?.Dependencies;
     }
 }

@@ -127,7 +127,7 @@ internal sealed class OutageFindings
 
     /// <summary>Returns a finding if a component still runs but its callers can no longer reach it.</summary>
     private ChangeFinding? FindDisconnection(
-        BaselineComponent earlier,
+        BaselineComponent baselineComponent,
         ComponentState current,
         UnresolvedAddressState[] addresses,
         UnknownFact? brokenService
@@ -137,7 +137,7 @@ internal sealed class OutageFindings
         if (brokenService is not null)
         {
             var problem = $"Requests no longer reach '{name}': {brokenService.Reason}.";
-            Evidence[] chain = brokenService.At is { } at ? [ChangeFinding.CreateEvidence(at)] : [];
+            Evidence[] chain = brokenService.At is { } location ? [ChangeFinding.CreateEvidence(location)] : [];
             return ChangeFinding.Create(
                 ChangeRuleIds.Outage,
                 current,
@@ -154,9 +154,9 @@ internal sealed class OutageFindings
             return ChangeFinding.Create(ChangeRuleIds.Outage, current, problem, "Fix the address.", []);
         }
 
-        var isWorker = current.Target.Services.Find(current.Facts.Id)?.Role == ServiceRole.Worker;
+        var isWorker = current.Target.Services.FindByComponentId(current.Facts.Id)?.Role == ServiceRole.Worker;
         if (
-            earlier is { IsPublic: true, Kind: ComponentKind.Workload }
+            baselineComponent is { IsPublic: true, Kind: ComponentKind.Workload }
             && !isWorker
             && !current.Target.IsReachedFromOutside(current.Facts.Id)
         )
@@ -175,13 +175,13 @@ internal sealed class OutageFindings
     /// project, or its declaration with 0 replicas.
     /// </summary>
     private ChangeFinding? FindMissingComponent(
-        BaselineComponent earlier,
+        BaselineComponent baselineComponent,
         ComponentState? remnant,
         UnresolvedAddressState[] addresses,
         UnknownFact? brokenService
     )
     {
-        if (earlier.Instances == 0 && remnant is { Component.Instances.Max: 0 })
+        if (baselineComponent.Instances == 0 && remnant is { Component.Instances.Max: 0 })
         {
             return null;
         }
@@ -192,73 +192,81 @@ internal sealed class OutageFindings
             .. addresses.Select(a => a.Facts.Caller),
             .. calls.Select(d => remnant!.Target.Services.GetName(d.From)),
         ];
-        if (FindStopReason(earlier, remnant) is var (state, at))
+        if (FindStopReason(baselineComponent, remnant) is var (state, location))
         {
             var effect = callers.Length > 0 ? $"but {DescribeCallers(callers)}" : "so it is down";
-            var isNeeded = callers.Length > 0 || earlier.Usage != ComponentUsage.Optional;
-            return isNeeded ? CreateOutageFinding($"'{earlier.Name}' {state}, {effect}.", at) with { IsExplicit = true } : null;
+            var isNeeded = callers.Length > 0 || baselineComponent.Usage != ComponentUsage.Optional;
+            return isNeeded
+                ? CreateOutageFinding($"'{baselineComponent.Name}' {state}, {effect}.", location) with
+                {
+                    IsExplicit = true,
+                }
+                : null;
         }
 
         if (callers.Length > 0)
         {
             return CreateOutageFinding(
-                $"'{earlier.Name}' was removed, but {DescribeCallers(callers)}.",
+                $"'{baselineComponent.Name}' was removed, but {DescribeCallers(callers)}.",
                 addresses.Length > 0 ? null : calls[0].Evidence.LastOrDefault()?.At
             );
         }
 
         if (brokenService is not null)
         {
-            return CreateOutageFinding($"'{earlier.Name}' was removed, but its Service remains.", brokenService.At);
+            return CreateOutageFinding($"'{baselineComponent.Name}' was removed, but its Service remains.", brokenService.At);
         }
 
-        if (earlier.IsEntryPoint && _diff.System.Projects.FirstOrDefault(p => earlier.Projects.Contains(p.Id)) is { } project)
+        if (
+            baselineComponent.IsEntryPoint
+            && _diff.System.Projects.FirstOrDefault(p => baselineComponent.Projects.Contains(p.Id)) is { } project
+        )
         {
-            var problem = $"'{earlier.Name}' was removed, so the project {project.AssemblyName} no longer runs.";
+            var problem = $"'{baselineComponent.Name}' was removed, so the project {project.AssemblyName} no longer runs.";
             return CreateOutageFinding(problem, new SourcePosition(project.Path, 1));
         }
 
         if (
-            earlier is { IsPublic: true, Kind: ComponentKind.Gateway or ComponentKind.LoadBalancer }
+            baselineComponent is { IsPublic: true, Kind: ComponentKind.Gateway or ComponentKind.LoadBalancer }
             && FindRouteWithoutProxy() is { } route
         )
         {
             return CreateOutageFinding(
-                $"'{earlier.Name}' was removed, but the route '{route.Name}' still needs a proxy.",
+                $"'{baselineComponent.Name}' was removed, but the route '{route.Name}' still needs a proxy.",
                 route.Evidence.FirstOrDefault()?.At
             );
         }
 
         if (
-            earlier is { IsEntryPoint: true, Kind: ComponentKind.Workload }
+            baselineComponent is { IsEntryPoint: true, Kind: ComponentKind.Workload }
             && !_diff.Components.Any(c => c.Facts is { IsEntryPoint: true, Kind: ComponentKind.Workload })
         )
         {
-            return CreateOutageFinding($"'{earlier.Name}' was removed, and no other service is left.", null);
+            return CreateOutageFinding($"'{baselineComponent.Name}' was removed, and no other service is left.", null);
         }
 
         // Nothing refers to it, so this is a clean removal unless it has moved into an input that is not read.
-        return _diff.NewUnreadInput is not null && earlier.Usage != ComponentUsage.Optional
-            ? CreateOutageFinding($"'{earlier.Name}' is no longer found.", null)
+        return _diff.NewUnreadInput is not null && baselineComponent.Usage != ComponentUsage.Optional
+            ? CreateOutageFinding($"'{baselineComponent.Name}' is no longer found.", null)
             : null;
 
         ChangeFinding CreateOutageFinding(string problem, SourcePosition? location) =>
             new(
                 ChangeRuleIds.Outage,
-                earlier.Id,
-                earlier.Name,
+                baselineComponent.Id,
+                baselineComponent.Name,
                 problem,
                 RestoreOrDisconnectFix,
-                location is null ? [] : [ChangeFinding.CreateEvidence(location, earlier.Name)]
+                location is null ? [] : [ChangeFinding.CreateEvidence(location, baselineComponent.Name)]
             )
             {
-                TargetId = _diff.Targets.FirstOrDefault(t => t.Target.Id == earlier.TargetId)?.Target.Id,
+                TargetId = _diff.Targets.FirstOrDefault(t => t.Target.Id == baselineComponent.TargetId)?.Target.Id,
             };
     }
 
-    private (string State, SourcePosition? At)? FindStopReason(BaselineComponent earlier, ComponentState? remnant)
+    private (string State, SourcePosition? At)? FindStopReason(BaselineComponent baselineComponent, ComponentState? remnant)
     {
-        if (earlier.GetIds().SelectMany(id => _stoppedWorkloadGaps[id]).FirstOrDefault() is { } gap)
+        if (baselineComponent.GetIds().SelectMany(id => _stoppedWorkloadGaps[id]).FirstOrDefault() is { } gap)
         {
             return (gap.Stopped!.State, gap.At);
         }
@@ -289,9 +297,9 @@ internal sealed class OutageFindings
     /// <summary>Returns a finding for each entry point that <c>spof.yml</c> still lists but that no longer exists.</summary>
     private IEnumerable<ChangeFinding> FindLostEntryPoints()
     {
-        var earlier = _diff.Baseline.EntryPoints.Select(e => e.Name).ToHashSet(StringComparer.Ordinal);
+        var baselineNames = _diff.Baseline.EntryPoints.Select(e => e.Name).ToHashSet(StringComparer.Ordinal);
         return from remark in _diff.System.Remarks
-            where remark.EntryPoint is not null && earlier.Contains(remark.EntryPoint)
+            where remark.EntryPoint is not null && baselineNames.Contains(remark.EntryPoint)
             select new ChangeFinding(
                 ChangeRuleIds.Outage,
                 remark.EntryPoint!,
@@ -304,11 +312,11 @@ internal sealed class OutageFindings
 
     private IEnumerable<ChangeFinding> FindMissingKeys(ComponentState current)
     {
-        var known = _diff.FindBaselineComponent(current)?.MissingObjects ?? [];
+        var alreadyMissing = _diff.FindBaselineComponent(current)?.MissingObjects ?? [];
         return from required in current.Component.RequiredObjects ?? []
             where required.MissingKey is not null && current.Facts.Usage != ComponentUsage.Optional
             let missing = required.DescribeMissing()!
-            where !known.Contains(missing)
+            where !alreadyMissing.Contains(missing)
             let problem = $"'{current.Facts.Name}' cannot start: {required.Name} has no key '{required.MissingKey}'."
             select ChangeFinding.Create(
                 ChangeRuleIds.Outage,

@@ -39,8 +39,8 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
         var hasLostStandby =
             earlier.Usage == ComponentUsage.Required
             && Array.Exists(warnings, c => c is { Before: null, Now.Class: FailureClass.Instance });
-        FailureClass[] lost = [.. earlier.Survives.Except(current.Survives)];
-        if (hasLostStandby || lost.Contains(FailureClass.Instance))
+        FailureClass[] noLongerSurvived = [.. earlier.Survives.Except(current.Survives)];
+        if (hasLostStandby || noLongerSurvived.Contains(FailureClass.Instance))
         {
             return ("no longer survives the failure of an instance", IsPlacement: false);
         }
@@ -53,7 +53,7 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
             return ($"now depends on a single {confined.ToString().ToLowerInvariant()}", IsPlacement: true);
         }
 
-        if (lost is [var domain, ..] && isPlacementKnown)
+        if (noLongerSurvived is [var domain, ..] && isPlacementKnown)
         {
             return (
                 $"is no longer guaranteed to survive the failure of a {domain.ToString().ToLowerInvariant()}",

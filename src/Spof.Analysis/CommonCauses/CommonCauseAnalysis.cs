@@ -46,11 +46,11 @@ internal sealed class CommonCauseAnalysis
     {
         foreach (var domain in _index.Target.Domains)
         {
-            var number = _index.Domains.IndexOf(domain.Id);
-            if (_index.GetComponentsInDomain(number) is { Count: > 0 } inside)
+            var domainIndex = _index.Domains.IndexOf(domain.Id);
+            if (_index.GetComponentsInDomain(domainIndex) is { Count: > 0 } componentsInDomain)
             {
                 yield return Simulate((CommonFailureCause)domain.Kind, domain.Id, domain.Name, graph =>
-                    GetFunctionsFailingWithDomain(graph, number, inside)
+                    GetFunctionsFailingWithDomain(graph, domainIndex, componentsInDomain)
                 );
             }
         }

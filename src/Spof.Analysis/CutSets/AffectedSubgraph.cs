@@ -47,24 +47,26 @@ internal sealed class AffectedSubgraph
         if (
             changed.Domains != index.Target.Domains
             || changed.EntryPoints != index.Target.EntryPoints
-            || FindChangedComponents(index, changed) is not { } components
+            || FindChangedComponents(index, changed) is not { } changedComponents
         )
         {
             return null;
         }
 
-        var dependencies = FindDifferingIndexes(index.Target.Dependencies, changed.Dependencies);
-        var oldCallers = dependencies.Where(d => d < index.Target.Dependencies.Length).Select(index.Dependencies.GetSource);
-        var newCallers = dependencies
+        var changedDependencyIndexes = FindDifferingIndexes(index.Target.Dependencies, changed.Dependencies);
+        var oldCallers = changedDependencyIndexes
+            .Where(d => d < index.Target.Dependencies.Length)
+            .Select(index.Dependencies.GetSource);
+        var newCallers = changedDependencyIndexes
             .Where(d => d < changed.Dependencies.Length)
             .Select(d => index.IndexOf(changed.Dependencies[d].From));
-        var affected = FindAffectedComponents(before, components.Keys.Concat(oldCallers).Concat(newCallers));
+        var affected = FindAffectedComponents(before, changedComponents.Keys.Concat(oldCallers).Concat(newCallers));
 
         ImmutableArray<Dependency> affectedDependencies =
         [
             .. affected
                 .SelectMany(c => before.GetDependencies(c).ToArray())
-                .Union(dependencies)
+                .Union(changedDependencyIndexes)
                 .Where(d => d < changed.Dependencies.Length)
                 .Order()
                 .Select(d => changed.Dependencies[d]),
@@ -79,7 +81,10 @@ internal sealed class AffectedSubgraph
         var subgraph = new TargetIndex(
             changed with
             {
-                Components = [.. affected.Concat(boundary).Select(c => components.GetValueOrDefault(c) ?? index.Components[c])],
+                Components =
+                [
+                    .. affected.Concat(boundary).Select(c => changedComponents.GetValueOrDefault(c) ?? index.Components[c]),
+                ],
                 Dependencies = affectedDependencies,
                 EntryPoints = [.. entryPoints.Select(e => changed.EntryPoints[e])],
             },

@@ -78,16 +78,18 @@ internal sealed class CutSetExplainer
             }
 
             // A negative value is the bitwise complement of a gate index; any other value is the index of a hard edge.
-            var need = _propagation.GetCausingEdge(function);
-            AddDependencyUnknowns(need >= 0 ? graph.DependencyByHardEdge[need] : graph.DependencyByGate[~need]);
-            if (need >= 0)
+            var causingEdge = _propagation.GetCausingEdge(function);
+            AddDependencyUnknowns(
+                causingEdge >= 0 ? graph.DependencyByHardEdge[causingEdge] : graph.DependencyByGate[~causingEdge]
+            );
+            if (causingEdge >= 0)
             {
                 Visit(cause);
                 continue;
             }
 
             // Only children that failed in an earlier round caused the gate to fail.
-            foreach (var child in graph.GetGateChildren(~need))
+            foreach (var child in graph.GetGateChildren(~causingEdge))
             {
                 if (_propagation.IsDown(child) && _propagation.GetRound(child) < _propagation.GetRound(function))
                 {

@@ -14,8 +14,6 @@ internal sealed class CutSetFamilyTable
 
     public ReadOnlySpan<long> GetPairs(int row) => _pairs.AsSpan(_rowEnds[row].Pairs.._rowEnds[row + 1].Pairs);
 
-    public bool IsEmpty(int row) => _rowEnds[row] == _rowEnds[row + 1];
-
     public int CountCutSets(int row) =>
         _rowEnds[row + 1].Singles - _rowEnds[row].Singles + _rowEnds[row + 1].Pairs - _rowEnds[row].Pairs;
 

@@ -15,13 +15,13 @@ internal sealed class CutSetSelector(FailureEventTable[] events, Dictionary<Oper
     public List<SelectedCutSet> SelectCutSets(OperationMode mode, int entryPoint)
     {
         var (optimistic, pessimistic) = solutions[mode];
-        var cuts = new List<SelectedCutSet>();
+        var cutSets = new List<SelectedCutSet>();
         foreach (var table in events)
         {
-            var universe = table.Scope;
-            foreach (var loss in GetReportableFailures(optimistic, mode, entryPoint, universe, OutageCertainty.Certain))
+            var scope = table.Scope;
+            foreach (var failure in GetReportableFailures(optimistic, mode, entryPoint, scope, OutageCertainty.Certain))
             {
-                cuts.Add(new SelectedCutSet(universe, loss, OutageCertainty.Certain));
+                cutSets.Add(new SelectedCutSet(scope, failure, OutageCertainty.Certain));
             }
 
             if (ReferenceEquals(optimistic, pessimistic))
@@ -29,34 +29,34 @@ internal sealed class CutSetSelector(FailureEventTable[] events, Dictionary<Oper
                 continue;
             }
 
-            var certain = optimistic.Families[(int)universe][entryPoint];
-            foreach (var loss in GetReportableFailures(pessimistic, mode, entryPoint, universe, OutageCertainty.Possible))
+            var certain = optimistic.Families[(int)scope][entryPoint];
+            foreach (var failure in GetReportableFailures(pessimistic, mode, entryPoint, scope, OutageCertainty.Possible))
             {
-                if (!loss.ContainsCutSet(certain))
+                if (!failure.ContainsCutSet(certain))
                 {
-                    cuts.Add(new SelectedCutSet(universe, loss, OutageCertainty.Possible));
+                    cutSets.Add(new SelectedCutSet(scope, failure, OutageCertainty.Possible));
                 }
             }
         }
 
-        return cuts;
+        return cutSets;
     }
 
     private IEnumerable<FailureCombination> GetReportableFailures(
         ModeSolution solution,
         OperationMode mode,
         int entryPoint,
-        FailureScope universe,
-        OutageCertainty verdict
+        FailureScope scope,
+        OutageCertainty certainty
     )
     {
-        var family = solution.Families[(int)universe][entryPoint];
+        var family = solution.Families[(int)scope][entryPoint];
         foreach (var e in family.Singles)
         {
-            var loss = new FailureCombination(e);
-            if (mode != OperationMode.Start || !IsServingCutSet(loss, entryPoint, universe, verdict))
+            var failure = new FailureCombination(e);
+            if (mode != OperationMode.Start || !IsServingCutSet(failure, entryPoint, scope, certainty))
             {
-                yield return loss;
+                yield return failure;
             }
         }
 
@@ -65,8 +65,8 @@ internal sealed class CutSetSelector(FailureEventTable[] events, Dictionary<Oper
             yield break;
         }
 
-        var implied =
-            universe == FailureScope.Instances
+        var impliedPairFilter =
+            scope == FailureScope.Instances
                 ? null
                 : new ImpliedDomainPairFilter(
                     solution.Graph,
@@ -75,16 +75,18 @@ internal sealed class CutSetSelector(FailureEventTable[] events, Dictionary<Oper
                 );
         foreach (var pair in family.Pairs)
         {
-            var loss = FailureCombination.FromPackedPair(pair);
-            var isImplied = implied is not null && implied.IsImplied(events[(int)universe], pair);
-            if (!isImplied && (mode != OperationMode.Start || !IsServingCutSet(loss, entryPoint, universe, verdict)))
+            var failure = FailureCombination.FromPackedPair(pair);
+            var isImplied = impliedPairFilter is not null && impliedPairFilter.IsImplied(events[(int)scope], pair);
+            if (!isImplied && (mode != OperationMode.Start || !IsServingCutSet(failure, entryPoint, scope, certainty)))
             {
-                yield return loss;
+                yield return failure;
             }
         }
     }
 
     // A failure that takes down reads or writes is not reported again for startup.
-    private bool IsServingCutSet(FailureCombination loss, int entryPoint, FailureScope universe, OutageCertainty verdict) =>
-        Modes.Serving.Any(mode => loss.ContainsCutSet(solutions[mode].GetSolution(verdict).Families[(int)universe][entryPoint]));
+    private bool IsServingCutSet(FailureCombination failure, int entryPoint, FailureScope scope, OutageCertainty certainty) =>
+        Modes.Serving.Any(mode =>
+            failure.ContainsCutSet(solutions[mode].GetSolution(certainty).Families[(int)scope][entryPoint])
+        );
 }

@@ -12,10 +12,10 @@ internal sealed class CutSetUnknownsCache(TargetIndex index)
 
     /// <summary>Returns the unknown values, such as the replica count, that decide whether a component survives a failure.</summary>
     /// <param name="componentIndex">The index of the component.</param>
-    /// <param name="universe">The kind of failure. Unknown placements matter only for host, zone and region failures.</param>
-    public ImmutableArray<UnknownFact> GetComponentUnknowns(int componentIndex, FailureScope universe)
+    /// <param name="scope">The kind of failure. Unknown placements matter only for host, zone and region failures.</param>
+    public ImmutableArray<UnknownFact> GetComponentUnknowns(int componentIndex, FailureScope scope)
     {
-        var key = (componentIndex, IncludePlacements: universe != FailureScope.Instances);
+        var key = (componentIndex, IncludePlacements: scope != FailureScope.Instances);
         if (!_unknownsByComponent.TryGetValue(key, out var unknowns))
         {
             unknowns = [.. FindComponentUnknowns(index.Components[componentIndex], key.IncludePlacements)];
@@ -96,9 +96,9 @@ internal sealed class CutSetUnknownsCache(TargetIndex index)
                 );
             }
 
-            foreach (var stated in dependency.Unknowns)
+            foreach (var unknown in dependency.Unknowns)
             {
-                yield return stated;
+                yield return unknown;
             }
         }
 

@@ -93,22 +93,22 @@ internal sealed class FailureEventTable
     {
         var failureClass = GetFailureClass(scope);
         var kind = GetDomainKind(failureClass);
-        var named = new int[index.Domains.Count];
+        var eventByDomain = new int[index.Domains.Count];
         var count = 0;
-        for (var d = 0; d < named.Length; d++)
+        for (var d = 0; d < eventByDomain.Length; d++)
         {
-            named[d] = index.Domains.GetKind(d) == kind ? count++ : -1;
+            eventByDomain[d] = index.Domains.GetKind(d) == kind ? count++ : -1;
         }
 
         var table = new FailureEventTable(scope)
         {
             NamedDomainCount = count,
-            EventByDomain = named,
+            EventByDomain = eventByDomain,
             UnnamedDomainEventByComponent = new int[index.Components.Length],
         };
-        for (var d = 0; d < named.Length; d++)
+        for (var d = 0; d < eventByDomain.Length; d++)
         {
-            if (named[d] >= 0)
+            if (eventByDomain[d] >= 0)
             {
                 table.AddEvent(new FailureEvent(failureClass, index.Domains.GetId(d)), d);
             }
@@ -116,11 +116,11 @@ internal sealed class FailureEventTable
 
         for (var c = 0; c < index.Components.Length; c++)
         {
-            var mayShare = index
+            var mayShareUnnamedDomain = index
                 .Components[c]
                 .Placements.Any(p => p.Kind == kind && p.Shares.IsEmpty && (index.Components[c].CanFail || p.IsOfMembers));
-            table.UnnamedDomainEventByComponent[c] = mayShare ? table.Count : -1;
-            if (mayShare)
+            table.UnnamedDomainEventByComponent[c] = mayShareUnnamedDomain ? table.Count : -1;
+            if (mayShareUnnamedDomain)
             {
                 table.AddEvent(new FailureEvent(failureClass, index.Components[c].Id), c);
             }

@@ -39,14 +39,14 @@ internal sealed class GateCutSetCombiner<TSet>(int eventCount, int pairableEvent
         CancellationToken cancellation
     )
     {
-        var (withSingles, withPairs) = (0, 0);
+        var (childrenWithSingles, childrenWithPairs) = (0, 0);
         foreach (var child in children)
         {
-            withSingles += families.GetSingles(child).IsEmpty ? 0 : 1;
-            withPairs += families.GetPairs(child).IsEmpty ? 0 : 1;
+            childrenWithSingles += families.GetSingles(child).IsEmpty ? 0 : 1;
+            childrenWithPairs += families.GetPairs(child).IsEmpty ? 0 : 1;
         }
 
-        if (withSingles + withPairs < threshold)
+        if (childrenWithSingles + childrenWithPairs < threshold)
         {
             return;
         }
@@ -59,9 +59,9 @@ internal sealed class GateCutSetCombiner<TSet>(int eventCount, int pairableEvent
                 AddPairsOfSingleEvents(threshold, pairs, cancellation);
             }
 
-            if (withPairs > 0)
+            if (childrenWithPairs > 0)
             {
-                AddPairsFromChildren(families, children, threshold, withPairs, pairs);
+                AddPairsFromChildren(families, children, threshold, childrenWithPairs, pairs);
             }
         }
 
@@ -142,18 +142,18 @@ internal sealed class GateCutSetCombiner<TSet>(int eventCount, int pairableEvent
 
     private void AddToClass(int position)
     {
-        var hits = _failedChildrenByEvent[_relevantEvents[position]];
-        foreach (ref var known in CollectionsMarshal.AsSpan(_eventClasses))
+        var failedChildren = _failedChildrenByEvent[_relevantEvents[position]];
+        foreach (ref var eventClass in CollectionsMarshal.AsSpan(_eventClasses))
         {
-            if (known.FailedChildren.IsSameAs(hits))
+            if (eventClass.FailedChildren.IsSameAs(failedChildren))
             {
-                (_nextInClass[position], known.FirstMemberIndex) = (known.FirstMemberIndex, position);
+                (_nextInClass[position], eventClass.FirstMemberIndex) = (eventClass.FirstMemberIndex, position);
                 return;
             }
         }
 
         _nextInClass[position] = -1;
-        _eventClasses.Add(new EventEquivalenceClass { FailedChildren = hits, FirstMemberIndex = position });
+        _eventClasses.Add(new EventEquivalenceClass { FailedChildren = failedChildren, FirstMemberIndex = position });
     }
 
     private void AddPairsBetweenClasses(int first, int otherFirst, List<long> pairs)
@@ -172,7 +172,7 @@ internal sealed class GateCutSetCombiner<TSet>(int eventCount, int pairableEvent
         CutSetFamilyTable families,
         ReadOnlySpan<int> children,
         int threshold,
-        int withPairs,
+        int childrenWithPairs,
         List<long> pairs
     )
     {
@@ -182,10 +182,10 @@ internal sealed class GateCutSetCombiner<TSet>(int eventCount, int pairableEvent
             foreach (var pair in families.GetPairs(children[i]))
             {
                 // If the two events reach the threshold through single-event cut sets, the pair is already found or not minimal.
-                var single = _failedChildrenByEvent[CutSetFamily.GetFirstEvent(pair)]
+                var failedBySingleEvents = _failedChildrenByEvent[CutSetFamily.GetFirstEvent(pair)]
                     .Union(_failedChildrenByEvent[CutSetFamily.GetSecondEvent(pair)])
                     .Count;
-                if (single >= threshold || single + withPairs < threshold)
+                if (failedBySingleEvents >= threshold || failedBySingleEvents + childrenWithPairs < threshold)
                 {
                     continue;
                 }
@@ -203,14 +203,14 @@ internal sealed class GateCutSetCombiner<TSet>(int eventCount, int pairableEvent
         }
 
         Array.Sort(_childPairs, _childIndexByPair, 0, count);
-        for (var at = 0; at < count; )
+        for (var position = 0; position < count; )
         {
-            var pair = _childPairs[at];
+            var pair = _childPairs[position];
             var hits = _failedChildrenByEvent[CutSetFamily.GetFirstEvent(pair)]
                 .Union(_failedChildrenByEvent[CutSetFamily.GetSecondEvent(pair)]);
-            for (; at < count && _childPairs[at] == pair; at++)
+            for (; position < count && _childPairs[position] == pair; position++)
             {
-                hits.Add(_childIndexByPair[at]);
+                hits.Add(_childIndexByPair[position]);
             }
 
             if (hits.Count >= threshold)

@@ -13,12 +13,12 @@ internal sealed class ImpliedDomainPairFilter
     private readonly CutSetFamily _instanceCutSets;
     private readonly ILookup<int, int> _partnersByEvent;
 
-    public ImpliedDomainPairFilter(FunctionGraph graph, FailureEventTable instances, CutSetFamily listed)
+    public ImpliedDomainPairFilter(FunctionGraph graph, FailureEventTable instanceEvents, CutSetFamily instanceCutSets)
     {
         _graph = graph;
-        _instanceEvents = instances;
-        _instanceCutSets = listed;
-        _partnersByEvent = listed.Pairs.SelectMany(GetBothDirections).ToLookup(pair => pair.Event, pair => pair.Partner);
+        _instanceEvents = instanceEvents;
+        _instanceCutSets = instanceCutSets;
+        _partnersByEvent = instanceCutSets.Pairs.SelectMany(GetBothDirections).ToLookup(pair => pair.Event, pair => pair.Partner);
 
         static (int Event, int Partner)[] GetBothDirections(long pair)
         {
@@ -30,12 +30,12 @@ internal sealed class ImpliedDomainPairFilter
 
     public bool IsImplied(FailureEventTable domains, long pair)
     {
-        var (a, b) = (
+        var (firstDomain, secondDomain) = (
             domains.GetNodeIndex(CutSetFamily.GetFirstEvent(pair)),
             domains.GetNodeIndex(CutSetFamily.GetSecondEvent(pair))
         );
-        return HasFailedInstanceCutSet(_graph.Index.GetComponentsInDomain(a))
-            || HasFailedInstanceCutSet(_graph.Index.GetComponentsInDomain(b));
+        return HasFailedInstanceCutSet(_graph.Index.GetComponentsInDomain(firstDomain))
+            || HasFailedInstanceCutSet(_graph.Index.GetComponentsInDomain(secondDomain));
 
         bool HasFailedInstanceCutSet(IReadOnlyList<int> components)
         {
@@ -65,19 +65,21 @@ internal sealed class ImpliedDomainPairFilter
         }
 
         int CountFailedInstances(int component) =>
-            _graph.Index.Distributions[component].CountFailedInstances(domains.DomainKind, a, b);
+            _graph.Index.Distributions[component].CountFailedInstances(domains.DomainKind, firstDomain, secondDomain);
 
         bool IsEventTriggered(int e, int count)
         {
             var component = _instanceEvents.GetNodeIndex(e);
-            var lost = CountFailedInstances(component);
-            if (lost < count)
+            var failedInstances = CountFailedInstances(component);
+            if (failedInstances < count)
             {
                 return false;
             }
 
             var isPrimary = _instanceEvents[e].Role is not null;
-            return !isPrimary || _graph.Case == AnalysisCase.WorstCase || lost >= _graph.Redundancy[component].Instances;
+            return !isPrimary
+                || _graph.Case == AnalysisCase.WorstCase
+                || failedInstances >= _graph.Redundancy[component].Instances;
         }
     }
 }

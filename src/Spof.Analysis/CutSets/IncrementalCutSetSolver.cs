@@ -81,10 +81,12 @@ internal sealed class IncrementalCutSetSolver
         var leaves = new CutSetFamilyTable();
         for (var f = 0; f < graph.FunctionCount; f++)
         {
-            if (subgraph.OriginalBoundaryIndexes[graph.ComponentByFunction[f]] is >= 0 and var before)
+            if (subgraph.OriginalBoundaryIndexes[graph.ComponentByFunction[f]] is >= 0 and var originalComponent)
             {
-                var known = _solver.GetFamily(graph.IsPrimary(f) ? _graph.PrimaryFunctionByComponent[before] : before);
-                leaves.AddFamily(known.Singles, known.Pairs);
+                var cachedFamily = _solver.GetFamily(
+                    graph.IsPrimary(f) ? _graph.PrimaryFunctionByComponent[originalComponent] : originalComponent
+                );
+                leaves.AddFamily(cachedFamily.Singles, cachedFamily.Pairs);
             }
             else
             {

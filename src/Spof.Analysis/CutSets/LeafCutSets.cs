@@ -37,36 +37,39 @@ internal static class LeafCutSets
     {
         var component = graph.ComponentByFunction[function];
         var redundancy = graph.Redundancy[component];
-        var first = events.InstanceEventByComponent[component];
+        var firstEvent = events.InstanceEventByComponent[component];
         if (graph.IsPrimary(function) && redundancy.IsPrimaryRequired)
         {
-            leaves.AddFamily([first], []);
+            leaves.AddFamily([firstEvent], []);
             return;
         }
 
-        if (first < 0 || redundancy.Threshold > maxOrder)
+        if (firstEvent < 0 || redundancy.Threshold > maxOrder)
         {
             leaves.AddFamily([], []);
             return;
         }
 
         // Without a distinct primary, all instances share one event.
-        var standby = redundancy.HasPrimary ? first + 1 : first;
+        var standbyEvent = redundancy.HasPrimary ? firstEvent + 1 : firstEvent;
         switch (redundancy.Threshold, redundancy.Instances)
         {
             case (1, _) when !redundancy.HasPrimary:
             case (1, 1):
-                leaves.AddFamily([first], []);
+                leaves.AddFamily([firstEvent], []);
                 break;
             case (1, _):
-                leaves.AddFamily([first, standby], []);
+                leaves.AddFamily([firstEvent, standbyEvent], []);
                 break;
             case (_, 2):
             case (_, _) when !redundancy.HasPrimary:
-                leaves.AddFamily([], [CutSetFamily.PackPair(first, standby)]);
+                leaves.AddFamily([], [CutSetFamily.PackPair(firstEvent, standbyEvent)]);
                 break;
             default:
-                leaves.AddFamily([], [CutSetFamily.PackPair(first, standby), CutSetFamily.PackPair(standby, standby)]);
+                leaves.AddFamily(
+                    [],
+                    [CutSetFamily.PackPair(firstEvent, standbyEvent), CutSetFamily.PackPair(standbyEvent, standbyEvent)]
+                );
                 break;
         }
     }
@@ -88,13 +91,13 @@ internal static class LeafCutSets
             return;
         }
 
-        var unnamed = CanFailWithUnnamedDomain(graph, events.DomainKind, function)
+        var unnamedDomainEvent = CanFailWithUnnamedDomain(graph, events.DomainKind, function)
             ? events.UnnamedDomainEventByComponent[component]
             : -1;
         var layouts = graph.Index.Distributions[component].GetLayouts(events.DomainKind);
         if (layouts.IsEmpty)
         {
-            leaves.AddFamily(unnamed < 0 ? [] : [unnamed], []);
+            leaves.AddFamily(unnamedDomainEvent < 0 ? [] : [unnamedDomainEvent], []);
             return;
         }
 
@@ -121,9 +124,9 @@ internal static class LeafCutSets
             }
         }
 
-        if (unnamed >= 0)
+        if (unnamedDomainEvent >= 0)
         {
-            singles.Add(unnamed);
+            singles.Add(unnamedDomainEvent);
         }
 
         pairs.RemoveWhere(p =>
@@ -170,7 +173,7 @@ internal static class LeafCutSets
     /// <summary>Returns how many instances of a component may share one unnamed domain, or 0 if all domains are named.</summary>
     public static int CountInstancesInUnnamedDomain(FunctionGraph graph, int component, FailureDomainKind kind)
     {
-        var most = 0;
+        var maxInstances = 0;
         foreach (var placement in graph.Index.Components[component].Placements)
         {
             if (placement.Kind == kind && placement.Shares.IsEmpty)
@@ -179,10 +182,10 @@ internal static class LeafCutSets
                     graph.Case == AnalysisCase.BestCase
                         ? placement.Together.Min ?? 1
                         : placement.Together.Max ?? graph.Redundancy[component].Instances;
-                most = Math.Max(most, together);
+                maxInstances = Math.Max(maxInstances, together);
             }
         }
 
-        return most;
+        return maxInstances;
     }
 }

@@ -57,23 +57,23 @@ internal sealed class ModeSolution
         var leaves = new CutSetFamilyTable[events.Length];
         var families = new CutSetFamily[events.Length][];
         var order = new Lazy<EvaluationOrder>(() => new EvaluationOrder(graph, entryFunctions.Where(f => f >= 0)));
-        for (var u = 0; u < events.Length; u++)
+        for (var scope = 0; scope < events.Length; scope++)
         {
-            leaves[u] = LeafCutSets.FromGraph(graph, events[u], maxOrder);
-            var same = Array.Find(sameStructure, s => s.LeafFamiliesByScope[u].HasSameRowsAs(leaves[u]));
-            if (same is not null)
+            leaves[scope] = LeafCutSets.FromGraph(graph, events[scope], maxOrder);
+            var reusableSolution = Array.Find(sameStructure, s => s.LeafFamiliesByScope[scope].HasSameRowsAs(leaves[scope]));
+            if (reusableSolution is not null)
             {
-                families[u] = same.Families[u];
+                families[scope] = reusableSolution.Families[scope];
                 continue;
             }
 
-            families[u] = CutSetFamilySolver.Solve(
+            families[scope] = CutSetFamilySolver.Solve(
                 graph,
                 order.Value,
                 entryFunctions,
-                leaves[u],
-                events[u].Count,
-                events[u].PairableEventCount,
+                leaves[scope],
+                events[scope].Count,
+                events[scope].PairableEventCount,
                 maxOrder,
                 cancellation
             );

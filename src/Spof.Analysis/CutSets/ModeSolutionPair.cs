@@ -35,9 +35,9 @@ internal sealed record ModeSolutionPair(ModeSolution Optimistic, ModeSolution Pe
         existingSolutions.Add(pessimistic);
         return new(optimistic, pessimistic);
 
-        ModeSolution Solve(AnalysisCase reading) =>
+        ModeSolution Solve(AnalysisCase analysisCase) =>
             ModeSolution.Solve(
-                FunctionGraphBuilder.Build(index, mode, reading),
+                FunctionGraphBuilder.Build(index, mode, analysisCase),
                 events,
                 maxOrder,
                 existingSolutions,
@@ -46,5 +46,5 @@ internal sealed record ModeSolutionPair(ModeSolution Optimistic, ModeSolution Pe
     }
 
     /// <summary>Returns the optimistic solution for a certain cut set, and the pessimistic solution for a possible one.</summary>
-    public ModeSolution GetSolution(OutageCertainty verdict) => verdict == OutageCertainty.Certain ? Optimistic : Pessimistic;
+    public ModeSolution GetSolution(OutageCertainty certainty) => certainty == OutageCertainty.Certain ? Optimistic : Pessimistic;
 }

@@ -85,14 +85,14 @@ internal sealed class TargetAnalysis
         }
 
         var requests = RequestAnalysis.AnalyzeRequests(index, cancellation);
-        var open = new UnresolvedCallSimulator(index);
-        var unresolvedCalls = open.UnresolvedCalls.GetAllUnresolvedCalls();
+        var unresolvedCallSimulator = new UnresolvedCallSimulator(index);
+        var unresolvedCalls = unresolvedCallSimulator.UnresolvedCalls.GetAllUnresolvedCalls();
         return new TargetAnalysis(
             index,
             events,
             solutions,
             requests,
-            open,
+            unresolvedCallSimulator,
             new TargetAssessment
             {
                 TargetId = target.Id,
@@ -116,47 +116,48 @@ internal sealed class TargetAnalysis
         ModeSolutionPair solved,
         FailureEventTable[] events,
         CutSetUnknownsCache unknowns,
-        List<SelectedCutSet>[] cuts,
+        List<SelectedCutSet>[] cutSetsByEntryPoint,
         CancellationToken cancellation
     )
     {
-        var explained = cuts.Select(c => new List<CutSet>(c.Count)).ToArray();
-        var byLoss = cuts.SelectMany((list, entryPoint) => list.Select(cut => (Cut: cut, EntryPoint: entryPoint)))
+        var explained = cutSetsByEntryPoint.Select(c => new List<CutSet>(c.Count)).ToArray();
+        var entryPointsByCutSet = cutSetsByEntryPoint
+            .SelectMany((list, entryPoint) => list.Select(cut => (Cut: cut, EntryPoint: entryPoint)))
             .GroupBy(x => x.Cut, x => x.EntryPoint);
         var certain = new CutSetExplainer(solved.Optimistic, solved.Optimistic, events, unknowns);
         var possible = new CutSetExplainer(solved.Pessimistic, solved.Optimistic, events, unknowns);
-        foreach (var group in byLoss)
+        foreach (var group in entryPointsByCutSet)
         {
             cancellation.ThrowIfCancellationRequested();
             var cut = group.Key;
             var isCertain = cut.Verdict == OutageCertainty.Certain;
             var explainer = isCertain ? certain : possible;
             explainer.PropagateFailure(cut.Scope, cut.Failure);
-            var lost = GetFailureEvents(events[(int)cut.Scope], cut.Failure);
+            var failureEvents = GetFailureEvents(events[(int)cut.Scope], cut.Failure);
             foreach (var entryPoint in group)
             {
                 var path = explainer.GetFailurePath(entryPoint);
                 var decidingUnknowns = isCertain ? [] : explainer.FindDecidingUnknowns(entryPoint);
-                explained[entryPoint].Add(new CutSet(lost, cut.Verdict, path, decidingUnknowns));
+                explained[entryPoint].Add(new CutSet(failureEvents, cut.Verdict, path, decidingUnknowns));
             }
         }
 
         return [.. explained.Select(list => list.Order(CutSetComparer.Instance).ToImmutableArray())];
     }
 
-    private static ImmutableArray<FailureEvent> GetFailureEvents(FailureEventTable table, FailureCombination loss)
+    private static ImmutableArray<FailureEvent> GetFailureEvents(FailureEventTable table, FailureCombination failure)
     {
-        if (loss.IsSingle)
+        if (failure.IsSingle)
         {
-            return [table[loss.FirstEvent]];
+            return [table[failure.FirstEvent]];
         }
 
-        if (loss.FirstEvent == loss.SecondEvent)
+        if (failure.FirstEvent == failure.SecondEvent)
         {
-            return [table[loss.FirstEvent] with { Count = 2 }];
+            return [table[failure.FirstEvent] with { Count = 2 }];
         }
 
-        var (a, b) = (table[loss.FirstEvent], table[loss.SecondEvent]);
+        var (a, b) = (table[failure.FirstEvent], table[failure.SecondEvent]);
         return CutSetComparer.Compare(a, b) <= 0 ? [a, b] : [b, a];
     }
 }

@@ -58,16 +58,16 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
         var downtime = DowntimeFormatter.Format(downtimeMinutes, isExact);
         var allowed = DowntimeFormatter.FormatExact(allowedMinutes);
         var cause = worst.Shares.IsEmpty ? "" : $" The main cause is '{GetNodeName(worst.Shares[0].NodeId)}'.";
-        var level = isProven
+        var severity = isProven
             ? SeverityDecision.CreateWarning("measured figures show it")
             : SeverityDecision.CreateNote("it is an estimate without measured figures");
-        var (confidence, verdict) = isProven
+        var (confidence, certainty) = isProven
             ? (Confidence.High, OutageCertainty.Certain)
             : (Confidence.Medium, OutageCertainty.Possible);
         return new FindingDraft
         {
             RuleId = MissedSloRuleId,
-            Level = level,
+            Level = severity,
             Message =
                 $"'{entryPoint.Name}' {verb} its SLO of {FormatPercent(sloPercent)}{mode}: {downtime} of downtime a year, {allowed} allowed.{cause}",
             NodeId = entryPoint.Id,
@@ -77,7 +77,7 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
             EntryPoints = [entryPoint],
             AreEntryPointsDown = false,
             Confidence = confidence,
-            Verdict = verdict,
+            Verdict = certainty,
             Fix = Fixes.ReduceMainDowntimeCause.ToString(),
         }.ToFinding(analysis);
     }
@@ -85,7 +85,9 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
     private IEnumerable<Finding> FindDependenciesWithoutExtraNine() =>
         FindUnmetRequirements()
             .GroupBy(r => (r.Component, r.Figure), r => (r.Mode, r.EntryPoint, r.Allowed))
-            .Select(needs => CreateExtraNineFinding(needs.Key.Component, needs.Key.Figure, [.. needs]));
+            .Select(requirements =>
+                CreateExtraNineFinding(requirements.Key.Component, requirements.Key.Figure, [.. requirements])
+            );
 
     /// <summary>Returns the required components that use more than their share of an entry point's error budget.</summary>
     private IEnumerable<(
@@ -99,9 +101,9 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
         const double RelativeTolerance = 1e-9;
         foreach (var impact in EntryPointImpact.FindAll(analysis, order: 1))
         {
-            var lost = impact.Cut.Events[0];
+            var failure = impact.Cut.Events[0];
             var entryPoint = _target.EntryPoints[impact.EntryPoint];
-            if (impact.Cut.Verdict != OutageCertainty.Certain || lost.Class > FailureClass.ThirdParty)
+            if (impact.Cut.Verdict != OutageCertainty.Certain || failure.Class > FailureClass.ThirdParty)
             {
                 continue;
             }
@@ -111,12 +113,12 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
                 continue;
             }
 
-            var component = analysis.Index.Components[analysis.Index.IndexOf(lost.NodeId)];
+            var component = analysis.Index.Components[analysis.Index.IndexOf(failure.NodeId)];
             var figure = ComponentAvailability.FromComponent(component, AvailabilityDefaults.Default);
-            var allowed = MaxErrorBudgetShare * (100 - slo) / 100;
-            if (figure.IsComponentSpecific && figure.Unavailability.Expected > allowed * (1 + RelativeTolerance))
+            var allowedUnavailability = MaxErrorBudgetShare * (100 - slo) / 100;
+            if (figure.IsComponentSpecific && figure.Unavailability.Expected > allowedUnavailability * (1 + RelativeTolerance))
             {
-                yield return (component, figure, impact.Mode, entryPoint, allowed);
+                yield return (component, figure, impact.Mode, entryPoint, allowedUnavailability);
             }
         }
     }

@@ -37,7 +37,7 @@ internal sealed class CallFindings(TargetAnalysis analysis)
 
     /// <summary>Creates a finding about a call path.</summary>
     /// <param name="ruleId">The id of the rule.</param>
-    /// <param name="level">The highest severity that the evidence supports. Low confidence or criticality reduces it.</param>
+    /// <param name="supportedSeverity">The highest severity that the evidence supports. Low confidence or criticality reduces it.</param>
     /// <param name="component">The index of the component to fix.</param>
     /// <param name="discriminator">Distinguishes findings of the same rule for the same component.</param>
     /// <param name="entryPoints">The entry points whose requests are affected.</param>
@@ -46,7 +46,7 @@ internal sealed class CallFindings(TargetAnalysis analysis)
     /// <param name="hops">The calls on the path, from the outermost to the innermost.</param>
     public Finding CreateFinding(
         string ruleId,
-        FindingLevel level,
+        FindingLevel supportedSeverity,
         int component,
         string discriminator,
         IReadOnlyList<EntryPoint> entryPoints,
@@ -59,7 +59,7 @@ internal sealed class CallFindings(TargetAnalysis analysis)
         var confidence = hops.Select(h => ConfidenceCalculator.GetChainConfidence(h.Dependency.Evidence))
             .Aggregate(Confidence.VeryHigh, ConfidenceCalculator.GetLower);
         var tier = entryPoints.Min(e => e.Tier);
-        var severity = ChooseSeverity(level, tier, confidence);
+        var severity = ChooseSeverity(supportedSeverity, tier, confidence);
         return new FindingDraft
         {
             RuleId = ruleId,
@@ -81,9 +81,9 @@ internal sealed class CallFindings(TargetAnalysis analysis)
         }.ToFinding(analysis);
     }
 
-    private static SeverityDecision ChooseSeverity(FindingLevel supportedLevel, int tier, Confidence confidence)
+    private static SeverityDecision ChooseSeverity(FindingLevel supportedSeverity, int tier, Confidence confidence)
     {
-        if (supportedLevel < FindingLevel.Warning)
+        if (supportedSeverity < FindingLevel.Warning)
         {
             return SeverityDecision.CreateNote("the scanned files do not prove it");
         }
@@ -102,5 +102,7 @@ internal sealed class CallFindings(TargetAnalysis analysis)
 
     /// <summary>Returns the evidence for the retry and timeout settings of a call, or for the call if it has none.</summary>
     public static IEnumerable<Evidence> GetCallEvidence(ComponentCall hop) =>
-        hop.ClientResilience is { Evidence: { IsEmpty: false } stated } ? stated : hop.Dependency.Evidence.Take(1);
+        hop.ClientResilience is { Evidence: { IsEmpty: false } resilienceEvidence }
+            ? resilienceEvidence
+            : hop.Dependency.Evidence.Take(1);
 }

@@ -46,13 +46,13 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChainBui
 
     private Finding CreateFinding(CascadingFailure cascade)
     {
-        var node = cascade.Loss.NodeId;
-        var component = evidence.FindComponent(node);
+        var nodeId = cascade.Loss.NodeId;
+        var component = evidence.FindComponent(nodeId);
         var name = component?.Name
-            ?? _target.Domains.FirstOrDefault(d => d.Id == node)?.Name
-            ?? node[(node.LastIndexOf('/') + 1)..];
-        var stops = cascade.StopsByLoad.IsEmpty ? [] : cascade.Stops;
-        var entryPoints = _target.EntryPoints.Where(e => stops.Contains(e.Id)).ToArray();
+            ?? _target.Domains.FirstOrDefault(d => d.Id == nodeId)?.Name
+            ?? nodeId[(nodeId.LastIndexOf('/') + 1)..];
+        var downEntryPointIds = cascade.StopsByLoad.IsEmpty ? [] : cascade.Stops;
+        var entryPoints = _target.EntryPoints.Where(e => downEntryPointIds.Contains(e.Id)).ToArray();
         ImmutableArray<Evidence> chain =
         [
             .. cascade
@@ -72,8 +72,8 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChainBui
         }
         var isCascading = cascade.Steps.Any(s => !s.From.IsEmpty);
         var details = DescribeDetails(cascade, component);
-        var hit = cascade.Stops.ToHashSet(StringComparer.Ordinal);
-        var level =
+        var affectedEntryPointIds = cascade.Stops.ToHashSet(StringComparer.Ordinal);
+        var severity =
             entryPoints.Length == 0
                 ? SeverityDecision.CreateNote("it takes down no entry point")
                 : FailureSeverities.GetOverloadSeverity(
@@ -88,9 +88,9 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChainBui
         return new FindingDraft
         {
             RuleId = ruleId,
-            Level = level,
+            Level = severity,
             Message = DescribeProblem(cascade, component, name),
-            NodeId = node,
+            NodeId = nodeId,
             NodeName = name,
             RankingClass = cascade.Loss.Class,
             Modes = cascade.Modes,
@@ -98,7 +98,9 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChainBui
             DownComponents = entryPoints.Length == 0 ? [] : FindDownComponents(cascade),
             PossiblyDownEntryPoints =
             [
-                .. Enumerable.Range(0, _target.EntryPoints.Length).Where(e => hit.Contains(_target.EntryPoints[e].Id)),
+                .. Enumerable
+                    .Range(0, _target.EntryPoints.Length)
+                    .Where(e => affectedEntryPointIds.Contains(_target.EntryPoints[e].Id)),
             ],
             Chain = chain,
             Witness = cascade.Witness,
@@ -125,7 +127,7 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChainBui
 
     private string DescribeProblem(CascadingFailure cascade, Component? component, string name)
     {
-        var lost = component switch
+        var failureDescription = component switch
         {
             null => $"{cascade.Loss.Class.ToString().ToLowerInvariant()} '{name}'",
             { Instances.Min: > 1 } => $"one of {component.Instances.Min} instances of '{name}'",
@@ -134,7 +136,7 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChainBui
         var first = cascade.Steps[0];
         var overloaded = first.ComponentId == component?.Id ? "the rest" : $"'{evidence.FindComponent(first.ComponentId)!.Name}'";
         var verb = cascade.Verdict == OutageCertainty.Certain ? "overloads" : "may overload";
-        return $"Losing {lost} {verb} {overloaded} ({FormatLoad(first.Utilisation)}).";
+        return $"Losing {failureDescription} {verb} {overloaded} ({FormatLoad(first.Utilisation)}).";
     }
 
     private string DescribeDetails(CascadingFailure cascade, Component? component)
@@ -148,8 +150,12 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChainBui
             return details + " This assumes that the instances run at the target of their autoscaler.";
         }
 
-        var before = analysis.Assessment.Capacity!.Groups.FirstOrDefault(g => g.ComponentId == component?.Id)?.Utilisation;
-        return before > 1 ? $"{details} It is already overloaded without a failure ({FormatLoad(before.Value)})." : details;
+        var normalUtilization = analysis
+            .Assessment.Capacity!.Groups.FirstOrDefault(g => g.ComponentId == component?.Id)
+            ?.Utilisation;
+        return normalUtilization > 1
+            ? $"{details} It is already overloaded without a failure ({FormatLoad(normalUtilization.Value)})."
+            : details;
     }
 
     private static string FormatLoad(decimal utilization) => $"{Math.Ceiling(utilization * 100)}% load";

@@ -11,8 +11,8 @@ internal sealed class CodeFindingSeverities(SystemModel system)
         from id in target.Components.SelectMany(c => c.Projects)
         join project in system.Projects on id equals project.Id
         from entry in project.Entries
-        from need in entry.Needs
-        select (need.Dependency, entry.Kind)
+        from dependencyUse in entry.Needs
+        select (dependencyUse.Dependency, entry.Kind)
     )
         .Distinct()
         .ToLookup(n => n.Dependency, n => n.Kind, StringComparer.Ordinal);

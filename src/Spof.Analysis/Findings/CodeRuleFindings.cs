@@ -63,15 +63,16 @@ internal static class CodeRuleFindings
         return lines.ToLookup(x => x.At, x => x.Finding);
     }
 
-    private static bool ReportsSameProblem(Finding system, CodeFinding code) =>
+    private static bool ReportsSameProblem(Finding systemFinding, CodeFinding code) =>
         code.RuleId switch
         {
-            var id when id.StartsWith("SPOF40", StringComparison.Ordinal) => system.Properties.ContainsKey(
+            var id when id.StartsWith("SPOF40", StringComparison.Ordinal) => systemFinding.Properties.ContainsKey(
                 InMemoryStateFindings.HeldStateProperty
             ),
-            "SPOF2008" => system is { RuleId: "SPOF7001", Verdict: OutageCertainty.Certain, Modes: [OperationMode.Start] },
-            "SPOF5003" => system.RuleId == HealthCheckFindings.ProbeRuleId,
-            _ => code.Properties.ContainsKey("destination") && system.Properties.ContainsKey(SingleFailureFindings.CauseProperty),
+            "SPOF2008" => systemFinding is { RuleId: "SPOF7001", Verdict: OutageCertainty.Certain, Modes: [OperationMode.Start] },
+            "SPOF5003" => systemFinding.RuleId == HealthCheckFindings.ProbeRuleId,
+            _ => code.Properties.ContainsKey("destination")
+                && systemFinding.Properties.ContainsKey(SingleFailureFindings.CauseProperty),
         };
 
     /// <summary>Maps each id and alias of a third party to the indexes of the findings about its failure.</summary>
@@ -95,7 +96,7 @@ internal static class CodeRuleFindings
     private static IEnumerable<string> GetThirdPartyIds(CodeFinding code) =>
         code.Properties.TryGetValue("host", out var host) ? [code.NodeId, "host:" + host] : [code.NodeId];
 
-    private static IEnumerable<Finding> CreateStandaloneFindings(List<CodeFinding> findings, CodeFindingSeverities levels)
+    private static IEnumerable<Finding> CreateStandaloneFindings(List<CodeFinding> findings, CodeFindingSeverities severities)
     {
         var groups = findings
             .GroupBy(f => (f.RuleId, f.NodeId, f.ProjectId))
@@ -105,13 +106,13 @@ internal static class CodeRuleFindings
             var number = 0;
             foreach (var finding in group)
             {
-                yield return CreateFinding(finding, levels.GetSeverity(finding), ++number);
+                yield return CreateFinding(finding, severities.GetSeverity(finding), ++number);
             }
         }
     }
 
     // The ordinal distinguishes findings of the same rule for the same node. Unlike a path, it survives moving the file.
-    private static Finding CreateFinding(CodeFinding code, SeverityDecision level, int ordinal)
+    private static Finding CreateFinding(CodeFinding code, SeverityDecision severity, int ordinal)
     {
         var confidence = ConfidenceCalculator.GetChainConfidence(code.Evidence);
         var nodeName = code.Properties.TryGetValue("clientName", out var name)
@@ -120,8 +121,8 @@ internal static class CodeRuleFindings
         return new Finding
         {
             RuleId = code.RuleId,
-            Level = level.Level,
-            LevelReason = level.Reason,
+            Level = severity.Level,
+            LevelReason = severity.Reason,
             Message = code.Message,
             NodeId = code.NodeId,
             NodeName = nodeName,
@@ -134,7 +135,7 @@ internal static class CodeRuleFindings
                 code.NodeId,
                 ordinal == 1 ? code.ProjectId : $"{code.ProjectId}#{ordinal}"
             ),
-            Rank = FindingRanks.RankCodeFinding(level.Level, confidence),
+            Rank = FindingRanks.RankCodeFinding(severity.Level, confidence),
             Properties = code.Properties.SetItem("project", code.ProjectId),
             Stated = code.Stated,
         };

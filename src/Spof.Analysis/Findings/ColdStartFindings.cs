@@ -78,7 +78,7 @@ internal sealed class ColdStartFindings
     private Finding CreateFinding(int[] cycle)
     {
         var components = cycle.Select(c => _analysis.Index.Components[c]).ToArray();
-        EntryPoint[] stopped =
+        EntryPoint[] blockedEntryPoints =
         [
             .. _outages
                 .FindDownEntryPoints(cycle, OutageCertainty.Certain, OperationMode.Start)
@@ -94,18 +94,18 @@ internal sealed class ColdStartFindings
                 .OrderBy(e => e.Layer),
         ];
         var confidence = ConfidenceCalculator.GetChainConfidence(chain);
-        var level = ChooseSeverity(stopped, confidence);
+        var severity = ChooseSeverity(blockedEntryPoints, confidence);
         return new FindingDraft
         {
             RuleId = RuleId,
-            Level = level,
+            Level = severity,
             Message =
                 $"{Messages.FormatNames([.. components.Select(c => $"'{c.Name}'")])} require each other at startup. After a full shutdown, none of them can start.",
             NodeId = string.Join('+', components.Select(c => c.Id)),
             NodeName = string.Join(" and ", components.Select(c => c.Name)),
             Modes = [OperationMode.Start],
             Nodes = [.. components.Select(c => c.Id)],
-            EntryPoints = stopped,
+            EntryPoints = blockedEntryPoints,
             PossiblyDownEntryPoints = _outages
                 .FindDownEntryPoints(cycle, OutageCertainty.Possible, OperationMode.Start)
                 .EntryPoints,

@@ -10,19 +10,22 @@ internal sealed class CriticalStateFinder(IEnumerable<CodeProject> projects)
         "Until the state is shared, two instances return different results. The shared store needs a standby too.";
 
     private readonly ILookup<string, CodeProject> _projectsById = projects.ToLookup(p => p.Id, StringComparer.Ordinal);
-    private readonly ProjectReferenceGraph _closure = new([.. projects]);
+    private readonly ProjectReferenceGraph _projectReferences = new([.. projects]);
 
     public StateHolder[] FindStateHolders(Component component)
     {
-        CodeProject[] parts =
+        CodeProject[] projectsWithReferences =
         [
-            .. component.Projects.SelectMany(id => _projectsById[id]).SelectMany(_closure.GetProjectAndReferences),
+            .. component.Projects.SelectMany(id => _projectsById[id]).SelectMany(_projectReferences.GetProjectAndReferences),
         ];
         return
         [
-            .. parts
+            .. projectsWithReferences
                 .SelectMany(p => p.State)
-                .Where(s => s.IsCritical && (s.RegisteredBy.IsEmpty || parts.Any(p => s.RegisteredBy.Contains(p.AssemblyName))))
+                .Where(s =>
+                    s.IsCritical
+                    && (s.RegisteredBy.IsEmpty || projectsWithReferences.Any(p => s.RegisteredBy.Contains(p.AssemblyName)))
+                )
                 .DistinctBy(s => s.Id),
         ];
     }
@@ -44,16 +47,16 @@ internal sealed class CriticalStateFinder(IEnumerable<CodeProject> projects)
     /// <summary>Returns the step that must precede a second instance, without a period; null when there is none.</summary>
     public string? DescribeFirstStep(Component component)
     {
-        var names = GetScaleOutBlockers(component).ToLookup(b => b.IsTimer, b => b.Name);
+        var namesByIsTimer = GetScaleOutBlockers(component).ToLookup(b => b.IsTimer, b => b.Name);
         var steps = new List<string>();
-        if (names.Contains(false))
+        if (namesByIsTimer.Contains(false))
         {
-            steps.Add($"move {Phrases.FormatList(names[false], maxShown: 1)} to a shared store");
+            steps.Add($"move {Phrases.FormatList(namesByIsTimer[false], maxShown: 1)} to a shared store");
         }
 
-        if (names.Contains(true))
+        if (namesByIsTimer.Contains(true))
         {
-            steps.Add($"guard the timer of {Phrases.FormatList(names[true], maxShown: 1)} with a distributed lock");
+            steps.Add($"guard the timer of {Phrases.FormatList(namesByIsTimer[true], maxShown: 1)} with a distributed lock");
         }
 
         return steps.Count == 0 ? null : Phrases.Capitalize(string.Join(" and ", steps));

@@ -58,29 +58,32 @@ internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceCh
     {
         var component = evidence.FindComponent(componentId)!;
         var componentIndex = _index.IndexOf(componentId);
-        var smallest = failureClasses[0];
+        var smallestClass = failureClasses[0];
         var isCertain = impacts.Verdict == OutageCertainty.Certain;
-        var placement = component.Placements.First(p => p.Kind == FailureEventTable.GetDomainKind(smallest) && p.Shares.IsEmpty);
-        var word = string.Join(" or ", failureClasses.Select(FormatFailureClass));
+        var placement = component.Placements.First(p =>
+            p.Kind == FailureEventTable.GetDomainKind(smallestClass) && p.Shares.IsEmpty
+        );
+        var domainKinds = string.Join(" or ", failureClasses.Select(FormatFailureClass));
         var message = (isCertain, component.Cloud) switch
         {
-            (true, { IsManaged: true }) => $"'{component.Name}' runs in one {word}.",
-            (true, _) => $"One {word} holds {placement.Together.Min} of {component.Instances} instances of '{component.Name}'.",
+            (true, { IsManaged: true }) => $"'{component.Name}' runs in one {domainKinds}.",
+            (true, _) =>
+                $"One {domainKinds} holds {placement.Together.Min} of {component.Instances} instances of '{component.Name}'.",
             (false, not null) => $"It is unknown whether '{component.Name}' is spread over zones.",
-            _ => $"No rule keeps the instances of '{component.Name}' from sharing a {word}.",
+            _ => $"No rule keeps the instances of '{component.Name}' from sharing a {domainKinds}.",
         };
         var isBoundToHost =
             isCertain
-            && smallest == FailureClass.Host
+            && smallestClass == FailureClass.Host
             && component.Relocation is RelocationPolicy.WithVolume or RelocationPolicy.None;
         return new SingleFailureDescription
         {
-            RuleId = GetRuleId(smallest),
-            Class = smallest,
+            RuleId = GetRuleId(smallestClass),
+            Class = smallestClass,
             NodeId = componentId,
             NodeName = component.Name,
             Impacts = impacts,
-            Fix = isBoundToHost ? Fixes.MoveDataOffVolume : ChooseFix(smallest, componentId),
+            Fix = isBoundToHost ? Fixes.MoveDataOffVolume : ChooseFix(smallestClass, componentId),
             Message = message,
             GetFailedFunctions = GetFailedFunctions,
             GetPlacementEvidence = _ => placement.Evidence,

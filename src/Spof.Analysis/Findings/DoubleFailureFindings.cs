@@ -34,19 +34,23 @@ internal sealed class DoubleFailureFindings
 
     public IEnumerable<Finding> FindAll()
     {
-        var serving = EntryPointImpact.FindAll(_analysis, order: 2).Where(i => i.Mode != OperationMode.Start).ToArray();
-        var pairs = serving.ToLookup(GetNodeIds);
-        var singles = EntryPointImpact
+        var servingImpacts = EntryPointImpact.FindAll(_analysis, order: 2).Where(i => i.Mode != OperationMode.Start).ToArray();
+        var impactsByNodePair = servingImpacts.ToLookup(GetNodeIds);
+        var singleFailureImpactsByNode = EntryPointImpact
             .FindAll(_analysis, order: 1)
             .Where(i => i.Mode != OperationMode.Start && i.Cut.Events[0].Class <= FailureClass.ThirdParty)
             .ToLookup(i => i.Cut.Events[0].NodeId, StringComparer.Ordinal);
-        var plausibleImpacts = serving.Where(i => i.Cut.Verdict == OutageCertainty.Certain && IsPlausible(i.Cut));
+        var plausibleImpacts = servingImpacts.Where(i => i.Cut.Verdict == OutageCertainty.Certain && IsPlausible(i.Cut));
         return plausibleImpacts.GroupBy(GetNodeIds).Select(CreateFindingForPair);
 
         Finding CreateFindingForPair(IGrouping<(string First, string Second), EntryPointImpact> triggeringImpacts)
         {
             var (first, second) = triggeringImpacts.Key;
-            EntryPointImpact[] allImpacts = [.. pairs[triggeringImpacts.Key], .. singles[first].Union(singles[second])];
+            EntryPointImpact[] allImpacts =
+            [
+                .. impactsByNodePair[triggeringImpacts.Key],
+                .. singleFailureImpactsByNode[first].Union(singleFailureImpactsByNode[second]),
+            ];
             return CreateFinding(first, second, FailureImpacts.Create(_entryPoints, [.. triggeringImpacts], allImpacts));
         }
 
@@ -123,28 +127,31 @@ internal sealed class DoubleFailureFindings
 
     private Finding CreateFinding(string first, string second, FailureImpacts impacts)
     {
-        var (a, b) = (_evidence.FindComponent(first)!, _evidence.FindComponent(second)!);
+        var (firstComponent, secondComponent) = (_evidence.FindComponent(first)!, _evidence.FindComponent(second)!);
         var failureClass = impacts.TriggeringImpacts[0].Cut.Events[0].Class;
-        Evidence[] declared = [.. a.Evidence.Take(1), .. b.Evidence.Take(1)];
-        var (impact, level, confidence) = impacts.FindMostSevere(
-            i => _evidence.GetConfidence(i.Cut.Witness, i.Mode, _entryPoints[i.EntryPoint], declared),
+        Evidence[] declarationEvidence = [.. firstComponent.Evidence.Take(1), .. secondComponent.Evidence.Take(1)];
+        var (impact, severity, confidence) = impacts.FindMostSevere(
+            i => _evidence.GetConfidence(i.Cut.Witness, i.Mode, _entryPoints[i.EntryPoint], declarationEvidence),
             (_, tier, c) => FailureSeverities.GetDoubleFailureSeverity(tier, c)
         );
         var problem =
             first == second
-                ? $"'{a.Name}' does not survive the failure of two instances."
-                : $"'{a.Name}' and '{b.Name}' can fail together.";
-        var fix = (failureClass, LacksAutomaticFailover(a) || LacksAutomaticFailover(b)) switch
+                ? $"'{firstComponent.Name}' does not survive the failure of two instances."
+                : $"'{firstComponent.Name}' and '{secondComponent.Name}' can fail together.";
+        var fix = (failureClass, LacksAutomaticFailover(firstComponent) || LacksAutomaticFailover(secondComponent)) switch
         {
             (FailureClass.ThirdParty, _) => Fixes.AddIndependentFallback,
             (_, true) => Fixes.EnableAutomaticFailover,
             _ => Fixes.SeparateHostsAndZones,
         };
-        var (nodeId, nodeName) = first == second ? (first, a.Name) : ($"{first}+{second}", $"{a.Name} and {b.Name}");
+        var (nodeId, nodeName) =
+            first == second
+                ? (first, firstComponent.Name)
+                : ($"{first}+{second}", $"{firstComponent.Name} and {secondComponent.Name}");
         return new FindingDraft
         {
             RuleId = RuleId,
-            Level = level,
+            Level = severity,
             Message = problem,
             NodeId = nodeId,
             NodeName = nodeName,
@@ -158,7 +165,7 @@ internal sealed class DoubleFailureFindings
                 impacts.Modes
             ),
             PossiblyDownEntryPoints = impacts.PossiblyDownEntryPointIndexes,
-            Chain = _evidence.BuildChain(impact.Cut.Witness, impact.Mode, _entryPoints[impact.EntryPoint], declared),
+            Chain = _evidence.BuildChain(impact.Cut.Witness, impact.Mode, _entryPoints[impact.EntryPoint], declarationEvidence),
             Witness = impact.Cut.Witness,
             Confidence = confidence,
             Fix = fix.ToString(),

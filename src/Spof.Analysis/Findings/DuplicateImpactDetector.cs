@@ -22,12 +22,12 @@ internal sealed class DuplicateImpactDetector(TargetAnalysis analysis)
         return !propagation.IsDown(solution.EntryFunctions[impact.EntryPoint]);
     }
 
-    private IEnumerable<int> GetFailedFunctions(FunctionGraph graph, FailureEvent lost, CutSetFamily immune)
+    private IEnumerable<int> GetFailedFunctions(FunctionGraph graph, FailureEvent failure, CutSetFamily immune)
     {
         var index = graph.Index;
-        var kind = FailureEventTable.GetDomainKind(lost.Class);
-        var domain = index.Domains.IndexOf(lost.NodeId);
-        foreach (var component in domain >= 0 ? index.GetComponentsInDomain(domain) : [index.IndexOf(lost.NodeId)])
+        var kind = FailureEventTable.GetDomainKind(failure.Class);
+        var domain = index.Domains.IndexOf(failure.NodeId);
+        foreach (var component in domain >= 0 ? index.GetComponentsInDomain(domain) : [index.IndexOf(failure.NodeId)])
         {
             var instances =
                 domain >= 0
@@ -59,8 +59,8 @@ internal sealed class DuplicateImpactDetector(TargetAnalysis analysis)
     {
         var redundancy = graph.Redundancy[component];
         var instances = Math.Min(failedInstances, redundancy.Instances);
-        var first = analysis.EventTables[(int)FailureScope.Instances].InstanceEventByComponent[component];
-        var isPrimaryImmune = immune.HasSingle(first);
+        var firstEvent = analysis.EventTables[(int)FailureScope.Instances].InstanceEventByComponent[component];
+        var isPrimaryImmune = immune.HasSingle(firstEvent);
         if (graph.IsPrimary(function) && redundancy.IsPrimaryRequired)
         {
             return !isPrimaryImmune && instances > 0 && instances >= LeafCutSets.GetDomainThreshold(graph, function);
@@ -70,7 +70,7 @@ internal sealed class DuplicateImpactDetector(TargetAnalysis analysis)
         {
             instances = isPrimaryImmune ? 0 : instances;
         }
-        else if (immune.HasSingle(first + 1))
+        else if (immune.HasSingle(firstEvent + 1))
         {
             // The standbys are immune, so at most the primary fails.
             instances = isPrimaryImmune ? 0 : Math.Min(instances, 1);

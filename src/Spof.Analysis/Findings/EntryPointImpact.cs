@@ -25,16 +25,20 @@ internal sealed class FailureImpacts
 
     private FailureImpacts(
         ImmutableArray<EntryPoint> entryPoints,
-        ImmutableArray<EntryPointImpact> own,
+        ImmutableArray<EntryPointImpact> triggeringImpacts,
         IReadOnlyCollection<EntryPointImpact> all
     )
     {
         _entryPoints = entryPoints;
-        Verdict = own[0].Cut.Verdict;
+        Verdict = triggeringImpacts[0].Cut.Verdict;
         All = all;
-        TriggeringImpacts = own;
-        var primaryEntryPoints = own.Select(i => i.EntryPoint).ToHashSet();
-        ReportedImpacts = [.. own, .. all.Where(i => i.Cut.Verdict <= Verdict && !primaryEntryPoints.Contains(i.EntryPoint))];
+        TriggeringImpacts = triggeringImpacts;
+        var triggeringEntryPoints = triggeringImpacts.Select(i => i.EntryPoint).ToHashSet();
+        ReportedImpacts =
+        [
+            .. triggeringImpacts,
+            .. all.Where(i => i.Cut.Verdict <= Verdict && !triggeringEntryPoints.Contains(i.EntryPoint)),
+        ];
         Modes = [.. ReportedImpacts.Select(i => i.Mode).Distinct().Order()];
         var startOnly = ReportedImpacts.All(i => i.Mode == OperationMode.Start);
         DownEntryPointIndexes = GetEntryPointIndexes(ReportedImpacts);
@@ -73,16 +77,16 @@ internal sealed class FailureImpacts
 
     /// <summary>Summarizes the impacts of one failure.</summary>
     /// <param name="entryPoints">The entry points of the target.</param>
-    /// <param name="main">The impacts that the finding is created for. Must not be empty.</param>
-    /// <param name="all">All impacts of the failure, including <paramref name="main"/>.</param>
+    /// <param name="triggeringImpacts">The impacts that the finding is created for. Must not be empty.</param>
+    /// <param name="all">All impacts of the failure, including <paramref name="triggeringImpacts"/>.</param>
     public static FailureImpacts Create(
         ImmutableArray<EntryPoint> entryPoints,
-        IReadOnlyCollection<EntryPointImpact> main,
+        IReadOnlyCollection<EntryPointImpact> triggeringImpacts,
         IReadOnlyCollection<EntryPointImpact> all
     )
     {
-        var verdict = main.Min(i => i.Cut.Verdict);
-        return new FailureImpacts(entryPoints, [.. main.Where(i => i.Cut.Verdict == verdict)], all);
+        var highestCertainty = triggeringImpacts.Min(i => i.Cut.Verdict);
+        return new FailureImpacts(entryPoints, [.. triggeringImpacts.Where(i => i.Cut.Verdict == highestCertainty)], all);
     }
 
     /// <summary>Returns the impact with the highest severity, then the highest confidence, then the shortest witness.</summary>

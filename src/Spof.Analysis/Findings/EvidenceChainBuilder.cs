@@ -41,12 +41,15 @@ internal sealed class EvidenceChainBuilder
         IEnumerable<Evidence> placementEvidence
     )
     {
-        var first =
+        var dependencyEvidence =
             witness.Length > 1
                 ? FindStrongestDependency(witness[1], witness[0], mode)?.Evidence.AsEnumerable() ?? []
                 : entryPoint.Evidence.DistinctBy(e => e.Layer); // One port of several is enough to show it.
-        var own = FindComponent(witness[0])?.Evidence ?? [];
-        var sortedEvidence = first.Concat(placementEvidence).Concat(own.Take(1)).OrderBy(e => e.Layer);
+        var declarationEvidence = FindComponent(witness[0])?.Evidence ?? [];
+        var sortedEvidence = dependencyEvidence
+            .Concat(placementEvidence)
+            .Concat(declarationEvidence.Take(1))
+            .OrderBy(e => e.Layer);
         return [.. GetCrossRepositoryCalls(witness, mode).Concat(sortedEvidence).Distinct()];
     }
 
@@ -77,9 +80,12 @@ internal sealed class EvidenceChainBuilder
             ConfidenceCalculator.GetChainConfidence(entryPoint.Evidence),
             ConfidenceCalculator.GetChainConfidence(placementEvidence)
         );
-        if (FindComponent(witness[0]) is { } lost)
+        if (FindComponent(witness[0]) is { } failedComponent)
         {
-            weakest = ConfidenceCalculator.GetLower(weakest, ConfidenceCalculator.GetChainConfidence(lost.Evidence.Take(1)));
+            weakest = ConfidenceCalculator.GetLower(
+                weakest,
+                ConfidenceCalculator.GetChainConfidence(failedComponent.Evidence.Take(1))
+            );
         }
 
         var to = _index.IndexOf(witness[0]);
@@ -102,7 +108,8 @@ internal sealed class EvidenceChainBuilder
 
     /// <summary>Returns the setting that alone lets the failure spread to the first dependent; null if there is none.</summary>
     public Weakness? FindCausingWeakness(ImmutableArray<string> witness, OperationMode mode) =>
-        witness is [var lost, var first, ..] && FindStrongestDependency(first, lost, mode)?.Weakness is { IsCause: true } weakness
+        witness is [var failedId, var dependentId, ..]
+        && FindStrongestDependency(dependentId, failedId, mode)?.Weakness is { IsCause: true } weakness
             ? weakness
             : null;
 

@@ -13,19 +13,19 @@ internal static class FailureSeverities
 
     /// <summary>Returns the severity of a single failure.</summary>
     /// <param name="failureClass">The class of the failure.</param>
-    /// <param name="verdict">The certainty of the outage. An outage that depends on an unknown value is only a note.</param>
+    /// <param name="certainty">The certainty of the outage. An outage that depends on an unknown value is only a note.</param>
     /// <param name="mode">The mode in which the entry point is down.</param>
     /// <param name="tier">The tier of the entry point, from 0 (most critical) to 3.</param>
     /// <param name="confidence">The confidence. An error requires high confidence, and a warning requires medium.</param>
     public static SeverityDecision GetSingleFailureSeverity(
         FailureClass failureClass,
-        OutageCertainty verdict,
+        OutageCertainty certainty,
         OperationMode mode,
         int tier,
         Confidence confidence
     )
     {
-        if (verdict == OutageCertainty.Possible)
+        if (certainty == OutageCertainty.Possible)
         {
             return SeverityDecision.CreateNote("the outage depends on an unknown value");
         }
@@ -52,13 +52,15 @@ internal static class FailureSeverities
     /// <summary>Returns at most a warning, because an overload assumes measured figures and evenly spread load.</summary>
     public static SeverityDecision GetOverloadSeverity(
         FailureClass failureClass,
-        OutageCertainty verdict,
+        OutageCertainty certainty,
         int tier,
         Confidence confidence
     )
     {
-        var level = GetSingleFailureSeverity(failureClass, verdict, OperationMode.Read, tier, confidence);
-        return level.Level <= FindingLevel.Warning ? level : SeverityDecision.CreateWarning("an overload is at most a warning");
+        var severity = GetSingleFailureSeverity(failureClass, certainty, OperationMode.Read, tier, confidence);
+        return severity.Level <= FindingLevel.Warning
+            ? severity
+            : SeverityDecision.CreateWarning("an overload is at most a warning");
     }
 
     public static SeverityDecision GetDoubleFailureSeverity(int tier, Confidence confidence)

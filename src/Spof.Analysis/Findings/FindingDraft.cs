@@ -76,11 +76,16 @@ internal sealed record FindingDraft
             return finding;
         }
 
-        var hit = PossiblyDownEntryPoints.Select(e => target.EntryPoints[e]).ToDictionary(e => e.Id, StringComparer.Ordinal);
+        var affectedEntryPointsById = PossiblyDownEntryPoints
+            .Select(e => target.EntryPoints[e])
+            .ToDictionary(e => e.Id, StringComparer.Ordinal);
         string[] failedNodeIds = Nodes.IsEmpty ? [NodeId] : [.. Nodes.Distinct()];
         var unknownEntryPoints = analysis.UnresolvedCallSimulator.FindUnknownEntryPoints(failedNodeIds);
-        UnresolvedCallList[] unresolved = [.. unknownEntryPoints.Where(calls => !hit.ContainsKey(calls.EntryPointId))];
-        EntryPoint[] onlyPossiblyDown = [.. hit.Values.ExceptBy(EntryPoints.Select(e => e.Id), e => e.Id)];
+        UnresolvedCallList[] unresolved =
+        [
+            .. unknownEntryPoints.Where(calls => !affectedEntryPointsById.ContainsKey(calls.EntryPointId)),
+        ];
+        EntryPoint[] onlyPossiblyDown = [.. affectedEntryPointsById.Values.ExceptBy(EntryPoints.Select(e => e.Id), e => e.Id)];
         if (unresolved.Length + onlyPossiblyDown.Length == 0)
         {
             return finding;
@@ -101,7 +106,7 @@ internal sealed record FindingDraft
         return CreateFinding(target, impact, services.GetAffectedShare(impact));
     }
 
-    private Finding CreateFinding(DeploymentTarget target, ImmutableArray<ServiceImpact> impact, double share)
+    private Finding CreateFinding(DeploymentTarget target, ImmutableArray<ServiceImpact> impact, double downServiceShare)
     {
         ImmutableArray<string> downEntryPoints = AreEntryPointsDown ? [.. EntryPoints.Select(e => e.Id)] : [];
         var survivors = PossiblyDownEntryPoints is null ? [] : GetFirstSurvivors(target.EntryPoints, PossiblyDownEntryPoints, []);
@@ -132,7 +137,7 @@ internal sealed record FindingDraft
             Rank = FindingRanks.RankSystemFinding(
                 Level.Level,
                 EntryPoints.Select(e => e.Tier).DefaultIfEmpty(LeastCriticalTier).Min(),
-                share,
+                downServiceShare,
                 RankingClass ?? Class,
                 Confidence,
                 target.Role
@@ -148,14 +153,15 @@ internal sealed record FindingDraft
     )
     {
         var survivors = ImmutableArray.CreateBuilder<string>(MaxListedEntryPoints);
-        var notKnown = unresolved.Length == 0 ? null : unresolved.Select(o => o.EntryPointId).ToHashSet(StringComparer.Ordinal);
+        var unresolvedIds =
+            unresolved.Length == 0 ? null : unresolved.Select(o => o.EntryPointId).ToHashSet(StringComparer.Ordinal);
         for (var (e, next) = (0, 0); e < entryPoints.Length && survivors.Count < MaxListedEntryPoints; e++)
         {
             if (next < possiblyDown.Count && possiblyDown[next] == e)
             {
                 next++;
             }
-            else if (notKnown?.Contains(entryPoints[e].Id) != true)
+            else if (unresolvedIds?.Contains(entryPoints[e].Id) != true)
             {
                 survivors.Add(entryPoints[e].Id);
             }

@@ -8,7 +8,7 @@ namespace Spof.Analysis.Findings;
 internal static class FindingRanks
 {
     public static double RankSystemFinding(
-        FindingLevel level,
+        FindingLevel severity,
         int tier,
         double downServiceShare,
         FailureClass? failureClass,
@@ -17,7 +17,7 @@ internal static class FindingRanks
     )
     {
         var points =
-            GetSeverityPoints(level)
+            GetSeverityPoints(severity)
             + (12 * (3 - Math.Clamp(tier, 0, 3)) / 3.0)
             + (12 * downServiceShare)
             + GetFailureClassPoints(failureClass)
@@ -26,11 +26,11 @@ internal static class FindingRanks
     }
 
     /// <summary>Returns the rank of a code finding, which depends only on its severity and confidence.</summary>
-    public static double RankCodeFinding(FindingLevel level, Confidence confidence) =>
-        GetSeverityPoints(level) + GetConfidencePoints(confidence);
+    public static double RankCodeFinding(FindingLevel severity, Confidence confidence) =>
+        GetSeverityPoints(severity) + GetConfidencePoints(confidence);
 
-    private static double GetSeverityPoints(FindingLevel level) =>
-        level switch
+    private static double GetSeverityPoints(FindingLevel severity) =>
+        severity switch
         {
             FindingLevel.Error => 70,
             FindingLevel.Warning => 40,

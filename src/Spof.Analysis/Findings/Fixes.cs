@@ -181,10 +181,10 @@ internal static class Fixes
     );
 
     /// <summary>Returns the fix for the failure of a host, zone or region.</summary>
-    public static Remedy GetDomainFix(FailureClass failureClass, TargetKind target) =>
+    public static Remedy GetDomainFix(FailureClass failureClass, TargetKind platform) =>
         failureClass switch
         {
-            FailureClass.Host or FailureClass.Zone when target.IsSingleHost => MoveFromComposeToCluster,
+            FailureClass.Host or FailureClass.Zone when platform.IsSingleHost => MoveFromComposeToCluster,
             FailureClass.Host => new(
                 "Spread the instances over hosts.",
                 "Use required anti-affinity, or a topology spread constraint with DoNotSchedule. Such rules leave pods pending "

@@ -28,7 +28,7 @@ internal sealed class HealthCheckFindings(TargetAnalysis analysis)
         }
     }
 
-    private Finding CreateFinding(Dependency dependency, int count)
+    private Finding CreateFinding(Dependency dependency, int checkedDependencyCount)
     {
         var (kind, reason, fix) = dependency.Weakness!;
         var component = analysis.Index.Components[analysis.Index.IndexOf(dependency.From)];
@@ -50,7 +50,7 @@ internal sealed class HealthCheckFindings(TargetAnalysis analysis)
             Discriminator = kind.ToString(),
             Properties = isProxy
                 ? ImmutableSortedDictionary<string, string>.Empty
-                : ImmutableSortedDictionary<string, string>.Empty.Add(CheckedDependenciesProperty, $"{count}"),
+                : ImmutableSortedDictionary<string, string>.Empty.Add(CheckedDependenciesProperty, $"{checkedDependencyCount}"),
         }.ToFinding(analysis);
     }
 

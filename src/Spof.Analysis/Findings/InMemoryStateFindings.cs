@@ -42,19 +42,19 @@ internal sealed class InMemoryStateFindings
     /// <param name="findings">The findings of one target.</param>
     public static IEnumerable<Finding> MergeWithSingleInstanceFindings(IReadOnlyCollection<Finding> findings)
     {
-        var state = findings
+        var stateFindingsByNode = findings
             .Where(f => f.RuleId == RuleId && f.Properties["instances"] == "1")
             .ToDictionary(f => f.NodeId, StringComparer.Ordinal);
-        var joined = findings
+        var singleInstanceFindings = findings
             .Where(f =>
                 f is { RuleId: "SPOF7001", Class: FailureClass.Instance, Verdict: OutageCertainty.Certain }
-                && state.ContainsKey(f.NodeId)
+                && stateFindingsByNode.ContainsKey(f.NodeId)
             )
             .ToHashSet();
-        var mergedNodeIds = joined.Select(f => f.NodeId).ToHashSet(StringComparer.Ordinal);
+        var mergedNodeIds = singleInstanceFindings.Select(f => f.NodeId).ToHashSet(StringComparer.Ordinal);
         return findings
             .Where(f => f.RuleId != RuleId || !mergedNodeIds.Contains(f.NodeId))
-            .Select(f => joined.Contains(f) ? Merge(f, state[f.NodeId]) : f);
+            .Select(f => singleInstanceFindings.Contains(f) ? Merge(f, stateFindingsByNode[f.NodeId]) : f);
     }
 
     private static Finding Merge(Finding singleInstance, Finding state) =>
@@ -67,29 +67,33 @@ internal sealed class InMemoryStateFindings
 
     private Finding CreateFinding(int componentIndex, Component component, StateHolder[] holders)
     {
-        var (modes, stopped) = _outages.FindDownEntryPoints([componentIndex], OutageCertainty.Certain, Modes.Serving);
-        var (_, hit) = _outages.FindDownEntryPoints([componentIndex], OutageCertainty.Possible, Modes.Serving);
+        var (modes, downEntryPoints) = _outages.FindDownEntryPoints([componentIndex], OutageCertainty.Certain, Modes.Serving);
+        var (_, possiblyDownEntryPoints) = _outages.FindDownEntryPoints(
+            [componentIndex],
+            OutageCertainty.Possible,
+            Modes.Serving
+        );
         var evidence = holders[0]
             .Evidence.Concat(holders.Skip(1).SelectMany(h => h.Evidence.Take(1)))
             .Concat(component.Evidence.Take(1))
             .OrderBy(e => e.Layer)
             .ToImmutableArray();
         var confidence = ConfidenceCalculator.GetChainConfidence(evidence);
-        var level = ChooseSeverity(confidence, isRequired: stopped.Length > 0);
-        var mayRunTwice = component.Instances.Min > 1 || component.Instances.Max > 1;
+        var severity = ChooseSeverity(confidence, isRequired: downEntryPoints.Length > 0);
+        var mayRunSeveralInstances = component.Instances.Min > 1 || component.Instances.Max > 1;
         var names = Messages.FormatNames([.. holders.Select(h => h.Name)]);
         return new FindingDraft
         {
             RuleId = RuleId,
-            Level = level,
-            Message = mayRunTwice
+            Level = severity,
+            Message = mayRunSeveralInstances
                 ? $"'{component.Name}' runs {component.Instances} instances with in-memory state. Their results differ, and a failure loses data."
                 : $"'{component.Name}' keeps state in memory. It cannot scale out, and a restart loses the state.",
             NodeId = component.Id,
             NodeName = component.Name,
             Modes = modes,
-            EntryPoints = [.. stopped.Select(e => _target.EntryPoints[e])],
-            PossiblyDownEntryPoints = hit,
+            EntryPoints = [.. downEntryPoints.Select(e => _target.EntryPoints[e])],
+            PossiblyDownEntryPoints = possiblyDownEntryPoints,
             Chain = evidence,
             Witness = [component.Id],
             Confidence = confidence,

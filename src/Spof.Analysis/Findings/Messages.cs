@@ -71,8 +71,8 @@ internal static class Messages
         }
 
         var condition = GetCondition(finding);
-        ServiceImpact[] others = [.. finding.Services.Where(s => s.ServiceId != finding.NodeId || !s.IsWhole)];
-        if (others.Length == 0)
+        ServiceImpact[] otherServices = [.. finding.Services.Where(s => s.ServiceId != finding.NodeId || !s.IsWhole)];
+        if (otherServices.Length == 0)
         {
             var isGateway = finding.Services[0].Backends is not null;
             var subject = isGateway ? "all routes behind it" : "the service";
@@ -81,13 +81,14 @@ internal static class Messages
         }
 
         var isPlural =
-            others is not [{ IsWhole: true } or { Backends: null, Routes.Length: 1 } or { Routes.Length: 0, Jobs.Length: 1 }];
-        for (var most = Math.Min(MaxListedServices, others.Length); most > 0; most--)
+            otherServices
+            is not [{ IsWhole: true } or { Backends: null, Routes.Length: 1 } or { Routes.Length: 0, Jobs.Length: 1 }];
+        for (var maxShown = Math.Min(MaxListedServices, otherServices.Length); maxShown > 0; maxShown--)
         {
-            yield return $"{condition}, {ServiceImpact.Describe(others, most)} {DescribeEffect(finding, isPlural)}.";
+            yield return $"{condition}, {ServiceImpact.Describe(otherServices, maxShown)} {DescribeEffect(finding, isPlural)}.";
         }
 
-        yield return $"{condition}, {Phrases.FormatCount(others.Length, "service", "services")} {DescribeEffect(finding, others.Length > 1)}.";
+        yield return $"{condition}, {Phrases.FormatCount(otherServices.Length, "service", "services")} {DescribeEffect(finding, otherServices.Length > 1)}.";
     }
 
     private static string GetCondition(Finding finding) =>

@@ -11,44 +11,44 @@ internal sealed class OutageFinder(TargetAnalysis analysis)
 
     /// <summary>Finds the entry points that are down when all instances of the specified components fail.</summary>
     /// <param name="components">The indexes of the failed components.</param>
-    /// <param name="verdict">Certain for the entry points that are down, possible for those that may be down.</param>
+    /// <param name="certainty">Certain for the entry points that are down, possible for those that may be down.</param>
     /// <param name="modes">The modes to analyze.</param>
     /// <returns>The modes in which any entry point is down, and the indexes of those entry points in ascending order.</returns>
     public (ImmutableArray<OperationMode> Modes, ImmutableArray<int> EntryPoints) FindDownEntryPoints(
         IReadOnlyCollection<int> components,
-        OutageCertainty verdict,
+        OutageCertainty certainty,
         params IEnumerable<OperationMode> modes
     )
     {
-        var affected = ImmutableArray.CreateBuilder<OperationMode>();
-        var stopped = new SortedSet<int>();
+        var affectedModes = ImmutableArray.CreateBuilder<OperationMode>();
+        var downEntryPoints = new SortedSet<int>();
         foreach (var mode in modes)
         {
-            var solution = analysis.Solutions[mode].GetSolution(verdict);
+            var solution = analysis.Solutions[mode].GetSolution(certainty);
             var propagation = _propagations.GetOrAdd(solution, _ => new FailurePropagation(solution.Graph));
             propagation.Run(components.Concat(components.Select(c => solution.Graph.PrimaryFunctionByComponent[c])));
-            var hit = Enumerable
+            var downInMode = Enumerable
                 .Range(0, solution.EntryFunctions.Length)
                 .Where(e => solution.EntryFunctions[e] >= 0 && propagation.IsDown(solution.EntryFunctions[e]))
                 .ToArray();
-            if (hit.Length > 0)
+            if (downInMode.Length > 0)
             {
-                affected.Add(mode);
+                affectedModes.Add(mode);
             }
 
-            stopped.UnionWith(hit);
+            downEntryPoints.UnionWith(downInMode);
         }
 
-        return (affected.ToImmutable(), [.. stopped]);
+        return (affectedModes.ToImmutable(), [.. downEntryPoints]);
     }
 
     /// <summary>Returns the ids of all components that are down after a failure, whether or not they are entry points.</summary>
     /// <param name="getFailedFunctions">Returns the nodes of a dependency graph that fail directly.</param>
-    /// <param name="verdict">Certain for the components that are down, possible for those that may be down.</param>
+    /// <param name="certainty">Certain for the components that are down, possible for those that may be down.</param>
     /// <param name="modes">The modes of the finding. Startup counts only when it is the only mode.</param>
     public HashSet<string> FindDownComponents(
         Func<FunctionGraph, IEnumerable<int>> getFailedFunctions,
-        OutageCertainty verdict,
+        OutageCertainty certainty,
         ImmutableArray<OperationMode> modes
     )
     {
@@ -56,7 +56,7 @@ internal sealed class OutageFinder(TargetAnalysis analysis)
         IEnumerable<OperationMode> analyzedModes = modes is [OperationMode.Start] ? modes : Modes.Serving.AsEnumerable();
         foreach (var mode in analyzedModes)
         {
-            var solution = analysis.Solutions[mode].GetSolution(verdict);
+            var solution = analysis.Solutions[mode].GetSolution(certainty);
             var graph = solution.Graph;
             var propagation = _propagations.GetOrAdd(solution, _ => new FailurePropagation(graph));
             propagation.Run(getFailedFunctions(graph));

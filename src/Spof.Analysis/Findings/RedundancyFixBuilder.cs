@@ -60,9 +60,10 @@ internal sealed class RedundancyFixBuilder(TargetIndex index, CriticalStateFinde
         }
 
         var blockers = state.GetScaleOutBlockers(component);
-        var list = blockers.Length > 1 ? $"The first step applies to {Phrases.FormatList(blockers.Select(b => b.Name))}." : null;
+        var blockerList =
+            blockers.Length > 1 ? $"The first step applies to {Phrases.FormatList(blockers.Select(b => b.Name))}." : null;
         var stateCaution = blockers.Any(b => !b.IsTimer) ? CriticalStateFinder.SharedStateCaution : null;
-        string?[] cautions = [list, stateCaution, fix.Caution];
+        string?[] cautions = [blockerList, stateCaution, fix.Caution];
         var caution = string.Join(' ', cautions.OfType<string>());
         return new(string.Join(' ', GetLaterSteps(component, fix).Prepend(change)), caution.Length > 0 ? caution : null);
     }

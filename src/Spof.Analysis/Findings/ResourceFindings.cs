@@ -73,8 +73,8 @@ internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Find
     private static Remedy ChooseFix(Component component)
     {
         var zoneFix = component.Cloud?.ZoneFix;
-        var own = component.Instances.Min > 1 ? zoneFix ?? component.InstanceFix : component.InstanceFix ?? zoneFix;
-        return own ?? Fixes.GetSingleInstanceFix(component.Kind);
+        var specificFix = component.Instances.Min > 1 ? zoneFix ?? component.InstanceFix : component.InstanceFix ?? zoneFix;
+        return specificFix ?? Fixes.GetSingleInstanceFix(component.Kind);
     }
 
     private string DescribeProblem(Component component, ConceptCheck check, EntryPoint[] dependents)
@@ -97,7 +97,7 @@ internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Find
 
     private Finding CreateFinding(Component component, ConceptCheck check, EntryPoint[] dependents)
     {
-        var verdict = check.UnknownReason is null ? OutageCertainty.Certain : OutageCertainty.Possible;
+        var certainty = check.UnknownReason is null ? OutageCertainty.Certain : OutageCertainty.Possible;
         return new FindingDraft
         {
             RuleId = check.RuleId,
@@ -107,7 +107,7 @@ internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Find
             NodeName = component.Name,
             EntryPoints = dependents,
             AreEntryPointsDown = false,
-            Verdict = verdict,
+            Verdict = certainty,
             Chain = [check.At],
             Witness = [component.Id],
             Confidence = Confidence.VeryHigh,

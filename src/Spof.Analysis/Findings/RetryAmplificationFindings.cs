@@ -15,9 +15,9 @@ internal sealed class RetryAmplificationFindings(CallFindings findings)
     public IEnumerable<Finding> FindAll(IReadOnlyList<EntryPointCallAnalysis> entryPoints)
     {
         var found = entryPoints.SelectMany(e => e.RetryAmplificationPaths.Select(p => (e.EntryPoint, Path: p))).ToList();
-        var inner = found.SelectMany(f => f.Path.Hops.SkipLast(1)).ToHashSet();
+        var nonFinalHops = found.SelectMany(f => f.Path.Hops.SkipLast(1)).ToHashSet();
         return found
-            .Where(f => !inner.Contains(f.Path.Hops[^1]))
+            .Where(f => !nonFinalHops.Contains(f.Path.Hops[^1]))
             .GroupBy(f => f.Path.Hops[^1].From)
             .Select(g => CreateFinding(g.Key, [.. g]));
     }
@@ -44,16 +44,16 @@ internal sealed class RetryAmplificationFindings(CallFindings findings)
         EntryPoint[] affected = [.. found.Select(f => f.EntryPoint).Distinct()];
         var retryingHops = worst.Hops.Where(h => h.HasRetries).ToArray();
         var target = findings.GetServiceName(worst.Hops[^1].To);
-        var others = found.Select(f => f.Path.Hops[^1].To).Distinct().Count(t => t != worst.Hops[^1].To);
+        var otherCalleeCount = found.Select(f => f.Path.Hops[^1].To).Distinct().Count(t => t != worst.Hops[^1].To);
         var layers = string.Join(" × ", retryingHops.Select(h => $"{h.Attempts} by '{findings.GetServiceName(h.From)}'"));
         var factors =
             layers.Length <= MaxLayerDescriptionLength ? layers : string.Join(" × ", retryingHops.Select(h => h.Attempts));
         var message =
             $"Retries multiply ({factors}). If '{target}' fails, one request to '{findings.GetServiceName(entryPoint)}' can cause {CallFindings.FormatNumber(worst.AmplificationFactor)} calls to it.";
-        var alsoHit =
-            others == 0
+        var otherCalleesNote =
+            otherCalleeCount == 0
                 ? ""
-                : $" The same applies to {Phrases.FormatCount(others, "more dependency", "more dependencies")} of '{findings.GetServiceName(caller)}'.";
+                : $" The same applies to {Phrases.FormatCount(otherCalleeCount, "more dependency", "more dependencies")} of '{findings.GetServiceName(caller)}'.";
         var finding = findings.CreateFinding(
             "SPOF7020",
             worst.IsSustained ? FindingLevel.Warning : FindingLevel.Note,
@@ -61,7 +61,7 @@ internal sealed class RetryAmplificationFindings(CallFindings findings)
             "retries",
             affected,
             message,
-            Fix + alsoHit + DescribeCircuitBreaker(worst),
+            Fix + otherCalleesNote + DescribeCircuitBreaker(worst),
             worst.Hops
         );
         return finding with

@@ -117,7 +117,7 @@ internal sealed class SingleFailureFindings
         // A possible failure adds nothing if a smaller domain is already known to take down the component.
         var possible = failures
             .Where(failure => failure.Impacts.Verdict != OutageCertainty.Certain)
-            .Where(failure => certain.All(known => known.Class > failure.Class))
+            .Where(failure => certain.All(certainFailure => certainFailure.Class > failure.Class))
             .Where(failure => !IsDownWithSmallerNamedDomain(componentId, FailureEventTable.GetDomainKind(failure.Class)))
             .OrderBy(failure => failure.Class)
             .ToArray();

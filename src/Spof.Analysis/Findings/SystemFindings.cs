@@ -27,12 +27,12 @@ internal static class SystemFindings
     public static List<Finding> FindInTarget(TargetAnalysis target, CriticalStateFinder state)
     {
         var evidence = new EvidenceChainBuilder(target.Index);
-        var losses = new SingleFailureFindings(target, evidence, state).FindAll().ToList();
+        var singleFailureFindings = new SingleFailureFindings(target, evidence, state).FindAll().ToList();
         return
         [
-            .. new ResourceFindings(target, losses).FindAll(),
+            .. new ResourceFindings(target, singleFailureFindings).FindAll(),
             .. InMemoryStateFindings.MergeWithSingleInstanceFindings([
-                .. losses,
+                .. singleFailureFindings,
                 .. new InMemoryStateFindings(target, state).FindAll(),
             ]),
             .. new DoubleFailureFindings(target, evidence).FindAll(),

@@ -38,25 +38,25 @@ internal sealed class TimeoutConflictFindings(CallFindings findings)
         var (outer, inner) = (conflict.OuterCall, conflict.InnerCalls[0]);
         var name = findings.GetServiceName(outer.To);
         var seconds = CallFindings.FormatNumber(conflict.OuterTimeoutSeconds);
-        var longest = inner.ClientResilience!.TotalSeconds is { } total
+        var longestWait = inner.ClientResilience!.TotalSeconds is { } total
             ? $"{CallFindings.FormatNumber(total)} s{DescribeAttempts(inner)}"
             : "indefinitely";
-        var others = conflict.InnerCalls.Select(h => h.To).Distinct().Count() - 1;
-        var defaults = new[] { outer.ClientResilience!.DefaultLimit, inner.ClientResilience.DefaultLimit }
+        var otherCalleeCount = conflict.InnerCalls.Select(h => h.To).Distinct().Count() - 1;
+        var defaultValueNotes = new[] { outer.ClientResilience!.DefaultLimit, inner.ClientResilience.DefaultLimit }
             .OfType<string>()
             .Select(d => $" {d} has its default value.");
-        var alsoLate =
-            others == 0
+        var otherCalleesNote =
+            otherCalleeCount == 0
                 ? ""
-                : $" The same applies to {Phrases.FormatCount(others, "more dependency", "more dependencies")} of '{name}'.";
+                : $" The same applies to {Phrases.FormatCount(otherCalleeCount, "more dependency", "more dependencies")} of '{name}'.";
         return findings.CreateFinding(
             "SPOF7021",
             conflict.HasExplicitTimeouts ? FindingLevel.Warning : FindingLevel.Note,
             outer.To,
             "timeouts",
             entryPoints,
-            $"'{findings.GetServiceName(outer.From)}' times out on '{name}' after {seconds} s, but '{name}' can wait {longest} for '{findings.GetServiceName(inner.To)}'. That work is wasted.",
-            Fix + alsoLate + string.Concat(defaults),
+            $"'{findings.GetServiceName(outer.From)}' times out on '{name}' after {seconds} s, but '{name}' can wait {longestWait} for '{findings.GetServiceName(inner.To)}'. That work is wasted.",
+            Fix + otherCalleesNote + string.Concat(defaultValueNotes),
             [outer, inner]
         );
     }

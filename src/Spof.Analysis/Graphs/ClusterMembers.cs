@@ -40,7 +40,8 @@ internal sealed class ClusterMembers
         return cluster is { CanFail: false } && HasAutomaticFailover(cluster) ? cluster : null;
     }
 
-    private Component? FindComponent(string id) => _index.IndexOf(id) is >= 0 and var at ? _index.Components[at] : null;
+    private Component? FindComponent(string id) =>
+        _index.IndexOf(id) is >= 0 and var componentIndex ? _index.Components[componentIndex] : null;
 
     /// <summary>Returns false if failover is manual. Another address does not help then, because it accepts no writes.</summary>
     private static bool HasAutomaticFailover(Component cluster) =>

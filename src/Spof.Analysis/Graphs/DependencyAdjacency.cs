@@ -11,23 +11,23 @@ internal sealed class DependencyAdjacency
     public DependencyAdjacency(TargetIndex index)
     {
         Index = index;
-        var ends = index.Dependencies;
-        var own = new List<(int Component, int Dependency)>();
-        var users = new List<(int Component, int User)>();
+        var dependencyTable = index.Dependencies;
+        var dependencyPairs = new List<(int Component, int Dependency)>();
+        var dependentPairs = new List<(int Component, int User)>();
         for (var d = 0; d < index.Target.Dependencies.Length; d++)
         {
-            if (ends.GetSource(d) is >= 0 and var from)
+            if (dependencyTable.GetSource(d) is >= 0 and var from)
             {
-                own.Add((from, d));
-                foreach (var target in ends.GetTargets(d))
+                dependencyPairs.Add((from, d));
+                foreach (var target in dependencyTable.GetTargets(d))
                 {
-                    users.Add((target, from));
+                    dependentPairs.Add((target, from));
                 }
             }
         }
 
-        (_dependencyOffsets, _dependencies) = GroupByComponent(own, index.Components.Length);
-        (_dependentOffsets, _dependents) = GroupByComponent(users, index.Components.Length);
+        (_dependencyOffsets, _dependencies) = GroupByComponent(dependencyPairs, index.Components.Length);
+        (_dependentOffsets, _dependents) = GroupByComponent(dependentPairs, index.Components.Length);
         EntryPointsByComponent = index
             .Target.EntryPoints.Select((e, i) => (Component: index.IndexOf(e.ComponentId), EntryPoint: i))
             .ToLookup(e => e.Component, e => e.EntryPoint);
@@ -48,24 +48,24 @@ internal sealed class DependencyAdjacency
 
     private static (int[] Start, int[] Values) GroupByComponent(List<(int Component, int Value)> pairs, int componentCount)
     {
-        var start = new int[componentCount + 1];
+        var offsets = new int[componentCount + 1];
         foreach (var (component, _) in pairs)
         {
-            start[component + 1]++;
+            offsets[component + 1]++;
         }
 
         for (var c = 0; c < componentCount; c++)
         {
-            start[c + 1] += start[c];
+            offsets[c + 1] += offsets[c];
         }
 
-        var next = start.ToArray();
+        var next = offsets.ToArray();
         var values = new int[pairs.Count];
         foreach (var (component, value) in pairs)
         {
             values[next[component]++] = value;
         }
 
-        return (start, values);
+        return (offsets, values);
     }
 }

@@ -99,14 +99,14 @@ internal sealed class FailurePropagation
         {
             var function = _downFunctions[next];
             var round = _rounds[function] + 1;
-            for (var u = _dependentOffsets[function]; u < _dependentOffsets[function + 1]; u++)
+            for (var position = _dependentOffsets[function]; position < _dependentOffsets[function + 1]; position++)
             {
-                MarkDown(_dependents[u], round, function, _dependentEdges[u]);
+                MarkDown(_dependents[position], round, function, _dependentEdges[position]);
             }
 
-            for (var u = _parentGateOffsets[function]; u < _parentGateOffsets[function + 1]; u++)
+            for (var position = _parentGateOffsets[function]; position < _parentGateOffsets[function + 1]; position++)
             {
-                var gate = _parentGates[u];
+                var gate = _parentGates[position];
                 if (_lastGateRun[gate] != _currentRun)
                 {
                     _lastGateRun[gate] = _currentRun;
@@ -138,40 +138,40 @@ internal sealed class FailurePropagation
     // Returns the sources that point to each target, and the position of each such edge in the original array.
     private static (int[] Start, int[] Source, int[] Position) ReverseEdges(
         int targetCount,
-        int[] start,
-        int[] target,
+        int[] offsets,
+        int[] targets,
         Func<int, bool> includeSource
     )
     {
-        var reverseStart = new int[targetCount + 1];
-        ForEachEdge((_, p) => reverseStart[target[p] + 1]++);
+        var reverseOffsets = new int[targetCount + 1];
+        ForEachEdge((_, p) => reverseOffsets[targets[p] + 1]++);
         for (var t = 0; t < targetCount; t++)
         {
-            reverseStart[t + 1] += reverseStart[t];
+            reverseOffsets[t + 1] += reverseOffsets[t];
         }
 
-        var source = new int[reverseStart[targetCount]];
+        var source = new int[reverseOffsets[targetCount]];
         var position = new int[source.Length];
-        var next = reverseStart.AsSpan(0, targetCount).ToArray();
+        var next = reverseOffsets.AsSpan(0, targetCount).ToArray();
         ForEachEdge(
             (s, p) =>
             {
-                var at = next[target[p]]++;
-                (source[at], position[at]) = (s, p);
+                var slot = next[targets[p]]++;
+                (source[slot], position[slot]) = (s, p);
             }
         );
-        return (reverseStart, source, position);
+        return (reverseOffsets, source, position);
 
         void ForEachEdge(Action<int, int> action)
         {
-            for (var s = 0; s + 1 < start.Length; s++)
+            for (var s = 0; s + 1 < offsets.Length; s++)
             {
                 if (!includeSource(s))
                 {
                     continue;
                 }
 
-                for (var p = start[s]; p < start[s + 1]; p++)
+                for (var p = offsets[s]; p < offsets[s + 1]; p++)
                 {
                     action(s, p);
                 }

@@ -19,13 +19,13 @@ internal static class FunctionGraphBuilder
     {
         var count = index.Components.Length;
         var redundancy = new Redundancy[count];
-        var primaryOf = new int[count];
-        var componentOf = new List<int>(count);
+        var primaryFunctionByComponent = new int[count];
+        var componentByFunction = new List<int>(count);
         for (var c = 0; c < count; c++)
         {
             redundancy[c] = Redundancy.FromComponent(index.Components[c], analysisCase, mode);
-            primaryOf[c] = c;
-            componentOf.Add(c);
+            primaryFunctionByComponent[c] = c;
+            componentByFunction.Add(c);
         }
 
         for (var c = 0; c < count; c++)
@@ -35,19 +35,19 @@ internal static class FunctionGraphBuilder
                 continue;
             }
 
-            primaryOf[c] = componentOf.Count;
-            componentOf.Add(c);
+            primaryFunctionByComponent[c] = componentByFunction.Count;
+            componentByFunction.Add(c);
         }
 
-        var edges = new GraphEdgeBuilder(componentOf.Count);
+        var edges = new GraphEdgeBuilder(componentByFunction.Count);
         var dependencies = index.Target.Dependencies;
         var children = new List<int>();
         for (var d = 0; d < dependencies.Length; d++)
         {
             var dependency = dependencies[d];
             var from = index.Dependencies.GetSource(d);
-            var isIncluded = includeSoft || (includeUnknown && dependency.Strength == DependencyStrength.Unknown);
-            if (from < 0 || !ShouldInclude(dependency, index.BackgroundRoles[from], mode, analysisCase, isIncluded))
+            var includeEvenIfNotHard = includeSoft || (includeUnknown && dependency.Strength == DependencyStrength.Unknown);
+            if (from < 0 || !ShouldInclude(dependency, index.BackgroundRoles[from], mode, analysisCase, includeEvenIfNotHard))
             {
                 continue;
             }
@@ -57,15 +57,15 @@ internal static class FunctionGraphBuilder
             children.Clear();
             foreach (var target in index.Dependencies.GetTargets(d))
             {
-                children.Add(needsPrimary ? primaryOf[target] : target);
+                children.Add(needsPrimary ? primaryFunctionByComponent[target] : target);
             }
 
             // The number of targets that must be down. If k of n targets are needed, that is n - k + 1.
             var threshold = dependency.Targets.Length - Math.Clamp(dependency.Needed, 0, dependency.Targets.Length) + 1;
             edges.AddEdge(from, threshold, children, d);
-            if (primaryOf[from] != from)
+            if (primaryFunctionByComponent[from] != from)
             {
-                edges.AddEdge(primaryOf[from], threshold, children, d);
+                edges.AddEdge(primaryFunctionByComponent[from], threshold, children, d);
             }
         }
 
@@ -75,9 +75,9 @@ internal static class FunctionGraphBuilder
             Index = index,
             Mode = mode,
             Case = analysisCase,
-            FunctionCount = componentOf.Count,
-            ComponentByFunction = [.. componentOf],
-            PrimaryFunctionByComponent = primaryOf,
+            FunctionCount = componentByFunction.Count,
+            ComponentByFunction = [.. componentByFunction],
+            PrimaryFunctionByComponent = primaryFunctionByComponent,
             Redundancy = redundancy,
             HardEdgeOffsets = edges.HardEdgeOffsets,
             HardEdgeTargets = edges.HardEdgeTargets,
@@ -95,17 +95,17 @@ internal static class FunctionGraphBuilder
         BackgroundWork.BackgroundRole background,
         OperationMode mode,
         AnalysisCase analysisCase,
-        bool includeSoft
+        bool includeEvenIfNotHard
     )
     {
         var isWorstCase = analysisCase == AnalysisCase.WorstCase;
-        var isStrong = dependency.Strength switch
+        var isStrongEnough = dependency.Strength switch
         {
             DependencyStrength.Hard => true,
-            DependencyStrength.Unknown => isWorstCase || includeSoft,
-            _ => includeSoft,
+            DependencyStrength.Unknown => isWorstCase || includeEvenIfNotHard,
+            _ => includeEvenIfNotHard,
         };
-        if (!isStrong)
+        if (!isStrongEnough)
         {
             return false;
         }

@@ -49,9 +49,9 @@ internal sealed class GraphEdgeBuilder(int functionCount)
     /// <summary>Fills the arrays after all edges are added. The edges of one function keep their insertion order.</summary>
     public void Sort()
     {
-        foreach (var need in _hardEdges)
+        foreach (var edge in _hardEdges)
         {
-            HardEdgeOffsets[need.From + 1]++;
+            HardEdgeOffsets[edge.From + 1]++;
         }
 
         foreach (var gate in _gates)
@@ -76,8 +76,8 @@ internal sealed class GraphEdgeBuilder(int functionCount)
         var next = HardEdgeOffsets.ToArray();
         foreach (var (from, child, dependency) in _hardEdges)
         {
-            var at = next[from]++;
-            (HardEdgeTargets[at], DependencyByHardEdge[at]) = (child, dependency);
+            var position = next[from]++;
+            (HardEdgeTargets[position], DependencyByHardEdge[position]) = (child, dependency);
         }
     }
 
@@ -94,13 +94,13 @@ internal sealed class GraphEdgeBuilder(int functionCount)
         DependencyByGate = new int[order.Length];
         GateChildOffsets = new int[order.Length + 1];
         GateChildFunctions = new int[_gateChildren.Count];
-        for (var at = 0; at < order.Length; at++)
+        for (var position = 0; position < order.Length; position++)
         {
-            var (_, threshold, start, dependency) = _gates[order[at]];
-            var end = order[at] + 1 < _gates.Count ? _gates[order[at] + 1].Start : _gateChildren.Count;
-            (GateThresholds[at], DependencyByGate[at]) = (threshold, dependency);
-            _gateChildren.CopyTo(start, GateChildFunctions, GateChildOffsets[at], end - start);
-            GateChildOffsets[at + 1] = GateChildOffsets[at] + end - start;
+            var (_, threshold, start, dependency) = _gates[order[position]];
+            var end = order[position] + 1 < _gates.Count ? _gates[order[position] + 1].Start : _gateChildren.Count;
+            (GateThresholds[position], DependencyByGate[position]) = (threshold, dependency);
+            _gateChildren.CopyTo(start, GateChildFunctions, GateChildOffsets[position], end - start);
+            GateChildOffsets[position + 1] = GateChildOffsets[position] + end - start;
         }
     }
 }

@@ -64,18 +64,18 @@ internal sealed class InstanceDistribution
             return i >= 0 && j >= 0 ? CountInstancesAt(i, j) : CountInstancesAt(Math.Max(i, j), Math.Max(i, j));
         }
 
-        public int CountFailedInstances(bool[] isLost)
+        public int CountFailedInstances(bool[] isDomainFailed)
         {
-            var (lost, domains) = (0, 0);
+            var (failedInstances, failedDomainCount) = (0, 0);
             for (var i = 0; i < Domains.Length; i++)
             {
-                if (isLost[Domains[i]])
+                if (isDomainFailed[Domains[i]])
                 {
-                    (lost, domains) = (lost + Instances[i], domains + 1);
+                    (failedInstances, failedDomainCount) = (failedInstances + Instances[i], failedDomainCount + 1);
                 }
             }
 
-            return IsComplete && domains == Domains.Length ? AllInstances : lost;
+            return IsComplete && failedDomainCount == Domains.Length ? AllInstances : failedInstances;
         }
     }
 
@@ -96,18 +96,18 @@ internal sealed class InstanceDistribution
     /// </summary>
     public int CountFailedInstances(FailureDomainKind kind, int domain, int otherDomain)
     {
-        var most = 0;
+        var maxFailed = 0;
         foreach (var layout in GetLayouts(kind))
         {
-            most = Math.Max(most, layout.CountFailedInstances(domain, otherDomain));
+            maxFailed = Math.Max(maxFailed, layout.CountFailedInstances(domain, otherDomain));
         }
 
-        return most;
+        return maxFailed;
     }
 
     /// <summary>Returns the most instances that any layout loses when all flagged domains fail.</summary>
-    public int CountFailedInstances(bool[] isLost) =>
-        AllLayouts.Select(layout => layout.CountFailedInstances(isLost)).DefaultIfEmpty().Max();
+    public int CountFailedInstances(bool[] isDomainFailed) =>
+        AllLayouts.Select(layout => layout.CountFailedInstances(isDomainFailed)).DefaultIfEmpty().Max();
 
     private static InstanceLayout CreateLayout(Placement placement, FailureDomainKind kind, DomainIndex domains)
     {

@@ -52,9 +52,9 @@ internal readonly record struct Redundancy(int Instances, int Threshold, bool Ha
             required = instances;
         }
 
-        var forLoad = Math.Min(GetInstancesRequiredForLoad(component), instances);
-        var isLimitedByLoad = required > 0 && forLoad > required;
-        required = Math.Clamp(isLimitedByLoad ? forLoad : required, 0, instances);
+        var requiredForLoad = Math.Min(GetInstancesRequiredForLoad(component), instances);
+        var isLimitedByLoad = required > 0 && requiredForLoad > required;
+        required = Math.Clamp(isLimitedByLoad ? requiredForLoad : required, 0, instances);
 
         var failover = component.Failover.Kind;
         var hasPrimary =

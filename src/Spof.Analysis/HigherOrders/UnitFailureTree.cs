@@ -14,28 +14,31 @@ internal sealed record UnitFailureTree(FaultTree Tree, ImmutableArray<FailureEve
     public static UnitFailureTree FromEntryPoint(EntryPointTree entryPoint)
     {
         var units = new List<FailureEvent>();
-        var unitsOf = new Dictionary<FailureEvent, List<int>>();
-        int[][] parts = [.. entryPoint.Events.Select(e => GetOrAddUnitEvents(e.Failure))];
+        var unitIndexesByFailure = new Dictionary<FailureEvent, List<int>>();
+        int[][] unitIndexesByEvent = [.. entryPoint.Events.Select(e => GetOrAddUnitEvents(e.Failure))];
 
         // An event with several failures becomes an AND gate. These gates precede all others.
-        var (gates, nodeOf) = (new List<FaultTreeGate>(), new int[parts.Length + entryPoint.Tree.Gates.Length]);
-        for (var e = 0; e < parts.Length; e++)
+        var (gates, newNodeNumbers) = (
+            new List<FaultTreeGate>(),
+            new int[unitIndexesByEvent.Length + entryPoint.Tree.Gates.Length]
+        );
+        for (var e = 0; e < unitIndexesByEvent.Length; e++)
         {
-            nodeOf[e] = parts[e] is [var only] ? only : units.Count + gates.Count;
-            if (parts[e].Length > 1)
+            newNodeNumbers[e] = unitIndexesByEvent[e] is [var only] ? only : units.Count + gates.Count;
+            if (unitIndexesByEvent[e].Length > 1)
             {
-                gates.Add(new FaultTreeGate(entryPoint.Events[e].Name, parts[e].Length, [.. parts[e]]));
+                gates.Add(new FaultTreeGate(entryPoint.Events[e].Name, unitIndexesByEvent[e].Length, [.. unitIndexesByEvent[e]]));
             }
         }
 
         for (var g = 0; g < entryPoint.Tree.Gates.Length; g++)
         {
-            nodeOf[parts.Length + g] = units.Count + gates.Count;
+            newNodeNumbers[unitIndexesByEvent.Length + g] = units.Count + gates.Count;
             var gate = entryPoint.Tree.Gates[g];
-            gates.Add(gate with { Children = [.. gate.Children.Select(c => nodeOf[c])] });
+            gates.Add(gate with { Children = [.. gate.Children.Select(c => newNodeNumbers[c])] });
         }
 
-        var (name, top) = (entryPoint.Tree.Name, nodeOf[entryPoint.Tree.TopNode]);
+        var (name, top) = (entryPoint.Tree.Name, newNodeNumbers[entryPoint.Tree.TopNode]);
         var basicEvents = units.Select(
             (unit, i) => new BasicEvent(FormattableString.Invariant($"{unit.NodeId} {i}"), Probability: null)
         );
@@ -44,15 +47,15 @@ internal sealed record UnitFailureTree(FaultTree Tree, ImmutableArray<FailureEve
 
         int[] GetOrAddUnitEvents(FailureEvent failure)
         {
-            var one = failure with { Count = 1 };
-            var known = unitsOf.GetOrAddNew(one);
-            while (known.Count < failure.Count)
+            var unitFailure = failure with { Count = 1 };
+            var unitIndexes = unitIndexesByFailure.GetOrAddNew(unitFailure);
+            while (unitIndexes.Count < failure.Count)
             {
-                known.Add(units.Count);
-                units.Add(one);
+                unitIndexes.Add(units.Count);
+                units.Add(unitFailure);
             }
 
-            return [.. known.Take(failure.Count)];
+            return [.. unitIndexes.Take(failure.Count)];
         }
     }
 

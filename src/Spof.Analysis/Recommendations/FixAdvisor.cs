@@ -35,13 +35,13 @@ internal sealed class FixAdvisor
         _target = index.Target;
         _prices = prices;
         var catalog = new FixCatalog(index, projects);
-        var needs = new HardDependencyAnalysis(index);
+        var hardDependencies = new HardDependencyAnalysis(index);
         _findingsByNode = findings
             .Where(f => f.TargetId == _target.Id && IsFixable(f))
             .ToLookup(f => f.NodeId, StringComparer.Ordinal);
         var nodeIdsByConfirmation = _findingsByNode
             .Select(l => l.Key)
-            .ToLookup(id => index.IndexOf(id) is var c && (c < 0 || needs.IsConfirmedDependency(c)));
+            .ToLookup(id => index.IndexOf(id) is var c && (c < 0 || hardDependencies.IsConfirmedDependency(c)));
         string[] nodes = [.. nodeIdsByConfirmation[true]];
         OmittedNodeCount = Math.Max(0, nodes.Length - MaxAdvisedNodes);
         UnconfirmedDependencyNames = [.. nodeIdsByConfirmation[false].Select(id => index.Components[index.IndexOf(id)].Name)];
@@ -100,11 +100,11 @@ internal sealed class FixAdvisor
     /// </remarks>
     public AdvicePlan CreatePlan(double budget, IReadOnlyCollection<Advice> advice)
     {
-        var (byPrice, byWorth) = (
+        var (planByBenefitPerCost, planByBenefit) = (
             ChooseGreedily(budget, advice, cost => Math.Max(cost, 0.01)),
             ChooseGreedily(budget, advice, _ => 1)
         );
-        return byWorth.Effect.Worth > byPrice.Effect.Worth ? byWorth : byPrice;
+        return planByBenefit.Effect.Worth > planByBenefitPerCost.Effect.Worth ? planByBenefit : planByBenefitPerCost;
     }
 
     private double GetRankOfResolvedFinding(Advice advice) =>
@@ -120,7 +120,7 @@ internal sealed class FixAdvisor
             var next = remainingIds
                 .Select(EvaluateFix)
                 .Where(t => t.Effect.Cost <= budget && IsImprovement(t.Effect, effect))
-                .OrderByDescending(t => GetAddedWorthPerCost(t.Effect))
+                .OrderByDescending(t => GetAddedBenefitPerCost(t.Effect))
                 .ThenByDescending(t => t.Effect.Removes.Length)
                 .FirstOrDefault();
             if (next.Id is null)
@@ -148,7 +148,7 @@ internal sealed class FixAdvisor
             return (id, fixedTarget, totalEffect);
         }
 
-        double GetAddedWorthPerCost(ChangeEffect candidate) =>
+        double GetAddedBenefitPerCost(ChangeEffect candidate) =>
             (candidate.Worth - effect.Worth) / getCostDivisor(candidate.Cost - effect.Cost);
     }
 
@@ -165,7 +165,7 @@ internal sealed class FixAdvisor
         }
 
         Finding[] outages = [.. _findingsByNode[fix.NodeId].Where(f => f.Modes is not [OperationMode.Start])];
-        var stopped = outages.SelectMany(f => f.Stops).ToHashSet(StringComparer.Ordinal);
+        var downEntryPointIds = outages.SelectMany(f => f.Stops).ToHashSet(StringComparer.Ordinal);
         return new()
         {
             Id = fix.Id,
@@ -173,7 +173,7 @@ internal sealed class FixAdvisor
             NodeId = fix.NodeId,
             Text = fix.Remedy.Change,
             Caution = fix.Remedy.Caution ?? "",
-            Keeps = [.. _target.EntryPoints.Where(e => stopped.Contains(e.Id)).OrderBy(e => e.Tier).Select(e => e.Id)],
+            Keeps = [.. _target.EntryPoints.Where(e => downEntryPointIds.Contains(e.Id)).OrderBy(e => e.Tier).Select(e => e.Id)],
             Services = [.. outages.SelectMany(f => f.Services).DistinctBy(s => s.ServiceId)],
             Effect = effect,
         };

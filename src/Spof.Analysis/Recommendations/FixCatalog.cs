@@ -174,11 +174,11 @@ internal sealed class FixCatalog
                 is { IsLimitedByLoad: true, Threshold: 1, Instances: var instances }
         )
         {
-            var enough = capacity.GetRequiredInstances(capacity.Load) + 1;
-            var addCapacity = Fixes.AddCapacity with { Change = $"Run {enough} instances instead of {instances}." };
+            var sufficientInstances = capacity.GetRequiredInstances(capacity.Load) + 1;
+            var addCapacity = Fixes.AddCapacity with { Change = $"Run {sufficientInstances} instances instead of {instances}." };
             var remedy = _redundancyFixes.AddSteps(component, addCapacity);
             yield return CreateRedundancyFix(FixKind.Replica, component, remedy, target =>
-                TargetTransforms.ScaleToAtLeast(enough, target, component.Id)
+                TargetTransforms.ScaleToAtLeast(sufficientInstances, target, component.Id)
             );
         }
     }
@@ -233,13 +233,13 @@ internal sealed class FixCatalog
             yield break;
         }
 
-        var inside = _index
+        var componentsInDomain = _index
             .GetComponentsInDomain(_index.Domains.IndexOf(domainId))
             .Select(c => _index.Components[c])
             .Where(c => c.CanFail)
             .ToArray();
-        var stateful = Array.FindAll(inside, c => _processState.GetScaleOutBlockers(c).Length > 0);
-        var remedy = DescribeSpread(domain, inside);
+        var stateful = Array.FindAll(componentsInDomain, c => _processState.GetScaleOutBlockers(c).Length > 0);
+        var remedy = DescribeSpread(domain, componentsInDomain);
         if (stateful.Length > 0)
         {
             var names = Messages.FormatNames([.. stateful.Select(c => $"'{c.Name}'")]);
@@ -250,14 +250,14 @@ internal sealed class FixCatalog
         }
 
         yield return new(FixKind.Spread, domainId, domain.Name, remedy, target =>
-            SpreadAcrossDomains(target, domain.Kind, inside)
+            SpreadAcrossDomains(target, domain.Kind, componentsInDomain)
         )
         {
             StatefulComponentIds = [.. stateful.Select(c => c.Id)],
         };
     }
 
-    private Remedy DescribeSpread(FailureDomain domain, Component[] inside)
+    private Remedy DescribeSpread(FailureDomain domain, Component[] componentsInDomain)
     {
         var genericRemedy = Fixes.GetDomainFix(
             domain.Kind == FailureDomainKind.Host ? FailureClass.Host : FailureClass.Zone,
@@ -265,7 +265,7 @@ internal sealed class FixCatalog
         );
         var caution =
             $"Each service needs two instances, each store a standby, and each quorum three members. {genericRemedy.Caution}";
-        var componentRemedies = inside
+        var componentRemedies = componentsInDomain
             .Where(c => c.Placements.Any(p => p.Shares is [var only] && only.DomainId == domain.Id))
             .Select(c => (domain.Kind == FailureDomainKind.Zone ? c.Cloud?.ZoneFix : null) ?? c.InstanceFix)
             .Distinct()
@@ -275,15 +275,19 @@ internal sealed class FixCatalog
         return new(hasOwnFixes ? string.Join(' ', componentRemedies.Select(r => r!.Change)) : genericRemedy.Change, caution);
     }
 
-    private DeploymentTarget SpreadAcrossDomains(DeploymentTarget target, FailureDomainKind kind, Component[] inside)
+    private DeploymentTarget SpreadAcrossDomains(DeploymentTarget target, FailureDomainKind kind, Component[] componentsInDomain)
     {
-        foreach (var single in inside)
+        foreach (var component in componentsInDomain)
         {
-            var redundancyFix = GetFixes(single.Id)
+            var redundancyFix = GetFixes(component.Id)
                 .FirstOrDefault(f => f.Kind is FixKind.Replica or FixKind.Standby or FixKind.Quorum or FixKind.AutomaticFailover);
             target = redundancyFix?.Apply(target) ?? target;
         }
 
-        return TargetTransforms.SpreadAcrossDomains(target, kind, inside.Select(c => c.Id).ToHashSet(StringComparer.Ordinal));
+        return TargetTransforms.SpreadAcrossDomains(
+            target,
+            kind,
+            componentsInDomain.Select(c => c.Id).ToHashSet(StringComparer.Ordinal)
+        );
     }
 }

@@ -9,14 +9,14 @@ namespace Spof.Analysis.Recommendations;
 /// </summary>
 internal sealed class WeakPointSearch
 {
-    private readonly DependencyAdjacency _needs;
+    private readonly DependencyAdjacency _adjacency;
     private readonly List<IncrementalCutSetSolver> _cachedCutSets = [];
     private readonly WeakPoints[] _weakPointsByEntryPoint;
     private readonly CancellationToken _cancellation;
 
     public WeakPointSearch(TargetIndex index, CancellationToken cancellation)
     {
-        _needs = new DependencyAdjacency(index);
+        _adjacency = new DependencyAdjacency(index);
         _cancellation = cancellation;
         _weakPointsByEntryPoint = [.. index.Target.EntryPoints.Select(_ => new WeakPoints())];
         var eventTables = FailureEventTable.CreateAll(index);
@@ -43,7 +43,7 @@ internal sealed class WeakPointSearch
 
     public WeakPoints FindAfterChange(DeploymentTarget changed)
     {
-        if (AffectedSubgraph.FromChange(_needs, changed) is not { } part)
+        if (AffectedSubgraph.FromChange(_adjacency, changed) is not { } subgraph)
         {
             return new WeakPointSearch(new TargetIndex(changed), _cancellation).BaselineWeakPoints;
         }
@@ -51,13 +51,13 @@ internal sealed class WeakPointSearch
         var points = new WeakPoints();
         foreach (var cutSets in _cachedCutSets)
         {
-            foreach (var family in cutSets.SolveSubgraph(part, _cancellation))
+            foreach (var family in cutSets.SolveSubgraph(subgraph, _cancellation))
             {
-                points.AddCutSets(family, e => cutSets.GetEvent(e, part));
+                points.AddCutSets(family, e => cutSets.GetEvent(e, subgraph));
             }
         }
 
-        foreach (var untouched in Enumerable.Range(0, _weakPointsByEntryPoint.Length).Except(part.OriginalEntryPointIndexes))
+        foreach (var untouched in Enumerable.Range(0, _weakPointsByEntryPoint.Length).Except(subgraph.OriginalEntryPointIndexes))
         {
             points.Merge(_weakPointsByEntryPoint[untouched]);
         }

@@ -25,8 +25,8 @@ internal sealed record FailedNodeSet(ImmutableArray<string> Ids, Dictionary<int,
         {
             if (index.IndexOf(id) is >= 0 and var component)
             {
-                var lost = instances ?? GetFailedInstanceCount(id, index.Components[component], original);
-                components[component] = Math.Max(lost, components.GetValueOrDefault(component));
+                var failedInstances = instances ?? GetFailedInstanceCount(id, index.Components[component], original);
+                components[component] = Math.Max(failedInstances, components.GetValueOrDefault(component));
             }
             else if (index.Domains.IndexOf(id) is >= 0 and var domain)
             {

@@ -54,11 +54,11 @@ internal sealed class ModeSimulation
 
     /// <summary>Returns the index and state of each affected entry point. It visits only the functions that are down.</summary>
     public IEnumerable<(int EntryPoint, EntryPointState State)> GetAffectedEntryPoints() =>
-        from walk in _propagations
-        from function in walk.Propagation.DownFunctions
+        from simulation in _propagations
+        from function in simulation.Propagation.DownFunctions
         from entryPoint in _entryPointsByFunction[function]
-        where GetFunctionState(function).State == walk.State
-        select (entryPoint, walk.State);
+        where GetFunctionState(function).State == simulation.State
+        select (entryPoint, simulation.State);
 
     public ComponentFailureState GetComponentState(int component)
     {
@@ -70,17 +70,17 @@ internal sealed class ModeSimulation
     /// Returns the path from a failed component to the specified one, which must be affected, and the first dependency of unknown
     /// strength on that path.
     /// </summary>
-    public (List<int> Path, Dependency? Uncertain) Trace(int component)
+    public (List<int> Path, Dependency? Uncertain) TraceFailurePath(int component)
     {
         var function =
             _propagations[0].Graph.Mode == OperationMode.Read
                 ? component
                 : _propagations[0].Graph.PrimaryFunctionByComponent[component];
-        var (_, graph, propagation) = _propagations.First(walk => walk.Propagation.IsDown(function));
+        var (_, graph, propagation) = _propagations.First(simulation => simulation.Propagation.IsDown(function));
         var path = propagation.GetPathTo(function);
         var uncertain = path.Skip(1)
             .Select(propagation.GetCausingEdge)
-            .Select(need => need >= 0 ? graph.DependencyByHardEdge[need] : graph.DependencyByGate[~need])
+            .Select(edge => edge >= 0 ? graph.DependencyByHardEdge[edge] : graph.DependencyByGate[~edge])
             .Select(dependency => graph.Index.Target.Dependencies[dependency])
             .FirstOrDefault(dependency => dependency.Strength == DependencyStrength.Unknown);
         return (path.ConvertAll(f => graph.ComponentByFunction[f]), uncertain);

@@ -36,7 +36,7 @@ internal sealed class ResultingOverloads
         var possible = new OverloadCascadeSimulator(index, AnalysisCase.WorstCase)
             .Simulate(instances)
             .Steps.Where(p => !certain.Any(c => c.ComponentId == p.ComponentId));
-        var after = new ResultingOverloads
+        var result = new ResultingOverloads
         {
             Steps =
             [
@@ -44,13 +44,13 @@ internal sealed class ResultingOverloads
                 .. possible.Select(o => (o, OutageCertainty.Possible)),
             ],
         };
-        foreach (var (overload, verdict) in after.Steps)
+        foreach (var (overload, certainty) in result.Steps)
         {
-            var overloadedComponents = verdict == OutageCertainty.Certain ? after._certain : after._possible;
+            var overloadedComponents = certainty == OutageCertainty.Certain ? result._certain : result._possible;
             overloadedComponents.Add(index.IndexOf(overload.ComponentId));
         }
 
-        return after;
+        return result;
     }
 
     public bool IsOverloaded(int component, AnalysisCase analysisCase) =>

@@ -31,10 +31,10 @@ internal sealed class ServiceOutcomeBuilder(
         var write = scenarios[OperationMode.Write].GetComponentState(component).State;
         var start = scenarios[OperationMode.Start].GetComponentState(component).State;
         var worstMode = write > read ? OperationMode.Write : OperationMode.Read;
-        var now = write > read ? write : read;
-        if (now >= EntryPointState.PossiblyDown)
+        var servingState = write > read ? write : read;
+        if (servingState >= EntryPointState.PossiblyDown)
         {
-            var state = now == EntryPointState.Down ? RouteState.Down : RouteState.MayBeDown;
+            var state = servingState == EntryPointState.Down ? RouteState.Down : RouteState.MayBeDown;
             return Explain(state, worstMode) with { OnlyAffectedMode = read == write ? null : worstMode };
         }
 
@@ -58,11 +58,11 @@ internal sealed class ServiceOutcomeBuilder(
             return Explain(RouteState.MayNotRestart, OperationMode.Start);
         }
 
-        return new(route, now == EntryPointState.Degraded ? RouteState.Degraded : RouteState.Up);
+        return new(route, servingState == EntryPointState.Degraded ? RouteState.Degraded : RouteState.Up);
 
         RouteOutcome Explain(RouteState state, OperationMode mode)
         {
-            var (path, uncertain) = scenarios[mode].Trace(component);
+            var (path, uncertain) = scenarios[mode].TraceFailurePath(component);
             var isCertain = state is RouteState.Down or RouteState.CannotRestart;
             return new(route, state)
             {
@@ -79,7 +79,7 @@ internal sealed class ServiceOutcomeBuilder(
         var failed = services.GetOwnerId(index.Components[path[0]].Id);
         return path.AsEnumerable()
             .Reverse()
-            .Select(component => services.Find(index.Components[component].Id))
+            .Select(component => services.FindByComponentId(index.Components[component].Id))
             .FirstOrDefault(other =>
                 other is not null && other.Id != service.Id && other.Id != failed && other.Name != route.Backend
             )

@@ -96,16 +96,22 @@ internal sealed class ComponentFailureNodes(FunctionGraph graph, GateTable gates
 
         return causes;
 
-        int CreateInstanceEvent(int lost, int outOf, bool afterPrimary, ref InstanceFailureStep last)
+        int CreateInstanceEvent(int failedCount, int poolSize, bool afterPrimary, ref InstanceFailureStep previousStep)
         {
-            if (lost <= 0 || lost > outOf)
+            if (failedCount <= 0 || failedCount > poolSize)
             {
-                return lost <= 0 ? GateTable.AlwaysFails : GateTable.NeverFails;
+                return failedCount <= 0 ? GateTable.AlwaysFails : GateTable.NeverFails;
             }
 
-            last = new InstanceFailureStep(lost, outOf, afterPrimary, last.FailedCount, last.PoolSize);
+            previousStep = new InstanceFailureStep(
+                failedCount,
+                poolSize,
+                afterPrimary,
+                previousStep.FailedCount,
+                previousStep.PoolSize
+            );
             return gates.GetOrAddEvent(
-                new SystemEvent(SystemEventKind.Instances, CreateFailureEvent(component, lost), component, last)
+                new SystemEvent(SystemEventKind.Instances, CreateFailureEvent(component, failedCount), component, previousStep)
             );
         }
     }
@@ -136,7 +142,11 @@ internal sealed class ComponentFailureNodes(FunctionGraph graph, GateTable gates
 
     private FailureEvent CreateFailureEvent(int component, int count)
     {
-        var lost = graph.Index.Components[component];
-        return new(Redundancy.IsThirdParty(lost) ? FailureClass.ThirdParty : FailureClass.Instance, lost.Id, count);
+        var failedComponent = graph.Index.Components[component];
+        return new(
+            Redundancy.IsThirdParty(failedComponent) ? FailureClass.ThirdParty : FailureClass.Instance,
+            failedComponent.Id,
+            count
+        );
     }
 }

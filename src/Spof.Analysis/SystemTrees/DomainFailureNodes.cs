@@ -33,19 +33,19 @@ internal sealed class DomainFailureNodes(TargetIndex index, GateTable gates, Eve
         var sums = new SortedSet<int> { 0 };
         foreach (var layout in index.Distributions[component].DeclaredLayouts)
         {
-            var ofLayout = new SortedSet<int> { 0 };
-            var all = 0;
+            var layoutCounts = new SortedSet<int> { 0 };
+            var totalInstances = 0;
             for (var i = 0; i < layout.Domains.Length; i++)
             {
                 var instances = layout.Instances[i];
-                all += instances;
+                totalInstances += instances;
                 if (GetDomainDownNode(layout.Domains[i]) != GateTable.NeverFails)
                 {
-                    ofLayout.UnionWith([.. ofLayout.Select(s => s + instances).Where(s => s < limit)]);
+                    layoutCounts.UnionWith([.. layoutCounts.Select(s => s + instances).Where(s => s < limit)]);
                 }
             }
 
-            sums.UnionWith(ofLayout.Where(s => s < all));
+            sums.UnionWith(layoutCounts.Where(s => s < totalInstances));
         }
 
         return sums;
@@ -53,16 +53,19 @@ internal sealed class DomainFailureNodes(TargetIndex index, GateTable gates, Eve
 
     private int GetInstancesDownNode(InstanceDistribution.InstanceLayout layout, int instances)
     {
-        int[] gone = [.. layout.Domains.Select(GetDomainDownNode)];
-        var everything = layout.IsComplete ? gates.GetOrAddAndGate(gone) : GateTable.NeverFails;
+        int[] domainDownNodes = [.. layout.Domains.Select(GetDomainDownNode)];
+        var allDomainsDown = layout.IsComplete ? gates.GetOrAddAndGate(domainDownNodes) : GateTable.NeverFails;
         if (layout.Instances.Distinct().Count() == 1)
         {
-            var each = layout.Instances[0];
-            return gates.GetOrAddOrGate(everything, gates.GetOrAddThresholdGate((instances + each - 1) / each, gone));
+            var instancesPerDomain = layout.Instances[0];
+            return gates.GetOrAddOrGate(
+                allDomainsDown,
+                gates.GetOrAddThresholdGate((instances + instancesPerDomain - 1) / instancesPerDomain, domainDownNodes)
+            );
         }
 
-        var known = new Dictionary<(int, int), int>();
-        return gates.GetOrAddOrGate(everything, GetNodeFromPosition(0, instances, layout.Instances.Sum()));
+        var nodeCache = new Dictionary<(int, int), int>();
+        return gates.GetOrAddOrGate(allDomainsDown, GetNodeFromPosition(0, instances, layout.Instances.Sum()));
 
         // Returns the node for "the domains from this position on take down at least the wanted number of instances".
         int GetNodeFromPosition(int domain, int wanted, int remaining)
@@ -77,14 +80,17 @@ internal sealed class DomainFailureNodes(TargetIndex index, GateTable gates, Eve
                 return GateTable.NeverFails;
             }
 
-            if (!known.TryGetValue((domain, wanted), out var node))
+            if (!nodeCache.TryGetValue((domain, wanted), out var node))
             {
                 var share = layout.Instances[domain];
                 node = gates.GetOrAddOrGate(
-                    gates.GetOrAddAndGate(gone[domain], GetNodeFromPosition(domain + 1, wanted - share, remaining - share)),
+                    gates.GetOrAddAndGate(
+                        domainDownNodes[domain],
+                        GetNodeFromPosition(domain + 1, wanted - share, remaining - share)
+                    ),
                     GetNodeFromPosition(domain + 1, wanted, remaining - share)
                 );
-                known.Add((domain, wanted), node);
+                nodeCache.Add((domain, wanted), node);
             }
 
             return node;

@@ -46,12 +46,14 @@ internal sealed record EntryPointTree(FaultTree Tree, ImmutableArray<SystemEvent
             return new(new FaultTree(name, topName: name, events: [], gates: [constantGate], top: 0), Events: []);
         }
 
-        var (events, tree, _) = gates.RenumberForFaultTree([top]);
+        var (events, treeGates, _) = gates.RenumberForFaultTree([top]);
 
         // The top event must be a gate, even if it consists of one basic event.
-        tree = tree.IsEmpty ? [new FaultTreeGate(name, 1, [0])] : tree.SetItem(tree.Length - 1, tree[^1] with { Name = name });
+        treeGates = treeGates.IsEmpty
+            ? [new FaultTreeGate(name, 1, [0])]
+            : treeGates.SetItem(treeGates.Length - 1, treeGates[^1] with { Name = name });
         var basicEvents = ImmutableArray.CreateRange(events, e => new BasicEvent(e.Name, Probability: null));
-        var topNode = events.Length + tree.Length - 1;
-        return new(new FaultTree(name, topName: name, basicEvents, tree, topNode), events);
+        var topNode = events.Length + treeGates.Length - 1;
+        return new(new FaultTree(name, topName: name, basicEvents, treeGates, topNode), events);
     }
 }

@@ -95,9 +95,9 @@ internal sealed class FunctionFailureNodes
     {
         int[] gates = [.. members.Where(v => v >= _graph.FunctionCount).Order()];
         int[] functions = [.. members.Where(v => v < _graph.FunctionCount)];
-        var inner = functions.ToDictionary(f => f, f => FindReachableCauses(f, group));
-        var children = inner.Values.Sum(r => 1L + r.Gates.Length);
-        if (children * gates.Length > MaxUnrolledChildren)
+        var causesByFunction = functions.ToDictionary(f => f, f => FindReachableCauses(f, group));
+        var childCount = causesByFunction.Values.Sum(r => 1L + r.Gates.Length);
+        if (childCount * gates.Length > MaxUnrolledChildren)
         {
             throw new SystemTreeException(
                 FormattableString.Invariant(
@@ -106,12 +106,12 @@ internal sealed class FunctionFailureNodes
             );
         }
 
-        var down = gates.ToDictionary(g => g, _ => GateTable.NeverFails);
+        var nodeByGate = gates.ToDictionary(g => g, _ => GateTable.NeverFails);
         for (var round = 0; round < gates.Length; round++)
         {
             var next = gates.ToDictionary(g => g, g => CreateGateNode(g, GetCurrentNode));
-            var isSame = gates.All(g => next[g] == down[g]);
-            down = next;
+            var isSame = gates.All(g => next[g] == nodeByGate[g]);
+            nodeByGate = next;
             if (isSame)
             {
                 break;
@@ -125,12 +125,12 @@ internal sealed class FunctionFailureNodes
 
         foreach (var gate in gates)
         {
-            _nodes[gate] = down[gate];
+            _nodes[gate] = nodeByGate[gate];
         }
 
         int GetCurrentNode(int child) =>
-            inner.TryGetValue(child, out var reached)
-                ? _gates.GetOrAddOrGate(reached.Gates.Select(g => down[g]).Prepend(reached.Causes))
+            causesByFunction.TryGetValue(child, out var reached)
+                ? _gates.GetOrAddOrGate(reached.Gates.Select(g => nodeByGate[g]).Prepend(reached.Causes))
                 : _nodes[child];
     }
 

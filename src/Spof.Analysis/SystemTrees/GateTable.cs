@@ -103,51 +103,51 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
     /// <summary>Returns the nodes and their descendants, with children before their parents. Constants are omitted.</summary>
     public List<int> GetDescendantsAndSelf(params IEnumerable<int> tops)
     {
-        var below = new List<int>();
+        var descendants = new List<int>();
         var isSeen = new HashSet<int> { NeverFails, AlwaysFails };
         foreach (var top in tops)
         {
             if (isSeen.Add(top))
             {
-                below.Add(top);
+                descendants.Add(top);
             }
         }
 
-        for (var next = 0; next < below.Count; next++)
+        for (var next = 0; next < descendants.Count; next++)
         {
-            foreach (var child in _nodes[below[next]].Children)
+            foreach (var child in _nodes[descendants[next]].Children)
             {
                 if (isSeen.Add(child))
                 {
-                    below.Add(child);
+                    descendants.Add(child);
                 }
             }
         }
 
-        below.Sort();
-        return below;
+        descendants.Sort();
+        return descendants;
     }
 
     /// <summary>Copies the nodes and their descendants to another table. Nodes that are not kept never fail there.</summary>
     /// <returns>The new nodes, in the order of <paramref name="tops"/>.</returns>
     public int[] CopyTo(GateTable other, IReadOnlyList<int> tops, Func<int, bool> isKept)
     {
-        var moved = new Dictionary<int, int> { [NeverFails] = NeverFails, [AlwaysFails] = AlwaysFails };
+        var copyByNode = new Dictionary<int, int> { [NeverFails] = NeverFails, [AlwaysFails] = AlwaysFails };
         foreach (var node in GetDescendantsAndSelf(tops))
         {
             var copy = isKept(node) ? CopyNode(_nodes[node]) : NeverFails;
-            moved.Add(node, copy);
+            copyByNode.Add(node, copy);
             if (_names.TryGetValue(node, out var name))
             {
                 other.SetName(copy, name);
             }
         }
 
-        return [.. tops.Select(t => moved[t])];
+        return [.. tops.Select(t => copyByNode[t])];
 
         int CopyNode(Node node) =>
             node.Event is null
-                ? other.GetOrAddThresholdGate(node.Threshold, node.Children.Select(c => moved[c]))
+                ? other.GetOrAddThresholdGate(node.Threshold, node.Children.Select(c => copyByNode[c]))
                 : other.GetOrAddEvent(node.Event);
     }
 
@@ -159,22 +159,22 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
         Dictionary<int, int> NumberOf
     ) RenumberForFaultTree(IReadOnlyList<int> tops)
     {
-        var below = GetDescendantsAndSelf(tops);
-        var events = below.FindAll(n => _nodes[n].Event is not null);
-        var gates = below.FindAll(n => _nodes[n].Event is null);
-        var numberOf = new Dictionary<int, int>(below.Count);
-        events.ForEach(n => numberOf.Add(n, numberOf.Count));
-        gates.ForEach(n => numberOf.Add(n, numberOf.Count));
+        var descendants = GetDescendantsAndSelf(tops);
+        var events = descendants.FindAll(n => _nodes[n].Event is not null);
+        var gates = descendants.FindAll(n => _nodes[n].Event is null);
+        var newNumberByNode = new Dictionary<int, int>(descendants.Count);
+        events.ForEach(n => newNumberByNode.Add(n, newNumberByNode.Count));
+        gates.ForEach(n => newNumberByNode.Add(n, newNumberByNode.Count));
         return (
             [.. events.ConvertAll(n => _nodes[n].Event!)],
             [
                 .. gates.ConvertAll(n => new FaultTreeGate(
-                    GetName(n) ?? FormattableString.Invariant($"gate-{numberOf[n]}"),
+                    GetName(n) ?? FormattableString.Invariant($"gate-{newNumberByNode[n]}"),
                     _nodes[n].Threshold,
-                    ImmutableArray.CreateRange(_nodes[n].Children, c => numberOf[c])
+                    ImmutableArray.CreateRange(_nodes[n].Children, c => newNumberByNode[c])
                 )),
             ],
-            numberOf
+            newNumberByNode
         );
     }
 

@@ -66,15 +66,15 @@ internal sealed class NegligibleGateFinder
         foreach (var child in _gates[node].Children)
         {
             var causes = _gates[child] is { Event: null, Threshold: 1 } orGate ? orGate.Children : [child];
-            foreach (var part in causes)
+            foreach (var cause in causes)
             {
-                if (_gates[part].Event is not null && seen.Add(part))
+                if (_gates[cause].Event is not null && seen.Add(cause))
                 {
-                    independent += _upperBounds[part];
+                    independent += _upperBounds[cause];
                 }
                 else
                 {
-                    rest += _upperBounds[part];
+                    rest += _upperBounds[cause];
                 }
             }
         }

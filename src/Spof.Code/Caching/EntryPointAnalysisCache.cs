@@ -35,29 +35,29 @@ internal static class EntryPointAnalysisCache
 
         var path = Path.Join(cacheFolder, SubfolderName, ComputeHash([project], []) + ".json");
         var key = ComputeHash(GetKeyParts(source), source.Trees);
-        if (Find(path, key) is { } known)
+        if (Find(path, key) is { } cachedResult)
         {
-            return known;
+            return cachedResult;
         }
 
-        var work = analyze();
-        if (work.Gaps.Any(gap => gap.IsOverLimit))
+        var result = analyze();
+        if (result.Gaps.Any(gap => gap.IsOverLimit))
         {
-            return work;
+            return result;
         }
 
         try
         {
             CacheFolder.Create(cacheFolder);
             CacheFolder.Create(Path.Join(cacheFolder, SubfolderName));
-            CacheEntry.Write(path, key, CodeModelJson.ToBytes(work));
+            CacheEntry.Write(path, key, CodeModelJson.ToBytes(result));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             // Caching is best effort.
         }
 
-        return work;
+        return result;
     }
 
     private static ProgramAnalysisResult? Find(string path, string key)

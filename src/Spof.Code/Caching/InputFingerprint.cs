@@ -155,7 +155,7 @@ internal static class InputFingerprint
     )
     {
         var files = EnumerateFiles(new DirectoryInfo(root.Path), cacheFolder).ToArray();
-        var contents = new ConcurrentDictionary<string, byte[]>(StringComparer.Ordinal);
+        var hashesByPath = new ConcurrentDictionary<string, byte[]>(StringComparer.Ordinal);
 
         // Symbolic links that lead outside the root are skipped, because the analysis does not follow them either.
         var filesToHash = files
@@ -164,16 +164,16 @@ internal static class InputFingerprint
         Parallel.ForEach(
             filesToHash,
             new ParallelOptions { CancellationToken = cancellationToken, MaxDegreeOfParallelism = Environment.ProcessorCount },
-            file => contents[file.FullName] = HashFile(file.FullName)
+            file => hashesByPath[file.FullName] = HashFile(file.FullName)
         );
         foreach (var file in files)
         {
             Append(hash, Path.GetRelativePath(root.Path, file.FullName));
             Append(hash, file.LinkTarget ?? "");
-            if (contents.TryGetValue(file.FullName, out var content))
+            if (hashesByPath.TryGetValue(file.FullName, out var contentHash))
             {
-                Append(hash, content.Length);
-                hash.AppendData(content);
+                Append(hash, contentHash.Length);
+                hash.AppendData(contentHash);
             }
             else if (includeAllFiles || file.Extension.Equals(".dll", StringComparison.OrdinalIgnoreCase))
             {

@@ -75,7 +75,7 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
     public static string? GetName(Value? value)
     {
         var text = value?.AsString
-            ?? value?.GetOptions().Select(option => option.Value.AsString).LastOrDefault(name => name is not null);
+            ?? value?.GetAlternatives().Select(option => option.Value.AsString).LastOrDefault(name => name is not null);
         if (string.IsNullOrEmpty(text) || text.Contains('{'))
         {
             return null;
@@ -86,10 +86,10 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
     }
 
     /// <summary>Adds a call to a Dapr component or app to the scope.</summary>
-    public void AddCall(string technology, Value? name, SyntaxNode at, CallScope scope, string? route = null) =>
-        AddCalls(technology, name, at, scope, route, ["Dapr.DaprException"]);
+    public void AddCall(string technology, Value? name, SyntaxNode syntax, CallScope scope, string? route = null) =>
+        AddCallForEachPossibleName(technology, name, syntax, scope, route, ["Dapr.DaprException"]);
 
-    public void AddMessage(bool isSent, Value? topic, SyntaxNode at) => _messages.Add((isSent, GetName(topic), at));
+    public void AddMessage(bool isSent, Value? topic, SyntaxNode syntax) => _messages.Add((isSent, GetName(topic), syntax));
 
     public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
@@ -184,28 +184,52 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
         return [.. ordered.Select(argument => argument.Value)];
     }
 
-    private RemoteDependency DeclareDependency(string technology, Value? value, SyntaxNode at, Server server, string[] exceptions)
+    private RemoteDependency DeclareDependency(
+        string technology,
+        Value? value,
+        SyntaxNode syntax,
+        Server server,
+        string[] exceptions
+    )
     {
         var name = GetName(value);
-        var key = value?.GetOptions().Select(option => option.Value).OfType<SpofAnalyzers.Flow.Setting>().FirstOrDefault()?.Key;
-        var dependency = new RemoteDependency($"{idPrefix}{technology} {name ?? key}".TrimEnd(), server, at.GetLocation())
+        var key = value
+            ?.GetAlternatives()
+            .Select(option => option.Value)
+            .OfType<SpofAnalyzers.Flow.Setting>()
+            .FirstOrDefault()
+            ?.Key;
+        var dependency = new RemoteDependency($"{idPrefix}{technology} {name ?? key}".TrimEnd(), server, syntax.GetLocation())
         {
             ExceptionTypeNames = exceptions,
         };
 
         // Methods such as AddDaprSecretStore are called while the application is configured.
-        var isAtStartup = at.GetLastToken().ValueText.StartsWith("Add", StringComparison.Ordinal);
-        _references.Add(new(dependency, technology, name, key, at, isAtStartup));
+        var isAtStartup = syntax.GetLastToken().ValueText.StartsWith("Add", StringComparison.Ordinal);
+        _references.Add(new(dependency, technology, name, key, syntax, isAtStartup));
         return dependency;
     }
 
-    private void AddCalls(string technology, Value? name, SyntaxNode at, CallScope scope, string? route, string[] exceptions) =>
+    private void AddCallForEachPossibleName(
+        string technology,
+        Value? name,
+        SyntaxNode syntax,
+        CallScope scope,
+        string? route,
+        string[] exceptions
+    ) =>
         scope.EvaluateForEachAlternative(
-            name is Union names && names.Options.All(option => option.Value is Constant) ? name : Value.Unknown,
-            (option, inner) =>
+            name is Union names && names.Alternatives.All(option => option.Value is Constant) ? name : Value.Unknown,
+            (option, optionScope) =>
             {
-                var dependency = DeclareDependency(technology, option.IsUnknown ? name : option, at, SidecarServer, exceptions);
-                inner.AddRemoteCall(new(ClientConnection.FromDependency(dependency), at) { Route = route });
+                var dependency = DeclareDependency(
+                    technology,
+                    option.IsUnknown ? name : option,
+                    syntax,
+                    SidecarServer,
+                    exceptions
+                );
+                optionScope.AddRemoteCall(new(ClientConnection.FromDependency(dependency), syntax) { Route = route });
                 return option;
             }
         );
@@ -225,7 +249,7 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
                 ? HttpClientIntrinsics.GetRoute(verb ?? "POST", arguments.ElementAtOrDefault(1))
                 : null;
         var exceptionType = technology == TechnologyIds.DaprWorkflow ? "Grpc.Core.RpcException" : "Dapr.DaprException";
-        AddCalls(technology, name, call.NameSyntax, scope, route, [exceptionType]);
+        AddCallForEachPossibleName(technology, name, call.NameSyntax, scope, route, [exceptionType]);
         if (technology == TechnologyIds.DaprPubSub)
         {
             var isSent = !call.Name.StartsWith("Subscribe", StringComparison.Ordinal);
@@ -285,11 +309,25 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
         }
         else if (method == "RegisterReminder")
         {
-            AddCalls(TechnologyIds.DaprScheduler, name: null, call.NameSyntax, scope, route: null, exceptions: []);
+            AddCallForEachPossibleName(
+                TechnologyIds.DaprScheduler,
+                name: null,
+                call.NameSyntax,
+                scope,
+                route: null,
+                exceptions: []
+            );
         }
         else if (method.EndsWith("State", StringComparison.Ordinal) && GetReceiverText(call) == "StateManager")
         {
-            AddCalls(TechnologyIds.DaprActorState, name: null, call.NameSyntax, scope, route: null, exceptions: []);
+            AddCallForEachPossibleName(
+                TechnologyIds.DaprActorState,
+                name: null,
+                call.NameSyntax,
+                scope,
+                route: null,
+                exceptions: []
+            );
         }
         else
         {
@@ -324,7 +362,7 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
 
         var request = HttpClientIntrinsics.WithRequestDetails(new(connection, call.Syntax), call, scope);
         var clients = connection.Candidates.Concat(scope.Graph.Dependencies.FindCalledBy(call.Syntax)).ToList();
-        var isLocal = clients
+        var mayTargetSidecar = clients
             .SelectMany(client => client.Addresses)
             .All(address =>
                 SingleHostChecks.IsLocalOrPlaceholder(address) || address.Contains("dapr", StringComparison.OrdinalIgnoreCase)
@@ -335,10 +373,10 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
             && (_appIdHeaders.GetValueOrDefault(call[0]) ?? _appIdHeaders.GetValueOrDefault(connection)) is { } app
         )
         {
-            AddCalls(TechnologyIds.DaprApp, app, call.NameSyntax, scope, request.Route, exceptions);
+            AddCallForEachPossibleName(TechnologyIds.DaprApp, app, call.NameSyntax, scope, request.Route, exceptions);
         }
         else if (
-            isLocal
+            mayTargetSidecar
             && GetSidecarPathRegex().Match(TextIntrinsics.ToTemplate(request.Url ?? Value.Unknown) ?? "")
                 is { Success: true } path
         )
@@ -363,7 +401,7 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
             var block => block,
         };
         var technology = TechnologyIds.DaprPrefix + buildingBlock;
-        AddCalls(
+        AddCallForEachPossibleName(
             technology,
             new Constant(path.Groups["name"].Value),
             call.NameSyntax,

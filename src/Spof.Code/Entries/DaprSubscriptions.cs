@@ -43,7 +43,9 @@ internal sealed class DaprSubscriptions : IIntrinsic
     /// </summary>
     public IEnumerable<ProgramEntryPoint> ApplySubscriptions(IReadOnlyList<ProgramEntryPoint> entries)
     {
-        var consumers = entries.Where(entry => entry.Category == EntryCategory.Route && AddDeclaredCalls(entry)).ToHashSet();
+        var consumers = entries
+            .Where(entry => entry.Category == EntryCategory.Route && AddCallsDeclaredOnRoute(entry))
+            .ToHashSet();
         if (entries.FirstOrDefault(entry => IsRoute(entry, "/dapr/subscribe", "GET")) is { } subscriptionRoute)
         {
             consumers.UnionWith(AddListedSubscriptions(subscriptionRoute, entries));
@@ -61,9 +63,9 @@ internal sealed class DaprSubscriptions : IIntrinsic
         };
 
     private static bool IsRoute(ProgramEntryPoint entry, string path, string method) =>
-        entry.Name.Split(' ', 2) is [var verb, var own]
+        entry.Name.Split(' ', 2) is [var verb, var routePath]
         && (verb == method || verb == "ANY")
-        && own.Equals(path, StringComparison.OrdinalIgnoreCase);
+        && routePath.Equals(path, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Returns the value of an object's member, ignoring the case of its name; null if there is none.</summary>
     private static Value? FindMember(Instance instance, string name) =>
@@ -91,7 +93,7 @@ internal sealed class DaprSubscriptions : IIntrinsic
     }
 
     /// <summary>Reads <c>[Topic]</c>, <c>WithTopic</c> and <c>[FromState]</c>. Returns true for a subscriber.</summary>
-    private bool AddDeclaredCalls(ProgramEntryPoint entry)
+    private bool AddCallsDeclaredOnRoute(ProgramEntryPoint entry)
     {
         var stateLookups = entry
             .Attributes.Where(attribute => attribute.IsOrDerivesFrom("FromState"))
@@ -129,10 +131,10 @@ internal sealed class DaprSubscriptions : IIntrinsic
         return topics.Count > 0;
     }
 
-    private void Subscribe(ProgramEntryPoint entry, Value? component, Value? topic, SyntaxNode at)
+    private void Subscribe(ProgramEntryPoint entry, Value? component, Value? topic, SyntaxNode location)
     {
-        _dapr.AddCall(TechnologyIds.DaprPubSub, component, at, entry.Scope with { Location = at });
-        _dapr.AddMessage(isSent: false, topic, at);
+        _dapr.AddCall(TechnologyIds.DaprPubSub, component, location, entry.Scope with { Location = location });
+        _dapr.AddMessage(isSent: false, topic, location);
     }
 
     /// <summary>

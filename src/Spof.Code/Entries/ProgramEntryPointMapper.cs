@@ -32,18 +32,20 @@ internal static class ProgramEntryPointMapper
         graph.Intrinsics.Insert(0, dapr);
         var results = ProgramAnalysis.Run(graph, subscriptions.ApplySubscriptions);
 
-        var used = results.SelectMany(result => result.Dependencies, (_, need) => need.Dependency).ToHashSet();
+        var used = results
+            .SelectMany(result => result.Dependencies, (_, entryDependency) => entryDependency.Dependency)
+            .ToHashSet();
         var added = table
             .AddedDependencies.Where(used.Contains)
             .OrderBy(dependency => dependency.Id, StringComparer.Ordinal)
             .ToList();
-        var templates = declared.DistinctBy(dependency => dependency.Id).ToDictionary(dependency => dependency.Id);
+        var declaredById = declared.DistinctBy(dependency => dependency.Id).ToDictionary(dependency => dependency.Id);
         var superseded = added
             .Select(dependency => dependency.RefinedFrom)
             .OfType<RemoteDependency>()
             .Concat(dapr.SidecarClients);
-        var hops = new EvidencePool(results.Count);
-        var isTemporary = MessageFactFinder.HasTemporaryQueue(graph);
+        var evidencePool = new EvidencePool(results.Count);
+        var hasTemporaryQueue = MessageFactFinder.HasTemporaryQueue(graph);
         return new ProgramAnalysisResult
         {
             Gaps =
@@ -51,7 +53,7 @@ internal static class ProgramEntryPointMapper
                 .. subscriptions.Gaps,
                 .. graph.IsStepLimitExceeded ? [ScanBudget.CreateGap(project, "call graph steps")] : Array.Empty<Gap>(),
             ],
-            Dependencies = [.. dapr.Dependencies, .. added.Select(dependency => ToModel(dependency, templates, idPrefix))],
+            Dependencies = [.. dapr.Dependencies, .. added.Select(dependency => ToModel(dependency, declaredById, idPrefix))],
             SupersededDependencies =
             [
                 .. superseded.Except(used).Select(dependency => dependency.Id).Order(StringComparer.Ordinal),
@@ -60,7 +62,7 @@ internal static class ProgramEntryPointMapper
             Entries =
             [
                 .. results
-                    .Select(result => ToModel(result, hops))
+                    .Select(result => ToModel(result, evidencePool))
                     .OrderBy(entry => entry.Kind)
                     .ThenBy(entry => entry.Name, StringComparer.Ordinal),
             ],
@@ -70,7 +72,7 @@ internal static class ProgramEntryPointMapper
                 .. dapr.Messages,
                 .. MessageFactFinder
                     .Find(graph)
-                    .Select(message => ToModel(message) with { IsTemporary = !message.IsSent && isTemporary }),
+                    .Select(message => ToModel(message) with { IsTemporary = !message.IsSent && hasTemporaryQueue }),
             ],
         };
     }
@@ -100,12 +102,12 @@ internal static class ProgramEntryPointMapper
 
     private static CodeDependency ToModel(
         RemoteDependency dependency,
-        Dictionary<string, CodeDependency> templates,
+        Dictionary<string, CodeDependency> declaredById,
         string idPrefix
     )
     {
         var address = AddressMapper.ToCodeAddress(dependency.Address!, dependency.Server.ConnectionStringFormat);
-        if (dependency.RefinedFrom is { } template && templates.TryGetValue(template.Id, out var declared))
+        if (dependency.RefinedFrom is { } template && declaredById.TryGetValue(template.Id, out var declared))
         {
             return declared with { Id = dependency.Id, Address = address, AlternativeTo = [] };
         }
@@ -132,25 +134,31 @@ internal static class ProgramEntryPointMapper
             Key = message.NameSettingKey,
         };
 
-    private static ProgramEntry ToModel(EntryPointAnalysisResult result, EvidencePool hops) =>
+    private static ProgramEntry ToModel(EntryPointAnalysisResult result, EvidencePool evidencePool) =>
         new(
             Enum.Parse<EntryKind>(result.Entry.Category.ToString()),
             result.Entry.Name,
-            [.. result.Dependencies.Select(dependency => ToModel(dependency, hops))],
-            hops.GetEvidence(result.Entry.Location),
-            [.. result.UnresolvedCalls.Select(call => new UnknownFact("needs", call.Reason, hops.GetEvidence(call.Location).At))]
+            [.. result.Dependencies.Select(dependency => ToModel(dependency, evidencePool))],
+            evidencePool.GetEvidence(result.Entry.Location),
+            [
+                .. result.UnresolvedCalls.Select(call => new UnknownFact(
+                    "needs",
+                    call.Reason,
+                    evidencePool.GetEvidence(call.Location).At
+                )),
+            ]
         )
         {
             When = [.. result.Entry.Condition.GetConjunctions().Select(ToModel).OfType<SettingCondition>()],
         };
 
-    private static ProgramEntryDependency ToModel(EntryDependency dependency, EvidencePool hops) =>
+    private static ProgramEntryDependency ToModel(EntryDependency dependency, EvidencePool evidencePool) =>
         new(
             dependency.Dependency.Id,
             Enum.Parse<DependencyImpact>(dependency.Strength.ToString()),
             AccessModes.Both,
             dependency.Reason,
-            hops.CreateChain(dependency.Path)
+            evidencePool.CreateChain(dependency.Path)
         )
         {
             When = ToModel(dependency.RequiredSettings),

@@ -21,8 +21,8 @@ internal sealed record ProgramSource(
     public static ProgramSource FromProjects(ProjectAnalysisState[] projects) =>
         new(
             projects[0].File.LogicalName,
-            [.. projects.Select(part => part.Compilation).OfType<Compilation>()],
+            [.. projects.Select(project => project.Compilation).OfType<Compilation>()],
             [.. projects.SelectMany(RemoteDependencyFinder.FindInProject)],
-            LibraryModels.BuiltIn.With(projects.SelectMany(part => part.Models.Custom))
+            LibraryModels.BuiltIn.WithAdditionalLibraries(projects.SelectMany(project => project.Models.Custom))
         );
 }

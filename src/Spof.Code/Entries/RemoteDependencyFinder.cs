@@ -18,7 +18,7 @@ internal static class RemoteDependencyFinder
                 {
                     yield return DeclaredDependencies.FromClient(dependency.Id, client, mapped.Calls) with
                     {
-                        Addresses = GetAddresses(dependency),
+                        Addresses = GetSettingKeyAndHosts(dependency),
                     };
                 }
             }
@@ -34,14 +34,14 @@ internal static class RemoteDependencyFinder
                 {
                     yield return DeclaredDependencies.FromConnection(dependency.Id, connection) with
                     {
-                        Addresses = GetAddresses(dependency),
+                        Addresses = GetSettingKeyAndHosts(dependency),
                     };
                 }
             }
         }
     }
 
-    private static string[] GetAddresses(CodeDependency dependency) =>
+    private static string[] GetSettingKeyAndHosts(CodeDependency dependency) =>
         [.. new[] { dependency.Address.Key }.Concat(dependency.Address.Endpoints.Select(e => e.Host)).OfType<string>()];
 
     /// <summary>

@@ -81,10 +81,10 @@ internal static class BinaryLogReader
     private static IReadOnlyList<string> ParseCompilerArguments(string commandLine)
     {
         var words = CommandLineParser.SplitCommandLineIntoArguments(commandLine, removeHashComments: false).ToArray();
-        var compiler = Array.FindIndex(words, w =>
+        var compilerIndex = Array.FindIndex(words, w =>
             CompilerNames.Contains(Path.GetFileName(w.Trim('"')), StringComparer.OrdinalIgnoreCase)
         );
-        return words[(compiler + 1)..];
+        return words[(compilerIndex + 1)..];
     }
 
     /// <summary>Returns true if the output path contains a folder that is named after the target framework.</summary>

@@ -96,22 +96,22 @@ internal sealed class BuildBasedProjectLoader(
         Func<string, string> getReason
     )
     {
-        var exact = new Dictionary<string, ProjectFile>(projects, ScanRoot.PathComparer);
+        var updatedProjects = new Dictionary<string, ProjectFile>(projects, ScanRoot.PathComparer);
         foreach (var project in projects.Values.Where(ShouldEvaluate))
         {
             if (invocations.TryGetValue(project.Path, out var invocation) && invocation.Arguments.Count > 0)
             {
-                exact[project.Path] = ApplyBuildResult(project, invocation, loader);
+                updatedProjects[project.Path] = ApplyBuildResult(project, invocation, loader);
             }
             else
             {
                 var reasonText = getReason(project.Path);
                 gaps.Add(new Gap(root.CreatePosition(project.Path), $"--{loader}: {reasonText}; it is read from source.", kind));
-                exact[project.Path] = project with { SourceFallbackReason = reasonText };
+                updatedProjects[project.Path] = project with { SourceFallbackReason = reasonText };
             }
         }
 
-        return exact;
+        return updatedProjects;
     }
 
     /// <summary>Returns the project as the compiler sees it. This replaces the gaps from reading the project file.</summary>
@@ -119,11 +119,11 @@ internal sealed class BuildBasedProjectLoader(
     {
         var arguments = CSharpCommandLineParser.Default.Parse(invocation.Arguments, project.Directory, sdkDirectory: null);
         var files = arguments.SourceFiles.Select(f => f.Path).Distinct(ScanRoot.PathComparer).ToArray();
-        var reported = new List<Gap>();
+        var projectGaps = new List<Gap>();
         if (invocation.RestoreErrors.Count > 0)
         {
             var codes = string.Join(", ", invocation.RestoreErrors);
-            reported.Add(
+            projectGaps.Add(
                 new Gap(
                     root.CreatePosition(project.Path),
                     $"--{loader}: the last restore of the project failed ({codes}). Run 'dotnet restore' and fix its errors.",
@@ -164,7 +164,7 @@ internal sealed class BuildBasedProjectLoader(
             [
                 .. files
                     .Where(f => !root.Contains(f))
-                    .Select(f => ReadGeneratedSource(f, project, loader, reported))
+                    .Select(f => ReadGeneratedSource(f, project, loader, projectGaps))
                     .OfType<GeneratedSource>()
                     .OrderBy(g => g.Name, StringComparer.Ordinal),
             ],
@@ -187,12 +187,12 @@ internal sealed class BuildBasedProjectLoader(
                     .AdditionalFiles.Select(f => Path.GetFullPath(f.Path, project.Directory))
                     .Where(ParsedCatalog.IsCatalogPath),
             ],
-            Gaps = [.. reported],
+            Gaps = [.. projectGaps],
         };
     }
 
     /// <summary>Reads a source file from the build or from a package. It is compiled, but not analyzed.</summary>
-    private GeneratedSource? ReadGeneratedSource(string path, ProjectFile project, string loader, List<Gap> reported)
+    private GeneratedSource? ReadGeneratedSource(string path, ProjectFile project, string loader, List<Gap> projectGaps)
     {
         try
         {
@@ -200,7 +200,7 @@ internal sealed class BuildBasedProjectLoader(
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
         {
-            reported.Add(
+            projectGaps.Add(
                 new Gap(
                     root.CreatePosition(project.Path),
                     $"--{loader}: generated source '{Path.GetFileName(path)}' cannot be read: {FileReadErrors.Describe(e)}."

@@ -30,7 +30,7 @@ internal sealed class DesignTimeBuild
 
     private readonly string _tempFolder;
 
-    private DesignTimeBuild(string scratch) => _tempFolder = scratch;
+    private DesignTimeBuild(string tempFolder) => _tempFolder = tempFolder;
 
     /// <summary>Runs a design-time build of the projects and passes its result to a callback.</summary>
     /// <param name="projects">The projects to evaluate.</param>

@@ -38,20 +38,20 @@ internal static class ClientMapper
             .Where(c => !IsSameAddress(c.Address, baseAddress))
             .ToLookup(c => GetAddressKey(c.Address));
         var otherCalls = callsByOtherAddress.SelectMany(g => g.Select(c => c.Call)).ToHashSet();
-        var calls = client.Calls.Where(c => !otherCalls.Contains(c)).ToArray();
-        if (calls.Length > 0 || otherCalls.Count == 0 || baseAddress.Key is not null || !baseAddress.Endpoints.IsEmpty)
+        var baseAddressCalls = client.Calls.Where(c => !otherCalls.Contains(c)).ToArray();
+        if (baseAddressCalls.Length > 0 || otherCalls.Count == 0 || baseAddress.Key is not null || !baseAddress.Endpoints.IsEmpty)
         {
             var unknownReason =
-                calls.Length == 0 && otherCalls.Count > 0
+                baseAddressCalls.Length == 0 && otherCalls.Count > 0
                     ? $"every analyzed call of '{client.Name}' uses an absolute URL with another host"
                     : null;
             yield return CreateDependency(
                 client,
                 id,
                 baseAddress,
-                calls,
+                baseAddressCalls,
                 kind,
-                GetHostLocations(calls, isNamedByCalls: !client.HasBaseAddress),
+                GetHostLocations(baseAddressCalls, callsSpecifyHost: !client.HasBaseAddress),
                 unknownReason
             );
         }
@@ -64,7 +64,7 @@ internal static class ClientMapper
                 group.First().Address,
                 [.. group.Select(c => c.Call)],
                 kind,
-                GetHostLocations([.. group.Select(c => c.Call)], isNamedByCalls: true)
+                GetHostLocations([.. group.Select(c => c.Call)], callsSpecifyHost: true)
             );
         }
     }
@@ -214,14 +214,14 @@ internal static class ClientMapper
     }
 
     /// <summary>Returns the locations of the calls that specify the host; empty if the client itself specifies it.</summary>
-    private static IEnumerable<Location> GetHostLocations(IReadOnlyList<ClientCallSite> calls, bool isNamedByCalls) =>
-        isNamedByCalls ? calls.Where(c => c.Address is not null).SelectMany(GetAddressAndCallLocations) : [];
+    private static IEnumerable<Location> GetHostLocations(IReadOnlyList<ClientCallSite> calls, bool callsSpecifyHost) =>
+        callsSpecifyHost ? calls.Where(c => c.Address is not null).SelectMany(GetAddressAndCallLocations) : [];
 
     /// <summary>Returns the location of a call, preceded by that of its address if the address is on another line.</summary>
     private static IEnumerable<Location> GetAddressAndCallLocations(ClientCallSite call)
     {
-        var (name, at) = (call.Address!.Location.GetLineSpan(), call.Location.GetLineSpan());
-        return name.Path == at.Path && name.StartLinePosition.Line == at.StartLinePosition.Line
+        var (addressSpan, callSpan) = (call.Address!.Location.GetLineSpan(), call.Location.GetLineSpan());
+        return addressSpan.Path == callSpan.Path && addressSpan.StartLinePosition.Line == callSpan.StartLinePosition.Line
             ? [call.Location]
             : [call.Address.Location, call.Location];
     }

@@ -117,11 +117,14 @@ internal static class CodeLineRedactor
     /// <param name="nodeInLine">A node that starts on the line, if available. It saves a search from the root.</param>
     public static string GetRedactedLine(SyntaxTree tree, TextSpan line, SyntaxNode? nodeInLine = null)
     {
-        var (near, at) =
+        var (nearbyNode, position) =
             nodeInLine is null && tree.GetRoot().FindToken(line.Start) is var first
                 ? (first.Parent!, first.SpanStart)
                 : (nodeInLine!, nodeInLine!.SpanStart);
-        var redacted = line.Contains(at) && IsPlainCode(near) ? TryRedactPlainCode(near, tree.GetText(), line) : null;
+        var redacted =
+            line.Contains(position) && CanUsePlainCodeFastPath(nearbyNode)
+                ? TryRedactPlainCode(nearbyNode, tree.GetText(), line)
+                : null;
         return redacted ?? RedactLine(RedactTokens(tree, line));
     }
 
@@ -142,7 +145,7 @@ internal static class CodeLineRedactor
     /// Returns false inside an interpolated string and in a file with syntax errors, where text that looks like identifiers
     /// may be arbitrary data.
     /// </summary>
-    private static bool IsPlainCode(SyntaxNode node)
+    private static bool CanUsePlainCodeFastPath(SyntaxNode node)
     {
         while (node is not InterpolatedStringExpressionSyntax && node.Parent is { } parent)
         {
@@ -165,32 +168,32 @@ internal static class CodeLineRedactor
         }
 
         var code = text.ToString(TextSpan.FromBounds(start, line.End)).TrimEnd();
-        var (shown, copied, hasValues) = ("", 0, false);
-        for (var at = FindEndOfPlainCode(code, 0); at < code.Length; at = FindEndOfPlainCode(code, copied))
+        var (redacted, copiedLength, needsSecondCheck) = ("", 0, false);
+        for (var index = FindEndOfPlainCode(code, 0); index < code.Length; index = FindEndOfPlainCode(code, copiedLength))
         {
-            while (!nearbyNode.FullSpan.Contains(start + at))
+            while (!nearbyNode.FullSpan.Contains(start + index))
             {
                 nearbyNode = nearbyNode.Parent!;
             }
 
-            var token = nearbyNode.FindToken(start + at);
+            var token = nearbyNode.FindToken(start + index);
             if (
                 token.Kind() is not (SyntaxKind.StringLiteralToken or SyntaxKind.NumericLiteralToken)
-                || token.SpanStart != start + at
-                || at + token.Span.Length > code.Length
+                || token.SpanStart != start + index
+                || index + token.Span.Length > code.Length
             )
             {
                 return null;
             }
 
             // Identifiers are not secrets, and a route path is already shown as the name of the route.
-            hasValues |= !IsRoutePath(token);
-            shown = string.Concat(shown, code.AsSpan(copied, at - copied), RedactToken(token));
-            copied = at + token.Span.Length;
+            needsSecondCheck |= !IsRoutePath(token);
+            redacted = string.Concat(redacted, code.AsSpan(copiedLength, index - copiedLength), RedactToken(token));
+            copiedLength = index + token.Span.Length;
         }
 
-        shown = copied == 0 ? code : string.Concat(shown, code.AsSpan(copied));
-        return hasValues ? RedactLine(shown) : shown;
+        redacted = copiedLength == 0 ? code : string.Concat(redacted, code.AsSpan(copiedLength));
+        return needsSecondCheck ? RedactLine(redacted) : redacted;
     }
 
     private static bool IsRoutePath(SyntaxToken literal)
@@ -212,16 +215,19 @@ internal static class CodeLineRedactor
     }
 
     /// <summary>Returns the index of the next number, repeated space, or character that may start a string or comment.</summary>
-    private static int FindEndOfPlainCode(string code, int at)
+    private static int FindEndOfPlainCode(string code, int index)
     {
         while (
-            at < code.Length && PlainCodeCharacters.Contains(code[at]) && !IsRepeatedSpace(code, at) && !IsStartOfNumber(code, at)
+            index < code.Length
+            && PlainCodeCharacters.Contains(code[index])
+            && !IsRepeatedSpace(code, index)
+            && !IsStartOfNumber(code, index)
         )
         {
-            at++;
+            index++;
         }
 
-        return at;
+        return index;
     }
 
     private static bool IsRepeatedSpace(string code, int index) => code[index] == ' ' && code[index - 1] == ' ';
@@ -233,7 +239,7 @@ internal static class CodeLineRedactor
     private static string RedactTokens(SyntaxTree tree, TextSpan line)
     {
         var shown = new StringBuilder(Math.Min(line.Length, 200));
-        var end = -1;
+        var previousTokenEnd = -1;
         var enclosingNode = tree.GetRoot().FindToken(line.Start).Parent!;
         while (!enclosingNode.FullSpan.Contains(line))
         {
@@ -247,13 +253,13 @@ internal static class CodeLineRedactor
                 continue;
             }
 
-            if (end >= 0 && token.SpanStart > end)
+            if (previousTokenEnd >= 0 && token.SpanStart > previousTokenEnd)
             {
                 shown.Append(' ');
             }
 
             shown.Append(RedactToken(token));
-            end = token.Span.End;
+            previousTokenEnd = token.Span.End;
         }
 
         // A multiline string is a single token.
@@ -456,11 +462,12 @@ internal static class CodeLineRedactor
     private static bool IsPathAfterVariable(BinaryExpressionSyntax sum, SyntaxNode literal) =>
         sum.Right == literal
         && sum.Left is IdentifierNameSyntax or MemberAccessExpressionSyntax
-        && !HasWordThatPrecedesKey(sum.Left.ToString());
+        && !SuggestsUrlWithSecretKey(sum.Left.ToString());
 
-    private static bool IsNameDeclaration(string identifier) => HasNameSuffix(identifier) && !HasWordThatPrecedesKey(identifier);
+    private static bool IsNameDeclaration(string identifier) =>
+        HasNameSuffix(identifier) && !SuggestsUrlWithSecretKey(identifier);
 
-    private static bool HasWordThatPrecedesKey(string code) =>
+    private static bool SuggestsUrlWithSecretKey(string code) =>
         NameTokenizer.SplitIntoWords(code).Exists(UrlPathRedactor.IsSegmentPrecedingKey);
 
     private static bool IsNameTakingMethod(string method) =>

@@ -12,21 +12,21 @@ internal static class CrossProjectClientUsage
 {
     public static void MarkUsedByOtherProjects(
         ProjectDependencyOrder order,
-        IReadOnlyDictionary<string, ProjectAnalysisState> readings,
+        IReadOnlyDictionary<string, ProjectAnalysisState> projects,
         CancellationToken cancellationToken
     )
     {
-        var readingsWithUnusedRegistrations = readings.Values.Where(r =>
+        var projectsWithUnusedRegistrations = projects.Values.Where(r =>
             r.Facts.Clients.Any(c => c.Use == ClientUse.UnusedInThisCompilation)
             || r.Facts.Connections.Any(c => c.Use == ClientUse.UnusedInThisCompilation)
         );
-        foreach (var reading in readingsWithUnusedRegistrations)
+        foreach (var project in projectsWithUnusedRegistrations)
         {
-            var others = new Lazy<ProjectAnalysisState[]>(() => [.. GetProjectsInSameProcess(reading, order, readings)]);
-            reading.Facts = reading.Facts with
+            var others = new Lazy<ProjectAnalysisState[]>(() => [.. GetProjectsInSameProcess(project, order, projects)]);
+            project.Facts = project.Facts with
             {
-                Clients = [.. reading.Facts.Clients.Select(MarkClientIfUsed)],
-                Connections = [.. reading.Facts.Connections.Select(MarkConnectionIfUsed)],
+                Clients = [.. project.Facts.Clients.Select(MarkClientIfUsed)],
+                Connections = [.. project.Facts.Connections.Select(MarkConnectionIfUsed)],
             };
 
             ClientFact MarkClientIfUsed(ClientFact client)
@@ -63,22 +63,22 @@ internal static class CrossProjectClientUsage
     /// indirectly, and all projects that it or they reference.
     /// </summary>
     private static IEnumerable<ProjectAnalysisState> GetProjectsInSameProcess(
-        ProjectAnalysisState reading,
+        ProjectAnalysisState registeringProject,
         ProjectDependencyOrder order,
-        IReadOnlyDictionary<string, ProjectAnalysisState> readings
+        IReadOnlyDictionary<string, ProjectAnalysisState> projects
     )
     {
         var paths = new HashSet<string>(ScanRoot.PathComparer);
         foreach (var project in order.SortedProjects)
         {
             var closure = order.GetTransitiveReferences(project).Append(project).Select(p => p.Path).ToArray();
-            if (closure.Contains(reading.File.Path, ScanRoot.PathComparer))
+            if (closure.Contains(registeringProject.File.Path, ScanRoot.PathComparer))
             {
                 paths.UnionWith(closure);
             }
         }
 
-        paths.Remove(reading.File.Path);
-        return paths.Order(StringComparer.Ordinal).Select(p => readings[p]).Where(r => r.ShouldExtractFacts);
+        paths.Remove(registeringProject.File.Path);
+        return paths.Order(StringComparer.Ordinal).Select(p => projects[p]).Where(r => r.ShouldExtractFacts);
     }
 }

@@ -23,7 +23,7 @@ internal sealed class DeploymentDependentFindingMapper(Compilation compilation, 
     });
 
     /// <summary>Returns null if the finding does not depend on the deployment.</summary>
-    public DeferredFinding? ToOpenFinding(RuleFinding finding, CodeFinding mapped)
+    public DeferredFinding? ToDeferredFinding(RuleFinding finding, CodeFinding mapped)
     {
         if (finding is { Connection: null, MultiReplicaImpact: null })
         {
@@ -88,7 +88,7 @@ internal sealed class DeploymentDependentFindingMapper(Compilation compilation, 
         var innermostCalls = graph
             .Log.StartupCalls.Where(call => call.Syntax.Contains(node))
             .GroupBy(call => call.Syntax)
-            .MinBy(same => same.Key.Span.Length);
+            .MinBy(group => group.Key.Span.Length);
         return innermostCalls?.AsEnumerable() ?? [];
     }
 }

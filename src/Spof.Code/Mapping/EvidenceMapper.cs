@@ -22,27 +22,31 @@ internal static class EvidenceMapper
 
     public static ImmutableArray<Evidence> ToEvidence(params IEnumerable<Location?> locations)
     {
-        var hops = ImmutableArray.CreateBuilder<Evidence>();
+        var items = ImmutableArray.CreateBuilder<Evidence>();
         var seen = new HashSet<(string, int, string)>();
         foreach (var location in locations)
         {
-            if (location is not null && ToEvidence(location) is { } hop && seen.Add((hop.At.Path, hop.At.Line, hop.Text)))
+            if (
+                location is not null
+                && ToEvidence(location) is { } evidence
+                && seen.Add((evidence.At.Path, evidence.At.Line, evidence.Text))
+            )
             {
-                hops.Add(hop);
+                items.Add(evidence);
             }
         }
 
-        return hops.ToImmutable();
+        return items.ToImmutable();
     }
 
     /// <summary>Converts locations to evidence, and marks the first item as inferred if the fact was matched by name.</summary>
     public static ImmutableArray<Evidence> ToEvidence(bool isMatchedByName, params IEnumerable<Location?> locations) =>
-        ToEvidence(locations) is [var first, ..] hops && isMatchedByName
-            ? hops.SetItem(0, first with { How = EvidenceCertainty.Inferred })
+        ToEvidence(locations) is [var first, ..] items && isMatchedByName
+            ? items.SetItem(0, first with { How = EvidenceCertainty.Inferred })
             : ToEvidence(locations);
 
     /// <summary>Converts a location to evidence; null if the location is not in a file.</summary>
-    public static Evidence? ToEvidence(Location location, EvidenceCertainty how = EvidenceCertainty.Declared)
+    public static Evidence? ToEvidence(Location location, EvidenceCertainty certainty = EvidenceCertainty.Declared)
     {
         if (location.Kind is not (LocationKind.SourceFile or LocationKind.ExternalFile))
         {
@@ -51,10 +55,10 @@ internal static class EvidenceMapper
 
         // The paths of syntax trees are already relative.
         var span = location.GetLineSpan();
-        var at = new SourcePosition(span.Path, span.StartLinePosition.Line + 1, span.StartLinePosition.Character + 1);
+        var position = new SourcePosition(span.Path, span.StartLinePosition.Line + 1, span.StartLinePosition.Character + 1);
         var layer = location.IsInSource ? EvidenceLayer.Code : EvidenceLayer.Config;
         var lineText = location.SourceTree is { } tree ? GetCachedLineText(tree, span.StartLinePosition.Line) : "";
-        return new Evidence(layer, at, lineText, how);
+        return new Evidence(layer, position, lineText, certainty);
     }
 
     /// <summary>Returns the evidence for the start of a syntax node.</summary>
@@ -69,10 +73,10 @@ internal static class EvidenceMapper
         );
     }
 
-    private static string GetCachedLineText(SyntaxTree tree, int number) =>
+    private static string GetCachedLineText(SyntaxTree tree, int lineIndex) =>
         LineTextCache
             .GetValue(tree, static _ => new(concurrencyLevel: 1, capacity: 7))
-            .GetOrAdd(number, static (at, file) => GetDisplayText(file, file.GetText().Lines[at], null), tree);
+            .GetOrAdd(lineIndex, static (index, file) => GetDisplayText(file, file.GetText().Lines[index], null), tree);
 
     private static string GetDisplayText(SyntaxTree tree, TextLine line, SyntaxNode? nodeInLine)
     {

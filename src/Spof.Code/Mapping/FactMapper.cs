@@ -62,20 +62,20 @@ internal static class FactMapper
     /// </summary>
     private static List<MappedDependency> MakeIdsUnique(IEnumerable<MappedDependency> dependencies)
     {
-        var taken = new HashSet<string>(StringComparer.Ordinal);
+        var usedIds = new HashSet<string>(StringComparer.Ordinal);
         var result = new List<MappedDependency>();
         foreach (var mapped in dependencies)
         {
             var dependency = mapped.Dependency;
             var id = dependency.Id;
-            if (!taken.Add(id))
+            if (!usedIds.Add(id))
             {
                 id +=
                     "@"
                     + (dependency.Address.Key ?? char.ToUpperInvariant(dependency.Technology[0]) + dependency.Technology[1..]);
-                for (var (stem, n) = (id, 2); !taken.Add(id); n++)
+                for (var (baseId, suffixNumber) = (id, 2); !usedIds.Add(id); suffixNumber++)
                 {
-                    id = stem + "#" + n.ToString(System.Globalization.CultureInfo.InvariantCulture);
+                    id = baseId + "#" + suffixNumber.ToString(System.Globalization.CultureInfo.InvariantCulture);
                 }
             }
 

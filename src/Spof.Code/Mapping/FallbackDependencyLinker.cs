@@ -7,13 +7,13 @@ internal static class FallbackDependencyLinker
 {
     public static ImmutableArray<CodeDependency> LinkFallbacks(IReadOnlyList<MappedDependency> dependencies)
     {
-        var byCall = dependencies
+        var dependencyIdsByCallLocation = dependencies
             .SelectMany(d => d.Calls.Select(c => (c.Location, d.Dependency.Id)))
             .ToLookup(c => c.Location, c => c.Id);
-        return [.. dependencies.Select(d => LinkFallbacks(d, byCall))];
+        return [.. dependencies.Select(d => LinkFallbacks(d, dependencyIdsByCallLocation))];
     }
 
-    private static CodeDependency LinkFallbacks(MappedDependency mapped, ILookup<Location, string> byCall)
+    private static CodeDependency LinkFallbacks(MappedDependency mapped, ILookup<Location, string> dependencyIdsByCallLocation)
     {
         var dependency = mapped.Dependency;
         var decisiveCalls = MappedDependency.GetDecisiveCalls(mapped.Calls);
@@ -24,7 +24,7 @@ internal static class FallbackDependencyLinker
 
         var primaryIds = decisiveCalls
             .SelectMany(c => c.PrimaryCallLocations)
-            .SelectMany(l => byCall[l])
+            .SelectMany(l => dependencyIdsByCallLocation[l])
             .Distinct()
             .Order(StringComparer.Ordinal)
             .ToImmutableArray();

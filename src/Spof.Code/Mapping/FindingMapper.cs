@@ -34,9 +34,9 @@ internal static class FindingMapper
         );
     }
 
-    public static DeclaredAcceptance? ToStatedAcceptance(AcceptanceInCode? acceptance) =>
-        acceptance is not null && EvidenceMapper.ToEvidence(acceptance.AttributeLocation) is { } at
-            ? new DeclaredAcceptance(acceptance.Owner, acceptance.Reason, acceptance.Until, at.At)
+    public static DeclaredAcceptance? ToDeclaredAcceptance(AcceptanceInCode? acceptance) =>
+        acceptance is not null && EvidenceMapper.ToEvidence(acceptance.AttributeLocation) is { } evidence
+            ? new DeclaredAcceptance(acceptance.Owner, acceptance.Reason, acceptance.Until, evidence.At)
             : null;
 
     /// <summary>

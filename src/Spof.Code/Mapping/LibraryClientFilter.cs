@@ -39,6 +39,8 @@ internal static class LibraryClientFilter
 
     private static bool HasRegisteredClient(ProjectAnalysisState program, ClientFact client) =>
         program.Facts.Clients.Any(c =>
-            c.IsRegistered && c.Name == client.Name && client.Calls.All(own => c.Calls.Any(call => call.Location == own.Location))
+            c.IsRegistered
+            && c.Name == client.Name
+            && client.Calls.All(libraryCall => c.Calls.Any(call => call.Location == libraryCall.Location))
         );
 }

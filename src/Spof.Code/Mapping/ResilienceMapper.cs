@@ -91,5 +91,5 @@ internal static class ResilienceMapper
             },
         };
 
-    private static double? GetFiniteOrNull(double? seconds) => seconds is { } known && double.IsFinite(known) ? known : null;
+    private static double? GetFiniteOrNull(double? seconds) => seconds is { } value && double.IsFinite(value) ? value : null;
 }

@@ -58,30 +58,30 @@ internal sealed class ExistingBuildOutput
                 .SelectMany(c => new[] { $"{c}_{moniker}", c })
                 .Select(name => Path.Join(folder, name.ToLowerInvariant()))
             : BuildConfigurationNames.SelectMany(c => new[] { Path.Join(folder, c, moniker), Path.Join(folder, c) });
-        var found = new List<string>();
-        if (candidateFolders.FirstOrDefault(f => Directory.Exists(f) && root.Contains(f)) is { } framework)
+        var foundFiles = new List<string>();
+        if (candidateFolders.FirstOrDefault(f => Directory.Exists(f) && root.Contains(f)) is { } outputFolder)
         {
             // A configuration folder may contain subfolders for other target frameworks, which must be skipped.
             var walker = new FolderWalker(root, gaps)
             {
                 ShouldSkipFolder = f => isExcluded(f) || TargetFrameworks.Parse(Path.GetFileName(f)) is not null,
             };
-            found.AddRange(walker.EnumerateFiles(framework));
+            foundFiles.AddRange(walker.EnumerateFiles(outputFolder));
         }
 
         if (Directory.Exists(folder) && root.Contains(folder))
         {
-            found.AddRange(new FolderWalker(root, gaps) { ShouldSkipFolder = _ => true }.EnumerateFiles(folder));
+            foundFiles.AddRange(new FolderWalker(root, gaps) { ShouldSkipFolder = _ => true }.EnumerateFiles(folder));
         }
 
         if (FindGeneratedFilesFolder(root, evaluation) is { } generated)
         {
-            found.AddRange(new FolderWalker(root, gaps) { ShouldSkipFolder = isExcluded }.EnumerateFiles(generated));
+            foundFiles.AddRange(new FolderWalker(root, gaps) { ShouldSkipFolder = isExcluded }.EnumerateFiles(generated));
         }
 
         return new ExistingBuildOutput(
             folder,
-            [.. found.Where(f => IsSource(f) && !isExcluded(f)).Distinct(ScanRoot.PathComparer)]
+            [.. foundFiles.Where(f => IsSource(f) && !isExcluded(f)).Distinct(ScanRoot.PathComparer)]
         );
     }
 

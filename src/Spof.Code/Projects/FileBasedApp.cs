@@ -81,15 +81,17 @@ internal static class FileBasedApp
     /// <summary>
     /// Returns the project file for a <c>#:project</c> directive, which can also name the folder of the project.
     /// </summary>
-    private static string FindProject(ScanRoot root, string written, string folder)
+    private static string FindProject(ScanRoot root, string specifiedPath, string folder)
     {
-        var path = ScanRoot.Combine(folder, written);
+        var path = ScanRoot.Combine(folder, specifiedPath);
         if (!root.Contains(path) || !Directory.Exists(path))
         {
-            return written;
+            return specifiedPath;
         }
 
-        return Directory.GetFiles(path, "*.csproj") is [var only] ? Path.Join(written, Path.GetFileName(only)) : written;
+        return Directory.GetFiles(path, "*.csproj") is [var only]
+            ? Path.Join(specifiedPath, Path.GetFileName(only))
+            : specifiedPath;
     }
 
     private static string CreateItem(string type, string include, XAttribute? metadata = null) =>
@@ -103,11 +105,11 @@ internal static class FileBasedApp
         using var reader = new StreamReader(RegularFile.OpenRead(path), Encoding.UTF8);
         var buffer = new char[HeaderLength];
         var directives = new List<Directive>();
-        var number = 0;
+        var lineNumber = 0;
         var isInComment = false;
         foreach (var text in buffer.AsSpan(0, reader.ReadBlock(buffer)).EnumerateLines())
         {
-            number++;
+            lineNumber++;
             var line = text.Trim();
             if (isInComment || line.StartsWith("/*"))
             {
@@ -116,11 +118,11 @@ internal static class FileBasedApp
             else if (line.StartsWith("#:"))
             {
                 var parts = line[2..].ToString().Split([' ', '\t'], 2, StringSplitOptions.TrimEntries);
-                directives.Add(new Directive(number, parts[0], parts.ElementAtOrDefault(1) ?? ""));
+                directives.Add(new Directive(lineNumber, parts[0], parts.ElementAtOrDefault(1) ?? ""));
             }
             else if (line.StartsWith("#!"))
             {
-                directives.Add(new Directive(number, Directive.Shebang, ""));
+                directives.Add(new Directive(lineNumber, Directive.Shebang, ""));
             }
             else if (line is not ([] or ['#', ..] or ['/', '/', ..]))
             {

@@ -10,7 +10,7 @@ internal ref struct MSBuildConditionEvaluator
 {
     private const int MaxDepth = 32;
 
-    private readonly MSBuildPropertyExpander _expansion;
+    private readonly MSBuildPropertyExpander _expander;
     private readonly ScanRoot _root;
     private readonly string _directory;
     private readonly string _text;
@@ -18,27 +18,27 @@ internal ref struct MSBuildConditionEvaluator
     private int _depth;
     private bool _hasSyntaxError;
 
-    private MSBuildConditionEvaluator(string text, MSBuildPropertyExpander expansion, ScanRoot root, string directory)
+    private MSBuildConditionEvaluator(string text, MSBuildPropertyExpander expander, ScanRoot root, string directory)
     {
         _text = text;
-        _expansion = expansion;
+        _expander = expander;
         _root = root;
         _directory = directory;
     }
 
     /// <summary>Evaluates a condition. Returns null if it is malformed or its value is unknown.</summary>
     /// <param name="text">The condition. A null or empty condition is true.</param>
-    /// <param name="expansion">Expands property references.</param>
+    /// <param name="expander">Expands property references.</param>
     /// <param name="root">The scan root. <c>Exists</c> evaluates to unknown for paths outside it.</param>
     /// <param name="directory">The project directory, which relative paths are resolved against.</param>
-    public static bool? Evaluate(string? text, MSBuildPropertyExpander expansion, ScanRoot root, string directory)
+    public static bool? Evaluate(string? text, MSBuildPropertyExpander expander, ScanRoot root, string directory)
     {
         if (string.IsNullOrWhiteSpace(text))
         {
             return true;
         }
 
-        var condition = new MSBuildConditionEvaluator(text, expansion, root, directory);
+        var condition = new MSBuildConditionEvaluator(text, expander, root, directory);
         var result = condition.EvaluateOr();
         condition.SkipWhitespace();
         return condition._position == text.Length && !condition._hasSyntaxError ? result : null;
@@ -102,10 +102,10 @@ internal ref struct MSBuildConditionEvaluator
             return inner;
         }
 
-        var left = ReadOperand(out var call);
-        if (call is not null)
+        var left = ReadOperand(out var functionName);
+        if (functionName is not null)
         {
-            return EvaluateFunction(call, left);
+            return EvaluateFunction(functionName, left);
         }
 
         SkipWhitespace();
@@ -142,15 +142,18 @@ internal ref struct MSBuildConditionEvaluator
 
         int order;
         if (
-            double.TryParse(left.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var a)
-            && double.TryParse(right.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var b)
+            double.TryParse(left.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var leftNumber)
+            && double.TryParse(right.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var rightNumber)
         )
         {
-            order = a.CompareTo(b);
+            order = leftNumber.CompareTo(rightNumber);
         }
-        else if (Version.TryParse(left.Text.TrimStart('v'), out var v) && Version.TryParse(right.Text.TrimStart('v'), out var w))
+        else if (
+            Version.TryParse(left.Text.TrimStart('v'), out var leftVersion)
+            && Version.TryParse(right.Text.TrimStart('v'), out var rightVersion)
+        )
         {
-            order = v.CompareTo(w);
+            order = leftVersion.CompareTo(rightVersion);
         }
         else
         {
@@ -213,7 +216,7 @@ internal ref struct MSBuildConditionEvaluator
             _position = end + 1;
             // Item lists "@(…)" and item metadata "%(…)" are not supported.
             var usesItems = quoted.Contains("@(", StringComparison.Ordinal) || quoted.Contains("%(", StringComparison.Ordinal);
-            return usesItems ? new ExpandedText("", UnsupportedExpression: quoted) : _expansion.Expand(quoted);
+            return usesItems ? new ExpandedText("", UnsupportedExpression: quoted) : _expander.Expand(quoted);
         }
 
         var start = _position;
@@ -236,7 +239,7 @@ internal ref struct MSBuildConditionEvaluator
                     functionName = _text[start.._position].Trim();
                     var argument = _text[(_position + 1)..close].Trim().Trim('\'');
                     _position = close + 1;
-                    return _expansion.Expand(argument);
+                    return _expander.Expand(argument);
                 }
 
                 _position = close;
@@ -247,7 +250,7 @@ internal ref struct MSBuildConditionEvaluator
 
         return start == _position
             ? new ExpandedText("", UnsupportedExpression: _text)
-            : _expansion.Expand(_text[start.._position]);
+            : _expander.Expand(_text[start.._position]);
     }
 
     /// <summary>Returns the index of the quote that ends a string, or -1. Quotes inside <c>$(…)</c> are skipped.</summary>
@@ -269,18 +272,18 @@ internal ref struct MSBuildConditionEvaluator
         return -1;
     }
 
-    private readonly int FindClosingParenthesis(int open)
+    private readonly int FindClosingParenthesis(int openIndex)
     {
-        var nested = 0;
-        for (var i = open; i < _text.Length; i++)
+        var depth = 0;
+        for (var i = openIndex; i < _text.Length; i++)
         {
-            nested += _text[i] switch
+            depth += _text[i] switch
             {
                 '(' => 1,
                 ')' => -1,
                 _ => 0,
             };
-            if (nested == 0)
+            if (depth == 0)
             {
                 return i;
             }

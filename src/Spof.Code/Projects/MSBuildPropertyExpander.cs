@@ -73,25 +73,29 @@ internal sealed class MSBuildPropertyExpander(MSBuildPropertyTable properties, S
         return value.IsFullyExpanded ? ApplyStringMethodChain(value.Text, expression, dot, depth) : value;
     }
 
-    /// <summary>Applies the chain of <c>.Method(…)</c> calls that starts at index <paramref name="dot"/> to a string.</summary>
-    private ExpandedText ApplyStringMethodChain(string value, string expression, int dot, int depth)
+    /// <summary>Applies the chain of <c>.Method(…)</c> calls that starts at index <paramref name="dotIndex"/> to a string.</summary>
+    private ExpandedText ApplyStringMethodChain(string value, string expression, int dotIndex, int depth)
     {
-        while (dot < expression.Length)
+        while (dotIndex < expression.Length)
         {
-            var open = expression.IndexOf('(', dot);
-            var close = open < 0 ? -1 : FindClosingParenthesis(expression, open);
-            if (close < 0 || expression[dot] != '.' || ParseArguments(expression[(open + 1)..close], depth) is not { } arguments)
+            var openIndex = expression.IndexOf('(', dotIndex);
+            var closeIndex = openIndex < 0 ? -1 : FindClosingParenthesis(expression, openIndex);
+            if (
+                closeIndex < 0
+                || expression[dotIndex] != '.'
+                || ParseArguments(expression[(openIndex + 1)..closeIndex], depth) is not { } arguments
+            )
             {
                 return new ExpandedText("", UnsupportedExpression: expression);
             }
 
-            if (EvaluateStringMethod(value, expression[(dot + 1)..open].Trim(), arguments) is not { } next)
+            if (EvaluateStringMethod(value, expression[(dotIndex + 1)..openIndex].Trim(), arguments) is not { } next)
             {
                 return new ExpandedText("", UnsupportedExpression: expression);
             }
 
             value = next;
-            dot = close + 1;
+            dotIndex = closeIndex + 1;
         }
 
         return new ExpandedText(value);
@@ -181,11 +185,11 @@ internal sealed class MSBuildPropertyExpander(MSBuildPropertyTable properties, S
     {
         var arguments = new List<string>();
         var start = 0;
-        var nested = 0;
-        var quote = '\0';
+        var parenthesisDepth = 0;
+        var openQuote = '\0';
         for (var i = 0; i <= text.Length; i++)
         {
-            if (i == text.Length || (text[i] == ',' && nested == 0 && quote == '\0'))
+            if (i == text.Length || (text[i] == ',' && parenthesisDepth == 0 && openQuote == '\0'))
             {
                 var argument = text[start..i].Trim();
                 if (argument.Length > 0 || arguments.Count > 0 || i < text.Length)
@@ -201,17 +205,17 @@ internal sealed class MSBuildPropertyExpander(MSBuildPropertyTable properties, S
 
                 start = i + 1;
             }
-            else if (quote != '\0')
+            else if (openQuote != '\0')
             {
-                quote = text[i] == quote ? '\0' : quote;
+                openQuote = text[i] == openQuote ? '\0' : openQuote;
             }
             else if (text[i] is '\'' or '"' or '`')
             {
-                quote = text[i];
+                openQuote = text[i];
             }
             else
             {
-                nested += text[i] switch
+                parenthesisDepth += text[i] switch
                 {
                     '(' => 1,
                     ')' => -1,
@@ -229,25 +233,25 @@ internal sealed class MSBuildPropertyExpander(MSBuildPropertyTable properties, S
         return isQuoted ? argument[1..^1] : argument;
     }
 
-    private static int FindClosingParenthesis(string text, int open)
+    private static int FindClosingParenthesis(string text, int openIndex)
     {
-        var nested = 0;
-        var quote = '\0';
-        for (var i = open; i < text.Length; i++)
+        var depth = 0;
+        var openQuote = '\0';
+        for (var i = openIndex; i < text.Length; i++)
         {
-            if (quote != '\0')
+            if (openQuote != '\0')
             {
-                quote = text[i] == quote ? '\0' : quote;
+                openQuote = text[i] == openQuote ? '\0' : openQuote;
             }
             else if (text[i] is '\'' or '"' or '`')
             {
-                quote = text[i];
+                openQuote = text[i];
             }
             else if (text[i] == '(')
             {
-                nested++;
+                depth++;
             }
-            else if (text[i] == ')' && --nested == 0)
+            else if (text[i] == ')' && --depth == 0)
             {
                 return i;
             }

@@ -24,7 +24,7 @@ internal sealed partial class ProjectEvaluation
     private void ImportNearestFileAbove(string file)
     {
         SetCurrentFile(_projectPath);
-        var path = Expansion.Expand($"$([MSBuild]::GetPathOfFileAbove('{file}', '$(MSBuildProjectDirectory)'))");
+        var path = Expander.Expand($"$([MSBuild]::GetPathOfFileAbove('{file}', '$(MSBuildProjectDirectory)'))");
         if (path is { Text.Length: > 0 })
         {
             ImportFile(path.Text, import: null, _projectPath, conditions: [], depth: 0);
@@ -33,9 +33,9 @@ internal sealed partial class ProjectEvaluation
 
     private void VisitImport(XElement import, string file, IReadOnlyList<string> conditions, int depth)
     {
-        var written = import.GetAttributeValue("Project") ?? "";
+        var unexpandedPath = import.GetAttributeValue("Project") ?? "";
 
-        if (BuildSystemPathMarkers.Any(p => written.Contains(p, StringComparison.OrdinalIgnoreCase)))
+        if (BuildSystemPathMarkers.Any(p => unexpandedPath.Contains(p, StringComparison.OrdinalIgnoreCase)))
         {
             return;
         }
@@ -46,10 +46,10 @@ internal sealed partial class ProjectEvaluation
             return;
         }
 
-        var path = Expansion.Expand(written);
+        var path = Expander.Expand(unexpandedPath);
         if (conditionResult is null || !path.IsFullyExpanded || path.Text.AsSpan().IndexOfAny('*', '?') >= 0)
         {
-            ReportGap(import, file, $"Import '{TruncateAndRedact(written)}' cannot be evaluated and is not read.");
+            ReportGap(import, file, $"Import '{TruncateAndRedact(unexpandedPath)}' cannot be evaluated and is not read.");
             return;
         }
 
@@ -62,11 +62,11 @@ internal sealed partial class ProjectEvaluation
         SetCurrentFile(file);
     }
 
-    private void ImportFile(string path, XElement? import, string file, IReadOnlyList<string> conditions, int depth)
+    private void ImportFile(string path, XElement? import, string importingFile, IReadOnlyList<string> conditions, int depth)
     {
         if (!_root.Contains(path))
         {
-            ReportGap(import, file, $"Import of '{Path.GetFileName(path)}' is outside the scanned root; not followed.");
+            ReportGap(import, importingFile, $"Import of '{Path.GetFileName(path)}' is outside the scanned root; not followed.");
             return;
         }
 
@@ -77,20 +77,24 @@ internal sealed partial class ProjectEvaluation
 
         if (_importedPaths.Count > MaxImports)
         {
-            ReportGap(import, file, $"More than {MaxImports} files are imported; '{Path.GetFileName(path)}' is not read.");
+            ReportGap(
+                import,
+                importingFile,
+                $"More than {MaxImports} files are imported; '{Path.GetFileName(path)}' is not read."
+            );
             return;
         }
 
         if (!File.Exists(path))
         {
             // The file often exists only after a restore or in another checkout. Imports guarded by Exists never get here.
-            ReportGap(import, file, $"Imported file '{Path.GetFileName(path)}' does not exist.");
+            ReportGap(import, importingFile, $"Imported file '{Path.GetFileName(path)}' does not exist.");
             return;
         }
 
-        if (SafeXml.LoadOrReport(_root, path, _gaps)?.Root is { } top)
+        if (SafeXml.LoadOrReport(_root, path, _gaps)?.Root is { } rootElement)
         {
-            Visit(top, path, conditions, depth);
+            Visit(rootElement, path, conditions, depth);
         }
     }
 }

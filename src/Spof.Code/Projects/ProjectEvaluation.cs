@@ -49,7 +49,7 @@ internal sealed partial class ProjectEvaluation
         _projectPath = project;
         _document = document;
         _directory = Path.GetDirectoryName(project)!;
-        Expansion = new MSBuildPropertyExpander(Properties, root);
+        Expander = new MSBuildPropertyExpander(Properties, root);
         Properties.SetGlobalProperty("Configuration", "Release");
         Properties.SetGlobalProperty("Platform", "AnyCPU");
         Properties.SetGlobalProperty("OS", "Unix");
@@ -73,7 +73,7 @@ internal sealed partial class ProjectEvaluation
 
     public MSBuildPropertyTable Properties { get; } = new();
 
-    public MSBuildPropertyExpander Expansion { get; }
+    public MSBuildPropertyExpander Expander { get; }
 
     public IReadOnlyList<UnevaluatedProjectItem> Items => _items;
 
@@ -105,7 +105,7 @@ internal sealed partial class ProjectEvaluation
 
     /// <summary>Evaluates an MSBuild condition. Returns null if its value is unknown.</summary>
     public bool? EvaluateCondition(string? condition) =>
-        MSBuildConditionEvaluator.Evaluate(condition, Expansion, _root, _directory);
+        MSBuildConditionEvaluator.Evaluate(condition, Expander, _root, _directory);
 
     /// <summary>
     /// Returns false if any condition is false. Otherwise returns null if any is unknown, and true if all are true.
@@ -138,14 +138,14 @@ internal sealed partial class ProjectEvaluation
 
     private void Evaluate()
     {
-        var top = _document.Root;
-        if (top is null || !top.Name.LocalName.Equals("Project", StringComparison.OrdinalIgnoreCase))
+        var rootElement = _document.Root;
+        if (rootElement is null || !rootElement.Name.LocalName.Equals("Project", StringComparison.OrdinalIgnoreCase))
         {
             throw new InvalidDataException("the root element is not 'Project'.");
         }
 
-        AddSdks(top, top.GetAttributeValue("Sdk"));
-        foreach (var element in top.Descendants().Where(e => e.Name.LocalName is "Sdk" or "Import"))
+        AddSdks(rootElement, rootElement.GetAttributeValue("Sdk"));
+        foreach (var element in rootElement.Descendants().Where(e => e.Name.LocalName is "Sdk" or "Import"))
         {
             AddSdks(element, element.GetAttributeValue(element.Name.LocalName == "Sdk" ? "Name" : "Sdk"));
         }
@@ -163,12 +163,12 @@ internal sealed partial class ProjectEvaluation
             ImportNearestFileAbove("Directory.Packages.props");
         }
 
-        Visit(top, _projectPath, conditions: [], depth: 0);
+        Visit(rootElement, _projectPath, conditions: [], depth: 0);
         if (_sdks.Count > 0)
         {
             Properties.SetDefault(
                 "TargetFrameworkIdentifier",
-                Expansion.Expand("$([MSBuild]::GetTargetFrameworkIdentifier('$(TargetFramework)'))").Text
+                Expander.Expand("$([MSBuild]::GetTargetFrameworkIdentifier('$(TargetFramework)'))").Text
             );
             ImportNearestFileAbove("Directory.Build.targets");
         }
@@ -261,7 +261,7 @@ internal sealed partial class ProjectEvaluation
                 continue;
             }
 
-            var value = Expansion.Expand(property.Value.Trim());
+            var value = Expander.Expand(property.Value.Trim());
             if (!value.IsFullyExpanded && CompilationPropertyNames.Contains(name))
             {
                 ReportGap(
@@ -285,7 +285,9 @@ internal sealed partial class ProjectEvaluation
     }
 
     private static IReadOnlyList<string> AppendCondition(IReadOnlyList<string> conditions, XElement element) =>
-        element.GetAttributeValue("Condition") is { Length: > 0 } own ? [.. conditions, own] : conditions;
+        element.GetAttributeValue("Condition") is { Length: > 0 } elementCondition
+            ? [.. conditions, elementCondition]
+            : conditions;
 
     private void VisitChoose(XElement choose, string file, IReadOnlyList<string> conditions, int depth)
     {

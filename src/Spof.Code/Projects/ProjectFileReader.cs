@@ -20,10 +20,10 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
         var gaps = new List<Gap>();
         var document = FileBasedApp.IsSourcePath(path) ? FileBasedApp.CreateProject(root, path, gaps) : SafeXml.Load(path);
         var evaluation = ProjectEvaluation.Evaluate(root, path, document, solution, targetFramework: null);
-        var framework = SelectTargetFramework(evaluation.Properties, out var chosen, out var others);
-        if (chosen is not null)
+        var framework = SelectTargetFramework(evaluation.Properties, out var chosenMoniker, out var otherMonikers);
+        if (chosenMoniker is not null)
         {
-            evaluation = ProjectEvaluation.Evaluate(root, path, document, solution, chosen);
+            evaluation = ProjectEvaluation.Evaluate(root, path, document, solution, chosenMoniker);
         }
 
         var properties = evaluation.Properties;
@@ -50,8 +50,8 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
                 : name.Replace(' ', '_'),
             Kind = kind,
             Framework = framework,
-            ChosenFramework = chosen,
-            UnselectedFrameworks = [.. others.Select(o => EvaluateUnselectedFramework(path, document, solution, o))],
+            ChosenFramework = chosenMoniker,
+            UnselectedFrameworks = [.. otherMonikers.Select(o => EvaluateUnselectedFramework(path, document, solution, o))],
             OutputKind = GetOutputKind(evaluation.Sdks, properties["OutputType"].Text.Trim()),
             LanguageVersion = ParseLanguageVersion(properties["LangVersion"].Text),
             IsNullable = properties["Nullable"].Text.Trim().ToUpperInvariant() is "ENABLE" or "ANNOTATIONS",
@@ -104,17 +104,17 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
     }
 
     /// <summary>
-    /// Returns the framework to analyze. For a multi-targeted project, <paramref name="chosen"/> receives its moniker and
-    /// <paramref name="others"/> receives the remaining monikers.
+    /// Returns the framework to analyze. For a multi-targeted project, <paramref name="chosenMoniker"/> receives its moniker and
+    /// <paramref name="otherMonikers"/> receives the remaining monikers.
     /// </summary>
     private static NuGetFramework SelectTargetFramework(
         MSBuildPropertyTable properties,
-        out string? chosen,
-        out IEnumerable<string> others
+        out string? chosenMoniker,
+        out IEnumerable<string> otherMonikers
     )
     {
-        chosen = null;
-        others = [];
+        chosenMoniker = null;
+        otherMonikers = [];
         if (TargetFrameworks.Parse(properties["TargetFramework"].Text) is { } single)
         {
             return single;
@@ -128,8 +128,8 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
         if (TargetFrameworks.SelectPreferredFramework(candidates.Select(m => m.Framework!)) is { } best)
         {
             var moniker = candidates.First(m => m.Framework == best).Moniker;
-            chosen = moniker;
-            others = candidates.Select(m => m.Moniker).Where(m => m != moniker).Distinct(StringComparer.OrdinalIgnoreCase);
+            chosenMoniker = moniker;
+            otherMonikers = candidates.Select(m => m.Moniker).Where(m => m != moniker).Distinct(StringComparer.OrdinalIgnoreCase);
             return best;
         }
 

@@ -82,10 +82,10 @@ internal sealed class ProjectGraphLoader(ScanRoot root, Func<string, bool> isExc
         }
         catch (Exception e) when (FileReadErrors.IsCausedByInput(e))
         {
-            var at = e is XmlException { LineNumber: > 0 } x
-                ? root.CreatePosition(project.Path, x.LineNumber, Math.Max(x.LinePosition, 1))
+            var position = e is XmlException { LineNumber: > 0 } xmlError
+                ? root.CreatePosition(project.Path, xmlError.LineNumber, Math.Max(xmlError.LinePosition, 1))
                 : root.CreatePosition(project.Path);
-            gaps.Add(new Gap(at, $"Project cannot be read: {FileReadErrors.Describe(e)}.", GapKind.Error));
+            gaps.Add(new Gap(position, $"Project cannot be read: {FileReadErrors.Describe(e)}.", GapKind.Error));
             return null;
         }
         catch (Exception e) when (!InternalErrors.IsCancellation(e))

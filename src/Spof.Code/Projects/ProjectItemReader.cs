@@ -17,17 +17,17 @@ internal sealed class ProjectItemReader(ScanRoot root, ProjectEvaluation evaluat
     /// </summary>
     public IEnumerable<string> ReadListAttribute(UnevaluatedProjectItem item, string attribute)
     {
-        if (item.Element.GetAttributeValue(attribute) is not { Length: > 0 } written)
+        if (item.Element.GetAttributeValue(attribute) is not { Length: > 0 } unexpandedValue)
         {
             yield break;
         }
 
-        var list = evaluation.Expansion.Expand(written);
+        var list = evaluation.Expander.Expand(unexpandedValue);
         if (!list.IsFullyExpanded || list.Text.Contains("@(", StringComparison.Ordinal))
         {
             ReportGap(
                 item,
-                $"{item.Element.Name.LocalName} {attribute} '{ProjectEvaluation.TruncateAndRedact(written)}' cannot be evaluated."
+                $"{item.Element.Name.LocalName} {attribute} '{ProjectEvaluation.TruncateAndRedact(unexpandedValue)}' cannot be evaluated."
             );
             yield break;
         }
@@ -52,8 +52,8 @@ internal sealed class ProjectItemReader(ScanRoot root, ProjectEvaluation evaluat
 
     /// <summary>Returns the expanded metadata value, or null if it is missing, empty or cannot be evaluated.</summary>
     public string? GetMetadataValue(UnevaluatedProjectItem item, string name) =>
-        item.Element.GetItemMetadata(name) is { } written
-        && evaluation.Expansion.Expand(written.Trim()) is { IsFullyExpanded: true, Text.Length: > 0 } value
+        item.Element.GetItemMetadata(name) is { } unexpandedValue
+        && evaluation.Expander.Expand(unexpandedValue.Trim()) is { IsFullyExpanded: true, Text.Length: > 0 } value
             ? value.Text
             : null;
 

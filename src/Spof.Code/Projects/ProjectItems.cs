@@ -313,9 +313,13 @@ internal sealed class ProjectItems
 
         foreach (var id in _itemReader.ReadListAttribute(item, "Update"))
         {
-            if (_packages.TryGetValue(id, out var known))
+            if (_packages.TryGetValue(id, out var existing))
             {
-                _packages[id] = known with { Version = version ?? known.Version, IsPrivate = isPrivate || known.IsPrivate };
+                _packages[id] = existing with
+                {
+                    Version = version ?? existing.Version,
+                    IsPrivate = isPrivate || existing.IsPrivate,
+                };
             }
         }
     }

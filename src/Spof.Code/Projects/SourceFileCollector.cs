@@ -35,11 +35,11 @@ internal sealed class SourceFileCollector(
             .Text.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .Select(p => MSBuildGlob.Parse(evaluation.Directory, p))
             .ToArray();
-        var walk = new FolderWalker(root, gaps)
+        var walker = new FolderWalker(root, gaps)
         {
             ShouldSkipFolder = f => outputFolders.Contains(f, ScanRoot.PathComparer) || isExcluded(f),
         };
-        foreach (var file in walk.EnumerateFiles(evaluation.Directory))
+        foreach (var file in walker.EnumerateFiles(evaluation.Directory))
         {
             var extension = Path.GetExtension(file.AsSpan());
             if (extension.Equals(".cs", StringComparison.OrdinalIgnoreCase))

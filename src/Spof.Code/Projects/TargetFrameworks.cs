@@ -78,13 +78,13 @@ internal static class TargetFrameworks
     public static IEnumerable<string> GetPreprocessorSymbols(this NuGetFramework framework)
     {
         var (prefix, versions) = SymbolVersionsByFramework[framework.Framework];
-        var isNet = framework.Framework == FrameworkIdentifiers.NetCoreApp;
+        var isNetCoreOrLater = framework.Framework == FrameworkIdentifiers.NetCoreApp;
         var separator = framework.Framework == FrameworkIdentifiers.Net ? "" : "_";
         string FormatSymbol(string version) => prefix + version.Replace(".", separator);
 
         yield return prefix == "NET" ? "NETFRAMEWORK" : prefix;
         var versionFieldCount = framework.Version.Build > 0 ? 3 : 2;
-        yield return isNet && framework.Version.Major >= 5
+        yield return isNetCoreOrLater && framework.Version.Major >= 5
             ? $"NET{framework.Version.Major}_{framework.Version.Minor}"
             : FormatSymbol(framework.Version.ToString(versionFieldCount));
         foreach (var version in versions.Where(v => ParseFrameworkVersion(v) <= framework.Version))
@@ -92,12 +92,12 @@ internal static class TargetFrameworks
             yield return FormatSymbol(version) + "_OR_GREATER";
         }
 
-        for (var major = 5; isNet && major <= framework.Version.Major; major++)
+        for (var major = 5; isNetCoreOrLater && major <= framework.Version.Major; major++)
         {
             yield return $"NET{major}_0_OR_GREATER";
         }
 
-        if (isNet && framework.Version.Major >= 5)
+        if (isNetCoreOrLater && framework.Version.Major >= 5)
         {
             yield return "NET";
         }

@@ -41,7 +41,7 @@ internal sealed class LocalPackageCache
     }
 
     /// <summary>Returns the package if a local folder has exactly the requested version; otherwise null.</summary>
-    public LocalPackage? Find(string id, VersionRange range) =>
+    public LocalPackage? FindExactVersion(string id, VersionRange range) =>
         range.GetExactVersion() is { } exact
             ? _versions.GetOrAdd(id, FindInstalledVersions).FirstOrDefault(p => p.Version.Equals(exact))
             : null;

@@ -18,7 +18,7 @@ internal static class MetadataReferenceCache
     public static MetadataReference Load(string path)
     {
         var key = (path, File.GetLastWriteTimeUtc(path));
-        if (!ReferencesByFile.TryGetValue(key, out var known) || !known.TryGetTarget(out var reference))
+        if (!ReferencesByFile.TryGetValue(key, out var cached) || !cached.TryGetTarget(out var reference))
         {
             reference = MetadataReference.CreateFromFile(path);
             ReferencesByFile[key] = new(reference);

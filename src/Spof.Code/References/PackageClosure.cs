@@ -20,23 +20,23 @@ internal sealed record PackageClosure(IReadOnlyList<LocalPackage> Found, IReadOn
     /// </summary>
     public static PackageClosure Resolve(
         IEnumerable<PackageRequest> requests,
-        LocalPackageCache folders,
+        LocalPackageCache packageCache,
         NuGetFramework framework
     )
     {
-        var wanted = new SortedDictionary<string, PackageRequest>(StringComparer.OrdinalIgnoreCase);
+        var requestsById = new SortedDictionary<string, PackageRequest>(StringComparer.OrdinalIgnoreCase);
         var found = new SortedDictionary<string, LocalPackage>(StringComparer.OrdinalIgnoreCase);
         var missing = new SortedSet<string>(StringComparer.OrdinalIgnoreCase);
         var queue = new Queue<PackageRequest>(requests);
         while (queue.TryDequeue(out var request) && found.Count < MaxPackages)
         {
-            if (wanted.TryGetValue(request.Id, out var known) && !RaisesMinimumVersion(request, known))
+            if (requestsById.TryGetValue(request.Id, out var earlierRequest) && !RaisesMinimumVersion(request, earlierRequest))
             {
                 continue;
             }
 
-            wanted[request.Id] = request;
-            if (folders.Find(request.Id, request.Version) is not { } package)
+            requestsById[request.Id] = request;
+            if (packageCache.FindExactVersion(request.Id, request.Version) is not { } package)
             {
                 found.Remove(request.Id);
                 missing.Add(request.Id);
@@ -44,23 +44,23 @@ internal sealed record PackageClosure(IReadOnlyList<LocalPackage> Found, IReadOn
             }
 
             missing.Remove(request.Id);
-            if (found.TryGetValue(request.Id, out var before) && before.Folder == package.Folder)
+            if (found.TryGetValue(request.Id, out var previousPackage) && previousPackage.Folder == package.Folder)
             {
                 continue;
             }
 
             found[request.Id] = package;
-            foreach (var dependency in folders.GetDependencies(package, framework))
+            foreach (var dependency in packageCache.GetDependencies(package, framework))
             {
                 queue.Enqueue(new PackageRequest(dependency.Id, dependency.Range, IsDirect: false));
             }
         }
 
-        return new PackageClosure([.. found.Values], [.. missing.Select(id => wanted[id])]);
+        return new PackageClosure([.. found.Values], [.. missing.Select(id => requestsById[id])]);
     }
 
-    private static bool RaisesMinimumVersion(PackageRequest request, PackageRequest known) =>
-        !known.IsDirect
+    private static bool RaisesMinimumVersion(PackageRequest request, PackageRequest earlierRequest) =>
+        !earlierRequest.IsDirect
         && request.Version.MinVersion is { } min
-        && (known.Version.MinVersion is null || min.CompareTo(known.Version.MinVersion) > 0);
+        && (earlierRequest.Version.MinVersion is null || min.CompareTo(earlierRequest.Version.MinVersion) > 0);
 }

@@ -11,7 +11,7 @@ internal static class PackageToProjectSubstitution
     /// <summary>Returns the projects with such packages replaced by project references, and a note gap for each one.</summary>
     public static IReadOnlyDictionary<string, ProjectFile> ReplacePackagesWithProjects(
         IReadOnlyDictionary<string, ProjectFile> projects,
-        LocalPackageCache folders,
+        LocalPackageCache packageCache,
         ScanRoot root
     )
     {
@@ -29,7 +29,7 @@ internal static class PackageToProjectSubstitution
                 // Skip the package if several projects build it or if the reference would create a cycle.
                 if (
                     projectsByPackageId[package.Id].ToArray() is [var source]
-                    && folders.Find(package.Id, PackageVersions.ParseRange(package.Version)) is null
+                    && packageCache.FindExactVersion(package.Id, PackageVersions.ParseRange(package.Version)) is null
                     && !IsReachableByReferences(source.Path, project.Path, result)
                 )
                 {

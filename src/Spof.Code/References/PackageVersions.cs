@@ -7,7 +7,7 @@ internal static class PackageVersions
 {
     /// <summary>Parses a version range. Returns <see cref="VersionRange.All"/> for missing or invalid text and for "*".</summary>
     public static VersionRange ParseRange(string? text) =>
-        text?.Trim() is { } written and not ("*" or "*-*") && VersionRange.TryParse(written, allowFloating: true, out var range)
+        text?.Trim() is { } trimmed and not ("*" or "*-*") && VersionRange.TryParse(trimmed, allowFloating: true, out var range)
             ? range
             : VersionRange.All;
 

@@ -106,14 +106,14 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
                 slash < 0
                 || GetStringOrNull(library.Value, "type") != "package"
                 || GetPropertyOrNull(libraries, library.Name) is not { } entry
-                || GetStringOrNull(entry, "path") is not { } relative
+                || GetStringOrNull(entry, "path") is not { } packagePath
             )
             {
                 continue;
             }
 
             var assemblies = new List<string>();
-            var isComplete = true;
+            var hasAllAssemblies = true;
             if (GetPropertyOrNull(library.Value, "compile") is { ValueKind: JsonValueKind.Object } compile)
             {
                 var assemblyFiles = compile
@@ -122,8 +122,8 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
                     .Where(f => f.EndsWith(".dll", StringComparison.OrdinalIgnoreCase));
                 foreach (var file in assemblyFiles)
                 {
-                    var path = roots.Select(r => ResolvePathUnderRoot(r, relative, file)).FirstOrDefault(File.Exists);
-                    isComplete &= path is not null;
+                    var path = roots.Select(r => ResolvePathUnderRoot(r, packagePath, file)).FirstOrDefault(File.Exists);
+                    hasAllAssemblies &= path is not null;
                     if (path is not null)
                     {
                         assemblies.Add(path);
@@ -131,10 +131,10 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
                 }
             }
 
-            if (isComplete)
+            if (hasAllAssemblies)
             {
                 var packageFolder = roots
-                    .Select(r => ResolvePathUnderRoot(r, relative, file: ""))
+                    .Select(r => ResolvePathUnderRoot(r, packagePath, file: ""))
                     .FirstOrDefault(Directory.Exists);
                 packages[library.Name[..slash]] = new RestoredPackage(
                     packageFolder,

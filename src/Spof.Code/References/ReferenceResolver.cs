@@ -67,24 +67,27 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
         }
 
         var gaps = new List<Gap>();
-        var framework = frameworks.GetAssemblyPaths(FrameworkAssemblyLocator.NetCoreFrameworkName, project.Framework);
-        var aspNetCore = frameworks.GetAssemblyPaths(FrameworkAssemblyLocator.AspNetCoreFrameworkName, project.Framework);
-        ReportFrameworkGaps(project, framework, gaps);
+        var netCoreAssemblies = frameworks.GetAssemblyPaths(FrameworkAssemblyLocator.NetCoreFrameworkName, project.Framework);
+        var aspNetCoreAssemblies = frameworks.GetAssemblyPaths(
+            FrameworkAssemblyLocator.AspNetCoreFrameworkName,
+            project.Framework
+        );
+        ReportFrameworkGaps(project, netCoreAssemblies, gaps);
 
         var assemblies = new AssemblySet(GetAssemblyVersion);
-        assemblies.AddRange(framework);
+        assemblies.AddRange(netCoreAssemblies);
         if (project.UsesAspNetCore || referenced.Any(r => r.UsesAspNetCore))
         {
-            assemblies.AddRange(aspNetCore);
+            assemblies.AddRange(aspNetCoreAssemblies);
         }
 
-        var direct = GetPackageRequests(project, referenced);
+        var requests = GetPackageRequests(project, referenced);
         var restored = ReadRestoredPackages(project, gaps);
-        var found = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
+        var foundIds = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         var packages = new List<PackageFolder>();
         foreach (var (id, package) in restored)
         {
-            found.Add(id);
+            foundIds.Add(id);
             assemblies.AddRange(package.Assemblies);
             if (package.Folder is { } folder)
             {
@@ -92,16 +95,18 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
             }
         }
 
-        var unversioned = project
+        var idsWithoutCentralVersion = project
             .Packages.Where(p => p.IsMissingCentralVersion)
             .Select(p => p.Id)
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var unrestoredByMissingVersion = direct.Where(r => !found.Contains(r.Id)).ToLookup(r => unversioned.Contains(r.Id));
+        var unrestoredByMissingVersion = requests
+            .Where(r => !foundIds.Contains(r.Id))
+            .ToLookup(r => idsWithoutCentralVersion.Contains(r.Id));
         var closure = PackageClosure.Resolve(unrestoredByMissingVersion[false], folders, project.Framework);
-        LocalPackage[] local = [.. closure.Found.Where(p => !found.Contains(p.Id))];
-        foreach (var package in local)
+        LocalPackage[] localPackages = [.. closure.Found.Where(p => !foundIds.Contains(p.Id))];
+        foreach (var package in localPackages)
         {
-            found.Add(package.Id);
+            foundIds.Add(package.Id);
             packages.Add(new PackageFolder(package.Id, package.Folder));
             assemblies.AddRange(folders.GetCompileAssemblies(package, project.Framework));
         }
@@ -109,7 +114,10 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
         assemblies.AddRange(project.AssemblyReferences);
         var missing = closure
             .Missing.Concat(unrestoredByMissingVersion[true])
-            .Where(r => !found.Contains(r.Id) && !TryResolveFromSharedFramework(r.Id, framework, aspNetCore, assemblies))
+            .Where(r =>
+                !foundIds.Contains(r.Id)
+                && !TryResolveFromSharedFramework(r.Id, netCoreAssemblies, aspNetCoreAssemblies, assemblies)
+            )
             .ToArray();
 
         // System.Data.SqlClient is part of .NET Framework, so those projects use it without a package reference.
@@ -117,12 +125,12 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
             project.Framework.Framework == FrameworkConstants.FrameworkIdentifiers.Net
                 ? [new PackageRequest("System.Data.SqlClient", VersionRange.All, IsDirect: false)]
                 : [];
-        var libraries = BundledLibraries.FindFallbacks(missing.Concat(implicitRequests), found.Contains);
+        var libraries = BundledLibraries.FindFallbacks(missing.Concat(implicitRequests), foundIds.Contains);
         if (libraries.Count > 0)
         {
             // The types that the libraries extend (IServiceCollection, IHttpClientBuilder, IDistributedCache) are in ASP.NET
             // Core.
-            AddExtensionsAssemblies(aspNetCore, assemblies);
+            AddExtensionsAssemblies(aspNetCoreAssemblies, assemblies);
             assemblies.AddMissing(libraries.SelectMany(l => l.Assemblies));
         }
 
@@ -135,7 +143,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
 
         // Only packages that a project references itself are listed as missing, not the dependencies of those packages.
         // Otherwise, installing a package without its dependencies would make the scan report more missing packages.
-        var requested = direct.Select(r => r.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var requested = requests.Select(r => r.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);
         var unresolvedIds = missingIdsByHasFallback[false]
             .Where(id => requested.Contains(id) && !privateOnly.Contains(id))
             .ToImmutableArray();
@@ -144,15 +152,18 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
         return new ResolvedReferences
         {
             References = [.. assemblies.Paths.Select(GetMetadataReference)],
-            ReferencedPackageIds = [.. direct.Select(r => r.Id)],
+            ReferencedPackageIds = [.. requests.Select(r => r.Id)],
             RequestedMajorVersions =
             [
                 .. missing.Where(r => r.Version.MinVersion?.Major > 0).Select(r => (r.Id, r.Version.MinVersion!.Major)),
             ],
             Packages = [.. packages],
-            ResolvedPackageCount = found.Count,
-            PackagesRestored = [.. direct.Where(r => restored.ContainsKey(r.Id)).Select(r => $"{r.Id}/{restored[r.Id].Version}")],
-            PackagesLocal = [.. local.Select(p => $"{p.Id}/{p.Version.ToNormalizedString()}")],
+            ResolvedPackageCount = foundIds.Count,
+            PackagesRestored =
+            [
+                .. requests.Where(r => restored.ContainsKey(r.Id)).Select(r => $"{r.Id}/{restored[r.Id].Version}"),
+            ],
+            PackagesLocal = [.. localPackages.Select(p => $"{p.Id}/{p.Version.ToNormalizedString()}")],
             PackagesStubbed = [.. missingIdsByHasFallback[true]],
             PackagesMissing = unresolvedIds,
             Gaps = [.. gaps],
@@ -244,17 +255,17 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
         foreach (var package in referenced.SelectMany(r => r.Packages).Where(p => !p.IsPrivate))
         {
             var range = PackageVersions.ParseRange(package.Version);
-            if (!requests.TryGetValue(package.Id, out var known))
+            if (!requests.TryGetValue(package.Id, out var existing))
             {
                 requests.Add(package.Id, new PackageRequest(package.Id, range, IsDirect: false));
             }
             else if (
-                !known.IsDirect
+                !existing.IsDirect
                 && range.MinVersion is { } min
-                && (known.Version.MinVersion is null || min.CompareTo(known.Version.MinVersion) > 0)
+                && (existing.Version.MinVersion is null || min.CompareTo(existing.Version.MinVersion) > 0)
             )
             {
-                requests[package.Id] = known with { Version = range };
+                requests[package.Id] = existing with { Version = range };
             }
         }
 

@@ -29,15 +29,15 @@ internal sealed class AnalyzerConfigFiles(ScanRoot root, Func<string, bool> isEx
             }
         }
 
-        var read = folders
+        var readResults = folders
             .SelectMany(f =>
                 _resultsByFolder.GetOrAdd(f, p => new Lazy<ImmutableArray<AnalyzerConfigReadResult>>(() => ReadFolder(p))).Value
             )
             .ToArray();
         return new ProjectAnalyzerConfig(
             root,
-            [.. read.Select(r => r.Config).OfType<AnalyzerConfig>()],
-            [.. read.Select(r => r.Gap).OfType<Gap>()]
+            [.. readResults.Select(r => r.Config).OfType<AnalyzerConfig>()],
+            [.. readResults.Select(r => r.Gap).OfType<Gap>()]
         );
     }
 

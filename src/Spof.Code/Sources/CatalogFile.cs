@@ -26,13 +26,13 @@ internal sealed record CatalogFile(string Path, SourceText? Text, ImmutableArray
         try
         {
             var text = SourceFileReader.Read(path);
-            var catalogue = ParsedCatalog.FromText(text);
-            var gaps = catalogue.Problems.Select(problem => new Gap(
+            var catalog = ParsedCatalog.FromText(text);
+            var gaps = catalog.Problems.Select(problem => new Gap(
                 root.CreatePosition(path, problem.Position.Line, problem.Position.Column),
                 CatalogFormat.DescribeError(problem, package),
                 GapKind.Error
             ));
-            var isForManifests = package is not null && catalogue.HasDeploymentModels;
+            var isForManifests = package is not null && catalog.HasDeploymentModels;
             return new CatalogFile(path, text, [.. gaps])
             {
                 ManifestCatalog = isForManifests ? new(root.CreatePosition(path).Path, text.ToString(), package) : null,

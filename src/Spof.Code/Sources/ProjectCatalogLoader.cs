@@ -29,7 +29,7 @@ internal sealed class ProjectCatalogLoader(ScanRoot root, Func<string, bool> isE
     public ProjectCatalogs ReadForProject(ProjectFile project, IEnumerable<PackageFolder> packages)
     {
         string[] repositoryPaths = [.. FindCatalogsAbove(project.Directory)];
-        var repositoryFiles = repositoryPaths.Select(path => GetOrRead(_repositoryFiles, path, Read));
+        var repositoryFiles = repositoryPaths.Select(path => GetOrRead(_repositoryFiles, path, ReadRepositoryFile));
 
         // Files that the build specifies are read even outside the scan root, because the build has already read them.
         var buildSuppliedFiles = project
@@ -64,7 +64,7 @@ internal sealed class ProjectCatalogLoader(ScanRoot root, Func<string, bool> isE
         }
     }
 
-    private CatalogFile Read(string path)
+    private CatalogFile ReadRepositoryFile(string path)
     {
         if (isExcluded(path))
         {

@@ -8,7 +8,7 @@ internal sealed class ProjectDependencyOrder
     private readonly IReadOnlyDictionary<string, ProjectFile> _projects;
     private readonly ScanRoot _root;
     private readonly List<ProjectFile> _sorted = [];
-    private readonly Dictionary<string, List<ProjectFile>> _closures = new(ScanRoot.PathComparer);
+    private readonly Dictionary<string, List<ProjectFile>> _transitiveReferencesByPath = new(ScanRoot.PathComparer);
 
     /// <summary>False while the references of a project are being visited, true afterward. Reaching false means a cycle.</summary>
     private readonly Dictionary<string, bool> _isFinishedByPath = new(ScanRoot.PathComparer);
@@ -26,7 +26,7 @@ internal sealed class ProjectDependencyOrder
     public IReadOnlyList<Gap> Gaps => _gaps;
 
     /// <summary>Returns the projects that a project references directly or indirectly, in dependency order.</summary>
-    public IReadOnlyList<ProjectFile> GetTransitiveReferences(ProjectFile project) => _closures[project.Path];
+    public IReadOnlyList<ProjectFile> GetTransitiveReferences(ProjectFile project) => _transitiveReferencesByPath[project.Path];
 
     public static ProjectDependencyOrder SortByReferences(ScanRoot root, IReadOnlyDictionary<string, ProjectFile> projects)
     {
@@ -42,30 +42,30 @@ internal sealed class ProjectDependencyOrder
     private void Visit(ProjectFile start)
     {
         // Use an explicit stack, because a long chain of references could overflow the call stack.
-        var path = new Stack<(ProjectFile Project, int Next)>();
+        var pending = new Stack<(ProjectFile Project, int Next)>();
         if (_isFinishedByPath.TryAdd(start.Path, false))
         {
-            path.Push((start, 0));
+            pending.Push((start, 0));
         }
 
-        while (path.TryPop(out var top))
+        while (pending.TryPop(out var top))
         {
-            var (project, next) = top;
-            if (next == project.ProjectReferences.Length)
+            var (project, nextReferenceIndex) = top;
+            if (nextReferenceIndex == project.ProjectReferences.Length)
             {
                 CompleteProject(project);
                 continue;
             }
 
-            path.Push((project, next + 1));
-            if (!_projects.TryGetValue(project.ProjectReferences[next], out var reference))
+            pending.Push((project, nextReferenceIndex + 1));
+            if (!_projects.TryGetValue(project.ProjectReferences[nextReferenceIndex], out var reference))
             {
                 continue;
             }
 
             if (_isFinishedByPath.TryAdd(reference.Path, false))
             {
-                path.Push((reference, 0));
+                pending.Push((reference, 0));
             }
             else if (!_isFinishedByPath[reference.Path])
             {
@@ -90,7 +90,7 @@ internal sealed class ProjectDependencyOrder
         var seen = new HashSet<string>(ScanRoot.PathComparer);
         foreach (var path in project.ProjectReferences)
         {
-            if (_closures.TryGetValue(path, out var indirect) && !IsLaunchedByAppHost(project, _projects[path]))
+            if (_transitiveReferencesByPath.TryGetValue(path, out var indirect) && !IsLaunchedByAppHost(project, _projects[path]))
             {
                 foreach (var reference in indirect.Append(_projects[path]))
                 {
@@ -102,7 +102,7 @@ internal sealed class ProjectDependencyOrder
             }
         }
 
-        _closures[project.Path] = closure;
+        _transitiveReferencesByPath[project.Path] = closure;
         _isFinishedByPath[project.Path] = true;
         _sorted.Add(project);
     }

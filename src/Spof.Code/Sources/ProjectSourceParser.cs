@@ -38,9 +38,9 @@ internal sealed class ProjectSourceParser(ScanRoot root, ScanBudget budget)
             DocumentationMode.None,
             preprocessorSymbols: project.PreprocessorSymbols
         ).WithFeatures(features);
-        var key = $"{project.LanguageVersion}|{options.Features.Count}|{string.Join('|', project.PreprocessorSymbols)}";
-        var all = ImmutableArray.CreateBuilder<SyntaxTree>(project.Sources.Length + 1);
-        var handwritten = ImmutableArray.CreateBuilder<SyntaxTree>(project.Sources.Length);
+        var optionsKey = $"{project.LanguageVersion}|{options.Features.Count}|{string.Join('|', project.PreprocessorSymbols)}";
+        var allTrees = ImmutableArray.CreateBuilder<SyntaxTree>(project.Sources.Length + 1);
+        var handwrittenTrees = ImmutableArray.CreateBuilder<SyntaxTree>(project.Sources.Length);
         var gaps = ImmutableArray.CreateBuilder<Gap>();
         foreach (var path in project.Sources)
         {
@@ -56,38 +56,38 @@ internal sealed class ProjectSourceParser(ScanRoot root, ScanBudget budget)
                 continue;
             }
 
-            all.Add(source.Tree);
+            allTrees.Add(source.Tree);
             if (!source.IsGenerated)
             {
-                handwritten.Add(source.Tree);
+                handwrittenTrees.Add(source.Tree);
             }
         }
 
-        var razorTrees = new RazorFileLoader(root, project, options, gaps, budget).Parse(handwritten);
+        var razorTrees = new RazorFileLoader(root, project, options, gaps, budget).Parse(handwrittenTrees);
         foreach (var tree in razorTrees)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            if (CheckDepth(tree) is { } tooDeep)
+            if (CreateGapIfTooDeep(tree) is { } tooDeep)
             {
                 gaps.Add(tooDeep);
                 continue;
             }
 
-            all.Add(tree);
-            handwritten.Add(tree);
+            allTrees.Add(tree);
+            handwrittenTrees.Add(tree);
         }
 
-        gaps.AddRange(UnselectedFrameworkCodeFinder.FindUnanalyzedCode(root, project, handwritten));
+        gaps.AddRange(UnselectedFrameworkCodeFinder.FindUnanalyzedCode(root, project, handwrittenTrees));
         foreach (var generated in project.GeneratedSources)
         {
-            all.Add(CSharpSyntaxTree.ParseText(generated.Text, options, generated.Name, cancellationToken));
+            allTrees.Add(CSharpSyntaxTree.ParseText(generated.Text, options, generated.Name, cancellationToken));
         }
 
-        if (GenerateUsingsAndAttributes(project) is { Length: > 0 } items)
+        if (GenerateUsingsAndAttributes(project) is { Length: > 0 } generatedCode)
         {
-            all.Add(
+            allTrees.Add(
                 CSharpSyntaxTree.ParseText(
-                    items,
+                    generatedCode,
                     options,
                     path: project.AssemblyName + ".Items.g.cs",
                     cancellationToken: cancellationToken
@@ -96,15 +96,15 @@ internal sealed class ProjectSourceParser(ScanRoot root, ScanBudget budget)
         }
 
         AddPreviouslyGeneratedSources(
-            all,
+            allTrees,
             gaps,
             project.PreviouslyGeneratedSources.Except(project.Sources, ScanRoot.PathComparer),
             GetOrParse
         );
-        return new ProjectSources(all.ToImmutable(), handwritten.ToImmutable(), gaps.ToImmutable());
+        return new ProjectSources(allTrees.ToImmutable(), handwrittenTrees.ToImmutable(), gaps.ToImmutable());
 
         ParsedSource GetOrParse(string path) =>
-            _parsedSources.GetOrAdd((path, key), k => new Lazy<ParsedSource>(() => Parse(k.Path, options))).Value;
+            _parsedSources.GetOrAdd((path, optionsKey), k => new Lazy<ParsedSource>(() => Parse(k.Path, options))).Value;
     }
 
     /// <summary>Adds the sources of a previous build, except stale ones that redeclare a type of the current sources.</summary>
@@ -148,13 +148,13 @@ internal sealed class ProjectSourceParser(ScanRoot root, ScanBudget budget)
             var text = SourceFileReader.Read(path);
             budget.AddInput(root.Resolve(path) ?? path, text.Length);
 
-            if (NestingDepthGuard.FindExcessiveNesting(text.Length, text.CopyTo) is { } deep)
+            if (NestingDepthGuard.FindExcessiveNesting(text.Length, text.CopyTo) is { } excessiveNestingOffset)
             {
                 return new ParsedSource(
                     Tree: null,
                     IsGenerated: false,
                     new Gap(
-                        ToSourcePosition(relative, text.Lines.GetLinePosition(deep)),
+                        ToSourcePosition(relative, text.Lines.GetLinePosition(excessiveNestingOffset)),
                         $"Brackets or operators nest deeper than {NestingDepthGuard.MaxDepth} levels; the file is not read.",
                         GapKind.Error
                     )
@@ -162,7 +162,7 @@ internal sealed class ProjectSourceParser(ScanRoot root, ScanBudget budget)
             }
 
             var tree = CSharpSyntaxTree.ParseText(text, options, relative);
-            if (CheckDepth(tree) is { } tooDeep)
+            if (CreateGapIfTooDeep(tree) is { } tooDeep)
             {
                 return new ParsedSource(Tree: null, IsGenerated: false, tooDeep);
             }
@@ -180,7 +180,7 @@ internal sealed class ProjectSourceParser(ScanRoot root, ScanBudget budget)
     }
 
     /// <summary>Returns a gap if the tree exceeds the maximum syntax depth; otherwise, null.</summary>
-    private Gap? CheckDepth(SyntaxTree tree)
+    private Gap? CreateGapIfTooDeep(SyntaxTree tree)
     {
         var pending = new Stack<(SyntaxNode Node, int Depth)>([(tree.GetRoot(), 0)]);
         while (pending.TryPop(out var next))

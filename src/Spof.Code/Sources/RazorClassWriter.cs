@@ -79,9 +79,9 @@ internal sealed class RazorClassWriter
     private string? Generate()
     {
         WriteHeader();
-        foreach (var piece in _document.Fragments)
+        foreach (var fragment in _document.Fragments)
         {
-            WriteFragment(piece);
+            WriteFragment(fragment);
             if (_output.Length > MaxLength)
             {
                 return null;
@@ -134,34 +134,34 @@ internal sealed class RazorClassWriter
         }
     }
 
-    private void WriteFragment(RazorCodeFragment piece)
+    private void WriteFragment(RazorCodeFragment fragment)
     {
-        if (piece.Directive == "inject" && !IsEffectiveInjectDirective(piece))
+        if (fragment.Directive == "inject" && !IsEffectiveInjectDirective(fragment))
         {
             return;
         }
 
-        var position = _lines.GetLinePosition(piece.Start);
+        var position = _lines.GetLinePosition(fragment.Start);
         if (position.Line > _line)
         {
             _output.Append('\n', position.Line - _line);
             _startOfLine = _output.Length;
         }
 
-        if (piece.Directive is not null)
+        if (fragment.Directive is not null)
         {
-            WriteDirective(piece.Directive, piece.Text);
+            WriteDirective(fragment.Directive, fragment.Text);
         }
         else
         {
-            EnterScope(piece.Kind == RazorCodeFragmentKind.Member ? OutputScope.Class : OutputScope.Method);
+            EnterScope(fragment.Kind == RazorCodeFragmentKind.Member ? OutputScope.Class : OutputScope.Method);
 
             // Pad copied text to its column in the Razor file, unless the output line is already longer than that.
-            var padding = piece.End > piece.Start ? position.Character - (_output.Length - _startOfLine) : 0;
-            _output.Append(' ', Math.Max(0, padding)).Append(piece.Text);
+            var padding = fragment.End > fragment.Start ? position.Character - (_output.Length - _startOfLine) : 0;
+            _output.Append(' ', Math.Max(0, padding)).Append(fragment.Text);
         }
 
-        var end = _lines.GetLinePosition(piece.End);
+        var end = _lines.GetLinePosition(fragment.End);
         _startOfLine = end.Line > position.Line ? _output.Length - end.Character : _startOfLine;
         _line = end.Line;
     }
@@ -184,7 +184,7 @@ internal sealed class RazorClassWriter
     private string CreateInjectedProperty(string value)
     {
         var (type, name) = SplitInject(value);
-        return $"[{ComponentsNamespace}.Inject] public {ReplaceModel(type)} {name} {{ get; set; }} = default!;";
+        return $"[{ComponentsNamespace}.Inject] public {SubstituteModelType(type)} {name} {{ get; set; }} = default!;";
     }
 
     /// <summary>
@@ -216,7 +216,7 @@ internal sealed class RazorClassWriter
     {
         var baseType = GetDirectives("inherits").LastOrDefault() ?? GetDefaultBaseType();
         var constraints = _document.GetDirectives("typeparam").Select(p => p[p.Split(' ', '\t')[0].Length..]);
-        var types = GetDirectives("implements").Distinct().Prepend(ReplaceModel(baseType));
+        var types = GetDirectives("implements").Distinct().Prepend(SubstituteModelType(baseType));
         return " : " + string.Join(", ", types) + string.Concat(constraints);
     }
 
@@ -269,20 +269,20 @@ internal sealed class RazorClassWriter
 
     private string GetNamespace()
     {
-        var owner = _importsAndDocument.LastOrDefault(d => d.GetDirectives("namespace").Any());
-        if (owner is null && !_isComponent)
+        var namespaceDocument = _importsAndDocument.LastOrDefault(d => d.GetDirectives("namespace").Any());
+        if (namespaceDocument is null && !_isComponent)
         {
             return "AspNetCoreGeneratedDocument";
         }
 
         var folders = Path.GetRelativePath(
-                Path.GetDirectoryName(owner?.Path ?? _project.Path)!,
+                Path.GetDirectoryName(namespaceDocument?.Path ?? _project.Path)!,
                 Path.GetDirectoryName(_document.Path)!
             )
             .Split(Path.DirectorySeparatorChar)
             .Where(f => f is not "." and not "..")
             .Select(CreateIdentifier);
-        var root = owner?.GetDirectives("namespace").Last()
+        var root = namespaceDocument?.GetDirectives("namespace").Last()
             ?? string.Join('.', _project.RootNamespace.Split('.').Select(CreateIdentifier));
         return string.Join('.', folders.Prepend(root));
     }
@@ -292,7 +292,8 @@ internal sealed class RazorClassWriter
     private bool IsEffectiveInjectDirective(RazorCodeFragment inject) =>
         ReferenceEquals(_injectDirectivesByName[SplitInject(inject.Text).Name].Text, inject.Text);
 
-    private string ReplaceModel(string type) => _isComponent ? type : ModelTypeParameterRegex.Replace(type, _ => _modelType);
+    private string SubstituteModelType(string type) =>
+        _isComponent ? type : ModelTypeParameterRegex.Replace(type, _ => _modelType);
 
     private static (string Type, string Name) SplitInject(string value)
     {

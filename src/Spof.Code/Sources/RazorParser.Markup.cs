@@ -14,16 +14,16 @@ internal sealed partial class RazorParser
             return;
         }
 
-        var open = 1;
-        while (open > 0 && !IsAtEnd)
+        var openElementCount = 1;
+        while (openElementCount > 0 && !IsAtEnd)
         {
             if (ReadMarkupItem() is { } tag && tag.Name.Equals(element.Name, StringComparison.OrdinalIgnoreCase))
             {
-                open += tag.IsStart ? 1 : -1;
+                openElementCount += tag.IsStart ? 1 : -1;
             }
         }
 
-        _isComplete &= open == 0;
+        _isComplete &= openElementCount == 0;
     }
 
     /// <summary>
@@ -257,12 +257,12 @@ internal sealed partial class RazorParser
         expression is AnonymousFunctionExpressionSyntax
         || (expression is IdentifierNameSyntax name && _names.IsMethod(name.Identifier.ValueText));
 
-    private void CopyValue(string before, int start, int end, string after)
+    private void CopyValue(string prefixCode, int start, int end, string suffixCode)
     {
         _position = start;
-        WriteGeneratedCode(before);
+        WriteGeneratedCode(prefixCode);
         CopySourceUpTo(end);
-        WriteGeneratedCode(after);
+        WriteGeneratedCode(suffixCode);
     }
 
     /// <summary>Returns the expression without outer parentheses; null if the text is not exactly one expression.</summary>

@@ -129,8 +129,9 @@ internal sealed partial class RazorParser
             return true;
         }
 
-        var isKnown = CommonDirectives.Contains(name) || (_isComponent ? ComponentDirectives : ViewDirectives).Contains(name);
-        if (!isKnown || (name == "using" && GetChar(next) == '('))
+        var isSupportedDirective =
+            CommonDirectives.Contains(name) || (_isComponent ? ComponentDirectives : ViewDirectives).Contains(name);
+        if (!isSupportedDirective || (name == "using" && GetChar(next) == '('))
         {
             return false;
         }

@@ -51,10 +51,10 @@ internal static class SourceFileReader
 
         using var reader = new StreamReader(RegularFile.OpenRead(path), Encoding.UTF8);
         var buffer = new char[HeaderLength];
-        var start = buffer.AsSpan(0, reader.ReadBlock(buffer));
-        return start.Contains("EntityFrameworkCore.Migrations", StringComparison.Ordinal)
-            || start.Contains("Data.Entity.Migrations", StringComparison.Ordinal)
-            || start.Contains("FluentMigrator", StringComparison.Ordinal);
+        var header = buffer.AsSpan(0, reader.ReadBlock(buffer));
+        return header.Contains("EntityFrameworkCore.Migrations", StringComparison.Ordinal)
+            || header.Contains("Data.Entity.Migrations", StringComparison.Ordinal)
+            || header.Contains("FluentMigrator", StringComparison.Ordinal);
     }
 
     /// <summary>Returns true if the file name or an <c>auto-generated</c> header comment marks the file as generated.</summary>
@@ -78,9 +78,9 @@ internal static class SourceFileReader
         return false;
     }
 
-    private static bool HasGeneratedHeader(ReadOnlySpan<char> start)
+    private static bool HasGeneratedHeader(ReadOnlySpan<char> header)
     {
-        foreach (var line in start.EnumerateLines())
+        foreach (var line in header.EnumerateLines())
         {
             var content = line.Trim();
             if (!content.IsEmpty && !content.StartsWith("//") && !content.StartsWith("/*") && !content.StartsWith("*"))

@@ -85,7 +85,9 @@ internal static class UnselectedFrameworkCodeFinder
         {
             var options = ((CSharpParseOptions)tree.Options).WithPreprocessorSymbols(other.PreprocessorSymbols);
             var disabledForOther = GetDisabledSpans(CSharpSyntaxTree.ParseText(tree.GetText(), options));
-            var enabledOnlyForOther = disabledForSelected.Where(h => !disabledForOther.Any(t => t.Contains(h.Start))).ToArray();
+            var enabledOnlyForOther = disabledForSelected
+                .Where(span => !disabledForOther.Any(otherSpan => otherSpan.Contains(span.Start)))
+                .ToArray();
             if (enabledOnlyForOther.Length > 0)
             {
                 frameworks.Add(other.Moniker);

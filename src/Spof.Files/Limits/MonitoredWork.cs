@@ -40,7 +40,7 @@ internal sealed class MonitoredWork(ResourceMonitor monitor, bool canStop) : IDi
     public CancellationToken StopToken => _stopSource.Token;
 
     /// <inheritdoc cref="ResourceMonitor.BeginUnit"/>
-    public void BeginUnit(string phase, SourcePosition? at) => monitor.BeginUnit(this, phase, at);
+    public void BeginUnit(string phase, SourcePosition? position) => monitor.BeginUnit(this, phase, position);
 
     /// <summary>Requests that the current unit stop because it exceeded the named limit.</summary>
     public void Stop(string limit)

@@ -27,9 +27,9 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
 
     /// <summary>Monitors work until the result is disposed.</summary>
     /// <param name="phase">A description of the work that follows "while" in messages.</param>
-    /// <param name="at">The file that is being processed, or null.</param>
+    /// <param name="position">The file that is being processed, or null.</param>
     /// <param name="canStop">True if the scan can continue without the current unit of this work.</param>
-    public MonitoredWork Start(string phase, SourcePosition? at, bool canStop)
+    public MonitoredWork Start(string phase, SourcePosition? position, bool canStop)
     {
         lock (_lock)
         {
@@ -42,18 +42,18 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
             }
 
             var work = new MonitoredWork(this, canStop);
-            BeginUnit(work, phase, at);
+            BeginUnit(work, phase, position);
             _runningWork.Add(work);
             return work;
         }
     }
 
     /// <summary>Starts the next unit of the work and resets its resource counters.</summary>
-    public void BeginUnit(MonitoredWork work, string phase, SourcePosition? at)
+    public void BeginUnit(MonitoredWork work, string phase, SourcePosition? position)
     {
         lock (_lock)
         {
-            (work.Phase, work.Position, work.ExceededLimit) = (phase, at, null);
+            (work.Phase, work.Position, work.ExceededLimit) = (phase, position, null);
             (work.CpuSeconds, work.MemoryAtStart) = (0, _lastSample.MemoryBytes);
         }
     }
@@ -96,13 +96,13 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
     private string? EnforceLimits(ResourceUsage now)
     {
         var limits = getLimits();
-        var elapsed = now.CpuSeconds - _lastSample.CpuSeconds;
+        var cpuSecondsSinceLastSample = now.CpuSeconds - _lastSample.CpuSeconds;
         _lastSample = now;
-        _cpuSeconds += elapsed;
+        _cpuSeconds += cpuSecondsSinceLastSample;
 
         // .NET has no portable way to read the CPU time of another thread, so the units share it equally.
         var units = _runningWork.FindAll(work => work.CanStop);
-        units.ForEach(unit => unit.CpuSeconds += elapsed / units.Count);
+        units.ForEach(unit => unit.CpuSeconds += cpuSecondsSinceLastSample / units.Count);
         if (_cpuSeconds > limits.CpuSeconds)
         {
             return DescribeFailure($"{limits.CpuSeconds:0} s of {CpuTimeLimitName}");

@@ -57,10 +57,10 @@ public sealed class ScanBudget
     internal double MaxUnpackRatio => _factor * BaseUnpackRatio;
 
     /// <summary>Creates the gap for a unit of input that a limit stopped.</summary>
-    /// <param name="at">The file that defines the unit.</param>
+    /// <param name="position">The file that defines the unit.</param>
     /// <param name="limit">The name of the limit, which follows "limit on" in the message.</param>
-    internal static Gap CreateGap(SourcePosition at, string limit) =>
-        new(at, $"Not fully analyzed: it exceeds the scan's limit on {limit}. {RaiseLimitsAdvice}", GapKind.Error)
+    internal static Gap CreateGap(SourcePosition position, string limit) =>
+        new(position, $"Not fully analyzed: it exceeds the scan's limit on {limit}. {RaiseLimitsAdvice}", GapKind.Error)
         {
             IsOverLimit = true,
         };
@@ -76,15 +76,15 @@ public sealed class ScanBudget
 
     /// <summary>Returns the step limit for one program's call graph. It is fixed, as programs are analyzed in parallel.</summary>
     /// <param name="sourceLength">The total length of the program's source code, in characters.</param>
-    /// <param name="programs">The number of programs in the scan.</param>
-    internal long GetCallGraphSteps(long sourceLength, int programs) =>
-        (long)(_factor * ((BaseCallGraphSteps / programs) + (CallGraphStepsPerCharacter * sourceLength)));
+    /// <param name="programCount">The number of programs in the scan.</param>
+    internal long GetCallGraphStepLimit(long sourceLength, int programCount) =>
+        (long)(_factor * ((BaseCallGraphSteps / programCount) + (CallGraphStepsPerCharacter * sourceLength)));
 
     /// <summary>
     /// Monitors CPU time and memory until the result is disposed. Terminates the process if they exceed a limit.
     /// </summary>
     /// <param name="phase">A description of the work that follows "while" in messages.</param>
-    internal MonitoredWork StartMonitoring(string phase) => _monitor.Start(phase, at: null, canStop: false);
+    internal MonitoredWork StartMonitoring(string phase) => _monitor.Start(phase, position: null, canStop: false);
 
     /// <summary>Runs monitored work on a <see cref="LargeStackThread"/> and waits for it.</summary>
     /// <inheritdoc cref="StartMonitoring"/>
@@ -105,7 +105,7 @@ public sealed class ScanBudget
     /// <inheritdoc cref="StartMonitoring"/>
     internal T RunUnits<T>(string phase, Func<MonitoredWork, T> work)
     {
-        using var monitored = _monitor.Start(phase, at: null, canStop: true);
+        using var monitored = _monitor.Start(phase, position: null, canStop: true);
         return LargeStackThread.Start(() => work(monitored)).GetAwaiter().GetResult();
     }
 
@@ -113,14 +113,19 @@ public sealed class ScanBudget
     /// Runs one unit of work on a <see cref="LargeStackThread"/>. If it exceeds its share, its token is canceled and this method
     /// returns without waiting, because the compiler can ignore the token. The work stays monitored until it ends.
     /// </summary>
-    /// <param name="at">The file that defines the unit.</param>
+    /// <param name="position">The file that defines the unit.</param>
     /// <param name="phase">A description of the work that follows "while" in messages.</param>
     /// <param name="work">The work. Its exceptions propagate to the caller.</param>
     /// <param name="cancellationToken">Cancels the scan.</param>
     /// <returns>The gap if a limit stopped the work; otherwise, null.</returns>
-    internal Gap? RunUnit(SourcePosition at, string phase, Action<CancellationToken> work, CancellationToken cancellationToken)
+    internal Gap? RunUnit(
+        SourcePosition position,
+        string phase,
+        Action<CancellationToken> work,
+        CancellationToken cancellationToken
+    )
     {
-        var monitored = _monitor.Start(phase, at, canStop: true);
+        var monitored = _monitor.Start(phase, position, canStop: true);
         var task = LargeStackThread.Start(() =>
         {
             using (monitored)
@@ -138,7 +143,7 @@ public sealed class ScanBudget
         }
         catch (Exception) when (monitored.ExceededLimit is { } limit)
         {
-            return CreateGap(at, limit);
+            return CreateGap(position, limit);
         }
     }
 

@@ -67,7 +67,7 @@ internal static class ClusterComponentBuilder
 
     private static void AddMembers(
         TargetGraph graph,
-        string id,
+        string clusterId,
         ImmutableArray<string> members,
         ReplicationDeclaration replication
     )
@@ -75,13 +75,13 @@ internal static class ClusterComponentBuilder
         var isRedundant =
             replication.Style is ReplicationStyle.Quorum or ReplicationStyle.MultiPrimary
             || replication.Failover.Kind is FailoverKind.Automatic or FailoverKind.ActiveActive;
-        var needed = ComponentFactory.GetRequiredMemberCount(members.Length, replication.Style);
+        var requiredMemberCount = ComponentFactory.GetRequiredMemberCount(members.Length, replication.Style);
         graph.AddDependency(
             new Dependency
             {
-                From = id,
+                From = clusterId,
                 Targets = members,
-                Needed = needed,
+                Needed = requiredMemberCount,
                 Strength = DependencyStrength.Hard,
                 Access = AccessModes.Read | AccessModes.Write,
                 Evidence = replication.Evidence,
@@ -102,7 +102,7 @@ internal static class ClusterComponentBuilder
     /// <summary>Adds a write-only dependency on each failover coordinator, such as the etcd of a Patroni cluster.</summary>
     private static void AddCoordinators(TargetGraph graph, HostResolver hosts, Dictionary<string, string> clusterByMember)
     {
-        var done = new HashSet<string>(StringComparer.Ordinal);
+        var processedIds = new HashSet<string>(StringComparer.Ordinal);
         foreach (var workload in graph.Declaration.Workloads)
         {
             if (workload.Replication is not { CoordinatorHosts.Length: > 0 } replication)
@@ -110,25 +110,25 @@ internal static class ClusterComponentBuilder
                 continue;
             }
 
-            var from = clusterByMember.GetValueOrDefault(workload.Id, workload.Id);
-            if (!done.Add(from))
+            var clusterOrWorkloadId = clusterByMember.GetValueOrDefault(workload.Id, workload.Id);
+            if (!processedIds.Add(clusterOrWorkloadId))
             {
                 continue;
             }
 
-            var targets = replication
+            var coordinatorIds = replication
                 .CoordinatorHosts.Select(host => graph.FindComponent(host)?.Id ?? hosts.Find(host, workload.Scope))
                 .OfType<string>()
                 .Select(id => clusterByMember.GetValueOrDefault(id, id))
                 .Distinct(StringComparer.Ordinal)
                 .ToImmutableArray();
-            if (targets.Length > 0)
+            if (coordinatorIds.Length > 0)
             {
                 graph.AddDependency(
                     new Dependency
                     {
-                        From = from,
-                        Targets = targets,
+                        From = clusterOrWorkloadId,
+                        Targets = coordinatorIds,
                         Strength = DependencyStrength.Hard,
                         Access = AccessModes.Write,
                         Evidence = replication.Evidence,

@@ -66,7 +66,7 @@ internal static class ComponentFactory
             Repair = workload.Repair,
             Relocation = workload.Relocation,
             HasLastingVolume = hasPersistentVolume,
-            SharedParts = [.. GetSharedParts(workload)],
+            SharedParts = [.. GetSharedResources(workload)],
             RequiredObjects = workload.RequiredObjects.IsEmpty ? null : workload.RequiredObjects,
             Projects = [.. projects.Select(p => p.Id)],
             Evidence = [workload.InstancesAt, .. declarationEvidence, .. replication.Evidence],
@@ -75,7 +75,7 @@ internal static class ComponentFactory
     }
 
     /// <summary>Returns the distinct images and configuration objects that all instances share, images first.</summary>
-    private static IEnumerable<SharedWorkloadResource> GetSharedParts(WorkloadDeclaration workload) =>
+    private static IEnumerable<SharedWorkloadResource> GetSharedResources(WorkloadDeclaration workload) =>
         workload
             .Containers.Where(c => c is { IsInitContainer: false, Image: not null, ImageAt: not null })
             .Select(c => new SharedWorkloadResource(SharedResourceKind.Image, "image:" + c.Image, c.Image!, c.ImageAt!))
@@ -134,13 +134,13 @@ internal static class ComponentFactory
     /// <param name="unknownRedundancyReason">
     /// The reason that the host's redundancy is unknown. Null for a third party, which is modeled as a single instance.
     /// </param>
-    /// <param name="at">The evidence that mentions the host.</param>
+    /// <param name="evidence">The evidence that mentions the host.</param>
     public static Component CreateExternalHost(
         EndpointAddress address,
         ComponentKind kind,
         string? technology,
         string? unknownRedundancyReason,
-        Evidence at
+        Evidence evidence
     )
     {
         var instances = unknownRedundancyReason is null ? Count.FromExact(1) : Count.CreateUnknown(unknownRedundancyReason);
@@ -154,8 +154,10 @@ internal static class ComponentFactory
             Instances = instances,
             Required = Count.FromExact(1),
             Replication = replication,
-            Evidence = [at],
-            Unknowns = unknownRedundancyReason is null ? [] : [new UnknownFact("redundancy", unknownRedundancyReason, at.At)],
+            Evidence = [evidence],
+            Unknowns = unknownRedundancyReason is null
+                ? []
+                : [new UnknownFact("redundancy", unknownRedundancyReason, evidence.At)],
         };
     }
 
@@ -194,8 +196,8 @@ internal static class ComponentFactory
             Evidence = evidence,
         };
 
-    private static UnknownFact CreateUnknownReplication(Count instances, SourcePosition at) =>
-        new("replication", $"instances: {instances}, but the manifest does not configure replication", at);
+    private static UnknownFact CreateUnknownReplication(Count instances, SourcePosition position) =>
+        new("replication", $"instances: {instances}, but the manifest does not configure replication", position);
 
     private static (ComponentKind Kind, string? Technology) ClassifyWorkload(WorkloadDeclaration workload, bool hasProject)
     {
@@ -288,7 +290,9 @@ internal static class ComponentFactory
     /// there are no such standbys.
     /// </summary>
     private static Count? GetInstancesRequiredToWrite(Count instances, int standbys) =>
-        standbys > 0 && instances.Min is > 1 and { } n ? Count.FromExact(Math.Min(n, standbys + 1)) : null;
+        standbys > 0 && instances.Min is > 1 and { } instanceCount
+            ? Count.FromExact(Math.Min(instanceCount, standbys + 1))
+            : null;
 
     /// <summary>
     /// Returns the number of members that must be up: a majority for a quorum, all for sharded or independent members, and

@@ -89,14 +89,14 @@ internal static class PlacementCalculator
 
         // By the pigeonhole principle, one of d domains holds at least ⌈n/d⌉ instances. If d is unknown, the bound is one.
         var minInFullestDomain = domainNames.Length > 1 ? (instanceCount + domainNames.Length - 1) / domainNames.Length : 1;
-        var together =
+        var colocatedCount =
             minInFullestDomain == maxPerDomain
                 ? Count.FromExact(minInFullestDomain)
                 : Count.FromRange(minInFullestDomain, maxPerDomain, DescribeColocation(kind, rule, maxPerDomain));
         return new Placement
         {
             Kind = kind,
-            Together = together,
+            Together = colocatedCount,
             Evidence = evidence,
         };
     }
@@ -115,11 +115,11 @@ internal static class PlacementCalculator
     /// anti-affinity rule. For n instances that are spread over d domains with a maximum skew of s, it is
     /// min(n, ⌊(n+(d−1)·s)/d⌋). Without a mandatory rule, or if the number of domains is unknown, it is n.
     /// </summary>
-    private static int GetMaxInstancesPerDomain(SpreadDeclaration? rule, int namedDomains, int n)
+    private static int GetMaxInstancesPerDomain(SpreadDeclaration? rule, int namedDomainCount, int instanceCount)
     {
         if (rule is null)
         {
-            return n;
+            return instanceCount;
         }
 
         if (rule.MaxSkew is not { } skew)
@@ -127,7 +127,9 @@ internal static class PlacementCalculator
             return 1;
         }
 
-        var d = namedDomains > 0 ? namedDomains : rule.MinDomains ?? 0;
-        return d == 0 ? n : Math.Min(n, (n + ((d - 1) * skew)) / d);
+        var domainCount = namedDomainCount > 0 ? namedDomainCount : rule.MinDomains ?? 0;
+        return domainCount == 0
+            ? instanceCount
+            : Math.Min(instanceCount, (instanceCount + ((domainCount - 1) * skew)) / domainCount);
     }
 }

@@ -6,7 +6,7 @@ internal static class SharedHostAnalysis
     /// <summary>Adds a host placement to each name, route or cluster that the failure of a shared host could take down.</summary>
     public static void AddPlacementsForAlternatives(TargetGraph graph)
     {
-        var alternatives = graph
+        var redundantDependencies = graph
             .Dependencies.Where(d =>
                 d.Strength == DependencyStrength.Hard
                 && d.Needed < d.Targets.Length
@@ -14,9 +14,9 @@ internal static class SharedHostAnalysis
             )
             .ToList();
         var workloads = graph
-            .Declaration.Workloads.Where(_ => alternatives.Count > 0)
+            .Declaration.Workloads.Where(_ => redundantDependencies.Count > 0)
             .ToLookup(w => graph.FindComponent(w.Id)!.Id, StringComparer.Ordinal);
-        foreach (var dependency in alternatives)
+        foreach (var dependency in redundantDependencies)
         {
             var members = dependency
                 .Targets.Select(graph.FindComponent)

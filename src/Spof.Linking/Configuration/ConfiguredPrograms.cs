@@ -8,15 +8,18 @@ public static class ConfiguredPrograms
 {
     /// <summary>Returns the program with its conditional entries and dependencies resolved for one configuration.</summary>
     /// <param name="program">The program, whose dependencies may be conditional on settings.</param>
-    /// <param name="closure">The program and the projects that it references.</param>
+    /// <param name="programProjects">The program and the projects that it references.</param>
     /// <param name="configuration">The effective configuration of one deployment.</param>
     internal static CodeProject ApplyConfiguration(
         CodeProject program,
-        IEnumerable<CodeProject> closure,
+        IEnumerable<CodeProject> programProjects,
         EffectiveConfiguration configuration
     )
     {
-        var fallbacks = new SameServerFallbackDetector(closure.SelectMany(project => project.Dependencies), configuration);
+        var fallbacks = new SameServerFallbackDetector(
+            programProjects.SelectMany(project => project.Dependencies),
+            configuration
+        );
         return program with
         {
             SupersededDependencies = program.SupersededDependencies.AddRange(
@@ -26,7 +29,7 @@ public static class ConfiguredPrograms
             [
                 .. program
                     .Entries.Where(e => e.When.IsEmpty || CanAnyConditionHold(e.When, configuration))
-                    .Select(fallbacks.Apply)
+                    .Select(fallbacks.MarkSharedServerFallbacks)
                     .Select(e => ResolveConditionalDependencies(e, configuration)),
             ],
             Messages = [.. program.Messages.Select(message => ApplyConfiguredDestinationName(message, configuration))],
@@ -93,11 +96,11 @@ public static class ConfiguredPrograms
     /// <summary>Adds the dependencies of all of a program's projects, each with the address that is configured for it.</summary>
     internal static CodeProject IncludeDependencies(
         CodeProject program,
-        IEnumerable<CodeProject> closure,
+        IEnumerable<CodeProject> programProjects,
         EffectiveConfiguration configuration
     )
     {
-        var dependencies = closure
+        var dependencies = programProjects
             .SelectMany(project => project.Dependencies)
             .Where(dependency => !program.SupersededDependencies.Contains(dependency.Id))
             .Select(dependency => dependency with { Address = configuration.SelectConfiguredAddress(dependency.Address) });
@@ -129,7 +132,7 @@ public static class ConfiguredPrograms
             return dependency with
             {
                 When = null,
-                Level = GetWeakerLevel(dependency.Level, DependencyImpact.Soft),
+                Level = GetWeakerImpact(dependency.Level, DependencyImpact.Soft),
                 Reason = $"the setting '{when.Key}' selects another branch",
             };
         }
@@ -140,7 +143,7 @@ public static class ConfiguredPrograms
         return dependency with
         {
             When = null,
-            Level = GetWeakerLevel(dependency.Level, DependencyImpact.Unknown),
+            Level = GetWeakerImpact(dependency.Level, DependencyImpact.Unknown),
             Reason = $"it depends on the setting '{when.Key}', and " + unknownValueReason,
         };
     }
@@ -154,36 +157,36 @@ public static class ConfiguredPrograms
         EffectiveConfiguration configuration
     )
     {
-        (SettingCondition, bool?)? unknown = null;
-        for (var part = condition; part is not null; part = part.And)
+        (SettingCondition, bool?)? firstUnknownTerm = null;
+        for (var term = condition; term is not null; term = term.And)
         {
-            var holds = EvaluateCondition(part, configuration);
+            var holds = EvaluateCondition(term, configuration);
             if (holds == false)
             {
-                return (part, false);
+                return (term, false);
             }
 
-            unknown ??= holds is null ? (part, null) : null;
+            firstUnknownTerm ??= holds is null ? (term, null) : null;
         }
 
-        return unknown;
+        return firstUnknownTerm;
     }
 
     /// <summary>
     /// Evaluates a condition on a setting. Returns null if the value is unknown or empty, because an empty value is usually a
     /// placeholder for a secret that is supplied at deployment.
     /// </summary>
-    internal static bool? EvaluateCondition(SettingCondition when, EffectiveConfiguration configuration)
+    internal static bool? EvaluateCondition(SettingCondition condition, EffectiveConfiguration configuration)
     {
-        if (when.Key == EffectiveConfiguration.EnvironmentKey)
+        if (condition.Key == EffectiveConfiguration.EnvironmentKey)
         {
-            return when.Values.Contains(configuration.Environment, StringComparer.OrdinalIgnoreCase) == when.IsOneOf;
+            return condition.Values.Contains(configuration.Environment, StringComparer.OrdinalIgnoreCase) == condition.IsOneOf;
         }
 
-        var setting = configuration.Find(when.Key);
+        var setting = configuration.Find(condition.Key);
         if (setting is null)
         {
-            return EvaluateConditionOnMissingKey(when, configuration);
+            return EvaluateConditionOnMissingKey(condition, configuration);
         }
 
         if (setting is { UnknownReason: not null } or { NonSecretValue.Length: 0 })
@@ -193,26 +196,26 @@ public static class ConfiguredPrograms
 
         if (setting.NonSecretValue is { } value)
         {
-            return when.Values.Contains(value.ToLowerInvariant(), StringComparer.Ordinal) == when.IsOneOf;
+            return condition.Values.Contains(value.ToLowerInvariant(), StringComparer.Ordinal) == condition.IsOneOf;
         }
 
         // The value may be a secret and was not stored, so only a test for an empty value can be decided.
-        return when.Values.All(v => v.Length == 0) ? !when.IsOneOf : null;
+        return condition.Values.All(v => v.Length == 0) ? !condition.IsOneOf : null;
     }
 
     /// <summary>
     /// Evaluates a condition on a key that has no value. A feature switch is then off, but a key that only has to be present,
     /// such as a connection string, can still come from a secret store.
     /// </summary>
-    private static bool? EvaluateConditionOnMissingKey(SettingCondition when, EffectiveConfiguration configuration)
+    private static bool? EvaluateConditionOnMissingKey(SettingCondition condition, EffectiveConfiguration configuration)
     {
-        var testsPresence = when.Values.All(value => value.Length == 0);
-        if (configuration.GetChildSettings(when.Key).Any())
+        var testsPresence = condition.Values.All(value => value.Length == 0);
+        if (configuration.GetChildSettings(condition.Key).Any())
         {
-            return testsPresence ? !when.IsOneOf : null;
+            return testsPresence ? !condition.IsOneOf : null;
         }
 
-        if (when.Values.Contains("") == when.IsOneOf)
+        if (condition.Values.Contains("") == condition.IsOneOf)
         {
             return configuration.HasUnknownSources ? null : true;
         }
@@ -221,5 +224,5 @@ public static class ConfiguredPrograms
         return mayBeSetElsewhere ? null : false;
     }
 
-    private static DependencyImpact GetWeakerLevel(DependencyImpact a, DependencyImpact b) => a < b ? a : b;
+    private static DependencyImpact GetWeakerImpact(DependencyImpact a, DependencyImpact b) => a < b ? a : b;
 }

@@ -33,24 +33,28 @@ internal static class DeploymentFindingRefiner
             .Where(t => t is { Role: TargetRole.Judged, StandsInFor: null })
             .Select(t => t.Id)
             .ToHashSet(StringComparer.Ordinal);
-        var runsByProjectId = running
+        var programsByProjectId = running
             .Where(r => analyzedTargetIds.Contains(r.Graph.Declaration.Id))
             .SelectMany(r => r.Projects, (r, p) => (p.Id, Run: r))
             .ToLookup(r => r.Id, r => r.Run, StringComparer.Ordinal);
-        var openFindings = code
-            .OpenFindings.Where(o => runsByProjectId.Contains(o.Finding.ProjectId))
-            .ToLookup(o => GetFindingKey(o.Finding));
+        var deferredFindings = code
+            .OpenFindings.Where(deferred => programsByProjectId.Contains(deferred.Finding.ProjectId))
+            .ToLookup(deferred => GetFindingKey(deferred.Finding));
         var reportedFindings = code.Findings.ToLookup(GetFindingKey);
-        var refined = openFindings
-            .SelectMany(same => same)
-            .SelectMany(o =>
-                runsByProjectId[o.Finding.ProjectId]
-                    .Select(run => RefineFinding(o, reportedFindings[GetFindingKey(o.Finding)].FirstOrDefault(), run))
+        var refined = deferredFindings
+            .SelectMany(group => group)
+            .SelectMany(deferred =>
+                programsByProjectId[deferred.Finding.ProjectId]
+                    .Select(program =>
+                        RefineFinding(deferred, reportedFindings[GetFindingKey(deferred.Finding)].FirstOrDefault(), program)
+                    )
             )
             .OfType<CodeFinding>();
         var findingsFromCodeAlone = code
-            .Findings.Where(f => !openFindings.Contains(GetFindingKey(f)) && !IsReplicatedQueue(f, runsByProjectId[f.ProjectId]))
-            .Select(f => MarkIfUnprobed(f, runsByProjectId[f.ProjectId]));
+            .Findings.Where(f =>
+                !deferredFindings.Contains(GetFindingKey(f)) && !IsReplicatedQueue(f, programsByProjectId[f.ProjectId])
+            )
+            .Select(f => MarkIfNoHealthProbes(f, programsByProjectId[f.ProjectId]));
 
         // A finding is refined once for each deployed program. Keep only its worst result.
         var worstRefinedFindings = refined
@@ -67,10 +71,10 @@ internal static class DeploymentFindingRefiner
         IEnumerable<RunningProgram> running
     )
     {
-        var openFindings = code
+        var deferredFindings = code
             .OpenFindings.Where(o => o is { WithSeveralInstances: not null, Finding.Stated: null })
             .ToLookup(o => o.Finding.ProjectId, StringComparer.Ordinal);
-        if (openFindings.Count == 0)
+        if (deferredFindings.Count == 0)
         {
             return target;
         }
@@ -79,7 +83,7 @@ internal static class DeploymentFindingRefiner
         var blockers =
             from run in running
             where run.Graph.Declaration.Id == target.Id
-            from finding in run.Projects.SelectMany(p => openFindings[p.Id])
+            from finding in run.Projects.SelectMany(p => deferredFindings[p.Id])
             where BlocksScaleOut(finding, run)
             select (run.Graph.FindComponent(run.Workload.Id)!.Id, Blocker: DescribeBlocker(finding.Finding, run));
         var blockersById = blockers.Distinct().ToLookup(b => b.Id, b => b.Blocker, StringComparer.Ordinal);
@@ -100,7 +104,7 @@ internal static class DeploymentFindingRefiner
                 : component;
     }
 
-    private static ScaleOutBlocker DescribeBlocker(CodeFinding finding, RunningProgram run)
+    private static ScaleOutBlocker DescribeBlocker(CodeFinding finding, RunningProgram program)
     {
         var type = NodeNameResolver.GetLastSegment(finding.NodeId);
         return finding.RuleId switch
@@ -112,21 +116,22 @@ internal static class DeploymentFindingRefiner
             "SPOF4006" => new("the job schedule"),
             "SPOF4009" => new(type, IsTimer: true),
             "SPOF4011" => new("the local files"),
-            _ => new(run.Projects.SelectMany(p => p.State).FirstOrDefault(s => s.Id == finding.NodeId)?.Name ?? type),
+            _ => new(program.Projects.SelectMany(p => p.State).FirstOrDefault(s => s.Id == finding.NodeId)?.Name ?? type),
         };
     }
 
     /// <summary>Returns true for a queue without an explicit type if every RabbitMQ broker replicates it.</summary>
-    private static bool IsReplicatedQueue(CodeFinding finding, IEnumerable<RunningProgram> runs)
+    private static bool IsReplicatedQueue(CodeFinding finding, IEnumerable<RunningProgram> programs)
     {
         if (finding.RuleId != "SPOF2015" || finding.Properties.ContainsKey("queueType"))
         {
             return false;
         }
 
-        var brokers = runs.SelectMany(run =>
-                run.Graph.Declaration.Workloads.Where(w =>
-                    run.Graph.FindComponent(w.Id)?.Technology == Spof.Libraries.Server.RabbitMq.Product
+        var brokers = programs
+            .SelectMany(program =>
+                program.Graph.Declaration.Workloads.Where(w =>
+                    program.Graph.FindComponent(w.Id)?.Technology == Spof.Libraries.Server.RabbitMq.Product
                 )
             )
             .ToList();
@@ -142,13 +147,13 @@ internal static class DeploymentFindingRefiner
         }
     }
 
-    private static CodeFinding MarkIfUnprobed(CodeFinding finding, IEnumerable<RunningProgram> runs) =>
+    private static CodeFinding MarkIfNoHealthProbes(CodeFinding finding, IEnumerable<RunningProgram> programs) =>
         finding with
         {
             HasNoHttpProbe =
-                runs.Any()
-                && runs.All(run =>
-                    run.Graph.Declaration.Kind.DeclaresAllProbes && run.Workload.Containers.All(c => c.Probes.IsEmpty)
+                programs.Any()
+                && programs.All(program =>
+                    program.Graph.Declaration.Kind.DeclaresAllProbes && program.Workload.Containers.All(c => c.Probes.IsEmpty)
                 ),
         };
 
@@ -156,28 +161,29 @@ internal static class DeploymentFindingRefiner
         (finding.RuleId, finding.Evidence.FirstOrDefault()?.At, finding.NodeId);
 
     /// <summary>Returns the finding that applies to one deployment of the code, or null if none does.</summary>
-    /// <param name="open">The finding whose result depends on the deployment.</param>
+    /// <param name="deferred">The finding whose result depends on the deployment.</param>
     /// <param name="reportedFinding">The finding that the rule reported from the code alone, or null.</param>
-    /// <param name="run">The deployed program.</param>
+    /// <param name="program">The deployed program.</param>
     /// <param name="minInstances">The number of instances to assume when fewer are deployed.</param>
     private static CodeFinding? RefineFinding(
-        DeferredFinding open,
+        DeferredFinding deferred,
         CodeFinding? reportedFinding,
-        RunningProgram run,
+        RunningProgram program,
         int minInstances = 0
     )
     {
-        var isActive = EvaluateConditionChain(open.When, run);
+        var isActive = EvaluateConditionChain(deferred.When, program);
         if (isActive != true)
         {
             return isActive is null ? reportedFinding : null;
         }
 
-        var path = open.SharedPath;
+        var path = deferred.SharedPath;
         if (
-            open.Connection is { } connection
-            && run.Configuration.FindAddressSetting(run.Configuration.SelectConfiguredAddress(connection.Address)) is { } setting
-            && IsSettingUnseenByRule(open.Finding, setting, run)
+            deferred.Connection is { } connection
+            && program.Configuration.FindAddressSetting(program.Configuration.SelectConfiguredAddress(connection.Address))
+                is { } setting
+            && IsSettingUnseenByRule(deferred.Finding, setting, program)
         )
         {
             // The connection string is not in the scanned files, so keep the result from the code alone.
@@ -186,29 +192,29 @@ internal static class DeploymentFindingRefiner
                 return reportedFinding;
             }
 
-            reportedFinding = AnalyzeConnectionString(open, connection, text, setting);
+            reportedFinding = AnalyzeConnectionString(deferred, connection, text, setting);
             path = path is null ? null : ConnectionKeywords.Parse(text)?.GetFirstValue("datasource", "filename") ?? path;
         }
 
         if (reportedFinding is not null)
         {
-            reportedFinding = reportedFinding with { Mitigation = FindMitigation(reportedFinding, path, run) };
+            reportedFinding = reportedFinding with { Mitigation = FindMitigation(reportedFinding, path, program) };
         }
 
-        if (open.WithSeveralInstances is not { } consequence)
+        if (deferred.WithSeveralInstances is not { } consequence)
         {
             return reportedFinding;
         }
 
-        var finding = open.Connection is null ? open.Finding : reportedFinding;
-        if (finding is null || run.Graph.FindComponent(run.Workload.Id) is not { } component)
+        var finding = deferred.Connection is null ? deferred.Finding : reportedFinding;
+        if (finding is null || program.Graph.FindComponent(program.Workload.Id) is not { } component)
         {
             return reportedFinding;
         }
 
-        var peers = GetPeerComponents(component, run, finding);
+        var peers = GetPeerComponents(component, program, finding);
         var instances = Math.Max(minInstances, peers.Sum(c => (long)(c.Instances.Min ?? 0)));
-        if (instances <= 1 || (path is not null && CanShareVolume(path, peers, run)))
+        if (instances <= 1 || (path is not null && CanShareVolume(path, peers, program)))
         {
             return reportedFinding;
         }
@@ -225,17 +231,18 @@ internal static class DeploymentFindingRefiner
     }
 
     /// <summary>Returns the reason why the deployment removes the risk of a finding, or null.</summary>
-    private static string? FindMitigation(CodeFinding finding, string? path, RunningProgram run)
+    private static string? FindMitigation(CodeFinding finding, string? path, RunningProgram program)
     {
         if (path is null)
         {
-            var isSingleHub = finding.RuleId == "SPOF4005" && run.Graph.FindComponent(run.Workload.Id)?.Instances.Max == 1;
+            var isSingleHub =
+                finding.RuleId == "SPOF4005" && program.Graph.FindComponent(program.Workload.Id)?.Instances.Max == 1;
             return isSingleHub ? "a single instance needs no backplane" : null;
         }
 
-        var candidates = FindSharedVolumeNames(path, run.Workload).ToList();
+        var candidates = FindSharedVolumeNames(path, program.Workload).ToList();
         var isRooted = path.StartsWith('/') || path.StartsWith('~');
-        var volume = run
+        var volume = program
             .Workload.Volumes.Where(v => candidates.Contains(v.Name))
             .FirstOrDefault(v => v.MountPath is { } mount && (isRooted || EndsWithFolderOf(mount, path)));
         return volume is null ? null : $"the files are on the persistent volume at {volume.MountPath}";
@@ -254,12 +261,12 @@ internal static class DeploymentFindingRefiner
     }
 
     /// <summary>Returns true if a volume that all peer instances share may contain the path.</summary>
-    private static bool CanShareVolume(string path, Component[] peers, RunningProgram run)
+    private static bool CanShareVolume(string path, Component[] peers, RunningProgram program)
     {
-        var peerWorkloads = run.Graph.Declaration.Workloads.Where(w =>
-            peers.Any(peer => peer.Id == run.Graph.FindComponent(w.Id)?.Id)
+        var peerWorkloads = program.Graph.Declaration.Workloads.Where(w =>
+            peers.Any(peer => peer.Id == program.Graph.FindComponent(w.Id)?.Id)
         );
-        var commonVolumeNames = FindSharedVolumeNames(path, run.Workload);
+        var commonVolumeNames = FindSharedVolumeNames(path, program.Workload);
         foreach (var peerWorkload in peerWorkloads)
         {
             commonVolumeNames = commonVolumeNames.Intersect(FindSharedVolumeNames(path, peerWorkload));
@@ -289,16 +296,16 @@ internal static class DeploymentFindingRefiner
     /// Returns the component and those that run the same program behind the same proxy or name. For timers (SPOF4009), which
     /// run without a request, identically configured workloads are included too.
     /// </summary>
-    private static Component[] GetPeerComponents(Component component, RunningProgram run, CodeFinding finding)
+    private static Component[] GetPeerComponents(Component component, RunningProgram program, CodeFinding finding)
     {
-        var alternativeIds = run.Graph.Dependencies.Where(d => d.Targets.Contains(component.Id)).SelectMany(d => d.Targets);
-        var identicalWorkloadIds = run
-            .Graph.Declaration.Workloads.Where(w => finding.RuleId == "SPOF4009" && AreIdenticallyConfigured(w, run.Workload))
+        var alternativeIds = program.Graph.Dependencies.Where(d => d.Targets.Contains(component.Id)).SelectMany(d => d.Targets);
+        var identicalWorkloadIds = program
+            .Graph.Declaration.Workloads.Where(w => finding.RuleId == "SPOF4009" && AreIdenticallyConfigured(w, program.Workload))
             .Select(w => w.Id);
         var candidates = alternativeIds
             .Concat(identicalWorkloadIds)
             .Append(component.Id)
-            .Select(run.Graph.FindComponent)
+            .Select(program.Graph.FindComponent)
             .OfType<Component>();
         return [.. candidates.Where(c => c.Projects.SequenceEqual(component.Projects)).DistinctBy(c => c.Id)];
     }
@@ -337,37 +344,38 @@ internal static class DeploymentFindingRefiner
     /// deployment supplies the value. It is also the case for a finding in a library, if the program that references the library
     /// configures a host other than localhost or a placeholder.
     /// </summary>
-    private static bool IsSettingUnseenByRule(CodeFinding finding, Setting setting, RunningProgram run) =>
-        run.Configuration.IsDeployed(setting)
+    private static bool IsSettingUnseenByRule(CodeFinding finding, Setting setting, RunningProgram program) =>
+        program.Configuration.IsSetByDeployment(setting)
         || (
-            finding.ProjectId != run.Projects[0].Id && setting.Endpoints.Any(e => !SingleHostChecks.IsLocalOrPlaceholder(e.Host))
+            finding.ProjectId != program.Projects[0].Id
+            && setting.Endpoints.Any(e => !SingleHostChecks.IsLocalOrPlaceholder(e.Host))
         );
 
     /// <summary>
     /// Evaluates all terms of a condition. Returns null if the result is unknown. An empty setting is usually a placeholder for
     /// a value that is supplied later, so it is trusted to stay empty only if all variables of the container could be read.
     /// </summary>
-    private static bool? EvaluateConditionChain(SettingCondition? when, RunningProgram run) =>
-        when is null ? true : EvaluateSingleCondition(when, run) & EvaluateConditionChain(when.And, run);
+    private static bool? EvaluateConditionChain(SettingCondition? condition, RunningProgram program) =>
+        condition is null ? true : EvaluateSingleCondition(condition, program) & EvaluateConditionChain(condition.And, program);
 
-    private static bool? EvaluateSingleCondition(SettingCondition when, RunningProgram run)
+    private static bool? EvaluateSingleCondition(SettingCondition condition, RunningProgram program)
     {
         var staysEmpty =
-            run.Configuration.Find(when.Key) is { NonSecretValue.Length: 0, UnknownReason: null }
-            && run.Workload.Unknowns.IsEmpty;
-        return staysEmpty && when.Values.Contains("") == when.IsOneOf
+            program.Configuration.Find(condition.Key) is { NonSecretValue.Length: 0, UnknownReason: null }
+            && program.Workload.Unknowns.IsEmpty;
+        return staysEmpty && condition.Values.Contains("") == condition.IsOneOf
             ? true
-            : ConfiguredPrograms.EvaluateCondition(when, run.Configuration);
+            : ConfiguredPrograms.EvaluateCondition(condition, program.Configuration);
     }
 
     private static CodeFinding? AnalyzeConnectionString(
-        DeferredFinding open,
+        DeferredFinding deferred,
         DeferredConnection connection,
         string connectionString,
         Setting setting
     )
     {
-        var finding = open.Finding;
+        var finding = deferred.Finding;
         var use = new ConnectionUse(
             Enum.Parse<ConnectionDriver>(connection.Driver),
             connection.Name,

@@ -60,7 +60,7 @@ internal sealed class EffectiveConfiguration
     public Setting? Find(string key) => _values.GetValueOrDefault(key);
 
     /// <summary>Returns true if the setting comes from the deployment rather than from a file of the project.</summary>
-    public bool IsDeployed(Setting setting) => ReferenceEquals(FindVariable(setting.Key), setting);
+    public bool IsSetByDeployment(Setting setting) => ReferenceEquals(FindVariable(setting.Key), setting);
 
     public Setting? FindVariable(string name) => _variables.GetValueOrDefault(name);
 

@@ -8,61 +8,61 @@ internal sealed class IntegrationSettings(EffectiveConfiguration configuration)
     /// <summary>Returns the dependency with its configured retries and timeout. A timeout set in code takes precedence.</summary>
     public CodeDependency Apply(CodeDependency dependency)
     {
-        var client = ApplyRetrySettings(dependency, dependency.Resilience);
-        client = ApplyTimeoutSetting(dependency, client);
-        return dependency with { Resilience = client };
+        var resilience = ApplyRetrySettings(dependency, dependency.Resilience);
+        resilience = ApplyTimeoutSetting(dependency, resilience);
+        return dependency with { Resilience = resilience };
     }
 
-    private Resilience ApplyRetrySettings(CodeDependency dependency, Resilience client)
+    private Resilience ApplyRetrySettings(CodeDependency dependency, Resilience resilience)
     {
         if (IsFlagSet(dependency, "DisableRetry"))
         {
-            return client with { HasRetry = null, Retries = null };
+            return resilience with { HasRetry = null, Retries = null };
         }
 
-        if (client.HasRetry != true)
+        if (resilience.HasRetry != true)
         {
-            return client;
+            return resilience;
         }
 
         var retries = FindIntegrationSetting(dependency, "ClientOptions:Retry:MaxRetries")
             ?? FindIntegrationSetting(dependency, "ClientOptions:RetryOptions:MaximumRetries");
         if (retries is null)
         {
-            return client;
+            return resilience;
         }
 
-        return client with
+        return resilience with
         {
             Retries = ushort.TryParse(retries.NonSecretValue, CultureInfo.InvariantCulture, out var count) ? count : null,
         };
     }
 
-    private Resilience ApplyTimeoutSetting(CodeDependency dependency, Resilience client)
+    private Resilience ApplyTimeoutSetting(CodeDependency dependency, Resilience resilience)
     {
-        if (client.HasTimeout is not null || FindIntegrationSetting(dependency, "CommandTimeout") is not { } limit)
+        if (resilience.HasTimeout is not null || FindIntegrationSetting(dependency, "CommandTimeout") is not { } timeoutSetting)
         {
-            return client;
+            return resilience;
         }
 
-        if (!uint.TryParse(limit.NonSecretValue, CultureInfo.InvariantCulture, out var seconds))
+        if (!uint.TryParse(timeoutSetting.NonSecretValue, CultureInfo.InvariantCulture, out var seconds))
         {
-            return client;
+            return resilience;
         }
 
-        return client with
+        return resilience with
         {
             HasTimeout = true,
             TimeoutSeconds = seconds,
-            Evidence = client.Evidence.AddRange(limit.Evidence),
+            Evidence = resilience.Evidence.AddRange(timeoutSetting.Evidence),
         };
     }
 
     /// <summary>Returns a copy of the program without the entry dependencies that come from disabled health checks.</summary>
-    public CodeProject WithoutDisabledChecks(CodeProject program, IEnumerable<CodeDependency> dependencies)
+    public CodeProject WithoutDisabledHealthChecks(CodeProject program, IEnumerable<CodeDependency> dependencies)
     {
-        var disabled = dependencies.Where(d => IsFlagSet(d, "DisableHealthChecks")).Select(d => d.Id).ToHashSet();
-        if (disabled.Count == 0)
+        var disabledDependencyIds = dependencies.Where(d => IsFlagSet(d, "DisableHealthChecks")).Select(d => d.Id).ToHashSet();
+        if (disabledDependencyIds.Count == 0)
         {
             return program;
         }
@@ -75,7 +75,7 @@ internal sealed class IntegrationSettings(EffectiveConfiguration configuration)
         ProgramEntry RemoveDisabledDependencies(ProgramEntry entry) =>
             entry with
             {
-                Needs = entry.Needs.RemoveAll(n => n.IsOfIntegration && disabled.Contains(n.Dependency)),
+                Needs = entry.Needs.RemoveAll(n => n.IsOfIntegration && disabledDependencyIds.Contains(n.Dependency)),
             };
     }
 

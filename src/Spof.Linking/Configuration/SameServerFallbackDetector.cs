@@ -11,18 +11,32 @@ internal sealed class SameServerFallbackDetector(IEnumerable<CodeDependency> dep
     private readonly ILookup<string, CodeDependency> _dependencies = dependencies.ToLookup(dependency => dependency.Id);
 
     /// <summary>Changes a soft dependency to unknown if its fallback calls the same server, which would be down too.</summary>
-    public ProgramEntry Apply(ProgramEntry entry)
+    public ProgramEntry MarkSharedServerFallbacks(ProgramEntry entry)
     {
-        var fallbacks = entry.Needs.Where(need => need.IsFallback).ToList();
-        return fallbacks.Count == 0 ? entry : entry with { Needs = [.. entry.Needs.Select(need => Apply(need, fallbacks))] };
+        var fallbacks = entry.Needs.Where(dependency => dependency.IsFallback).ToList();
+        return fallbacks.Count == 0
+            ? entry
+            : entry with
+            {
+                Needs = [.. entry.Needs.Select(dependency => MarkSharedServerFallbacks(dependency, fallbacks))],
+            };
     }
 
-    private ProgramEntryDependency Apply(ProgramEntryDependency need, List<ProgramEntryDependency> fallbacks)
+    private ProgramEntryDependency MarkSharedServerFallbacks(
+        ProgramEntryDependency dependency,
+        List<ProgramEntryDependency> fallbacks
+    )
     {
         var isShared =
-            need is { Level: DependencyImpact.Soft, IsFallback: false }
-            && fallbacks.Exists(fallback => fallback.Dependency != need.Dependency && HaveSameServer(need, fallback));
-        return isShared ? need with { Level = DependencyImpact.Unknown, Reason = "a fallback calls the same server" } : need;
+            dependency is { Level: DependencyImpact.Soft, IsFallback: false }
+            && fallbacks.Exists(fallback => fallback.Dependency != dependency.Dependency && HaveSameServer(dependency, fallback));
+        return isShared
+            ? dependency with
+            {
+                Level = DependencyImpact.Unknown,
+                Reason = "a fallback calls the same server",
+            }
+            : dependency;
     }
 
     private bool HaveSameServer(ProgramEntryDependency first, ProgramEntryDependency second)
@@ -34,7 +48,7 @@ internal sealed class SameServerFallbackDetector(IEnumerable<CodeDependency> dep
             return false;
         }
 
-        if (FindEndpoint(one) is not { } address || FindEndpoint(other) is not { } otherAddress)
+        if (FindSingleEndpoint(one) is not { } address || FindSingleEndpoint(other) is not { } otherAddress)
         {
             return false;
         }
@@ -44,7 +58,7 @@ internal sealed class SameServerFallbackDetector(IEnumerable<CodeDependency> dep
     }
 
     /// <summary>Returns the only endpoint of a dependency; null if it has several, or if it is unknown.</summary>
-    private EndpointAddress? FindEndpoint(CodeDependency dependency)
+    private EndpointAddress? FindSingleEndpoint(CodeDependency dependency)
     {
         var address = configuration.SelectConfiguredAddress(dependency.Address);
         var endpoints = configuration.FindAddressSetting(address)?.Endpoints ?? address.Endpoints;

@@ -87,9 +87,9 @@ internal sealed class AddressLinker(
         bool reportUnresolved = true
     )
     {
-        var targets = ImmutableArray.CreateBuilder<string>(endpoints.Length);
-        var reaches = (AccessModes)0;
-        var isByName = false;
+        var componentIds = ImmutableArray.CreateBuilder<string>(endpoints.Length);
+        var providedAccess = (AccessModes)0;
+        var isMatchedByName = false;
         var isSoft = endpoints.Length > 0;
         foreach (var endpoint in endpoints)
         {
@@ -97,25 +97,25 @@ internal sealed class AddressLinker(
             if (ResolveHost(endpoint, hostCaller, evidence, reportUnresolved) is var (id, matchKind))
             {
                 id = _pods.ResolvePodOrWorkloadId(id, endpoint.Host, caller);
-                var isMember =
+                var isInCallersCluster =
                     clusterByMember.TryGetValue(id, out var cluster)
                     && clusterByMember.GetValueOrDefault(caller.ComponentId) == cluster;
-                if (isMember && graph.FindComponent(cluster!)!.Replication != ReplicationStyle.PrimaryReplica)
+                if (isInCallersCluster && graph.FindComponent(cluster!)!.Replication != ReplicationStyle.PrimaryReplica)
                 {
                     // Members reference each other to form the cluster. The cluster component already models that dependency.
                     graph.CountEndpoint(resolved: true);
                     continue;
                 }
 
-                isByName |= matchKind is HostMatchKind.Project or HostMatchKind.UnknownHost;
-                if (!targets.Contains(id))
+                isMatchedByName |= matchKind is HostMatchKind.Project or HostMatchKind.UnknownHost;
+                if (!componentIds.Contains(id))
                 {
-                    targets.Add(id);
+                    componentIds.Add(id);
                 }
 
-                reaches |= hosts.GetProvidedAccess(endpoint.Host, caller.Scope);
+                providedAccess |= hosts.GetProvidedAccess(endpoint.Host, caller.Scope);
                 isSoft &=
-                    isMember
+                    isInCallersCluster
                     || ExternalHosts.IsTelemetry(endpoint.Host)
                     || ComponentClassifier.IsTelemetrySink(graph.FindComponent(id)!);
                 if (matchKind != HostMatchKind.OtherRepository)
@@ -129,15 +129,15 @@ internal sealed class AddressLinker(
             }
         }
 
-        var clustered = CollapseToCluster(targets.ToImmutable(), caller.IsDirectConnection ? null : caller.Technology);
-        if (targets.Count == 0)
+        var clustered = CollapseToCluster(componentIds.ToImmutable(), caller.IsDirectConnection ? null : caller.Technology);
+        if (componentIds.Count == 0)
         {
             return null;
         }
 
-        return new LinkedAddress(clustered, reaches, isSoft, isByName)
+        return new LinkedAddress(clustered, providedAccess, isSoft, isMatchedByName)
         {
-            SeedNodeId = targets is [var only] && clustered[0] != only ? only : null,
+            SeedNodeId = componentIds is [var only] && clustered[0] != only ? only : null,
         };
     }
 
@@ -185,14 +185,17 @@ internal sealed class AddressLinker(
         }
 
         var isPlatformName = hosts.IsPlatformName(endpoint.Host);
-        if (isPlatformName && projects.Find(endpoint.Host, caller, evidence[^1].At) is { } project)
+        if (isPlatformName && projects.FindOrAddComponentId(endpoint.Host, caller, evidence[^1].At) is { } project)
         {
             return (project, HostMatchKind.Project);
         }
 
-        if (isAddress && graph.ExternalConnections?.GetOrAddRequiredHost(endpoint, caller, evidence[^1]) is { } open)
+        if (
+            isAddress
+            && graph.ExternalConnections?.GetOrAddRequiredHost(endpoint, caller, evidence[^1]) is { } otherRepositoryHostId
+        )
         {
-            return (open, HostMatchKind.OtherRepository);
+            return (otherRepositoryHostId, HostMatchKind.OtherRepository);
         }
 
         if (isPlatformName && graph.Declaration.Kind.HasManifests)

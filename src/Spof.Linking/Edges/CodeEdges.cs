@@ -14,29 +14,32 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         Component component,
         string scope,
         DeployedProject deployed,
-        IEnumerable<CodeProject> closure,
+        IEnumerable<CodeProject> programProjects,
         EffectiveConfiguration configuration
     )
     {
         var consumedKeys = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         var integrations = new IntegrationSettings(configuration);
-        var program = integrations.WithoutDisabledChecks(
-            ConfiguredPrograms.ApplyConfiguration(deployed.Project, closure, configuration),
-            closure.SelectMany(p => p.Dependencies)
+        var program = integrations.WithoutDisabledHealthChecks(
+            ConfiguredPrograms.ApplyConfiguration(deployed.Project, programProjects, configuration),
+            programProjects.SelectMany(p => p.Dependencies)
         );
         graph.SetProgram(component.Id, program);
-        graph.Programs.Add(ConfiguredPrograms.IncludeDependencies(program, closure, configuration));
-        var needs = new EntryDependencyResolver(program);
-        foreach (var project in closure)
+        graph.Programs.Add(ConfiguredPrograms.IncludeDependencies(program, programProjects, configuration));
+        var entryDependencyResolver = new EntryDependencyResolver(program);
+        foreach (var project in programProjects)
         {
             var linked = new List<LinkedDependency>();
             var activeDependencies = project
                 .Dependencies.Where(d => !program.SupersededDependencies.Contains(d.Id))
-                .Select(needs.Apply)
+                .Select(entryDependencyResolver.Apply)
                 .Select(integrations.Apply);
-            foreach (var needed in activeDependencies)
+            foreach (var activeDependency in activeDependencies)
             {
-                var dependency = needed with { Address = configuration.SelectConfiguredAddress(needed.Address) };
+                var dependency = activeDependency with
+                {
+                    Address = configuration.SelectConfiguredAddress(activeDependency.Address),
+                };
                 var setting = configuration.FindAddressSetting(dependency.Address);
                 if (DaprEdges.IsDaprCall(dependency))
                 {
@@ -46,7 +49,15 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                     continue;
                 }
 
-                var resolvedEdge = Link(component, scope, deployed.Evidence, dependency, setting, configuration, consumedKeys);
+                var resolvedEdge = ResolveToEdge(
+                    component,
+                    scope,
+                    deployed.Evidence,
+                    dependency,
+                    setting,
+                    configuration,
+                    consumedKeys
+                );
                 linked.Add(new LinkedDependency(dependency, resolvedEdge) { Setting = setting });
             }
 
@@ -72,15 +83,15 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         {
             var container = new ContainerDeclaration { Name = component.Name, Environment = [address] };
             var configuration = new EffectiveConfiguration(files: [], container, environment: null);
-            return Link(component, scope, deployment: [], call, address, configuration, consumedKeys: []);
+            return ResolveToEdge(component, scope, deploymentEvidence: [], call, address, configuration, consumedKeys: []);
         }
     }
 
     /// <summary>Resolves a code dependency to an edge. Returns null if its address does not resolve to a component.</summary>
-    private Dependency? Link(
+    private Dependency? ResolveToEdge(
         Component component,
         string scope,
-        ImmutableArray<Evidence> deployment,
+        ImmutableArray<Evidence> deploymentEvidence,
         CodeDependency dependency,
         Setting? setting,
         EffectiveConfiguration configuration,
@@ -90,7 +101,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         var codeEvidence = dependency.Evidence.Length > 0 ? dependency.Evidence[..1] : dependency.Address.Evidence;
         var address = dependency.Address;
         var endpoints = address.Endpoints;
-        var chain = codeEvidence;
+        var evidenceChain = codeEvidence;
         var phase = dependency.Phase;
         if (address.Key is not null)
         {
@@ -111,7 +122,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                         How = GetLowerCertainty(e.How, EvidenceCertainty.Resolved),
                     }
                 );
-                chain = chain.AddRange(settingEvidence);
+                evidenceChain = evidenceChain.AddRange(settingEvidence);
             }
         }
         else if (address.Origin == AddressOrigin.ServiceDiscovery && !endpoints.IsEmpty)
@@ -124,7 +135,9 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             {
                 consumedKeys.UnionWith(entries.Select(e => e.Key));
                 endpoints = [.. entries.SelectMany(e => e.Endpoints).Distinct()];
-                chain = chain.AddRange(entries.SelectMany(e => e.Evidence).Select(e => e with { Layer = EvidenceLayer.Config }));
+                evidenceChain = evidenceChain.AddRange(
+                    entries.SelectMany(e => e.Evidence).Select(e => e with { Layer = EvidenceLayer.Config })
+                );
             }
         }
 
@@ -136,7 +149,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             var storeName = graph.Declaration.Names.First(n => n.Scope == store.Scope && n.WorkloadIds.Contains(store.Id)).Name;
             endpoints = [new(storeName)];
             scope = store.Scope;
-            chain = codeEvidence.Add(
+            evidenceChain = codeEvidence.Add(
                 store.At with
                 {
                     Text = $"'{store.Name}' is assumed to be its {store.Technology}",
@@ -147,7 +160,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
 
         if (endpoints.IsEmpty)
         {
-            ReportUnresolvedAddress(component, dependency, setting, chain);
+            ReportUnresolvedAddress(component, dependency, setting, evidenceChain);
             return null;
         }
 
@@ -157,8 +170,8 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             return null;
         }
 
-        var hostEvidenceIndex = chain.Length - 1;
-        chain = chain.AddRange(deployment);
+        var hostEvidenceIndex = evidenceChain.Length - 1;
+        evidenceChain = evidenceChain.AddRange(deploymentEvidence);
         var caller = new AddressCaller(
             component.Id,
             scope,
@@ -169,14 +182,20 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         {
             Client = dependency,
         };
-        if (linker.Link(endpoints, caller, chain) is not { } linked)
+        if (linker.Link(endpoints, caller, evidenceChain) is not { } linked)
         {
             return null;
         }
 
         if (linked.IsMatchedByName && hostEvidenceIndex >= 0)
         {
-            chain = chain.SetItem(hostEvidenceIndex, chain[hostEvidenceIndex] with { How = EvidenceCertainty.Inferred });
+            evidenceChain = evidenceChain.SetItem(
+                hostEvidenceIndex,
+                evidenceChain[hostEvidenceIndex] with
+                {
+                    How = EvidenceCertainty.Inferred,
+                }
+            );
         }
 
         foreach (var target in linked.Targets)
@@ -199,7 +218,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                     Targets = [seed],
                     Strength = strength,
                     Phase = UsagePhases.Startup,
-                    Evidence = chain,
+                    Evidence = evidenceChain,
                 }
             );
         }
@@ -219,7 +238,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             AddressPath = endpoints[0].Path,
             BasePath = basePath,
             Client = StoreTimeouts.ResolveCommandTimeout(dependency, setting),
-            Evidence = chain,
+            Evidence = evidenceChain,
             Unknowns = strength == DependencyStrength.Unknown ? dependency.Unknowns : [],
         };
     }
@@ -243,7 +262,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         return endpoints.All(e => SingleHostChecks.IsLocalOrPlaceholder(e.Host) || IsUndeployedShortName(e.Host));
 
         bool IsUndeployedShortName(string host) =>
-            graph.Declaration.IsCloud && !host.Contains('.') && setting is not null && !configuration.IsDeployed(setting);
+            graph.Declaration.IsCloud && !host.Contains('.') && setting is not null && !configuration.IsSetByDeployment(setting);
     }
 
     /// <summary>

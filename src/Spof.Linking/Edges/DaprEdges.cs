@@ -5,9 +5,9 @@ namespace Spof.Linking;
 /// for actors, the control plane.
 /// </summary>
 /// <param name="graph">The graph of the deployment target.</param>
-/// <param name="from">The id of the program's component.</param>
+/// <param name="programId">The id of the program's component.</param>
 /// <param name="linkAddress">Resolves an address to an edge, or returns null if it is unresolved.</param>
-internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDependency, Setting, Dependency?> linkAddress)
+internal sealed class DaprEdges(TargetGraph graph, string programId, Func<CodeDependency, Setting, Dependency?> linkAddress)
 {
     /// <summary>Dapr's default policy between sidecars: three retries and no timeout (runtime 1.18).</summary>
     private static readonly Resilience DefaultSidecarResilience = new() { HasRetry = true, HasCircuitBreaker = false };
@@ -18,7 +18,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
     );
 
     private readonly WorkloadDeclaration? _workload = graph.DaprApps.FirstOrDefault(app =>
-        graph.FindComponent(app.Id)!.Id == from
+        graph.FindComponent(app.Id)!.Id == programId
     );
 
     private ImmutableArray<DaprComponent> Components => _workload?.Dapr!.Components ?? [];
@@ -88,7 +88,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
     /// <param name="name">The name of the component, app or actor type, or null if it is unknown.</param>
     public void AddCall(CodeDependency call, string? name)
     {
-        AddEdgeToTarget(call, _workload?.Dapr!.WorkloadId);
+        AddEdgeToComponentIfAny(call, _workload?.Dapr!.WorkloadId);
         switch (call.Technology)
         {
             // An HTTPEndpoint resource is invoked like an app, but is stored as a component with an empty type (default case).
@@ -141,7 +141,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         foreach (var component in relevantComponents)
         {
             var certainty = isCodeRead ? EvidenceCertainty.Resolved : EvidenceCertainty.Inferred;
-            var loaded = CreateDaprDependency(from, component.Name, sidecar.At with { How = certainty });
+            var dependency = CreateDaprDependency(programId, component.Name, sidecar.At with { How = certainty });
             var unknown = new UnknownFact(
                 UnknownFact.StrengthSubject,
                 $"the code of '{_workload.Name}' was not read, so it is unknown whether it uses the component '{component.Name}'",
@@ -149,23 +149,23 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
             );
             if (isCodeRead)
             {
-                loaded = loaded with { Phase = UsagePhases.Startup };
+                dependency = dependency with { Phase = UsagePhases.Startup };
             }
             else if (!component.IsScoped)
             {
-                loaded = loaded with { Strength = DependencyStrength.Unknown, Unknowns = [unknown] };
+                dependency = dependency with { Strength = DependencyStrength.Unknown, Unknowns = [unknown] };
             }
 
-            AddDaprComponentEdge(loaded, component, searchCriterion: null);
+            AddDaprComponentEdge(dependency, component, searchCriterion: null);
         }
 
-        var start = CreateDaprDependency(from, sidecar.AppId, sidecar.At) with { Phase = UsagePhases.Startup };
-        AddEdgeToTarget(start with { Phase = UsagePhases.Request }, isCodeRead ? null : sidecar.WorkloadId);
-        AddEdgeToTarget(start, FindControlPlaneComponentId(DaprSidecar.Sentry));
-        AddEdgeToTarget(start, FindControlPlaneComponentId(DaprSidecar.Operator));
+        var startupDependency = CreateDaprDependency(programId, sidecar.AppId, sidecar.At) with { Phase = UsagePhases.Startup };
+        AddEdgeToComponentIfAny(startupDependency with { Phase = UsagePhases.Request }, isCodeRead ? null : sidecar.WorkloadId);
+        AddEdgeToComponentIfAny(startupDependency, FindControlPlaneComponentId(DaprSidecar.Sentry));
+        AddEdgeToComponentIfAny(startupDependency, FindControlPlaneComponentId(DaprSidecar.Operator));
     }
 
-    private static CodeDependency CreateDaprDependency(string id, string name, Evidence at) =>
+    private static CodeDependency CreateDaprDependency(string id, string name, Evidence evidence) =>
         new()
         {
             Id = id,
@@ -173,7 +173,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
             Name = name,
             Strength = DependencyStrength.Hard,
             Address = new() { Endpoints = [new(name)] },
-            Evidence = [at],
+            Evidence = [evidence],
         };
 
     private Resilience? FindResiliencePolicy(string kind, string? name) =>
@@ -211,7 +211,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
                 Evidence = [call.Evidence[0], apps[0].Dapr!.At with { How = EvidenceCertainty.Resolved }],
             }
         );
-        AddEdgeToTarget(call, apps is [var only] ? only.Dapr!.WorkloadId : null);
+        AddEdgeToComponentIfAny(call, apps is [var only] ? only.Dapr!.WorkloadId : null);
     }
 
     /// <summary>
@@ -269,7 +269,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
                 );
             }
 
-            AddEdgeToTarget(call, FindControlPlaneComponentId(technology));
+            AddEdgeToComponentIfAny(call, FindControlPlaneComponentId(technology));
         }
     }
 
@@ -299,7 +299,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         else if (
             component.Type.Split('.') is [_, "in-memory" or "sqlite"]
             && call.Strength == DependencyStrength.Hard
-            && graph.FindComponent(from) is { } program
+            && graph.FindComponent(programId) is { } program
             && !program.Checks.Any(c => c.At == component.At)
         )
         {
@@ -328,30 +328,30 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
                 edge with
                 {
                     Client = call.Resilience,
-                    StartFix = call.Id == from ? LimitComponentScopesRemedy : null,
+                    StartFix = call.Id == programId ? LimitComponentScopesRemedy : null,
                 }
             );
         }
     }
 
-    private void AddEdgeToTarget(CodeDependency call, string? target)
+    private void AddEdgeToComponentIfAny(CodeDependency call, string? componentId)
     {
-        if (target is not null)
+        if (componentId is not null)
         {
-            graph.AddDependency(CreateEdge(call, [target]));
+            graph.AddDependency(CreateEdge(call, [componentId]));
         }
     }
 
     private Dependency CreateEdge(CodeDependency call, string[] targets) =>
         new()
         {
-            From = from,
+            From = programId,
             CodeDependencyIds = [call.Id],
             Targets = [.. targets.Select(id => graph.FindComponent(id)!.Id)],
             Strength = call.Strength,
             Phase = call.Phase,
             Evidence = call.Evidence[..1],
             Unknowns = call.Unknowns,
-            StartFix = call.Id == from ? graph.FindComponent(targets[0])!.InstanceFix : null,
+            StartFix = call.Id == programId ? graph.FindComponent(targets[0])!.InstanceFix : null,
         };
 }

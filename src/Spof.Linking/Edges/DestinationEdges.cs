@@ -22,7 +22,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
     /// </param>
     public void AddDestinationEdges(ILookup<string, CodeFinding> singleReplicaFindings)
     {
-        var clients = graph
+        var clientEdgesByClusterId = graph
             .Dependencies.Where(d => !d.CodeDependencyIds.IsEmpty && d.Phase != UsagePhases.Startup)
             .ToLookup(d => GetClusterId(d.Targets[0]), StringComparer.Ordinal);
         var clusters = graph
@@ -31,7 +31,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         foreach (var workload in clusters.Where(w => graph.FindComponent(w.Id)?.Kind == ComponentKind.Broker))
         {
             var broker = graph.FindComponent(GetClusterId(workload.Id))!;
-            var creationFindings = clients[broker.Id]
+            var creationFindings = clientEdgesByClusterId[broker.Id]
                 .SelectMany(e => singleReplicaFindings[e.From])
                 .Where(f => Server.FindByName(f.Properties["server"])?.Product == broker.Technology)
                 .ToArray();
@@ -41,27 +41,30 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
                 && workload.Replication!.Destinations.IsEmpty
             )
             {
-                AddAssumedClassicQueueEdges(broker, [.. clients[broker.Id].Where(e => e.Strength != DependencyStrength.Soft)]);
+                AddAssumedClassicQueueEdges(
+                    broker,
+                    [.. clientEdgesByClusterId[broker.Id].Where(e => e.Strength != DependencyStrength.Soft)]
+                );
             }
 
             if (broker.Technology == Server.RabbitMq.Product)
             {
-                var named = clients[broker.Id]
+                var usedDestinationNames = clientEdgesByClusterId[broker.Id]
                     .SelectMany(e => GetUsedDestinations(e.From, singleReplicaFindings[e.From], broker).Keys)
                     .ToHashSet();
                 var unreferencedQueues = workload.Replication!.Destinations.Where(d =>
-                    d is { Name: { } name, ReplicationFactor: 1 } && !named.Contains(name)
+                    d is { Name: { } name, ReplicationFactor: 1 } && !usedDestinationNames.Contains(name)
                 );
-                AddUnreferencedQueueEdges(broker, unreferencedQueues, clients[broker.Id]);
+                AddUnreferencedQueueEdges(broker, unreferencedQueues, clientEdgesByClusterId[broker.Id]);
             }
 
             // Code that creates its own destinations overrides the broker's default replica count.
-            var isDecidedInCode = clients[broker.Id]
+            var isDecidedInCode = clientEdgesByClusterId[broker.Id]
                 .Any(e => graph.GetProgram(graph.FindComponent(e.From)!) is { AsksForQuorumQueues: true });
             var declaredDestinations = workload.Replication!.Destinations.RemoveAll(d =>
                 isDecidedInCode && d is { Name: null, ReplicationFactor: 1 }
             );
-            foreach (var edge in clients[broker.Id])
+            foreach (var edge in clientEdgesByClusterId[broker.Id])
             {
                 var used = GetUsedDestinations(edge.From, singleReplicaFindings[edge.From], broker);
                 foreach (var (name, isSent) in used)
@@ -74,11 +77,11 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
                         declaredDestinations,
                         creationFinding
                     );
-                    if (underReplicated is var (copies, weakness))
+                    if (underReplicated is var (replication, weakness))
                     {
                         // The analysis does not track which route uses which of several destinations.
-                        var evidence = used.Count > 1 ? copies.At with { How = EvidenceCertainty.Inferred } : copies.At;
-                        var destinationId = GetOrAddDestinationComponent(broker, copies with { At = evidence });
+                        var evidence = used.Count > 1 ? replication.At with { How = EvidenceCertainty.Inferred } : replication.At;
+                        var destinationId = GetOrAddDestinationComponent(broker, replication with { At = evidence });
                         graph.AddDependency(edge with { Targets = [destinationId], Weakness = weakness });
                     }
                 }
@@ -197,18 +200,21 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         CodeFinding? creationFinding
     )
     {
-        DestinationReplication[] layers =
+        DestinationReplication[] applicableDeclarations =
         [
             .. declaredDestinations.Where(d => d.Name == name),
             .. declaredDestinations.Where(d => d.Name is null && name != DestinationReplication.ConsumerOffsetsTopic),
         ];
-        var copies = Array.Find(layers, d => d.ReplicationFactor is not null);
+        var replication = Array.Find(applicableDeclarations, d => d.ReplicationFactor is not null);
         var isQueue = broker.Technology == Server.RabbitMq.Product;
 
         // A queue without an explicit type uses the broker's default type.
         if (
             creationFinding is not null
-            && (copies is null || (copies.Name is null && (!isQueue || creationFinding.Properties.ContainsKey("queueType"))))
+            && (
+                replication is null
+                || (replication.Name is null && (!isQueue || creationFinding.Properties.ContainsKey("queueType")))
+            )
         )
         {
             var reason = $"This {(isQueue ? "classic queue" : "topic or stream")} is stored on only one node of '{broker.Name}'.";
@@ -218,13 +224,13 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
             return (singleReplica, new(WeaknessKind.TooFewCopies, reason, new(creationFinding.Fix)));
         }
 
-        if (copies is not { ReplicationFactor: > 0 and { } count })
+        if (replication is not { ReplicationFactor: > 0 and { } count })
         {
             return null;
         }
 
         // Several replicas survive a node failure, unless the program sends messages and all replicas must be in sync for that.
-        var minInSyncReplicas = Array.Find(layers, d => d.MinInSyncReplicas is not null)?.MinInSyncReplicas;
+        var minInSyncReplicas = Array.Find(applicableDeclarations, d => d.MinInSyncReplicas is not null)?.MinInSyncReplicas;
         var requiresAllReplicas = isSent && minInSyncReplicas >= count;
         if (count > 1 && !requiresAllReplicas)
         {
@@ -232,8 +238,13 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         }
 
         // A topic that no file declares may have been created with settings other than the defaults.
-        var evidence = layers[0].Name is null ? copies.At with { How = EvidenceCertainty.Inferred } : copies.At;
-        var destination = copies with { Name = name, At = evidence };
+        var evidence = applicableDeclarations[0].Name is null
+            ? replication.At with
+            {
+                How = EvidenceCertainty.Inferred,
+            }
+            : replication.At;
+        var destination = replication with { Name = name, At = evidence };
         if (isQueue)
         {
             return (destination, CreateClassicQueueWeakness(broker));
@@ -246,19 +257,19 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         return (destination, new(WeaknessKind.TooFewCopies, description, TopicFix));
     }
 
-    private string GetOrAddDestinationComponent(Component broker, DestinationReplication copies)
+    private string GetOrAddDestinationComponent(Component broker, DestinationReplication replication)
     {
-        var id = ChildId.Format(broker.Id, copies.Name ?? "");
+        var id = ChildId.Format(broker.Id, replication.Name ?? "");
         if (graph.FindComponent(id) is null)
         {
-            var all = Count.FromExact(copies.ReplicationFactor!.Value);
+            var replicaCount = Count.FromExact(replication.ReplicationFactor!.Value);
             graph.AddComponent(
-                ComponentFactory.CreatePod(broker, id, $"{copies.Name} on {broker.Name}") with
+                ComponentFactory.CreatePod(broker, id, $"{replication.Name} on {broker.Name}") with
                 {
                     CanFail = true,
-                    Instances = all,
-                    Required = all,
-                    Evidence = [copies.At],
+                    Instances = replicaCount,
+                    Required = replicaCount,
+                    Evidence = [replication.At],
                 }
             );
         }

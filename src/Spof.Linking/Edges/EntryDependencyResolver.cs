@@ -7,13 +7,13 @@ namespace Spof.Linking;
 internal sealed class EntryDependencyResolver
 {
     private readonly ProgramEntry[] _entries;
-    private readonly ILookup<string, (ProgramEntry Entry, ProgramEntryDependency Need)> _needs;
+    private readonly ILookup<string, (ProgramEntry Entry, ProgramEntryDependency Need)> _usesByDependencyId;
 
     public EntryDependencyResolver(CodeProject program)
     {
         // The dependencies of a health endpoint affect restarts and routing, not responses.
         _entries = [.. program.Entries.Where(e => e.Kind != EntryKind.Health)];
-        _needs = _entries
+        _usesByDependencyId = _entries
             .SelectMany(e => e.Needs, (e, n) => (Entry: e, Need: n))
             .ToLookup(n => n.Need.Dependency, StringComparer.Ordinal);
     }
@@ -28,32 +28,35 @@ internal sealed class EntryDependencyResolver
             return dependency;
         }
 
-        var needs = _needs[dependency.Id].ToArray();
-        var runtimeNeeds = needs.Where(n => n.Entry.Kind != EntryKind.Startup && n.Need.Level > DependencyImpact.Start).ToArray();
-        var failsStart = Array.Exists(needs, n => n is { Entry.Kind: EntryKind.Startup, Need.Level: DependencyImpact.Hard });
-        if (failsStart && dependency.Strength != DependencyStrength.Soft)
+        var uses = _usesByDependencyId[dependency.Id].ToArray();
+        var usesAfterStartup = uses.Where(n => n.Entry.Kind != EntryKind.Startup && n.Need.Level > DependencyImpact.Start)
+            .ToArray();
+        var isRequiredAtStartup = Array.Exists(uses, n =>
+            n is { Entry.Kind: EntryKind.Startup, Need.Level: DependencyImpact.Hard }
+        );
+        if (isRequiredAtStartup && dependency.Strength != DependencyStrength.Soft)
         {
             dependency = dependency with { Phase = dependency.Phase | UsagePhases.Startup };
         }
 
-        if (runtimeNeeds.Length == 0)
+        if (usesAfterStartup.Length == 0)
         {
             var isOnlyCalledAtStart = DaprEdges.IsDaprCall(dependency)
-                ? needs.Length > 0
-                : failsStart && IsUsedOnlyByExplicitCalls(dependency);
+                ? uses.Length > 0
+                : isRequiredAtStartup && IsUsedOnlyByExplicitCalls(dependency);
             if (isOnlyCalledAtStart && Array.Exists(_entries, e => e.Kind != EntryKind.Startup))
             {
                 return dependency with { Phase = UsagePhases.Startup };
             }
 
-            return needs.Length > 0 || MayBeCalledByLibrary(dependency) ? dependency : MarkAsUncalled(dependency);
+            return uses.Length > 0 || MayBeCalledByLibrary(dependency) ? dependency : MarkAsUncalled(dependency);
         }
 
-        var (_, strongest) = runtimeNeeds.MaxBy(n => n.Need.Level);
+        var (_, strongest) = usesAfterStartup.MaxBy(n => n.Need.Level);
         return dependency with
         {
             Strength = ToStrength(strongest.Level),
-            Phase = runtimeNeeds.Aggregate(dependency.Phase & UsagePhases.Startup, (sum, n) => sum | GetPhase(n.Entry.Kind)),
+            Phase = usesAfterStartup.Aggregate(dependency.Phase & UsagePhases.Startup, (sum, n) => sum | GetPhase(n.Entry.Kind)),
             Unknowns =
                 strongest.Level == DependencyImpact.Unknown
                     ? [new UnknownFact(UnknownFact.StrengthSubject, strongest.Reason!, strongest.Chain.FirstOrDefault()?.At)]
@@ -62,8 +65,8 @@ internal sealed class EntryDependencyResolver
     }
 
     /// <summary>Converts the impact that a dependency has on an entry point to the strength of a graph edge.</summary>
-    public static DependencyStrength ToStrength(DependencyImpact level) =>
-        level switch
+    public static DependencyStrength ToStrength(DependencyImpact impact) =>
+        impact switch
         {
             DependencyImpact.Hard or DependencyImpact.Start => DependencyStrength.Hard,
             DependencyImpact.Unknown => DependencyStrength.Unknown,

@@ -38,7 +38,7 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         ContainerCodeSummary code
     )
     {
-        var unread = new List<Dependency>();
+        var edgesOfUnreadCode = new List<Dependency>();
         foreach (var variable in container.Environment)
         {
             var key = ConfigurationKey.Normalize(variable.Key);
@@ -56,15 +56,17 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
                 workload,
                 MergeNumberedVariables(variable, workload, container),
                 code,
-                isMonitoringOnly: ConfigurationKey.IsTelemetry(key) || HealthCheckAddresses.IsHealthCheckKey(key),
-                unread
+                isMonitoringOnly: ConfigurationKey.IsTelemetryKey(key) || HealthCheckAddresses.IsHealthCheckKey(key),
+                edgesOfUnreadCode
             );
         }
 
-        var isOnlyOne = unread.SelectMany(d => d.Targets).Distinct(StringComparer.Ordinal).Count() == 1;
-        foreach (var dependency in unread)
+        var hasSingleService = edgesOfUnreadCode.SelectMany(d => d.Targets).Distinct(StringComparer.Ordinal).Count() == 1;
+        foreach (var dependency in edgesOfUnreadCode)
         {
-            graph.AddDependency(isOnlyOne ? dependency with { Strength = DependencyStrength.Hard, Unknowns = [] } : dependency);
+            graph.AddDependency(
+                hasSingleService ? dependency with { Strength = DependencyStrength.Hard, Unknowns = [] } : dependency
+            );
         }
     }
 
@@ -72,24 +74,26 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
     private Setting MergeNumberedVariables(Setting variable, WorkloadDeclaration workload, ContainerDeclaration container)
     {
         if (
-            variable is not { Endpoints.IsEmpty: false, Key: [.. var list, >= '0' and <= '9'] }
-            || !list.EndsWith("__", StringComparison.Ordinal)
+            variable is not { Endpoints.IsEmpty: false, Key: [.. var keyPrefix, >= '0' and <= '9'] }
+            || !keyPrefix.EndsWith("__", StringComparison.Ordinal)
         )
         {
             return variable;
         }
 
-        ImmutableArray<EndpointAddress> all =
+        ImmutableArray<EndpointAddress> allEndpoints =
         [
-            .. container.Environment.Where(v => v.Key.StartsWith(list, StringComparison.Ordinal)).SelectMany(v => v.Endpoints),
+            .. container
+                .Environment.Where(v => v.Key.StartsWith(keyPrefix, StringComparison.Ordinal))
+                .SelectMany(v => v.Endpoints),
         ];
-        var hostIds = all.Select(e => hosts.Find(e.Host, workload.Scope) ?? e.Host).Distinct();
+        var hostIds = allEndpoints.Select(e => hosts.Find(e.Host, workload.Scope) ?? e.Host).Distinct();
         var isSingleCluster = linker.CollapseToCluster([.. hostIds]).Length == 1;
-        return isSingleCluster ? variable with { Endpoints = all } : variable;
+        return isSingleCluster ? variable with { Endpoints = allEndpoints } : variable;
     }
 
     /// <summary>
-    /// Adds a variable's edge to the graph, or to <paramref name="unread"/> if its strength depends on unread code.
+    /// Adds a variable's edge to the graph, or to <paramref name="edgesOfUnreadCode"/> if its strength depends on unread code.
     /// </summary>
     private void AddVariableEdge(
         Component component,
@@ -97,7 +101,7 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         Setting variable,
         ContainerCodeSummary code,
         bool isMonitoringOnly,
-        List<Dependency> unread
+        List<Dependency> edgesOfUnreadCode
     )
     {
         var endpoints = GetVariableEndpoints(variable, workload);
@@ -153,15 +157,15 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         var unknownReason = code.FullyAnalyzedProjectName is { } project
             ? $"no known call of '{project}' uses '{variable.Key}'"
             : FindUnknownStrengthReason(variable, linked);
-        if (unknownReason is null && MayBeUsedOnlyForLinks(variable, code, linked))
+        if (unknownReason is null && MayBeUsedOnlyForHyperlinks(variable, code, linked))
         {
             unknownReason = $"all clients in '{component.Name}' have an address, so '{variable.Key}' may be used only for links";
         }
 
         var isProxy = component.Kind is ComponentKind.Gateway or ComponentKind.LoadBalancer;
-        var isUnread =
+        var dependsOnUnreadCode =
             !isMonitoringOnly && unknownReason is null && !code.HasProject && !isProxy && !IsStoreAddress(endpoints, linked);
-        if (isUnread)
+        if (dependsOnUnreadCode)
         {
             unknownReason =
                 $"the code of '{component.Name}' was not read, so it is unknown whether it requires the host in '{variable.Key}'";
@@ -185,9 +189,9 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
                     ? [new UnknownFact(UnknownFact.StrengthSubject, unknownReason!, chain[0].At)]
                     : [],
         };
-        if (isUnread)
+        if (dependsOnUnreadCode)
         {
-            unread.Add(dependency);
+            edgesOfUnreadCode.Add(dependency);
         }
         else
         {
@@ -213,7 +217,7 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         return isHost ? [new EndpointAddress(word.ToLowerInvariant())] : [];
     }
 
-    private bool MayBeUsedOnlyForLinks(Setting variable, ContainerCodeSummary code, LinkedAddress linked) =>
+    private bool MayBeUsedOnlyForHyperlinks(Setting variable, ContainerCodeSummary code, LinkedAddress linked) =>
         code.HasAllAddresses
         && !variable.Key.StartsWith("services__", StringComparison.OrdinalIgnoreCase)
         && linked.Targets.All(id => !graph.FindComponent(id)!.Projects.IsEmpty);

@@ -25,7 +25,7 @@ internal static class EventEdges
             from message in getMessages(component)
             where message is { IsSent: true, Names.IsEmpty: false }
             select (component.Id, Message: message);
-        var sent = sentMessages.ToLookup(s => s.Message.Names[0], StringComparer.Ordinal);
+        var sentMessagesByName = sentMessages.ToLookup(s => s.Message.Names[0], StringComparer.Ordinal);
         var consumers = entryPoints
             .Where(e => e.Kind == EntryPointKind.Consumer)
             .Select(e => graph.FindComponent(e.ComponentId))
@@ -34,7 +34,9 @@ internal static class EventEdges
         {
             var received = getMessages(consumer).RemoveAll(m => m.IsSent);
             var senders = received
-                .Select(m => m.Names.SelectMany(name => sent[name]).Where(s => mayShareBroker(consumer.Id, s.Id)).ToArray())
+                .Select(m =>
+                    m.Names.SelectMany(name => sentMessagesByName[name]).Where(s => mayShareBroker(consumer.Id, s.Id)).ToArray()
+                )
                 .ToArray();
             if (senders.Length > 0 && senders.All(s => s.Length > 0))
             {

@@ -16,7 +16,7 @@ internal sealed record LinkedDependency(CodeDependency Code, Dependency? Edge)
 internal static class FallbackEdgeMerger
 {
     /// <summary>The maximum number of fallback chains to follow from one fallback. Real code has one or two.</summary>
-    private const int MaxPaths = 64;
+    private const int MaxChains = 64;
 
     public static IEnumerable<Dependency> MergeFallbacks(IReadOnlyList<LinkedDependency> linked)
     {
@@ -26,24 +26,24 @@ internal static class FallbackEdgeMerger
         }
 
         var byId = new Dictionary<string, LinkedDependency>(StringComparer.Ordinal);
-        foreach (var one in linked)
+        foreach (var entry in linked)
         {
-            byId.TryAdd(one.Code.Id, one);
+            byId.TryAdd(entry.Code.Id, entry);
         }
 
-        var joined = new Dictionary<LinkedDependency, List<Dependency>>(ReferenceEqualityComparer.Instance);
+        var mergedEdgesByLastFallback = new Dictionary<LinkedDependency, List<Dependency>>(ReferenceEqualityComparer.Instance);
         var chainMembers = new HashSet<LinkedDependency>(ReferenceEqualityComparer.Instance);
         var seenTargetSets = new HashSet<string>(StringComparer.Ordinal);
         foreach (var last in linked.Where(l => IsLastFallback(l)))
         {
-            joined.Add(last, MergeChainsEndingAt(last, byId, chainMembers, seenTargetSets));
+            mergedEdgesByLastFallback.Add(last, MergeChainsEndingAt(last, byId, chainMembers, seenTargetSets));
         }
 
         return linked.SelectMany(GetEdges);
 
         IEnumerable<Dependency> GetEdges(LinkedDependency dependency)
         {
-            if (joined.TryGetValue(dependency, out var edges))
+            if (mergedEdgesByLastFallback.TryGetValue(dependency, out var edges))
             {
                 return edges;
             }
@@ -76,26 +76,26 @@ internal static class FallbackEdgeMerger
     {
         var edges = new List<Dependency>();
         var unknown = default(UnknownFact);
-        foreach (var path in GetFallbackChains(last, byId))
+        foreach (var chain in GetFallbackChains(last, byId))
         {
-            if (path.Length == 1 || path.Any(p => p.Edge is null))
+            if (chain.Length == 1 || chain.Any(p => p.Edge is null))
             {
-                var missing = path.FirstOrDefault(p => p.Edge is null)?.Code.Name ?? last.Code.AlternativeTo[0];
+                var unresolvedName = chain.FirstOrDefault(p => p.Edge is null)?.Code.Name ?? last.Code.AlternativeTo[0];
                 unknown ??= new UnknownFact(
                     UnknownFact.StrengthSubject,
-                    $"'{last.Code.Name}' is the fallback for '{missing}', whose address is unresolved",
+                    $"'{last.Code.Name}' is the fallback for '{unresolvedName}', whose address is unresolved",
                     last.Edge!.Evidence.FirstOrDefault()?.At
                 );
                 continue;
             }
 
-            if (path.Any(p => p.Edge!.Strength == DependencyStrength.Hard && p.Code.AlternativeTo.IsEmpty))
+            if (chain.Any(p => p.Edge!.Strength == DependencyStrength.Hard && p.Code.AlternativeTo.IsEmpty))
             {
                 continue; // The chain contains a dependency that the caller requires regardless of the fallback.
             }
 
-            chainMembers.UnionWith(path);
-            var edge = CombineEdges(last.Edge!, [.. path.Select(p => p.Edge!)]);
+            chainMembers.UnionWith(chain);
+            var edge = CombineEdges(last.Edge!, [.. chain.Select(p => p.Edge!)]);
             var edgeKey = string.Join('\n', edge.Targets.Order(StringComparer.Ordinal)) + edge.Access + edge.Phase;
             if (seenTargetSets.Add(edgeKey))
             {
@@ -122,34 +122,34 @@ internal static class FallbackEdgeMerger
     {
         var pending = new Stack<ImmutableArray<LinkedDependency>>();
         pending.Push([last]);
-        for (var found = 0; found < MaxPaths && pending.TryPop(out var path); )
+        for (var chainCount = 0; chainCount < MaxChains && pending.TryPop(out var chain); )
         {
-            var before = path[0]
+            var predecessors = chain[0]
                 .Code.AlternativeTo.Select(id => byId.GetValueOrDefault(id))
                 .OfType<LinkedDependency>()
-                .Where(b => !path.Contains(b))
+                .Where(b => !chain.Contains(b))
                 .ToArray();
-            if (before.Length == 0)
+            if (predecessors.Length == 0)
             {
-                found++;
-                yield return path;
+                chainCount++;
+                yield return chain;
                 continue;
             }
 
-            foreach (var first in before.Reverse())
+            foreach (var predecessor in predecessors.Reverse())
             {
-                pending.Push(path.Insert(0, first));
+                pending.Push(chain.Insert(0, predecessor));
             }
         }
     }
 
-    private static Dependency CombineEdges(Dependency last, ImmutableArray<Dependency> path) =>
+    private static Dependency CombineEdges(Dependency last, ImmutableArray<Dependency> chain) =>
         last with
         {
-            Targets = [.. path.SelectMany(p => p.Targets).Distinct(StringComparer.Ordinal)],
+            Targets = [.. chain.SelectMany(p => p.Targets).Distinct(StringComparer.Ordinal)],
             Needed = 1,
-            CodeDependencyIds = [.. path.SelectMany(p => p.CodeDependencyIds)],
-            Reaches = path.All(p => p.Reaches == last.Reaches) ? last.Reaches : AccessModes.Both,
-            Evidence = [.. path.SelectMany(p => p.Evidence).Distinct().OrderBy(e => e.Layer)],
+            CodeDependencyIds = [.. chain.SelectMany(p => p.CodeDependencyIds)],
+            Reaches = chain.All(p => p.Reaches == last.Reaches) ? last.Reaches : AccessModes.Both,
+            Evidence = [.. chain.SelectMany(p => p.Evidence).Distinct().OrderBy(e => e.Layer)],
         };
 }

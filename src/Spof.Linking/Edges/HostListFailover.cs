@@ -48,22 +48,22 @@ internal static class HostListFailover
             linked is
             {
                 Code: { Address.Origin: AddressOrigin.ServiceDiscovery, Resilience.RetryRatio: < 0.5 },
-                Edge: { Strength: DependencyStrength.Hard, Targets.Length: > 1 } budgeted
+                Edge: { Strength: DependencyStrength.Hard, Targets.Length: > 1 } edgeWithRetryBudget
             }
         )
         {
-            var busy = new UnknownFact(
+            var retryBudgetUnknown = new UnknownFact(
                 UnknownFact.StrengthSubject,
                 "only a retry selects another endpoint, and a busy client quickly exhausts its retry budget",
-                budgeted.Evidence.FirstOrDefault()?.At
+                edgeWithRetryBudget.Evidence.FirstOrDefault()?.At
             );
-            return budgeted.Targets.Select(t =>
-                budgeted with
+            return edgeWithRetryBudget.Targets.Select(t =>
+                edgeWithRetryBudget with
                 {
                     Targets = [t],
                     Needed = 1,
                     Strength = DependencyStrength.Unknown,
-                    Unknowns = [busy],
+                    Unknowns = [retryBudgetUnknown],
                 }
             );
         }
@@ -77,12 +77,19 @@ internal static class HostListFailover
         }
 
         // Unless the client keeps the order of the list, any host can be tried first.
-        var first = linked.Setting?.Options.Contains("loadBalance=failover") == true ? targets[..1] : targets;
+        var hostsTriedFirst = linked.Setting?.Options.Contains("loadBalance=failover") == true ? targets[..1] : targets;
         var unknown = new UnknownFact(
             UnknownFact.StrengthSubject,
             $"the client tries the next host only if this one refuses the connection; if the host is off or does not respond, connecting fails after {driver.ConnectTimeout?.Seconds} s (measured with {driver.MeasuredVersions})",
             edge.Evidence.FirstOrDefault()?.At
         );
-        return first.Select(t => edge with { Targets = [t], Strength = DependencyStrength.Unknown, Unknowns = [unknown] });
+        return hostsTriedFirst.Select(t =>
+            edge with
+            {
+                Targets = [t],
+                Strength = DependencyStrength.Unknown,
+                Unknowns = [unknown],
+            }
+        );
     }
 }

@@ -37,42 +37,57 @@ internal static class ProbeEdges
             );
         }
 
-        var probed =
+        var probeEdges =
             from probe in container.Probes
             from endpoint in FindProbedEndpoints(probe, program)
-            from need in endpoint.Needs
-            where need.Level >= DependencyImpact.Unknown
-            let dependentRouteCount = routes.Count(route => MayRequire(route, need))
+            from checkedDependency in endpoint.Needs
+            where checkedDependency.Level >= DependencyImpact.Unknown
+            let dependentRouteCount = routes.Count(route => MayRequire(route, checkedDependency))
             where probe.IsLiveness || dependentRouteCount < routes.Length
-            from edge in graph.GetDependencies(component.Id).Where(d => d.CodeDependencyIds.Contains(need.Dependency)).Take(1)
-            orderby need.Level descending, probe.IsLiveness descending
-            select CreateProbeEdge(probe, need, edge, dependentRouteCount);
+            from edge in graph
+                .GetDependencies(component.Id)
+                .Where(d => d.CodeDependencyIds.Contains(checkedDependency.Dependency))
+                .Take(1)
+            orderby checkedDependency.Level descending, probe.IsLiveness descending
+            select CreateProbeEdge(probe, checkedDependency, edge, dependentRouteCount);
 
         // Run the query to completion first, because it reads the dependencies of the graph.
-        foreach (var edge in probed.DistinctBy(d => d.Targets[0]).ToList())
+        foreach (var edge in probeEdges.DistinctBy(d => d.Targets[0]).ToList())
         {
             graph.AddDependency(edge);
         }
 
-        static bool MayRequire(ProgramEntry route, ProgramEntryDependency need) =>
-            route.Needs.Any(n => n.Dependency == need.Dependency && n.Level >= DependencyImpact.Unknown);
+        static bool MayRequire(ProgramEntry route, ProgramEntryDependency checkedDependency) =>
+            route.Needs.Any(n => n.Dependency == checkedDependency.Dependency && n.Level >= DependencyImpact.Unknown);
 
-        Dependency CreateProbeEdge(ProbeDeclaration probe, ProgramEntryDependency need, Dependency edge, int dependentRouteCount)
+        Dependency CreateProbeEdge(
+            ProbeDeclaration probe,
+            ProgramEntryDependency checkedDependency,
+            Dependency edge,
+            int dependentRouteCount
+        )
         {
             var dependencyName = graph.FindComponent(edge.Targets[0])!.Name;
             var isOptional = dependentRouteCount == 0 && edge.Strength == DependencyStrength.Soft;
-            var isHard = need.Level == DependencyImpact.Hard;
+            var isHard = checkedDependency.Level == DependencyImpact.Hard;
             ImmutableArray<UnknownFact> unknowns = isHard
                 ? []
-                : [new UnknownFact(UnknownFact.StrengthSubject, $"a probe calls {probe.Path}, and {need.Reason}", probe.At.At)];
+                :
+                [
+                    new UnknownFact(
+                        UnknownFact.StrengthSubject,
+                        $"a probe calls {probe.Path}, and {checkedDependency.Reason}",
+                        probe.At.At
+                    ),
+                ];
             return new Dependency
             {
                 From = component.Id,
                 Targets = edge.Targets,
                 Reaches = edge.Reaches,
-                Strength = EntryDependencyResolver.ToStrength(need.Level),
+                Strength = EntryDependencyResolver.ToStrength(checkedDependency.Level),
                 Weakness = CreateProbeWeakness(probe, component.Name, dependencyName, isOptional),
-                Evidence = [.. need.Chain, .. edge.Evidence.Where(e => e.Layer != EvidenceLayer.Code), probe.At],
+                Evidence = [.. checkedDependency.Chain, .. edge.Evidence.Where(e => e.Layer != EvidenceLayer.Code), probe.At],
                 Unknowns = unknowns,
             };
         }
@@ -104,20 +119,20 @@ internal static class ProbeEdges
         return Array.Find(candidates, entries => entries.Any()) ?? [];
     }
 
-    private static ProgramEntryDependency MarkAsInferred(ProgramEntryDependency need) =>
-        need with
+    private static ProgramEntryDependency MarkAsInferred(ProgramEntryDependency dependency) =>
+        dependency with
         {
-            Chain = [.. need.Chain.Select((hop, i) => i == 0 ? hop with { How = EvidenceCertainty.Inferred } : hop)],
+            Chain = [.. dependency.Chain.Select((step, i) => i == 0 ? step with { How = EvidenceCertainty.Inferred } : step)],
         };
 
-    private static ProgramEntryDependency DowngradeHardToUnknown(ProgramEntryDependency need) =>
-        need.Level == DependencyImpact.Hard
-            ? need with
+    private static ProgramEntryDependency DowngradeHardToUnknown(ProgramEntryDependency dependency) =>
+        dependency.Level == DependencyImpact.Hard
+            ? dependency with
             {
                 Level = DependencyImpact.Unknown,
                 Reason = "the code does not show the path of its health check endpoint",
             }
-            : need;
+            : dependency;
 
     private static string? GetPathOfGetEndpoint(ProgramEntry entry) =>
         entry.Name.Split(' ', 2) is ["GET" or "ANY", var path] ? path : null;

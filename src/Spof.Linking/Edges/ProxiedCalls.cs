@@ -9,13 +9,13 @@ internal static class ProxiedCalls
     /// </summary>
     public static void AddProxiedCalls(TargetGraph graph)
     {
-        var routesVia = GetRoutesByProxy(graph);
-        var declared = graph
+        var routeGroupsByProxy = GetRoutesByProxy(graph);
+        var declaredRoutesByProxy = graph
             .Declaration.Routes.Where(r => r is { ProxyWorkloadId: not null, IsPublic: false })
             .ToLookup(r => graph.FindComponent(r.ProxyWorkloadId!)?.Id);
         var calls = graph.Dependencies.Where(d =>
             d is { Strength: not DependencyStrength.Soft, Targets: [var to] }
-            && routesVia.Contains(to)
+            && routeGroupsByProxy.Contains(to)
             && graph.FindComponent(d.From)!.CanFail
         );
         foreach (var call in calls.ToArray())
@@ -24,27 +24,32 @@ internal static class ProxiedCalls
             var entries = graph.GetProgram(graph.FindComponent(call.From)!)?.Entries ?? [];
             var requestsOfCall =
                 from entry in entries
-                from need in entry.Needs
-                where call.CodeDependencyIds.Contains(need.Dependency)
+                from dependency in entry.Needs
+                where call.CodeDependencyIds.Contains(dependency.Dependency)
                 select new ProxyCallRequest(
                     entry.Kind,
-                    need,
-                    ProxyRouteMatcher.Match(declared[proxy.Id], need.Route, call.AddressPath)
+                    dependency,
+                    ProxyRouteMatcher.Match(declaredRoutesByProxy[proxy.Id], dependency.Route, call.AddressPath)
                 );
-            var requests = requestsOfCall.ToLookup(r => r.Match is not null);
-            foreach (var same in requests[true].GroupBy(r => r.Match!.Route.Id))
+            var requestsByIsMatched = requestsOfCall.ToLookup(r => r.Match is not null);
+            foreach (var requestsOfRoute in requestsByIsMatched[true].GroupBy(r => r.Match!.Route.Id))
             {
-                graph.AddDependency(CreateForwardedDependency(graph, call, [.. same]));
+                graph.AddDependency(CreateForwardedDependency(graph, call, [.. requestsOfRoute]));
             }
 
-            var remaining = requests[true].Any() ? call with { ForwardedRoutes = MapRoutes(requests[false]) } : call;
+            var unmatchedCall = requestsByIsMatched[true].Any()
+                ? call with
+                {
+                    ForwardedRoutes = MapToForwardedRequests(requestsByIsMatched[false]),
+                }
+                : call;
 
             // An entry point of the program that has unresolved calls may send any request to the proxy.
-            if (remaining.ForwardedRoutes is not { IsEmpty: true } || entries.Any(e => !e.Unknowns.IsEmpty))
+            if (unmatchedCall.ForwardedRoutes is not { IsEmpty: true } || entries.Any(e => !e.Unknowns.IsEmpty))
             {
-                foreach (var proxyRoute in routesVia[proxy.Id])
+                foreach (var proxyRoute in routeGroupsByProxy[proxy.Id])
                 {
-                    graph.AddDependency(CreateEdgeToProxyRoute(proxyRoute, remaining, proxy.Name));
+                    graph.AddDependency(CreateEdgeToProxyRoute(proxyRoute, unmatchedCall, proxy.Name));
                 }
             }
         }
@@ -54,13 +59,15 @@ internal static class ProxiedCalls
     private static Dependency CreateForwardedDependency(TargetGraph graph, Dependency call, ProxyCallRequest[] requests)
     {
         var route = requests[0].Match!.Route;
-        var later = requests.Where(r => r.Kind != EntryKind.Startup && r.Need.Level != DependencyImpact.Start).ToArray();
-        var phase = later.Length == requests.Length ? call.Phase & ~UsagePhases.Startup : call.Phase;
-        phase = later.Length == 0 ? phase & UsagePhases.Startup : phase;
+        var requestsAfterStartup = requests
+            .Where(r => r.Kind != EntryKind.Startup && r.Dependency.Level != DependencyImpact.Start)
+            .ToArray();
+        var phase = requestsAfterStartup.Length == requests.Length ? call.Phase & ~UsagePhases.Startup : call.Phase;
+        phase = requestsAfterStartup.Length == 0 ? phase & UsagePhases.Startup : phase;
         var isSoft =
             phase == 0
             || requests.All(r =>
-                r.Kind == EntryKind.Health || EntryDependencyResolver.ToStrength(r.Need.Level) == DependencyStrength.Soft
+                r.Kind == EntryKind.Health || EntryDependencyResolver.ToStrength(r.Dependency.Level) == DependencyStrength.Soft
             );
         var strength = isSoft ? DependencyStrength.Soft : call.Strength;
         return call with
@@ -68,7 +75,7 @@ internal static class ProxiedCalls
             Targets = [FindSoleBackendProgram(graph, route) ?? route.Id],
             Strength = strength,
             Phase = phase == 0 ? call.Phase : phase,
-            ForwardedRoutes = MapRoutes(requests),
+            ForwardedRoutes = MapToForwardedRequests(requests),
             Evidence = call.Evidence.Add(route.At),
         };
     }
@@ -97,10 +104,12 @@ internal static class ProxiedCalls
         return isBackendProxy ? null : backend;
     }
 
-    private static ImmutableDictionary<string, string?> MapRoutes(IEnumerable<ProxyCallRequest> requests) =>
-        requests.DistinctBy(r => r.Need.Route).ToImmutableDictionary(r => r.Need.Route ?? "", r => r.Match?.ForwardedRequest);
+    private static ImmutableDictionary<string, string?> MapToForwardedRequests(IEnumerable<ProxyCallRequest> requests) =>
+        requests
+            .DistinctBy(r => r.Dependency.Route)
+            .ToImmutableDictionary(r => r.Dependency.Route ?? "", r => r.Match?.ForwardedRequest);
 
-    private sealed record ProxyCallRequest(EntryKind Kind, ProgramEntryDependency Need, ProxyRouteMatch? Match);
+    private sealed record ProxyCallRequest(EntryKind Kind, ProgramEntryDependency Dependency, ProxyRouteMatch? Match);
 
     /// <summary>Returns the internal routes that have distinct backends, by proxy id.</summary>
     public static ILookup<string, ServedRouteGroup> GetRoutesByProxy(TargetGraph graph)

@@ -10,11 +10,11 @@ internal static class ProxyRouteMatcher
 {
     /// <summary>Returns the match; null if no route matches or if the possible routes have different backends.</summary>
     /// <param name="routes">The routes of one proxy.</param>
-    /// <param name="called">The method and path in the caller's code; null if unknown.</param>
+    /// <param name="calledRequest">The method and path in the caller's code; null if unknown.</param>
     /// <param name="addressPath">The path of the client's base address; null if it has none.</param>
-    public static ProxyRouteMatch? Match(IEnumerable<RouteDeclaration> routes, string? called, string? addressPath)
+    public static ProxyRouteMatch? Match(IEnumerable<RouteDeclaration> routes, string? calledRequest, string? addressPath)
     {
-        if (called?.Split(' ', 2) is not [var method, ['/', ..] path])
+        if (calledRequest?.Split(' ', 2) is not [var method, ['/', ..] path])
         {
             return null;
         }
@@ -28,19 +28,22 @@ internal static class ProxyRouteMatcher
         }
 
         // The code may not show the whole path, so a catch-all route proves nothing.
-        var (sent, best) = candidates[0];
-        var start = RequestPath.FromPattern(best.Path).Prefix;
-        if (start.Length == 0)
+        var (forwardedPath, bestRoute) = candidates[0];
+        var routePrefix = RequestPath.FromPattern(bestRoute.Path).Prefix;
+        if (routePrefix.Length == 0)
         {
             return null;
         }
 
-        if (best.RewrittenPathPrefix is { } replacement && sent.AsSpan(1).StartsWith(start, StringComparison.OrdinalIgnoreCase))
+        if (
+            bestRoute.RewrittenPathPrefix is { } replacement
+            && forwardedPath.AsSpan(1).StartsWith(routePrefix, StringComparison.OrdinalIgnoreCase)
+        )
         {
-            sent = replacement.TrimEnd('/') + sent[(start.Length + 1)..];
+            forwardedPath = replacement.TrimEnd('/') + forwardedPath[(routePrefix.Length + 1)..];
         }
 
-        return new ProxyRouteMatch(best, $"{method} {sent}");
+        return new ProxyRouteMatch(bestRoute, $"{method} {forwardedPath}");
     }
 
     /// <summary>Returns the routes that can handle the path, the most specific first.</summary>

@@ -11,18 +11,18 @@ internal static class RedirectAddresses
     /// <param name="code">The model of all projects.</param>
     public static void RemoveRedirectEdges(TargetGraph graph, CodeModel code)
     {
-        var signIns = code
+        var openIdDependencyIds = code
             .Projects.SelectMany(p => p.Dependencies)
             .Where(d => Libraries.Server.FindByName(d.Technology) == Libraries.Server.OpenId)
             .Select(d => d.Id)
             .ToHashSet(StringComparer.Ordinal);
-        var providers = graph
-            .Dependencies.Where(d => d.CodeDependencyIds.Any(signIns.Contains))
+        var providerIds = graph
+            .Dependencies.Where(d => d.CodeDependencyIds.Any(openIdDependencyIds.Contains))
             .SelectMany(d => d.Targets)
             .ToHashSet(StringComparer.Ordinal);
-        if (providers.Count > 0)
+        if (providerIds.Count > 0)
         {
-            graph.ReplaceDependencies(d => providers.Contains(d.From) && IsRedirect(graph, d) ? null : d);
+            graph.ReplaceDependencies(d => providerIds.Contains(d.From) && IsRedirect(graph, d) ? null : d);
         }
     }
 

@@ -8,7 +8,7 @@ internal static class RouteEdges
     {
         foreach (var route in graph.Declaration.Routes.Where(r => graph.FindComponent(r.Id) is null))
         {
-            var proxy = route.ProxyWorkloadId is { } via ? graph.FindComponent(via)?.Id : null;
+            var proxy = route.ProxyWorkloadId is { } proxyId ? graph.FindComponent(proxyId)?.Id : null;
             var routeComponent = ComponentFactory.CreateVirtual(
                 route.Id,
                 FormatRouteName(graph, route),
@@ -24,7 +24,7 @@ internal static class RouteEdges
     {
         foreach (var route in graph.Declaration.Routes.DistinctBy(r => r.Id))
         {
-            if (route.ProxyWorkloadId is { } via && graph.FindComponent(via) is { } proxy)
+            if (route.ProxyWorkloadId is { } proxyId && graph.FindComponent(proxyId) is { } proxy)
             {
                 graph.AddDependency(
                     new Dependency
@@ -43,14 +43,14 @@ internal static class RouteEdges
 
     private static void AddBackendEdges(TargetGraph graph, AddressLinker linker, RouteDeclaration route)
     {
-        var linked = route
+        var resolvedBackends = route
             .Backends.Select(b => (Backend: b, Link: ResolveBackend(linker, route, b.Address, b.Scope, b.At)))
             .Where(b => b.Link is not null)
             .ToArray();
-        var targets = linked.SelectMany(b => b.Link!.Targets).Distinct(StringComparer.Ordinal).ToImmutableArray();
+        var targets = resolvedBackends.SelectMany(b => b.Link!.Targets).Distinct(StringComparer.Ordinal).ToImmutableArray();
         if (targets.Length > 0)
         {
-            var evidence = linked.Select(b => MarkResolvedUnlessInferred(b.Backend.At)).ToImmutableArray();
+            var evidence = resolvedBackends.Select(b => MarkResolvedUnlessInferred(b.Backend.At)).ToImmutableArray();
 
             // A proxy that never fails over from a cluster member requires that member.
             var clustered = route.Weakness?.Kind == WeaknessKind.NoFailover ? targets : linker.CollapseToCluster(targets);
@@ -76,7 +76,7 @@ internal static class RouteEdges
         // disappears with the container. The name of a Kubernetes Service remains.
         if (graph.Declaration.Kind.HasRoundRobinDns && route.ProxyWorkloadId is { } via && graph.FindComponent(via) is { } proxy)
         {
-            var backendsResolvedAtStart = linked.Where(b =>
+            var backendsResolvedAtStart = resolvedBackends.Where(b =>
                 b.Backend.IsResolvedAtStart && !b.Link!.Targets[0].StartsWith("host:", StringComparison.Ordinal)
             );
             foreach (var (backend, link) in backendsResolvedAtStart)
@@ -119,13 +119,13 @@ internal static class RouteEdges
     private static bool IsReplicatedComposeService(TargetGraph graph, ImmutableArray<string> targets) =>
         graph.Declaration.Kind.HasRoundRobinDns && graph.FindComponent(targets[0])?.Instances.Min > 1;
 
-    private static Evidence MarkResolvedUnlessInferred(Evidence at) =>
-        at.How == EvidenceCertainty.Inferred ? at : at with { How = EvidenceCertainty.Resolved };
+    private static Evidence MarkResolvedUnlessInferred(Evidence evidence) =>
+        evidence.How == EvidenceCertainty.Inferred ? evidence : evidence with { How = EvidenceCertainty.Resolved };
 
     /// <summary>Formats the display name of a route from its proxy, host and path.</summary>
     public static string FormatRouteName(TargetGraph graph, RouteDeclaration route)
     {
-        var proxy = route.ProxyWorkloadId is { } via ? graph.FindComponent(via)?.Name : null;
+        var proxy = route.ProxyWorkloadId is { } proxyId ? graph.FindComponent(proxyId)?.Name : null;
         var portSuffix = route.ListenPort is { } port ? ":" + port : "";
         var address = (route.Host ?? "") + (route.Path ?? portSuffix);
         var owner = proxy ?? ChildId.ParseOutermost(route.Id).Parent.Split('/')[^1];

@@ -13,27 +13,33 @@ internal static class StoreTimeouts
     /// <param name="setting">The connection string that it reads, or null if the address is hard-coded.</param>
     public static Resilience ResolveCommandTimeout(CodeDependency dependency, Setting? setting)
     {
-        var client = dependency.Resilience;
+        var resilience = dependency.Resilience;
         if (
             Server.FindByName(dependency.Technology)?.Driver?.CommandTimeout is not { } defaultTimeout
-            || (client.HasTimeout == true && client.TimeoutSeconds is null)
+            || (resilience.HasTimeout == true && resilience.TimeoutSeconds is null)
         )
         {
-            return client;
+            return resilience;
         }
 
-        var configuredSeconds = client.TimeoutSeconds ?? setting?.CommandSeconds;
+        var configuredSeconds = resilience.TimeoutSeconds ?? setting?.CommandSeconds;
         var seconds = configuredSeconds ?? defaultTimeout.Seconds;
         if (seconds == 0 || double.IsPositiveInfinity(seconds))
         {
-            return client with { HasTimeout = false, TimeoutSeconds = null, IsUnlimited = true, Evidence = GetTimeoutEvidence() };
+            return resilience with
+            {
+                HasTimeout = false,
+                TimeoutSeconds = null,
+                IsUnlimited = true,
+                Evidence = GetTimeoutEvidence(),
+            };
         }
 
         // Npgsql reports a timeout as transient, so EF Core retries it. The SQL Server strategies do not, and the MySQL ones may
         // not.
-        var retriesTimeouts = dependency.Technology == TechnologyIds.PostgreSql && client.HasRetry == true;
-        var totalSeconds = retriesTimeouts ? (client.Retries + 1) * seconds : seconds;
-        return client with
+        var retriesTimeouts = dependency.Technology == TechnologyIds.PostgreSql && resilience.HasRetry == true;
+        var totalSeconds = retriesTimeouts ? (resilience.Retries + 1) * seconds : seconds;
+        return resilience with
         {
             HasTimeout = true,
             TimeoutSeconds = seconds,
@@ -44,13 +50,20 @@ internal static class StoreTimeouts
 
         ImmutableArray<Evidence> GetTimeoutEvidence()
         {
-            if (client.TimeoutSeconds is not null || setting?.CommandSeconds is not { } written || setting.Evidence.IsEmpty)
+            if (
+                resilience.TimeoutSeconds is not null
+                || setting?.CommandSeconds is not { } connectionStringSeconds
+                || setting.Evidence.IsEmpty
+            )
             {
-                return client.Evidence;
+                return resilience.Evidence;
             }
 
-            var text = written == 0 ? "no command timeout" : FormattableString.Invariant($"command timeout {written} s");
-            return client.Evidence.Add(setting.Evidence[^1] with { Layer = EvidenceLayer.Config, Text = text });
+            var text =
+                connectionStringSeconds == 0
+                    ? "no command timeout"
+                    : FormattableString.Invariant($"command timeout {connectionStringSeconds} s");
+            return resilience.Evidence.Add(setting.Evidence[^1] with { Layer = EvidenceLayer.Config, Text = text });
         }
     }
 }

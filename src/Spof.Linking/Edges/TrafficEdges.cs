@@ -57,7 +57,7 @@ internal static class TrafficEdges
 
         foreach (var route in graph.Declaration.Routes)
         {
-            if (route.ProxyWorkloadId is { } via && graph.FindComponent(via) is { } proxy)
+            if (route.ProxyWorkloadId is { } proxyId && graph.FindComponent(proxyId) is { } proxy)
             {
                 AddKnownCall(proxy.Id, route.Id);
             }

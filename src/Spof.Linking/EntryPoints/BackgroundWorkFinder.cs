@@ -48,7 +48,7 @@ internal static class BackgroundWorkFinder
         static bool HandlesRequests(CodeProject program) =>
             program.Entries.Any(e => RouteGroupSplitter.IsRequestHandler(e) && e.Kind != EntryKind.Other);
 
-        bool IsBackgroundWork(ProgramEntry entry, ProgramEntryDependency need, Component component)
+        bool IsBackgroundWork(ProgramEntry entry, ProgramEntryDependency dependency, Component component)
         {
             if (entry.Kind is EntryKind.Consumer or EntryKind.Job)
             {
@@ -56,14 +56,14 @@ internal static class BackgroundWorkFinder
             }
 
             // A hosted service is a consumer if its call path to a broker passes through a file that receives messages.
-            if (entry.Kind != EntryKind.Background || !IsReachedThroughConsumer(need, graph.GetProgram(component)!))
+            if (entry.Kind != EntryKind.Background || !IsReachedThroughConsumer(dependency, graph.GetProgram(component)!))
             {
                 return false;
             }
 
             return graph
                 .GetDependencies(component.Id)
-                .Where(d => d.CodeDependencyIds.Contains(need.Dependency))
+                .Where(d => d.CodeDependencyIds.Contains(dependency.Dependency))
                 .SelectMany(d => d.Targets)
                 .Any(id => IsBroker(id) || IsRouteToBroker(id));
         }
@@ -76,6 +76,6 @@ internal static class BackgroundWorkFinder
     }
 
     /// <summary>Returns true if the call path to a dependency passes through a file that receives messages.</summary>
-    public static bool IsReachedThroughConsumer(ProgramEntryDependency need, CodeProject program) =>
-        program.Messages.Any(m => !m.IsSent && need.Chain.Any(step => step.At.Path == m.At.At.Path));
+    public static bool IsReachedThroughConsumer(ProgramEntryDependency dependency, CodeProject program) =>
+        program.Messages.Any(m => !m.IsSent && dependency.Chain.Any(step => step.At.Path == m.At.At.Path));
 }

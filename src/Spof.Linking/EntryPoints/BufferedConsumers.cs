@@ -73,5 +73,6 @@ internal static class BufferedConsumers
     /// Returns true if an entry point consumes messages. Ignores library consumers that no entry point reaches.
     /// </summary>
     private static bool IsMessageConsumer(ProgramEntry entry, CodeProject program) =>
-        entry.Kind == EntryKind.Consumer || entry.Needs.Any(need => BackgroundWorkFinder.IsReachedThroughConsumer(need, program));
+        entry.Kind == EntryKind.Consumer
+        || entry.Needs.Any(dependency => BackgroundWorkFinder.IsReachedThroughConsumer(dependency, program));
 }

@@ -119,11 +119,11 @@ internal sealed class EntryPointFinder(
         var publicEntryPoints = found.Values.Where(e =>
             e.Kind is EntryPointKind.Ingress or EntryPointKind.GatewayRoute or EntryPointKind.LoadBalancer
         );
-        var called =
+        var publiclyReachableIds =
             nodePorts.Length == 0
                 ? []
                 : new ComponentReachability(graph).GetReachableIds(publicEntryPoints.Select(e => e.ComponentId));
-        foreach (var entry in nodePorts.Where(e => called.Contains(e.ComponentId)))
+        foreach (var entry in nodePorts.Where(e => publiclyReachableIds.Contains(e.ComponentId)))
         {
             found[entry.Id] = entry with { Tier = InternalNodePortTier };
         }
@@ -138,7 +138,7 @@ internal sealed class EntryPointFinder(
             && GetDirectDependencies(target).All(c => c.Kind.IsStore())
         );
 
-    private EntryPoint CreateEntryPoint(string id, Component component, EntryPointKind kind, Evidence at) =>
+    private EntryPoint CreateEntryPoint(string id, Component component, EntryPointKind kind, Evidence evidence) =>
         new()
         {
             Id = id,
@@ -146,7 +146,7 @@ internal sealed class EntryPointFinder(
             Kind = kind,
             ComponentId = component.Id,
             Tier = GetTier(component, kind),
-            Evidence = [at],
+            Evidence = [evidence],
         };
 
     private int GetTier(Component component, EntryPointKind kind)
@@ -320,9 +320,9 @@ internal sealed class EntryPointFinder(
             if (covered.Add(component.Id))
             {
                 representatives.Add(component);
-                var together = ComponentReachability.GetTransitiveClosure([component.Id], id => forward[id]);
-                together.IntersectWith(ComponentReachability.GetTransitiveClosure([component.Id], id => backward[id]));
-                covered.UnionWith(together);
+                var mutuallyRequiredIds = ComponentReachability.GetTransitiveClosure([component.Id], id => forward[id]);
+                mutuallyRequiredIds.IntersectWith(ComponentReachability.GetTransitiveClosure([component.Id], id => backward[id]));
+                covered.UnionWith(mutuallyRequiredIds);
             }
         }
 

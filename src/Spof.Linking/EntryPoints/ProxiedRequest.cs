@@ -46,11 +46,11 @@ internal sealed record ProxiedRequest(string? Host, string? Path, ImmutableArray
             return null;
         }
 
-        var longer = routes
+        var longerRoutePaths = routes
             .Where(r => r.Host == route.Host && r.ListenPort == route.ListenPort)
             .Select(r => RequestPath.FromPattern(r.Path))
             .Where(r => r.MatchesAllUnderPrefix && r.Prefix.Length > routePath.Prefix.Length);
-        ImmutableArray<RequestPath> excludedPaths = [.. ExcludedPaths, .. longer];
+        ImmutableArray<RequestPath> excludedPaths = [.. ExcludedPaths, .. longerRoutePaths];
         if (excludedPaths.Any(e => e.Covers(isNarrower ? routePath : requested)))
         {
             return null;
@@ -69,36 +69,36 @@ internal sealed record ProxiedRequest(string? Host, string? Path, ImmutableArray
             return this;
         }
 
-        var sent = "/" + route.RewrittenPathPrefix.Trim('/');
-        var start = RequestPath.FromPattern(route.Path).Prefix;
+        var rewrittenPrefix = "/" + route.RewrittenPathPrefix.Trim('/');
+        var originalPrefix = RequestPath.FromPattern(route.Path).Prefix;
         return this with
         {
             Path = RewritePath(RequestPath.FromPattern(Path)),
             ExcludedPaths =
             [
                 .. ExcludedPaths
-                    .Where(e => e.Prefix.StartsWith(start, StringComparison.OrdinalIgnoreCase))
+                    .Where(e => e.Prefix.StartsWith(originalPrefix, StringComparison.OrdinalIgnoreCase))
                     .Select(e => e with { Prefix = RewritePath(e).Trim('/') }),
             ],
-            PathRewrite = (GetOriginalPath("/" + start)!, sent),
+            PathRewrite = (GetOriginalPath("/" + originalPrefix)!, rewrittenPrefix),
         };
 
         string RewritePath(RequestPath path) =>
-            JoinPaths(sent, path.Prefix.Length > start.Length ? path.Prefix[start.Length..] : "");
+            JoinPaths(rewrittenPrefix, path.Prefix.Length > originalPrefix.Length ? path.Prefix[originalPrefix.Length..] : "");
     }
 
     private string? GetOriginalPath(string? path)
     {
         // A YARP path may omit the leading slash.
         var slashed = path is null or "" or ['/' or '~', ..] ? path : "/" + path;
-        if (PathRewrite is not { } changed || slashed is null)
+        if (PathRewrite is not { } rewrite || slashed is null)
         {
             return slashed;
         }
 
-        return slashed.StartsWith(changed.Sent, StringComparison.OrdinalIgnoreCase)
-            ? JoinPaths(changed.Asked, slashed[changed.Sent.Length..])
-            : $"{changed.Asked} {slashed}";
+        return slashed.StartsWith(rewrite.Sent, StringComparison.OrdinalIgnoreCase)
+            ? JoinPaths(rewrite.Asked, slashed[rewrite.Sent.Length..])
+            : $"{rewrite.Asked} {slashed}";
     }
 
     private static string JoinPaths(string start, string rest) =>

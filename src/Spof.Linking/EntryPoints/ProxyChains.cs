@@ -46,7 +46,7 @@ internal sealed class ProxyChains(TargetGraph graph, ProxyOwnEndpoints ownEndpoi
             handlers = FindHandlersAt(target.Id, _ports.GetExposurePorts(exposure), ProxiedRequest.Any, visited: []);
         }
 
-        return handlers.Select(w => graph.FindComponent(w.Id)!);
+        return handlers.Select(handling => graph.FindComponent(handling.Id)!);
     }
 
     /// <summary>Returns true for an ingress controller, whose routes are themselves public.</summary>
@@ -61,13 +61,13 @@ internal sealed class ProxyChains(TargetGraph graph, ProxyOwnEndpoints ownEndpoi
         ImmutableHashSet<string> visited
     )
     {
-        var proxy = route?.ProxyWorkloadId is { } via ? graph.FindComponent(via)?.Id : null;
-        var sent = route is null ? request : request.ApplyPathRewrite(route);
-        var needs = graph.GetDependencies(junction.Id).Where(d => d.Targets is not [var only] || only != proxy).ToArray();
-        var handlersByTarget = needs
+        var proxy = route?.ProxyWorkloadId is { } proxyId ? graph.FindComponent(proxyId)?.Id : null;
+        var forwardedRequest = route is null ? request : request.ApplyPathRewrite(route);
+        var backendEdges = graph.GetDependencies(junction.Id).Where(d => d.Targets is not [var only] || only != proxy).ToArray();
+        var handlersByTarget = backendEdges
             .SelectMany(d => d.Targets)
             .Distinct()
-            .ToDictionary(t => t, t => FindHandlersAt(t, ports, sent, visited), StringComparer.Ordinal);
+            .ToDictionary(t => t, t => FindHandlersAt(t, ports, forwardedRequest, visited), StringComparer.Ordinal);
         var downstreamHandlers = handlersByTarget
             .SelectMany(w => w.Value.Where(v => v.Id != w.Key))
             .DistinctBy(w => w.HostAndPath)
@@ -90,19 +90,19 @@ internal sealed class ProxyChains(TargetGraph graph, ProxyOwnEndpoints ownEndpoi
                 outer.Evidence
             );
             graph.AddComponent(chain with { ServedBy = outer.ServedBy });
-            foreach (var need in graph.GetDependencies(outer.Id))
+            foreach (var edge in graph.GetDependencies(outer.Id))
             {
-                ImmutableArray<string> targets = needs.Contains(need)
-                    ? [.. need.Targets.Select(t => FindNextHop(t, handler)).OfType<string>().Distinct()]
-                    : need.Targets;
+                ImmutableArray<string> targets = backendEdges.Contains(edge)
+                    ? [.. edge.Targets.Select(t => FindNextHop(t, handler)).OfType<string>().Distinct()]
+                    : edge.Targets;
                 if (targets.Length > 0)
                 {
                     graph.AddDependency(
-                        need with
+                        edge with
                         {
                             From = chain.Id,
                             Targets = targets,
-                            Needed = Math.Min(need.Needed, targets.Length),
+                            Needed = Math.Min(edge.Needed, targets.Length),
                         }
                     );
                 }
@@ -130,15 +130,15 @@ internal sealed class ProxyChains(TargetGraph graph, ProxyOwnEndpoints ownEndpoi
     )
     {
         var proxy = ProxyOwnEndpoints.GetWorkloadId(id);
-        var itself = new RequestHandling(request, ownEndpoints.GetOwnEndpointsId(proxy));
+        var handledByProxyItself = new RequestHandling(request, ownEndpoints.GetOwnEndpointsId(proxy));
         if (visited.Contains(proxy) || visited.Count(_routesByProxy.Contains) == MaxProxyDepth)
         {
-            return [itself];
+            return [handledByProxyItself];
         }
 
-        if (graph.FindComponent(proxy) is { Kind: ComponentKind.Route } name)
+        if (graph.FindComponent(proxy) is { Kind: ComponentKind.Route } sharedName)
         {
-            return FindHandlersBehind(name, route: null, ports, request, visited.Add(proxy));
+            return FindHandlersBehind(sharedName, route: null, ports, request, visited.Add(proxy));
         }
 
         var routes = _routesByProxy[proxy]
@@ -158,14 +158,14 @@ internal sealed class ProxyChains(TargetGraph graph, ProxyOwnEndpoints ownEndpoi
             .ToList();
         if (handlers.Count == 0)
         {
-            return [itself];
+            return [handledByProxyItself];
         }
 
         var servesSomeItself =
             ownEndpoints.HasOwnEndpoints(proxy, ports)
             && !request.IsFullyHandledBy(routes)
-            && handlers.TrueForAll(w => w.HostAndPath != itself.HostAndPath);
-        return servesSomeItself ? [itself, .. handlers] : handlers;
+            && handlers.TrueForAll(w => w.HostAndPath != handledByProxyItself.HostAndPath);
+        return servesSomeItself ? [handledByProxyItself, .. handlers] : handlers;
     }
 
     private string CreateUniqueChainId(Component outer, ProxiedRequest request)

@@ -84,11 +84,11 @@ internal sealed class ProxyOwnEndpoints
         }
 
         var id = proxy.Id + IdSuffix;
-        var routes = _graph
-            .Declaration.Routes.Where(r => r.ProxyWorkloadId is { } via && _graph.FindComponent(via)?.Id == proxy.Id)
+        var routeIds = _graph
+            .Declaration.Routes.Where(r => r.ProxyWorkloadId is { } proxyId && _graph.FindComponent(proxyId)?.Id == proxy.Id)
             .Select(r => r.Id)
             .ToHashSet(StringComparer.Ordinal);
-        var moved = _graph
+        var movedDependencies = _graph
             .GetDependencies(proxy.Id)
             .Where(IsOwnEndpointDependency)
             .Select(d => d with { From = id, Phase = UsagePhases.Request })
@@ -109,7 +109,7 @@ internal sealed class ProxyOwnEndpoints
             }
 
             // A caller that addresses the gateway by name may use any of its endpoints.
-            var callsProxy = d.Targets.Contains(proxy.Id) && !routes.Contains(d.From);
+            var callsProxy = d.Targets.Contains(proxy.Id) && !routeIds.Contains(d.From);
             return callsProxy ? d with { Targets = d.Targets.Replace(proxy.Id, id) } : d;
         });
         _graph.AddDependency(
@@ -121,7 +121,7 @@ internal sealed class ProxyOwnEndpoints
                 Evidence = [proxy.Evidence[^1]],
             }
         );
-        foreach (var dependency in moved)
+        foreach (var dependency in movedDependencies)
         {
             _graph.AddDependency(dependency);
         }

@@ -40,9 +40,10 @@ internal sealed record RequestPath(string Prefix, bool EndsMidSegment, bool Matc
         }
 
         var rest = text[end..];
-        var isWhole = end == 0 || text[end - 1] == '/' || rest.TrimStart('(') is ['/' or '$', ..];
-        var takesAll = rest.StartsWith("{*", StringComparison.Ordinal) || rest.Trim('(', ')', '$', '/', '|') is "*" or ".*";
-        return new RequestPath(text[..end].Trim('/'), !isWhole, takesAll);
+        var endsAtSegmentBoundary = end == 0 || text[end - 1] == '/' || rest.TrimStart('(') is ['/' or '$', ..];
+        var matchesAllUnderPrefix =
+            rest.StartsWith("{*", StringComparison.Ordinal) || rest.Trim('(', ')', '$', '/', '|') is "*" or ".*";
+        return new RequestPath(text[..end].Trim('/'), !endsAtSegmentBoundary, matchesAllUnderPrefix);
     }
 
     /// <summary>Returns true if every path that matches the other pattern has this pattern's prefix.</summary>

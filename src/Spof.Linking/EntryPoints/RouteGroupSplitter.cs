@@ -58,7 +58,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         unresolved.RecordUses();
 
         // Other repositories may call any program.
-        graph.ExternalConnections?.RouteGroupParts.AddRange(
+        graph.ExternalConnections?.ProgramRouteGroups.AddRange(
             _groupsByProgram.SelectMany(
                 p => p.Value,
                 (p, g) => new ServedRouteGroup(p.Key + AnyRouteSuffix, GetGroupId(p.Key, g), g.RouteNames)
@@ -110,10 +110,10 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
             return;
         }
 
-        var called = GetDependencyIds(project.Entries.AsSpan(), n => n.Route is not null);
+        var dependencyIdsWithRoute = GetDependencyIds(project.Entries.AsSpan(), n => n.Route is not null);
         var calledComponentIds = graph
             .GetDependencies(program.Id)
-            .Where(d => d.CodeDependencyIds.Any(called.Contains))
+            .Where(d => d.CodeDependencyIds.Any(dependencyIdsWithRoute.Contains))
             .SelectMany(d => d.Targets)
             .ToArray();
         foreach (var target in calledComponentIds)
@@ -144,7 +144,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         }
         else if (
             (backgroundEntries.Length > 0 && routeEdges.Length > 0)
-            || (groups is [var all] && all.Dependencies.Any(IsRouteSpecific))
+            || (groups is [var singleGroup] && singleGroup.Dependencies.Any(IsRouteSpecific))
         )
         {
             // The routes remain one entry point. The split keeps background work independent of the routes'
@@ -183,17 +183,17 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
     }
 
     /// <summary>Returns true for a dependency on one route in another repository, or on one route group in this one.</summary>
-    private bool IsRouteSpecific(Dependency need) =>
-        need.Route is not null
+    private bool IsRouteSpecific(Dependency dependency) =>
+        dependency.Route is not null
         || (
-            need.Targets is [var only]
+            dependency.Targets is [var only]
             && graph.FindComponent(only)?.PartOf is not null
             && !only.EndsWith(AnyRouteSuffix, StringComparison.Ordinal)
         );
 
     private void AddBackgroundEntryPoint(Component program, RouteGroup group, ProgramEntry[] entries)
     {
-        var part = AddGroupComponent(
+        var groupComponent = AddGroupComponent(
             program,
             GetGroupId(program.Id, group),
             group.Key,
@@ -203,10 +203,10 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         var hasOnlyJobs = Array.TrueForAll(entries, e => e.Kind == EntryKind.Job);
         var entryPoint = new EntryPoint
         {
-            Id = part.Id,
+            Id = groupComponent.Id,
             Name = program.Name,
             Kind = hasOnlyJobs ? EntryPointKind.ScheduledJob : EntryPointKind.Consumer,
-            ComponentId = part.Id,
+            ComponentId = groupComponent.Id,
             Routes = group.RouteNames,
             Tier = EntryPointFinder.BackgroundWorkTier,
             Evidence = [entries[0].At ?? program.Evidence[^1]],
@@ -241,7 +241,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
             return fineGrainedGroups;
         }
 
-        return CreateGroups(program, routes, edges, need => GetEdgeKeyWithStrength(need with { Route = null }));
+        return CreateGroups(program, routes, edges, dependency => GetEdgeKeyWithStrength(dependency with { Route = null }));
     }
 
     private RouteGroup[] CreateGroups(
@@ -252,18 +252,25 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
     )
     {
         // Most routes have the same dependencies as another route. A group shows the evidence of its first route.
-        var needsBySignature = new Dictionary<(EntryPointSetting?, string), (Dependency[] Needs, string Key)>();
-        var routesByNeeds =
+        var dependenciesBySignature = new Dictionary<(EntryPointSetting?, string), (Dependency[] Needs, string Key)>();
+        var routesByDependencies =
             from route in routes
             let setting = FindSetting(route)
-            let routeNeeds = needsBySignature.GetOrAdd((setting, GetDependencySignature(route)), _ => GetRouteDependencies(route))
-            group (Route: ProgramRoute.FromEntry(route), routeNeeds.Needs) by (Stated: setting, routeNeeds.Key);
+            let routeDependencies = dependenciesBySignature.GetOrAdd((setting, GetDependencySignature(route)), _ =>
+                GetRouteDependencies(route)
+            )
+            group (Route: ProgramRoute.FromEntry(route), routeDependencies.Needs) by (Stated: setting, routeDependencies.Key);
         var groups = new List<RouteGroup>();
-        foreach (var members in routesByNeeds)
+        foreach (var members in routesByDependencies)
         {
-            var needs = members.Select(r => r.Needs).Distinct().SelectMany(n => n).DistinctBy(GetEdgeKey);
+            var dependencies = members.Select(r => r.Needs).Distinct().SelectMany(n => n).DistinctBy(GetEdgeKey);
             groups.Add(
-                new RouteGroup(members.First().Route.Name, [.. members.Select(r => r.Route)], [.. needs], members.Key.Stated)
+                new RouteGroup(
+                    members.First().Route.Name,
+                    [.. members.Select(r => r.Route)],
+                    [.. dependencies],
+                    members.Key.Stated
+                )
             );
         }
 
@@ -281,8 +288,8 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
 
         (Dependency[] Needs, string Key) GetRouteDependencies(ProgramEntry route)
         {
-            Dependency[] needs = [.. edges.SelectMany(e => NarrowEdgeToRoute(e, route))];
-            return (needs, string.Join(',', needs.Select(getKey)));
+            Dependency[] dependencies = [.. edges.SelectMany(e => NarrowEdgeToRoute(e, route))];
+            return (dependencies, string.Join(',', dependencies.Select(getKey)));
         }
     }
 
@@ -321,10 +328,12 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
 
     private Dependency[] GetEdgesUsedByEntries(Component program, ProgramEntry[] entries, UsagePhases phase)
     {
-        var named = GetDependencyIds(entries, n => n.Level > DependencyImpact.Start);
+        var usedDependencyIds = GetDependencyIds(entries, n => n.Level > DependencyImpact.Start);
         return
         [
-            .. graph.GetDependencies(program.Id).Where(d => (d.Phase & phase) != 0 && d.CodeDependencyIds.Any(named.Contains)),
+            .. graph
+                .GetDependencies(program.Id)
+                .Where(d => (d.Phase & phase) != 0 && d.CodeDependencyIds.Any(usedDependencyIds.Contains)),
         ];
     }
 
@@ -336,11 +345,11 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         HashSet<string> ids = [];
         foreach (var entry in entries)
         {
-            foreach (var need in entry.Needs)
+            foreach (var dependency in entry.Needs)
             {
-                if (shouldInclude(need))
+                if (shouldInclude(dependency))
                 {
-                    ids.Add(need.Dependency);
+                    ids.Add(dependency.Dependency);
                 }
             }
         }
@@ -348,10 +357,10 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         return ids;
     }
 
-    private static string GetEdgeKeyWithStrength(Dependency need) => (int)need.Strength + GetEdgeKey(need);
+    private static string GetEdgeKeyWithStrength(Dependency dependency) => (int)dependency.Strength + GetEdgeKey(dependency);
 
-    private static string GetEdgeKey(Dependency need) =>
-        string.Join('|', need.CodeDependencyIds) + ">" + string.Join('|', need.Targets) + need.Route;
+    private static string GetEdgeKey(Dependency dependency) =>
+        string.Join('|', dependency.CodeDependencyIds) + ">" + string.Join('|', dependency.Targets) + dependency.Route;
 
     /// <summary>
     /// Returns a program's edge as it applies to one route: no edge if the route does not use it, or several if the route calls
@@ -359,20 +368,18 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
     /// </summary>
     private IEnumerable<Dependency> NarrowEdgeToRoute(Dependency edge, ProgramEntry route)
     {
-        var needs = route
+        var uses = route
             .Needs.Where(n => n.Level > DependencyImpact.Start && edge.CodeDependencyIds.Contains(n.Dependency))
             .ToArray();
         if (edge.ForwardedRoutes is { } forwarded)
         {
-            needs =
+            uses =
             [
-                .. needs
-                    .Where(n => forwarded.ContainsKey(n.Route ?? ""))
-                    .Select(n => n with { Route = forwarded[n.Route ?? ""] }),
+                .. uses.Where(n => forwarded.ContainsKey(n.Route ?? "")).Select(n => n with { Route = forwarded[n.Route ?? ""] }),
             ];
         }
 
-        if (needs.Length == 0)
+        if (uses.Length == 0)
         {
             if (route.Unknowns is not [var unresolvedCall, ..])
             {
@@ -387,7 +394,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
             return [possibleEdge];
         }
 
-        if (FindEdgesToCalledGroups(edge, needs) is { } groupEdges)
+        if (FindEdgesToCalledGroups(edge, uses) is { } groupEdges)
         {
             return groupEdges;
         }
@@ -398,18 +405,17 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
             && CrossRepositoryNames.IsPossiblyInternalHost(host)
         )
         {
-            return needs
-                .GroupBy(n => n.Route)
-                .Select(same => CreateRouteEdge(same.MaxBy(n => n.Level)!, edge) with { Route = same.Key });
+            return uses.GroupBy(n => n.Route)
+                .Select(usesOfRoute => CreateRouteEdge(usesOfRoute.MaxBy(n => n.Level)!, edge) with { Route = usesOfRoute.Key });
         }
 
-        return [CreateRouteEdge(needs.MaxBy(n => n.Level)!, edge)];
+        return [CreateRouteEdge(uses.MaxBy(n => n.Level)!, edge)];
     }
 
     /// <summary>
     /// Returns one edge for each called route group of another program, or null unless every call matches a group.
     /// </summary>
-    private IEnumerable<Dependency>? FindEdgesToCalledGroups(Dependency edge, ProgramEntryDependency[] needs)
+    private IEnumerable<Dependency>? FindEdgesToCalledGroups(Dependency edge, ProgramEntryDependency[] uses)
     {
         if (edge.Targets is not [var target] || !target.EndsWith(AnyRouteSuffix, StringComparison.Ordinal))
         {
@@ -418,7 +424,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
 
         var program = target[..^AnyRouteSuffix.Length];
         var routeIndex = _routeIndexByProgram.GetOrAdd(program, id => new(_groupsByProgram[id], g => g.RouteNames));
-        var called = needs.Select(n => (Need: n, Groups: routeIndex.FindMatchingGroups(n.Route))).ToArray();
+        var called = uses.Select(n => (Need: n, Groups: routeIndex.FindMatchingGroups(n.Route))).ToArray();
         if (Array.Exists(called, c => c.Groups.IsEmpty))
         {
             return null;
@@ -430,32 +436,32 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
             .Select(g => CreateRouteEdge(g.MaxBy(c => c.Need.Level).Need, edge) with { Targets = [g.Key] });
     }
 
-    private static Dependency CreateRouteEdge(ProgramEntryDependency need, Dependency edge)
+    private static Dependency CreateRouteEdge(ProgramEntryDependency use, Dependency edge)
     {
         // An edge that merges fallbacks keeps its strength, because each call in it is individually allowed to fail.
         var keepsStrength =
-            edge.CodeDependencyIds.Length > 1 || (edge.IsStrengthConfigured && need.Level == DependencyImpact.Unknown);
+            edge.CodeDependencyIds.Length > 1 || (edge.IsStrengthConfigured && use.Level == DependencyImpact.Unknown);
         var strength = keepsStrength
             ? edge.Strength
-            : GetWeakerStrength(edge.Strength, EntryDependencyResolver.ToStrength(need.Level));
+            : GetWeakerStrength(edge.Strength, EntryDependencyResolver.ToStrength(use.Level));
         return edge with
         {
             Strength = strength,
             Phase = UsagePhases.Request,
-            Evidence = [.. need.Chain, .. edge.Evidence.Where(e => e.Layer != EvidenceLayer.Code)],
-            Unknowns = strength == DependencyStrength.Unknown ? GetUnknownStrengthReasons(need, edge) : [],
+            Evidence = [.. use.Chain, .. edge.Evidence.Where(e => e.Layer != EvidenceLayer.Code)],
+            Unknowns = strength == DependencyStrength.Unknown ? GetUnknownStrengthReasons(use, edge) : [],
         };
     }
 
-    private static ImmutableArray<UnknownFact> GetUnknownStrengthReasons(ProgramEntryDependency need, Dependency edge)
+    private static ImmutableArray<UnknownFact> GetUnknownStrengthReasons(ProgramEntryDependency use, Dependency edge)
     {
-        if (need.Reason is null && !edge.Unknowns.IsEmpty)
+        if (use.Reason is null && !edge.Unknowns.IsEmpty)
         {
             return edge.Unknowns;
         }
 
-        var reason = need.Reason ?? "nothing shows what follows when it fails";
-        return [new UnknownFact(UnknownFact.StrengthSubject, reason, need.Chain.FirstOrDefault()?.At)];
+        var reason = use.Reason ?? "nothing shows what follows when it fails";
+        return [new UnknownFact(UnknownFact.StrengthSubject, reason, use.Chain.FirstOrDefault()?.At)];
     }
 
     private void AddGroupComponents(
@@ -481,12 +487,18 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         AddGroupComponent(program, anyRouteId, "(any route)", sharedEdges, [.. ungrouped.Select(ProgramRoute.FromEntry)]);
         foreach (var group in groups)
         {
-            var part = AddGroupComponent(program, GetGroupId(program.Id, group), group.Key, group.Dependencies, group.Members);
+            var groupComponent = AddGroupComponent(
+                program,
+                GetGroupId(program.Id, group),
+                group.Key,
+                group.Dependencies,
+                group.Members
+            );
             graph.AddDependency(
                 new Dependency
                 {
                     From = anyRouteId,
-                    Targets = [part.Id],
+                    Targets = [groupComponent.Id],
                     Strength = DependencyStrength.Hard,
                     Evidence = [program.Evidence[^1]],
                 }
@@ -498,11 +510,11 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         Component program,
         string id,
         string label,
-        IEnumerable<Dependency> needs,
+        IEnumerable<Dependency> dependencies,
         ImmutableArray<ProgramRoute> routes
     )
     {
-        var part = ComponentFactory.CreateVirtual(
+        var groupComponent = ComponentFactory.CreateVirtual(
             id,
             $"{program.Name} {label}",
             ComponentKind.Route,
@@ -513,7 +525,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
             PartOf = program.Id,
             Routes = routes,
         };
-        graph.AddComponent(part);
+        graph.AddComponent(groupComponent);
         graph.AddDependency(
             new Dependency
             {
@@ -523,12 +535,12 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
                 Evidence = [program.Evidence[^1]],
             }
         );
-        foreach (var need in needs)
+        foreach (var dependency in dependencies)
         {
-            graph.AddDependency(need with { From = id });
+            graph.AddDependency(dependency with { From = id });
         }
 
-        return part;
+        return groupComponent;
     }
 
     private EntryPoint CreateGroupEntryPoint(EntryPoint programEntryPoint, Component program, RouteGroup group)
@@ -539,14 +551,14 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
             id = GetOrAddRouteToGroup(graph.FindComponent(programEntryPoint.ComponentId)!, program, group, id);
         }
 
-        var part = programEntryPoint with
+        var groupEntryPoint = programEntryPoint with
         {
             Id = ChildId.Format(programEntryPoint.Id, group.Key),
 
             ComponentId = id,
             Routes = group.RouteNames,
         };
-        return ApplyUserSettings(group, part);
+        return ApplyUserSettings(group, groupEntryPoint);
     }
 
     private static EntryPoint ApplyUserSettings(RouteGroup group, EntryPoint entryPoint) =>

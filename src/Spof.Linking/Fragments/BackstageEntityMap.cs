@@ -6,7 +6,7 @@ namespace Spof.Linking;
 internal sealed class BackstageEntityMap
 {
     private readonly IReadOnlyList<BackstageEntity> _entities;
-    private readonly (BackstageEntity Entity, DeploymentTarget Target, Component Node)[] _nodes;
+    private readonly (BackstageEntity Entity, DeploymentTarget Target, Component Node)[] _matches;
     private readonly (string Start, string Owner)[] _ownersByPathPrefix;
 
     public BackstageEntityMap(
@@ -16,12 +16,12 @@ internal sealed class BackstageEntityMap
     )
     {
         _entities = entities;
-        _nodes = [.. MatchEntitiesToComponents(entities, targets)];
+        _matches = [.. MatchEntitiesToComponents(entities, targets)];
 
         // The owner of an entity owns the file that declares the entity's component, and the folders of that component's code.
         // If all entities in a catalog file have the same owner, that owner also owns the folder of the file.
         var componentOwners =
-            from node in _nodes
+            from node in _matches
             where node.Entity.Owner is not null
             from pathPrefix in GetOwnedPaths(node.Node, projects)
             select (pathPrefix, node.Entity.Owner!);
@@ -38,7 +38,7 @@ internal sealed class BackstageEntityMap
     public IEnumerable<Gap> Gaps =>
         _entities
             .Where(e => e.Kind == "component" && !e.Needs.IsEmpty)
-            .Except(_nodes.Select(n => n.Entity))
+            .Except(_matches.Select(n => n.Entity))
             .Select(e => new Gap(
                 e.At,
                 $"Backstage: no running component is named '{e.Name}', so its dependencies are not linked."
@@ -57,7 +57,7 @@ internal sealed class BackstageEntityMap
         Func<BackstageEntity, ImmutableArray<string>> getReferences
     )
     {
-        foreach (var node in _nodes.Where(n => n.Target.Id == target.Id))
+        foreach (var node in _matches.Where(n => n.Target.Id == target.Id))
         {
             var anyRoute = target.Components.FirstOrDefault(c => c.Id == node.Node.Id + RouteGroupSplitter.AnyRouteSuffix);
             var id = anyRoute?.Id ?? node.Node.Id;
@@ -107,7 +107,7 @@ internal sealed class BackstageEntityMap
     private static bool HasNormalizedName(Component component, string name)
     {
         var projectNames = component.Projects.Select(id => id["code:".Length..]);
-        return projectNames.Append(component.Name).Any(own => NameNormalizer.Normalize(own) == name);
+        return projectNames.Append(component.Name).Any(candidate => NameNormalizer.Normalize(candidate) == name);
     }
 
     private static IEnumerable<string> GetOwnedPaths(Component component, ImmutableArray<CodeProject> projects)

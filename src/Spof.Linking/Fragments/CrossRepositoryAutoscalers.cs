@@ -6,12 +6,12 @@ namespace Spof.Linking;
 /// </summary>
 internal sealed class CrossRepositoryAutoscalers(ProviderIndex providers, IEnumerable<RepositoryFragment> fragments)
 {
-    private readonly ILookup<string, SharedName> _scales = (
+    private readonly ILookup<string, SharedName> _autoscalersByComponentId = (
         from fragment in fragments
-        from need in fragment.Body.Needs
-        where need.Kind == SharedNameKind.Scale
-        from provider in providers.FindExactMatches(fragment.Head.Repository, need)
-        select (need.NodeId, provider.Name)
+        from requiredName in fragment.Body.Needs
+        where requiredName.Kind == SharedNameKind.Scale
+        from provider in providers.FindExactMatches(fragment.Head.Repository, requiredName)
+        select (requiredName.NodeId, provider.Name)
     ).ToLookup(s => s.NodeId, s => s.Name, StringComparer.Ordinal);
 
     /// <summary>The source positions of the autoscalers that have been applied.</summary>
@@ -19,9 +19,9 @@ internal sealed class CrossRepositoryAutoscalers(ProviderIndex providers, IEnume
 
     public Component Apply(Component component)
     {
-        var scale = _scales[component.Id].MinBy(s => s.Instances!.Min ?? 0);
+        var autoscaler = _autoscalersByComponentId[component.Id].MinBy(s => s.Instances!.Min ?? 0);
         if (
-            scale is not { Instances: { } instances }
+            autoscaler is not { Instances: { } instances }
             || component.Replication != ReplicationStyle.None
             || instances.Min > component.Instances.Min
         )
@@ -29,17 +29,17 @@ internal sealed class CrossRepositoryAutoscalers(ProviderIndex providers, IEnume
             return component;
         }
 
-        AppliedPositions.Add(scale.At.At);
-        ImmutableArray<Placement> placements = instances.Min is { } n
-            ? [.. component.Placements.Select(p => ScaleDownPlacement(p, component.Instances.Min, n))]
+        AppliedPositions.Add(autoscaler.At.At);
+        ImmutableArray<Placement> placements = instances.Min is { } minInstances
+            ? [.. component.Placements.Select(p => ScaleDownPlacement(p, component.Instances.Min, minInstances))]
             : [];
         return component with
         {
             Instances = instances,
             Placements = placements,
-            Evidence = [scale.At, .. component.Evidence],
+            Evidence = [autoscaler.At, .. component.Evidence],
             Unknowns = instances is { IsExact: false, Reason: { } reason }
-                ? component.Unknowns.Add(new("instances", reason, scale.At.At))
+                ? component.Unknowns.Add(new("instances", reason, autoscaler.At.At))
                 : component.Unknowns,
         };
     }

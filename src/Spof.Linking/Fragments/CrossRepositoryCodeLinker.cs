@@ -7,9 +7,9 @@ namespace Spof.Linking;
 internal sealed class CrossRepositoryCodeLinker
 {
     private readonly ProviderIndex _providers;
-    private readonly Dictionary<string, SharedCode> _code;
-    private readonly Dictionary<string, SharedCodeHost> _hosts;
-    private readonly List<(string Repository, SharedName Need, NameProvider[] Found)> _joins;
+    private readonly Dictionary<string, SharedCode> _codeByProjectId;
+    private readonly Dictionary<string, SharedCodeHost> _workloadsById;
+    private readonly List<(string Repository, SharedName Need, NameProvider[] Found)> _codeMatches;
     private readonly Dictionary<string, string> _workloadByProgram = new(StringComparer.Ordinal);
     private readonly ILookup<string, string> _programsByWorkload;
     private readonly HashSet<(string Host, SourcePosition At)> _settingsReadByCode;
@@ -17,24 +17,26 @@ internal sealed class CrossRepositoryCodeLinker
     public CrossRepositoryCodeLinker(ProviderIndex providers, IReadOnlyList<RepositoryFragment> fragments)
     {
         _providers = providers;
-        _code = fragments
+        _codeByProjectId = fragments
             .SelectMany(f => f.Body.Code)
             .DistinctBy(c => c.ProjectId)
             .ToDictionary(c => c.ProjectId, StringComparer.Ordinal);
-        _hosts = fragments
+        _workloadsById = fragments
             .SelectMany(f => f.Body.Hosts)
             .DistinctBy(h => h.NodeId)
             .ToDictionary(h => h.NodeId, StringComparer.Ordinal);
-        _joins =
+        _codeMatches =
         [
             .. from fragment in fragments
-            from need in fragment.Body.Needs
-            where need.Kind is SharedNameKind.Image or SharedNameKind.Package && _hosts.ContainsKey(need.NodeId)
-            let found = FindProvidersInOtherRepositories(fragment.Head.Repository, need.Kind, need.Name)
+            from requiredName in fragment.Body.Needs
+            where
+                requiredName.Kind is SharedNameKind.Image or SharedNameKind.Package
+                && _workloadsById.ContainsKey(requiredName.NodeId)
+            let found = FindProvidersInOtherRepositories(fragment.Head.Repository, requiredName.Kind, requiredName.Name)
             where found.Length > 0
-            select (fragment.Head.Repository, need, found),
+            select (fragment.Head.Repository, requiredName, found),
         ];
-        var images = _joins
+        var images = _codeMatches
             .Where(j => j is { Need.Kind: SharedNameKind.Image, Found.Length: 1 })
             .Select(j => (Host: j.Need.NodeId, Program: j.Found[0].Name.NodeId))
             .ToList();
@@ -43,7 +45,9 @@ internal sealed class CrossRepositoryCodeLinker
         _settingsReadByCode =
         [
             .. images.SelectMany(
-                image => _code[image.Program].Calls.SelectMany(call => GetConfiguredAddresses(call, _hosts[image.Host])),
+                image =>
+                    _codeByProjectId[image.Program]
+                        .Calls.SelectMany(call => GetConfiguredAddresses(call, _workloadsById[image.Host])),
                 (image, address) => (image.Host, address.At.At)
             ),
         ];
@@ -74,17 +78,17 @@ internal sealed class CrossRepositoryCodeLinker
     public void AddEdges(TargetGraph graph, CrossRepositoryHostLinker hosts)
     {
         var added = new HashSet<(string Host, string Project)>();
-        foreach (var (repository, need, found) in _joins.Where(j => graph.FindComponent(j.Need.NodeId) is not null))
+        foreach (var (repository, requiredName, found) in _codeMatches.Where(j => graph.FindComponent(j.Need.NodeId) is not null))
         {
-            AddCode(repository, _hosts[need.NodeId], need, found);
+            AddCode(repository, _workloadsById[requiredName.NodeId], requiredName, found);
         }
 
-        void AddCode(string repository, SharedCodeHost host, SharedName need, NameProvider[] found)
+        void AddCode(string repository, SharedCodeHost host, SharedName requiredName, NameProvider[] found)
         {
             if (found is not [var provider])
             {
                 graph.CountEndpoint(resolved: false);
-                hosts.ReportUnresolvedName(host.NodeId, need, need.Name, found, [need.At], isSoft: false);
+                hosts.ReportUnresolvedName(host.NodeId, requiredName, requiredName.Name, found, [requiredName.At], isSoft: false);
                 return;
             }
 
@@ -93,17 +97,29 @@ internal sealed class CrossRepositoryCodeLinker
                 return;
             }
 
-            var code = _code[provider.Name.NodeId];
+            var code = _codeByProjectId[provider.Name.NodeId];
             foreach (var call in code.Calls)
             {
-                AddCall(graph, hosts, repository, host, need, call);
+                AddCall(graph, hosts, repository, host, requiredName, call);
             }
 
             foreach (var package in code.Packages)
             {
-                if (FindProvidersInOtherRepositories(provider.Repository, SharedNameKind.Package, package) is [_, ..] further)
+                if (
+                    FindProvidersInOtherRepositories(provider.Repository, SharedNameKind.Package, package)
+                    is [_, ..] packageProviders
+                )
                 {
-                    AddCode(repository, host, need with { Kind = SharedNameKind.Package, Name = package }, further);
+                    AddCode(
+                        repository,
+                        host,
+                        requiredName with
+                        {
+                            Kind = SharedNameKind.Package,
+                            Name = package,
+                        },
+                        packageProviders
+                    );
                 }
             }
         }
@@ -114,19 +130,20 @@ internal sealed class CrossRepositoryCodeLinker
         CrossRepositoryHostLinker hosts,
         string repository,
         SharedCodeHost host,
-        SharedName need,
+        SharedName requiredName,
         SharedCodeDependency call
     )
     {
         var addresses = GetConfiguredAddresses(call, host);
-        var isPackage = need.Kind == SharedNameKind.Package;
+        var isPackage = requiredName.Kind == SharedNameKind.Package;
         ImmutableArray<EndpointAddress> endpoints =
             addresses.Length > 0 ? [.. addresses.SelectMany(a => a.Endpoints)] : call.Endpoints;
 
         // If the program's routes are held by its "any route" component, that component is the caller. Otherwise the program
         // itself is, so that the call also affects its route groups, which all depend on the program.
-        var caller = graph.FindComponent(host.NodeId + RouteGroupSplitter.AnyRouteSuffix) is { Routes.IsEmpty: false } all
-            ? all.Id
+        var caller = graph.FindComponent(host.NodeId + RouteGroupSplitter.AnyRouteSuffix)
+            is { Routes.IsEmpty: false } anyRouteComponent
+            ? anyRouteComponent.Id
             : host.NodeId;
         if (endpoints.IsEmpty)
         {
@@ -153,7 +170,7 @@ internal sealed class CrossRepositoryCodeLinker
 
         var strength = isPackage && call.Strength == DependencyStrength.Hard ? DependencyStrength.Unknown : call.Strength;
         var unknownReason = isPackage
-            ? $"it references the package '{need.Name}', but it is unknown whether its code reaches this call"
+            ? $"it references the package '{requiredName.Name}', but it is unknown whether its code reaches this call"
             : "its code does not show what happens when the call fails";
         ImmutableArray<Evidence> addressEvidence =
             addresses.Length > 0 ? [call.Evidence[0], addresses[0].At with { Layer = EvidenceLayer.Config }] : call.Evidence;
@@ -163,7 +180,7 @@ internal sealed class CrossRepositoryCodeLinker
             Targets = [],
             Strength = strength,
             Phase = call.Phase,
-            Evidence = [.. addressEvidence, need.At with { How = EvidenceCertainty.Resolved }],
+            Evidence = [.. addressEvidence, requiredName.At with { How = EvidenceCertainty.Resolved }],
             Unknowns =
                 strength == DependencyStrength.Unknown
                     ? [new(UnknownFact.StrengthSubject, unknownReason, call.Evidence[0].At)]
@@ -186,6 +203,6 @@ internal sealed class CrossRepositoryCodeLinker
 
     private NameProvider[] FindProvidersInOtherRepositories(string repository, SharedNameKind kind, string name) =>
         _providers.FindProviders(repository, kind, name, all =>
-            Array.FindAll(all, p => p.Repository != repository && _code.ContainsKey(p.Name.NodeId))
+            Array.FindAll(all, p => p.Repository != repository && _codeByProjectId.ContainsKey(p.Name.NodeId))
         );
 }

@@ -36,10 +36,10 @@ internal sealed class CrossRepositoryHostLinker(
         .GroupBy(c => c.Id, StringComparer.Ordinal)
         .ToDictionary(same => same.Key, same => same.MaxBy(c => (c.IsInOwnDomain, c.Evidence.Length))!, StringComparer.Ordinal);
 
-    private readonly ILookup<string, ServedRouteGroup> _parts = fragments
+    private readonly ILookup<string, ServedRouteGroup> _routeGroupsByComponentId = fragments
         .SelectMany(f => f.Body.Parts)
         .ToLookup(p => p.NodeId, StringComparer.Ordinal);
-    private readonly Dictionary<string, RouteIndex<ServedRouteGroup>> _routes = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, RouteIndex<ServedRouteGroup>> _routeIndexByComponentId = new(StringComparer.Ordinal);
     private readonly HashSet<(string Caller, string Host)> _countedCalls = [];
 
     /// <summary>Adds an edge from a repository's own graph.</summary>
@@ -55,7 +55,7 @@ internal sealed class CrossRepositoryHostLinker(
         string technology
     )
     {
-        var needs = new Dictionary<string, SharedName>(StringComparer.Ordinal);
+        var requiredNamesById = new Dictionary<string, SharedName>(StringComparer.Ordinal);
 
         // ExternalHosts adds its components to a graph. A throwaway graph keeps them out of the merged one until they are needed.
         var scratch = new TargetGraph(
@@ -80,7 +80,7 @@ internal sealed class CrossRepositoryHostLinker(
                     edge.Evidence[^1]
                 );
             _externalHosts.TryAdd(id, hostComponent);
-            needs[id] = new(SharedNameKind.Host, name ?? endpoint.Host, id, edge.Evidence[^1])
+            requiredNamesById[id] = new(SharedNameKind.Host, name ?? endpoint.Host, id, edge.Evidence[^1])
             {
                 MayBeOutside = externalHostId is not null,
                 FindsMembers = ComponentClassifier.CanDiscoverClusterMembers(technology),
@@ -88,14 +88,14 @@ internal sealed class CrossRepositoryHostLinker(
             };
         }
 
-        var edgeToHosts = edge with { Targets = [.. needs.Keys], BasePath = endpoints[0].Path };
-        AddEdge(repository, edgeToHosts, needs.GetValueOrDefault, isSearchedLocally: false);
+        var edgeToHosts = edge with { Targets = [.. requiredNamesById.Keys], BasePath = endpoints[0].Path };
+        AddEdge(repository, edgeToHosts, requiredNamesById.GetValueOrDefault, isSearchedLocally: false);
     }
 
     /// <summary>Reports a name that has no provider or several providers as an unresolved address.</summary>
     public void ReportUnresolvedName(
         string caller,
-        SharedName need,
+        SharedName requiredName,
         string name,
         NameProvider[] matches,
         ImmutableArray<Evidence> evidence,
@@ -104,7 +104,7 @@ internal sealed class CrossRepositoryHostLinker(
     {
         string[] repositories = [.. matches.Select(p => p.Repository).Distinct()];
         var candidates =
-            matches.Length > 0 || ProviderIndex.GetLookupKind(need.Kind) != SharedNameKind.Host
+            matches.Length > 0 || ProviderIndex.GetLookupKind(requiredName.Kind) != SharedNameKind.Host
                 ? matches
                 : providers.FindHostsWithSameFirstLabel(name);
         var reason = DescribeUnresolvedName(matches.Length, repositories);
@@ -119,7 +119,7 @@ internal sealed class CrossRepositoryHostLinker(
             )
             {
                 Kind =
-                    _externalHosts.GetValueOrDefault(need.NodeId)?.Kind is { } kind && kind != ComponentKind.ThirdParty
+                    _externalHosts.GetValueOrDefault(requiredName.NodeId)?.Kind is { } kind && kind != ComponentKind.ThirdParty
                         ? kind
                         : null,
                 IsSoft = isSoft,
@@ -153,18 +153,20 @@ internal sealed class CrossRepositoryHostLinker(
     private void AddEdge(string repository, Dependency edge, Func<string, SharedName?> findRequiredName, bool isSearchedLocally)
     {
         var targets = new List<string>();
-        var joined = new List<NameProvider>();
-        var findsMembers = edge.Targets.Length > 1;
+        var matchedProviders = new List<NameProvider>();
+        var discoversClusterMembers = edge.Targets.Length > 1;
         foreach (var target in edge.Targets)
         {
-            if (findRequiredName(target) is not { } need)
+            if (findRequiredName(target) is not { } requiredName)
             {
                 targets.Add(target);
             }
-            else if (ResolveProviderId(repository, need, edge, isSearchedLocally, joined, MaxAliasDepth) is { } id)
+            else if (
+                ResolveProviderId(repository, requiredName, edge, isSearchedLocally, matchedProviders, MaxAliasDepth) is { } id
+            )
             {
                 targets.Add(id);
-                findsMembers |= need.FindsMembers;
+                discoversClusterMembers |= requiredName.FindsMembers;
             }
         }
 
@@ -173,20 +175,21 @@ internal sealed class CrossRepositoryHostLinker(
             return;
         }
 
-        var cluster = findsMembers && joined.Count == targets.Count ? FindCommonCluster(joined) : null;
+        var cluster =
+            discoversClusterMembers && matchedProviders.Count == targets.Count ? FindCommonCluster(matchedProviders) : null;
         ImmutableArray<string> ids = cluster is null ? [.. targets.Distinct()] : [cluster];
-        var providedAccess = joined is [{ Name.Serves: { } serves }] ? serves : edge.Reaches;
+        var providedAccess = matchedProviders is [{ Name.Serves: { } servedAccess }] ? servedAccess : edge.Reaches;
         var call = edge with
         {
             Targets = ids,
             Needed = Math.Min(edge.Needed, ids.Length),
             Reaches = providedAccess,
-            Evidence = joined.Count == 0 ? edge.Evidence : [.. edge.Evidence, .. joined[0].Evidence],
+            Evidence = matchedProviders.Count == 0 ? edge.Evidence : [.. edge.Evidence, .. matchedProviders[0].Evidence],
             BasePath = null,
             Route = null,
         };
-        var servedParts = joined.Count > 0 && ids is [var only] ? _parts[only] : [];
-        AddCallEdges(call, edge.Route, servedParts);
+        var servedRouteGroups = matchedProviders.Count > 0 && ids is [var only] ? _routeGroupsByComponentId[only] : [];
+        AddCallEdges(call, edge.Route, servedRouteGroups);
     }
 
     private static string? FindCommonCluster(List<NameProvider> providers)
@@ -198,12 +201,14 @@ internal sealed class CrossRepositoryHostLinker(
     /// <summary>
     /// Adds the edge of a call, narrowed to the called route groups if they are known, and its edges to proxy routes.
     /// </summary>
-    private void AddCallEdges(Dependency call, string? route, IEnumerable<ServedRouteGroup> servedParts)
+    private void AddCallEdges(Dependency call, string? route, IEnumerable<ServedRouteGroup> servedRouteGroups)
     {
         ImmutableArray<ServedRouteGroup> groups = [];
-        if (servedParts.Any() && route is not null)
+        if (servedRouteGroups.Any() && route is not null)
         {
-            var routeIndex = _routes.GetOrAdd(call.Targets[0], _ => new([.. servedParts], part => part.Routes));
+            var routeIndex = _routeIndexByComponentId.GetOrAdd(call.Targets[0], _ =>
+                new([.. servedRouteGroups], routeGroup => routeGroup.Routes)
+            );
             groups = routeIndex.FindMatchingGroups(route);
         }
 
@@ -217,7 +222,11 @@ internal sealed class CrossRepositoryHostLinker(
             graph.AddDependency(call with { Targets = [group.PartId] });
         }
 
-        foreach (var proxyRoute in servedParts.Where(part => part.Routes.IsEmpty && call.Strength != DependencyStrength.Soft))
+        foreach (
+            var proxyRoute in servedRouteGroups.Where(routeGroup =>
+                routeGroup.Routes.IsEmpty && call.Strength != DependencyStrength.Soft
+            )
+        )
         {
             var proxyName = graph.FindComponent(proxyRoute.NodeId)!.Name;
             graph.AddDependency(ProxiedCalls.CreateEdgeToProxyRoute(proxyRoute, call, proxyName));
@@ -227,32 +236,34 @@ internal sealed class CrossRepositoryHostLinker(
     /// <summary>Returns the id of the component that provides a name, or null if the name is unresolved.</summary>
     private string? ResolveProviderId(
         string repository,
-        SharedName need,
+        SharedName requiredName,
         Dependency edge,
         bool isSearchedLocally,
-        List<NameProvider> joined,
+        List<NameProvider> matchedProviders,
         int remainingAliasDepth
     )
     {
-        var name = need.NamesNamespace ? need.Name : providers.ApplyRepositoryNamespace(repository, need.Kind, need.Name);
+        var name = requiredName.NamesNamespace
+            ? requiredName.Name
+            : providers.ApplyRepositoryNamespace(repository, requiredName.Kind, requiredName.Name);
         var path = edge.BasePath?.TrimEnd('/') + edge.Route?.Split(' ', 2)[^1];
         var isRoutedInternally = false;
-        var found = providers.FindProviders(repository, need.Kind, name, all =>
+        var found = providers.FindProviders(repository, requiredName.Kind, name, all =>
         {
-            var others = FilterByRepository(all, repository, isSearchedLocally && need.MayBeOutside);
+            var others = FilterByRepository(all, repository, isSearchedLocally && requiredName.MayBeOutside);
             isRoutedInternally |= Array.Exists(others, p => p.Name.Kind == SharedNameKind.Route);
             return FilterByPath(others, path, isFullPath: edge.Route is not null);
         });
         if (found is [{ Name.NodeId: var alias } aliasProvider] && CrossRepositoryNames.IsHostId(alias))
         {
-            if (remainingAliasDepth > 0 && _requiredHosts.TryGetValue((aliasProvider.Repository, alias), out var further))
+            if (remainingAliasDepth > 0 && _requiredHosts.TryGetValue((aliasProvider.Repository, alias), out var aliasedName))
             {
                 return ResolveProviderId(
                     aliasProvider.Repository,
-                    further,
+                    aliasedName,
                     edge,
                     isSearchedLocally: true,
-                    joined,
+                    matchedProviders,
                     remainingAliasDepth - 1
                 );
             }
@@ -260,16 +271,19 @@ internal sealed class CrossRepositoryHostLinker(
             found = [];
         }
 
-        var isExternal = found.Length == 0 && need.MayBeOutside && !isRoutedInternally && !providers.IsInCluster(name);
+        var isExternal = found.Length == 0 && requiredName.MayBeOutside && !isRoutedInternally && !providers.IsInCluster(name);
         var caller = graph.FindComponent(edge.From)?.PartOf ?? edge.From;
-        if (_countedCalls.Add((caller, name)) && (!isSearchedLocally || !need.MayBeOutside || (found.Length != 1 && !isExternal)))
+        if (
+            _countedCalls.Add((caller, name))
+            && (!isSearchedLocally || !requiredName.MayBeOutside || (found.Length != 1 && !isExternal))
+        )
         {
             graph.CountEndpoint(resolved: found.Length == 1 || isExternal);
         }
 
         if (found is [var provider])
         {
-            joined.Add(provider);
+            matchedProviders.Add(provider);
             return provider.Name.NodeId;
         }
 
@@ -277,7 +291,7 @@ internal sealed class CrossRepositoryHostLinker(
         {
             ReportUnresolvedName(
                 edge.From,
-                need,
+                requiredName,
                 name,
                 found,
                 edge.Evidence,
@@ -286,12 +300,12 @@ internal sealed class CrossRepositoryHostLinker(
             return null;
         }
 
-        if (graph.FindComponent(need.NodeId) is null)
+        if (graph.FindComponent(requiredName.NodeId) is null)
         {
-            graph.AddComponent(_externalHosts[need.NodeId]);
+            graph.AddComponent(_externalHosts[requiredName.NodeId]);
         }
 
-        return need.NodeId;
+        return requiredName.NodeId;
     }
 
     /// <summary>

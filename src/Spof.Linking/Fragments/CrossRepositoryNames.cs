@@ -26,14 +26,17 @@ internal sealed class CrossRepositoryNames(TargetGraph graph)
     private IReadOnlyDictionary<string, string> _clusterByMember = ImmutableDictionary<string, string>.Empty;
 
     /// <summary>The route groups of the target's programs.</summary>
-    public List<ServedRouteGroup> RouteGroupParts { get; } = [];
+    public List<ServedRouteGroup> ProgramRouteGroups { get; } = [];
 
     /// <summary>The route groups of the target's programs and the routes of its proxies.</summary>
-    public IEnumerable<ServedRouteGroup> ServedParts =>
-        RouteGroupParts.Concat(
+    public IEnumerable<ServedRouteGroup> ServedRouteGroups =>
+        ProgramRouteGroups.Concat(
             ProxiedCalls
                 .GetRoutesByProxy(graph)
-                .SelectMany(ways => ways, (_, way) => way with { NodeId = GetCallTargetId(way.NodeId) })
+                .SelectMany(
+                    proxyRoutes => proxyRoutes,
+                    (_, proxyRoute) => proxyRoute with { NodeId = GetCallTargetId(proxyRoute.NodeId) }
+                )
         );
 
     /// <summary>The target's workloads that run code, with the addresses of their containers combined.</summary>
@@ -114,7 +117,7 @@ internal sealed class CrossRepositoryNames(TargetGraph graph)
     /// <summary>
     /// Returns the id of the placeholder for a platform name, adding it if needed. Returns null for other hosts.
     /// </summary>
-    public string? GetOrAddRequiredHost(EndpointAddress address, AddressCaller caller, Evidence at)
+    public string? GetOrAddRequiredHost(EndpointAddress address, AddressCaller caller, Evidence evidence)
     {
         var isQualifiedPlatformName = address.Host.Contains('.') && _hostResolver?.IsPlatformName(address.Host) == true;
         var name = GetCanonicalPlatformName(address.Host, GetNamespace(caller.Scope))
@@ -125,10 +128,13 @@ internal sealed class CrossRepositoryNames(TargetGraph graph)
         }
 
         // If the client discovers the other members, a pod name is equivalent to its Service.
-        var findsMembers =
+        var discoversClusterMembers =
             caller.HasMultipleHosts
             || (!caller.IsDirectConnection && ComponentClassifier.CanDiscoverClusterMembers(caller.Technology));
-        name = findsMembers && name.Split('.') is [_, var service, var namespaceName] ? $"{service}.{namespaceName}" : name;
+        name =
+            discoversClusterMembers && name.Split('.') is [_, var service, var namespaceName]
+                ? $"{service}.{namespaceName}"
+                : name;
         if (graph.FindComponent(HostIdPrefix + name) is null)
         {
             graph.AddComponent(
@@ -137,14 +143,14 @@ internal sealed class CrossRepositoryNames(TargetGraph graph)
                     ExternalHosts.InferComponentKind(address, caller.Technology),
                     technology: null,
                     "it is expected in another repository",
-                    at
+                    evidence
                 )
             );
         }
 
         var hostId = HostIdPrefix + name;
         _platformHostIds.Add(hostId);
-        if (!findsMembers)
+        if (!discoversClusterMembers)
         {
             _directlyConnectedHostIds.Add(hostId);
         }
@@ -158,11 +164,16 @@ internal sealed class CrossRepositoryNames(TargetGraph graph)
     }
 
     /// <summary>Records a container that runs code from this repository, and the packages that the code references.</summary>
-    public void AddProgram(string id, string scope, IEnumerable<CodeProject> closure, EffectiveConfiguration configuration)
+    public void AddProgram(
+        string id,
+        string scope,
+        IEnumerable<CodeProject> programProjects,
+        EffectiveConfiguration configuration
+    )
     {
         _codeHosts.Add(new(id, GetNamespace(scope), GetConfiguredAddresses(configuration), []));
         _requiredCode.AddRange(
-            closure.SelectMany(
+            programProjects.SelectMany(
                 p => p.Packages,
                 (p, package) =>
                     new SharedName(
@@ -179,13 +190,15 @@ internal sealed class CrossRepositoryNames(TargetGraph graph)
     public void AddImage(string id, string scope, ContainerDeclaration container)
     {
         if (
-            container is { IsInitContainer: false, Build: null, Image: { } image, ImageAt: { } at }
+            container is { IsInitContainer: false, Build: null, Image: { } image, ImageAt: { } evidence }
             && ProductImages.FindProductByImage(image) is null
         )
         {
             var configuration = new EffectiveConfiguration(files: [], container, environment: null);
             _codeHosts.Add(new(id, GetNamespace(scope), GetConfiguredAddresses(configuration), Messages: []));
-            _requiredCode.Add(new(SharedNameKind.Image, NameNormalizer.Normalize(ImageName.GetDistinctiveName(image)), id, at));
+            _requiredCode.Add(
+                new(SharedNameKind.Image, NameNormalizer.Normalize(ImageName.GetDistinctiveName(image)), id, evidence)
+            );
         }
     }
 

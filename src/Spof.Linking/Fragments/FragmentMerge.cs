@@ -22,17 +22,19 @@ public static class FragmentMerge
         RepositoryFragment[] all = [.. fragments.OrderBy(f => f.Head.Repository, StringComparer.Ordinal)];
         SystemModel[] systems = [.. all.Select(f => f.Body.System)];
         var providers = new ProviderIndex([.. all.Select(f => (f.Head.Repository, f.Body.Provides))], settings);
-        var scales = new CrossRepositoryAutoscalers(providers, all);
+        var autoscalers = new CrossRepositoryAutoscalers(providers, all);
         var target = systems.All(s => s.Targets.IsEmpty)
             ? null
-            : new MergedGraphBuilder(all, providers, scales).Build(analyzedRepositories);
+            : new MergedGraphBuilder(all, providers, autoscalers).Build(analyzedRepositories);
 
         // A repository that could not be read reduces coverage as much as an average repository contributes.
-        var weight = target is null
+        var unreadRepositoryWeight = target is null
             ? 1
             : Math.Max(1, (target.Coverage.Endpoints + target.Coverage.Values) / all.Count(f => f.Head.Error is null));
-        var gaps = all.SelectMany(f => f.Head.Error is null ? f.Body.System.Gaps : [CreateUnreadRepositoryGap(f.Head, weight)])
-            .Where(g => g.Subject != GapSubject.ScaleTarget || !scales.AppliedPositions.Contains(g.At));
+        var gaps = all.SelectMany(f =>
+                f.Head.Error is null ? f.Body.System.Gaps : [CreateUnreadRepositoryGap(f.Head, unreadRepositoryWeight)]
+            )
+            .Where(g => g.Subject != GapSubject.ScaleTarget || !autoscalers.AppliedPositions.Contains(g.At));
         var unmatchedRules = analyzedRepositories is null ? providers.UnmatchedRuleRemarks : [];
         return new SystemModel
         {
@@ -57,7 +59,7 @@ public static class FragmentMerge
     }
 
     /// <summary>Finds the repositories that a change can affect, using only the fragment headers. May include too many.</summary>
-    /// <param name="heads">The headers of all repositories, including both the old and the new one of each changed one.</param>
+    /// <param name="headers">The headers of all repositories, including both the old and the new one of each changed one.</param>
     /// <param name="changed">The names of the changed repositories.</param>
     /// <param name="settings">The settings from <c>org.yml</c>.</param>
     /// <returns>
@@ -65,40 +67,40 @@ public static class FragmentMerge
     /// transitive dependencies.
     /// </returns>
     public static (IReadOnlySet<string> Affected, IReadOnlySet<string> Needed) FindAffectedRepositories(
-        IReadOnlyCollection<FragmentHeader> heads,
+        IReadOnlyCollection<FragmentHeader> headers,
         IEnumerable<string> changed,
         OrganizationSettings settings
     )
     {
         var placeholderEvidence = new Evidence(EvidenceLayer.Manifest, new("", 1), "");
-        var providers = new ProviderIndex([.. heads.Select(h => (h.Repository, GetProvidedNames(h)))], settings);
+        var providers = new ProviderIndex([.. headers.Select(h => (h.Repository, GetProvidedNames(h)))], settings);
         var edges = new HashSet<(string From, string To)>();
-        foreach (var head in heads)
+        foreach (var header in headers)
         {
             // Code that runs in another repository resolves its short host names there.
-            var isShared = head.Provides.Any(p => p.Kind is SharedNameKind.Image or SharedNameKind.Package);
-            foreach (var need in head.Needs)
+            var providesCode = header.Provides.Any(p => p.Kind is SharedNameKind.Image or SharedNameKind.Package);
+            foreach (var requiredName in header.Needs)
             {
-                var isShortHostName = need.Kind == SharedNameKind.Host && !need.Name.Contains('.');
-                var found = isShared && isShortHostName ? providers.FindHostsWithSameFirstLabel(need.Name) : [];
-                foreach (var provider in found.Concat(providers.FindPossibleProviders(head.Repository, need)))
+                var isShortHostName = requiredName.Kind == SharedNameKind.Host && !requiredName.Name.Contains('.');
+                var found = providesCode && isShortHostName ? providers.FindHostsWithSameFirstLabel(requiredName.Name) : [];
+                foreach (var provider in found.Concat(providers.FindPossibleProviders(header.Repository, requiredName)))
                 {
-                    edges.Add((head.Repository, provider.Repository));
+                    edges.Add((header.Repository, provider.Repository));
                 }
             }
         }
 
-        var needs = edges.ToLookup(e => e.From, e => e.To);
-        var neededBy = edges.ToLookup(e => e.To, e => e.From);
-        var affected = ComponentReachability.GetTransitiveClosure(changed, name => neededBy[name]);
-        return (affected, ComponentReachability.GetTransitiveClosure(affected, name => needs[name]));
+        var dependencies = edges.ToLookup(e => e.From, e => e.To);
+        var dependents = edges.ToLookup(e => e.To, e => e.From);
+        var affected = ComponentReachability.GetTransitiveClosure(changed, name => dependents[name]);
+        return (affected, ComponentReachability.GetTransitiveClosure(affected, name => dependencies[name]));
 
-        ImmutableArray<SharedName> GetProvidedNames(FragmentHeader head) =>
-            ImmutableArray.CreateRange(head.Provides, p => new SharedName(p.Kind, p.Name, NodeId: "", placeholderEvidence));
+        ImmutableArray<SharedName> GetProvidedNames(FragmentHeader header) =>
+            ImmutableArray.CreateRange(header.Provides, p => new SharedName(p.Kind, p.Name, NodeId: "", placeholderEvidence));
     }
 
-    private static Gap CreateUnreadRepositoryGap(FragmentHeader head, int weight) =>
-        new(new(head.Repository, 1), $"The repository was not read: {head.Error!.TrimEnd('.')}.", GapKind.Error)
+    private static Gap CreateUnreadRepositoryGap(FragmentHeader header, int weight) =>
+        new(new(header.Repository, 1), $"The repository was not read: {header.Error!.TrimEnd('.')}.", GapKind.Error)
         {
             Subject = GapSubject.Repository,
             Files = weight,

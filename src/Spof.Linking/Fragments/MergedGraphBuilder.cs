@@ -7,9 +7,9 @@ internal sealed class MergedGraphBuilder
     private readonly (string Repository, DeploymentTarget Target)[] _targets;
     private readonly ProviderIndex _providers;
     private readonly TargetGraph _graph;
-    private readonly CrossRepositoryCodeLinker _code;
-    private readonly CrossRepositoryHostLinker _hosts;
-    private readonly CrossRepositoryAutoscalers _scales;
+    private readonly CrossRepositoryCodeLinker _codeLinker;
+    private readonly CrossRepositoryHostLinker _hostLinker;
+    private readonly CrossRepositoryAutoscalers _autoscalers;
 
     /// <summary>
     /// Maps each program that another repository runs, and its route groups, to the id of the hosting workload.
@@ -19,14 +19,14 @@ internal sealed class MergedGraphBuilder
     /// <summary>Creates a builder with an empty graph.</summary>
     /// <param name="fragments">The fragments, ordered by repository name. At least one must have a target.</param>
     /// <param name="providers">The index of the names that the repositories provide.</param>
-    /// <param name="scales">The autoscalers that target workloads of other repositories.</param>
+    /// <param name="autoscalers">The autoscalers that target workloads of other repositories.</param>
     public MergedGraphBuilder(
         IReadOnlyList<RepositoryFragment> fragments,
         ProviderIndex providers,
-        CrossRepositoryAutoscalers scales
+        CrossRepositoryAutoscalers autoscalers
     )
     {
-        (_fragments, _providers, _scales) = (fragments, providers, scales);
+        (_fragments, _providers, _autoscalers) = (fragments, providers, autoscalers);
         _targets = [.. fragments.SelectMany(f => f.Body.System.Targets, (f, t) => (f.Head.Repository, t))];
         var mostCommonPlatform = _targets
             .CountBy(t => t.Target.EffectivePlatform)
@@ -43,8 +43,8 @@ internal sealed class MergedGraphBuilder
             Unknowns = [.. _targets.SelectMany(t => t.Target.Unknowns)],
         };
         _graph = new(declaration);
-        _code = new(providers, fragments);
-        _hosts = new(_graph, providers, fragments);
+        _codeLinker = new(providers, fragments);
+        _hostLinker = new(_graph, providers, fragments);
     }
 
     /// <summary>Adds the components and edges of all fragments and returns the merged target.</summary>
@@ -57,7 +57,7 @@ internal sealed class MergedGraphBuilder
             AddEdges(repository, target);
         }
 
-        _code.AddEdges(_graph, _hosts);
+        _codeLinker.AddEdges(_graph, _hostLinker);
         AddCatalogEdges();
         AddIngressControllerEdges();
         var entryPoints = GetEntryPoints(analyzedRepositories);
@@ -104,19 +104,19 @@ internal sealed class MergedGraphBuilder
             .SelectMany(f => f.Body.Checks)
             .DistinctBy(c => c.NodeId)
             .ToDictionary(c => c.NodeId, c => c.Checks, StringComparer.Ordinal);
-        var movedTo = FindMovedComponents().ToLookup(c => _hostingWorkloadById[c.Id], StringComparer.Ordinal);
+        var movedTo = RecordComponentsHostedElsewhere().ToLookup(c => _hostingWorkloadById[c.Id], StringComparer.Ordinal);
         foreach (var (_, target) in _targets)
         {
-            var newComponents = GetOwnComponents(target)
+            var newComponents = GetNonExternalComponents(target)
                 .Where(c => !_hostingWorkloadById.ContainsKey(c.Id) && _graph.FindComponent(c.Id) is null);
             foreach (var component in newComponents)
             {
-                var merged = AddMovedCode(component, movedTo[component.Id]) with
+                var merged = WithHostedCode(component, movedTo[component.Id]) with
                 {
                     Checks = checks.GetValueOrDefault(component.Id, component.Checks),
                     ServedBy = component.ServedBy is { } proxy ? _hostingWorkloadById.GetValueOrDefault(proxy, proxy) : null,
                 };
-                _graph.AddComponent(_code.WithPrograms(_scales.Apply(merged)));
+                _graph.AddComponent(_codeLinker.WithPrograms(_autoscalers.Apply(merged)));
             }
 
             foreach (var domain in target.Domains)
@@ -127,21 +127,21 @@ internal sealed class MergedGraphBuilder
     }
 
     /// <summary>Returns the components that are not external hosts. A program comes before its route groups.</summary>
-    private static IEnumerable<Component> GetOwnComponents(DeploymentTarget target) =>
+    private static IEnumerable<Component> GetNonExternalComponents(DeploymentTarget target) =>
         target.Components.Where(c => !CrossRepositoryNames.IsHostId(c.Id)).OrderBy(c => c.PartOf is not null);
 
     /// <summary>Records and returns the programs that another repository runs, and their groups of routes.</summary>
-    private List<Component> FindMovedComponents()
+    private List<Component> RecordComponentsHostedElsewhere()
     {
         var moved = new List<Component>();
-        foreach (var component in _targets.SelectMany(t => GetOwnComponents(t.Target)))
+        foreach (var component in _targets.SelectMany(t => GetNonExternalComponents(t.Target)))
         {
-            var runner = component.PartOf is { } program
+            var hostingWorkloadId = component.PartOf is { } program
                 ? _hostingWorkloadById.GetValueOrDefault(program)
-                : _code.FindHostingWorkloadId(component);
-            if (runner is not null)
+                : _codeLinker.FindHostingWorkloadId(component);
+            if (hostingWorkloadId is not null)
             {
-                _hostingWorkloadById[component.Id] = runner;
+                _hostingWorkloadById[component.Id] = hostingWorkloadId;
                 moved.Add(component);
             }
         }
@@ -152,25 +152,27 @@ internal sealed class MergedGraphBuilder
     /// <summary>
     /// Returns a workload with the routes and in-process state of the other repositories' programs that it runs.
     /// </summary>
-    private static Component AddMovedCode(Component workload, IEnumerable<Component> moved) =>
+    private static Component WithHostedCode(Component workload, IEnumerable<Component> hostedComponents) =>
         workload with
         {
-            Routes = [.. workload.Routes.Union(moved.SelectMany(c => c.Routes))],
-            ScaleOutBlockers = [.. workload.ScaleOutBlockers.Union(moved.SelectMany(c => c.ScaleOutBlockers))],
+            Routes = [.. workload.Routes.Union(hostedComponents.SelectMany(c => c.Routes))],
+            ScaleOutBlockers = [.. workload.ScaleOutBlockers.Union(hostedComponents.SelectMany(c => c.ScaleOutBlockers))],
         };
 
     private void AddEdges(string repository, DeploymentTarget target)
     {
-        var keptEdges = target.Dependencies.Where(d => !_hostingWorkloadById.ContainsKey(d.From) && !_code.IsSupersededByCode(d));
+        var keptEdges = target.Dependencies.Where(d =>
+            !_hostingWorkloadById.ContainsKey(d.From) && !_codeLinker.IsSupersededByCode(d)
+        );
         foreach (var edge in keptEdges)
         {
-            _hosts.AddEdge(repository, RedirectToHostingWorkloads(edge));
+            _hostLinker.AddEdge(repository, RedirectToHostingWorkloads(edge));
         }
 
         // A program's unresolved addresses are dropped if another repository runs it, because they are resolved again there.
         var unlinkedByIsKept = target.Unlinked.ToLookup(u =>
             u.IsProject
-                ? _code.FindHostingWorkloadId($"{repository}/{u.From}") is null
+                ? _codeLinker.FindHostingWorkloadId($"{repository}/{u.From}") is null
                 : !_hostingWorkloadById.ContainsKey(u.From)
         );
         var droppedEndpointCount = unlinkedByIsKept[false].Count(u => !u.IsProject);
@@ -196,30 +198,30 @@ internal sealed class MergedGraphBuilder
     /// </summary>
     private void AddIngressControllerEdges()
     {
-        foreach (var (repository, need) in GetRequiredNames(SharedNameKind.IngressClass))
+        foreach (var (repository, requiredName) in GetRequiredNames(SharedNameKind.IngressClass))
         {
-            var found = _providers.FindProviders(repository, need.Kind, need.Name, all => all);
+            var found = _providers.FindProviders(repository, requiredName.Kind, requiredName.Name, all => all);
             if (found is [var controller])
             {
                 _graph.AddDependency(
                     new()
                     {
-                        From = need.NodeId,
+                        From = requiredName.NodeId,
                         Targets = [controller.Name.NodeId],
                         Strength = DependencyStrength.Hard,
-                        Evidence = [need.At, .. controller.Evidence],
+                        Evidence = [requiredName.At, .. controller.Evidence],
                     }
                 );
             }
             else if (found.Length > 1)
             {
                 _graph.CountEndpoint(resolved: false);
-                _hosts.ReportUnresolvedName(
-                    need.NodeId,
-                    need,
-                    need.Name.Length > 0 ? need.Name : "the default IngressClass",
+                _hostLinker.ReportUnresolvedName(
+                    requiredName.NodeId,
+                    requiredName,
+                    requiredName.Name.Length > 0 ? requiredName.Name : "the default IngressClass",
                     found,
-                    [need.At],
+                    [requiredName.At],
                     isSoft: false
                 );
             }
@@ -234,21 +236,28 @@ internal sealed class MergedGraphBuilder
     /// </summary>
     private void AddCatalogEdges()
     {
-        var called = new Lazy<HashSet<(string, string)>>(() =>
+        var knownCalls = new Lazy<HashSet<(string, string)>>(() =>
             [.. _graph.Dependencies.SelectMany(d => d.Targets, (d, to) => (GetProgramId(d.From), GetProgramId(to)))]
         );
-        foreach (var (repository, need) in GetRequiredNames(SharedNameKind.Api))
+        foreach (var (repository, requiredName) in GetRequiredNames(SharedNameKind.Api))
         {
-            var from = _hostingWorkloadById.GetValueOrDefault(need.NodeId, need.NodeId);
-            var found = _providers.FindProviders(repository, need.Kind, need.Name, all => all);
+            var from = _hostingWorkloadById.GetValueOrDefault(requiredName.NodeId, requiredName.NodeId);
+            var found = _providers.FindProviders(repository, requiredName.Kind, requiredName.Name, all => all);
             _graph.CountEndpoint(resolved: found.Length == 1);
             if (found is not [var provider])
             {
-                _hosts.ReportUnresolvedName(from, need, need.Name, found, [need.At], isSoft: found.Length == 0);
+                _hostLinker.ReportUnresolvedName(
+                    from,
+                    requiredName,
+                    requiredName.Name,
+                    found,
+                    [requiredName.At],
+                    isSoft: found.Length == 0
+                );
             }
             else if (
                 _hostingWorkloadById.GetValueOrDefault(provider.Name.NodeId, provider.Name.NodeId) is var to
-                && called.Value.Add((GetProgramId(from), GetProgramId(to)))
+                && knownCalls.Value.Add((GetProgramId(from), GetProgramId(to)))
             )
             {
                 _graph.AddDependency(
@@ -257,13 +266,13 @@ internal sealed class MergedGraphBuilder
                         From = from,
                         Targets = [to],
                         Strength = DependencyStrength.Unknown,
-                        Evidence = [need.At, .. provider.Evidence],
+                        Evidence = [requiredName.At, .. provider.Evidence],
                         Unknowns =
                         [
                             new(
                                 UnknownFact.StrengthSubject,
-                                $"the catalog lists '{need.Name}' as a dependency, but no address refers to it",
-                                need.At.At
+                                $"the catalog lists '{requiredName.Name}' as a dependency, but no address refers to it",
+                                requiredName.At.At
                             ),
                         ],
                     }
@@ -278,7 +287,7 @@ internal sealed class MergedGraphBuilder
     /// </summary>
     private ImmutableArray<EntryPoint> GetEntryPoints(IReadOnlySet<string>? analyzedRepositories)
     {
-        var called = _graph
+        var idsCalledFromOtherRepositories = _graph
             .Dependencies.SelectMany(d =>
                 d.Targets.Where(to => _graph.FindComponent(to)?.Repository != _graph.FindComponent(d.From)?.Repository)
             )
@@ -290,7 +299,7 @@ internal sealed class MergedGraphBuilder
             .Where(e => !CrossRepositoryNames.IsHostId(e.ComponentId) && !IsHostedRoot(e));
         var byIsCalledRoot = candidates
             .Select(e => e with { ComponentId = _hostingWorkloadById.GetValueOrDefault(e.ComponentId, e.ComponentId) })
-            .ToLookup(e => e.Kind == EntryPointKind.Root && called.Contains(GetProgramId(e.ComponentId)));
+            .ToLookup(e => e.Kind == EntryPointKind.Root && idsCalledFromOtherRepositories.Contains(GetProgramId(e.ComponentId)));
         var reached = new ComponentReachability(_graph).GetReachableIds(byIsCalledRoot[false].Select(e => e.ComponentId));
         var unreachedRoots = byIsCalledRoot[true].Where(e => !reached.Contains(GetProgramId(e.ComponentId)));
         var entryPoints = byIsCalledRoot[false].Concat(unreachedRoots).DistinctBy(e => e.Id);

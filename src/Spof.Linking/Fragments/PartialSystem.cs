@@ -8,8 +8,8 @@ public sealed class PartialSystem
     private readonly (DeploymentTarget Target, CrossRepositoryNames Ends)[] _analyzedTargets;
     private readonly string? _environment;
 
-    internal PartialSystem(SystemModel system, CrossRepositoryNames[] ends, string? environment) =>
-        (System, _analyzedTargets, _environment) = (system, [.. system.AnalyzedTargets.Zip(ends)], environment);
+    internal PartialSystem(SystemModel system, CrossRepositoryNames[] names, string? environment) =>
+        (System, _analyzedTargets, _environment) = (system, [.. system.AnalyzedTargets.Zip(names)], environment);
 
     /// <summary>
     /// The repository's model, with unqualified ids and a placeholder for each host expected in another repository.
@@ -20,14 +20,14 @@ public sealed class PartialSystem
     /// Creates the fragment of the repository: the model that is stored and later merged with those of other repositories. File
     /// paths are prefixed with the repository name only when it is stored.
     /// </summary>
-    /// <param name="head">The identity of the repository.</param>
+    /// <param name="header">The identity of the repository.</param>
     /// <param name="findings">The findings from the analysis of <see cref="System"/>.</param>
     /// <param name="findingsWithAcceptances">The same findings with their risk acceptances applied.</param>
     /// <param name="settings">The settings from <c>spof.yml</c>.</param>
     /// <param name="catalog">The Backstage entities that the repository declares.</param>
     /// <param name="getCodeOwner">Returns the owner of a path according to CODEOWNERS, or null if it has none.</param>
     public RepositoryFragment ToFragment(
-        FragmentHeader head,
+        FragmentHeader header,
         IEnumerable<Finding> findings,
         IEnumerable<Finding> findingsWithAcceptances,
         SpofSettings settings,
@@ -35,9 +35,9 @@ public sealed class PartialSystem
         Func<string, string?> getCodeOwner
     )
     {
-        var name = head.Repository;
-        var codeIds = new FragmentIdQualifier(name, name, hasOwnHosts: false);
-        var ids = _analyzedTargets.ToDictionary(
+        var name = header.Repository;
+        var codeQualifier = new FragmentIdQualifier(name, name, hasOwnHosts: false);
+        var qualifiersByTargetId = _analyzedTargets.ToDictionary(
             t => t.Target.Id,
             t => new FragmentIdQualifier(
                 name,
@@ -46,71 +46,72 @@ public sealed class PartialSystem
             )
         );
         var entities = new BackstageEntityMap(catalog, [.. _analyzedTargets.Select(t => t.Target)], System.Projects);
-        var shared = GetSharedProjects()
-            .Select(p => (Project: p, Code: CreateSharedCode(p, codeIds)))
+        var sharedProjects = GetSharedProjects()
+            .Select(p => (Project: p, Code: CreateSharedCode(p, codeQualifier)))
             .Where(s => s.Project.Kind != ProjectKind.Library || !s.Code.Calls.IsEmpty || !s.Code.Packages.IsEmpty)
             .ToArray();
-        var provides = CollectProvidedNames();
-        var needs = CollectRequiredNames();
+        var providedNames = CollectProvidedNames();
+        var requiredNames = CollectRequiredNames();
         var reportedFindings = findings.Where(f => f is { TargetRole: TargetRole.Judged, Level: >= FindingLevel.Warning });
         var acceptedFindings = findingsWithAcceptances
             .Where(f => f is { TargetRole: TargetRole.Judged, Acceptance: not null })
             .Where(f => f is not { TargetId: null, Stated: not null });
         return new(
-            head with
+            header with
             {
-                Provides = ToBareNames(provides),
-                Needs = ToBareNames(needs),
+                Provides = ToNameKeys(providedNames),
+                Needs = ToNameKeys(requiredNames),
             },
             new()
             {
-                Provides = provides,
-                Needs = needs,
+                Provides = providedNames,
+                Needs = requiredNames,
                 System = QualifySystem(),
                 Findings = [.. reportedFindings.Select(QualifyFinding)],
                 Risks = [.. acceptedFindings.Select(ToStoredAcceptance)],
                 Rules = settings.Rules,
-                Checks = CollectFromTargets((t, _, id) => GetFailedChecks(t, id)),
-                Parts = CollectFromTargets((_, ends, id) => GetServedParts(ends, id)),
+                Checks = CollectFromTargets((t, _, qualifier) => GetFailedChecks(t, qualifier)),
+                Parts = CollectFromTargets((_, ends, qualifier) => GetServedRouteGroups(ends, qualifier)),
                 Hosts = CollectFromTargets(
-                    (_, ends, id) => ends.CodeHosts.Select(h => h with { NodeId = id.QualifyId(h.NodeId) })
+                    (_, ends, qualifier) => ends.CodeHosts.Select(h => h with { NodeId = qualifier.QualifyId(h.NodeId) })
                 ),
-                Code = [.. shared.Select(s => s.Code)],
+                Code = [.. sharedProjects.Select(s => s.Code)],
             }
         );
 
         ImmutableArray<SharedName> CollectProvidedNames()
         {
             var targetNames = CollectFromTargets(
-                (t, ends, id) => ends.ProvidedNames.Concat(entities.GetApiNames(t, e => e.Provides)).Select(id.Qualify)
+                (t, ends, qualifier) =>
+                    ends.ProvidedNames.Concat(entities.GetApiNames(t, e => e.Provides)).Select(qualifier.Qualify)
             );
-            var isOnlyProgram = shared.Count(s => s.Project.Kind != ProjectKind.Library) == 1;
-            var codeNames = shared.SelectMany(s => GetProvidedNames(s.Project, name, isOnlyProgram, s.Code.ProjectId));
+            var isOnlyProgram = sharedProjects.Count(s => s.Project.Kind != ProjectKind.Library) == 1;
+            var codeNames = sharedProjects.SelectMany(s => GetProvidedNames(s.Project, name, isOnlyProgram, s.Code.ProjectId));
             var autoscalerNames = System
                 .Gaps.Where(IsAutoscalerForOtherRepository)
-                .Select(g => codeIds.Qualify(g.ProvidedScale!));
+                .Select(g => codeQualifier.Qualify(g.ProvidedScale!));
             return SortDistinct(targetNames.Concat(codeNames).Concat(autoscalerNames));
         }
 
         ImmutableArray<SharedName> CollectRequiredNames()
         {
             var targetNames = CollectFromTargets(
-                (t, ends, id) => ends.RequiredNames.Concat(entities.GetApiNames(t, e => e.Needs)).Select(id.Qualify)
+                (t, ends, qualifier) => ends.RequiredNames.Concat(entities.GetApiNames(t, e => e.Needs)).Select(qualifier.Qualify)
             );
-            var codeNames = shared.SelectMany(s => GetRequiredNames(s.Project, s.Code));
+            var codeNames = sharedProjects.SelectMany(s => GetRequiredNames(s.Project, s.Code));
             return SortDistinct(targetNames.Concat(codeNames));
         }
 
         SystemModel QualifySystem() =>
             System with
             {
-                Targets = CollectFromTargets<DeploymentTarget>((t, _, id) => [id.Qualify(t)]),
-                Repositories = [FileOwners.AssignOwners(new(name) { Commit = head.Commit }, System, FindOwner)],
+                Targets = CollectFromTargets<DeploymentTarget>((t, _, qualifier) => [qualifier.Qualify(t)]),
+                Repositories = [FileOwners.AssignOwners(new(name) { Commit = header.Commit }, System, FindOwner)],
                 Variants = [],
                 Suppressions = [],
                 Gaps = [.. System.Gaps.Select(MarkIfResolvableByMerge), .. entities.Gaps],
-                Inputs = [.. System.Inputs.Select(i => i with { Path = codeIds.QualifyPath(i.Path) })],
-                Projects = [.. System.Projects.Select(codeIds.Qualify)],
+                Inputs = [.. System.Inputs.Select(i => i with { Path = codeQualifier.QualifyPath(i.Path) })],
+                Projects = [.. System.Projects.Select(codeQualifier.Qualify)],
                 CodeFindings = [.. System.CodeFindings.Select(QualifyCodeFinding)],
             };
 
@@ -119,8 +120,8 @@ public sealed class PartialSystem
         CodeFinding QualifyCodeFinding(CodeFinding finding) =>
             finding with
             {
-                NodeId = codeIds.QualifyCodeId(finding.NodeId),
-                ProjectId = codeIds.QualifyCodeId(finding.ProjectId),
+                NodeId = codeQualifier.QualifyCodeId(finding.NodeId),
+                ProjectId = codeQualifier.QualifyCodeId(finding.ProjectId),
             };
 
         StoredAcceptance ToStoredAcceptance(Finding finding)
@@ -139,16 +140,17 @@ public sealed class PartialSystem
 
         ImmutableArray<T> CollectFromTargets<T>(
             Func<DeploymentTarget, CrossRepositoryNames, FragmentIdQualifier, IEnumerable<T>> selector
-        ) => [.. _analyzedTargets.SelectMany(t => selector(t.Target, t.Ends, ids[t.Target.Id]))];
+        ) => [.. _analyzedTargets.SelectMany(t => selector(t.Target, t.Ends, qualifiersByTargetId[t.Target.Id]))];
 
-        Finding QualifyFinding(Finding finding) => (finding.TargetId is { } target ? ids[target] : codeIds).Qualify(finding);
+        Finding QualifyFinding(Finding finding) =>
+            (finding.TargetId is { } target ? qualifiersByTargetId[target] : codeQualifier).Qualify(finding);
     }
 
     private static IEnumerable<FailedChecks> GetFailedChecks(DeploymentTarget target, FragmentIdQualifier ids) =>
         target.Components.Where(c => !c.Checks.IsEmpty).Select(c => new FailedChecks(ids.QualifyId(c.Id), c.Checks));
 
-    private static IEnumerable<ServedRouteGroup> GetServedParts(CrossRepositoryNames names, FragmentIdQualifier ids) =>
-        names.ServedParts.Select(p => p with { NodeId = ids.QualifyId(p.NodeId), PartId = ids.QualifyId(p.PartId) });
+    private static IEnumerable<ServedRouteGroup> GetServedRouteGroups(CrossRepositoryNames names, FragmentIdQualifier ids) =>
+        names.ServedRouteGroups.Select(p => p with { NodeId = ids.QualifyId(p.NodeId), PartId = ids.QualifyId(p.PartId) });
 
     private static bool IsAutoscalerForOtherRepository(Gap gap) =>
         gap.ProvidedScale is not null && NonProductFolders.GetPurpose(gap.At.Path) == FolderPurpose.Product;
@@ -162,7 +164,7 @@ public sealed class PartialSystem
             }
             : gap;
 
-    private static ImmutableArray<SharedNameKey> ToBareNames(IEnumerable<SharedName> names) =>
+    private static ImmutableArray<SharedNameKey> ToNameKeys(IEnumerable<SharedName> names) =>
         [.. names.Select(n => new SharedNameKey(n.Kind, n.Name)).Distinct()];
 
     private static ImmutableArray<SharedName> SortDistinct(IEnumerable<SharedName> names) =>
@@ -180,7 +182,7 @@ public sealed class PartialSystem
     /// </summary>
     private static IEnumerable<SharedName> GetProvidedNames(CodeProject project, string repository, bool isOnlyProgram, string id)
     {
-        var at = new Evidence(EvidenceLayer.Code, new(project.Path, 1), project.AssemblyName);
+        var evidence = new Evidence(EvidenceLayer.Code, new(project.Path, 1), project.AssemblyName);
         string[] names =
         [
             project.AssemblyName,
@@ -188,8 +190,8 @@ public sealed class PartialSystem
             isOnlyProgram ? repository.Split('/')[^1] : project.AssemblyName,
         ];
         return project.Kind == ProjectKind.Library
-            ? [new(SharedNameKind.Package, project.AssemblyName.ToLowerInvariant(), id, at)]
-            : names.Select(name => new SharedName(SharedNameKind.Image, NameNormalizer.Normalize(name), id, at));
+            ? [new(SharedNameKind.Package, project.AssemblyName.ToLowerInvariant(), id, evidence)]
+            : names.Select(name => new SharedName(SharedNameKind.Image, NameNormalizer.Normalize(name), id, evidence));
     }
 
     /// <summary>Returns the hosts and packages that shared code requires regardless of where it runs.</summary>

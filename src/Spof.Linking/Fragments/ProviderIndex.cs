@@ -73,7 +73,7 @@ internal sealed class ProviderIndex
         _knownNamespaces =
         [
             .. all.Where(p => p.Name.Kind is SharedNameKind.Host or SharedNameKind.Database)
-                .Select(p => p.Name.Name.Split('.') is [_, var space] ? space : null)
+                .Select(p => p.Name.Name.Split('.') is [_, var namespaceName] ? namespaceName : null)
                 .OfType<string>(),
         ];
     }
@@ -113,11 +113,13 @@ internal sealed class ProviderIndex
             return name;
         }
 
-        return _namespaceByRepository[repository] is { } space ? $"{name[..^DefaultNamespaceSuffix.Length]}.{space}" : name;
+        return _namespaceByRepository[repository] is { } namespaceName
+            ? $"{name[..^DefaultNamespaceSuffix.Length]}.{namespaceName}"
+            : name;
     }
 
     /// <summary>Returns true for a <c>name.namespace</c> host if some repository has a Service in that namespace.</summary>
-    public bool IsInCluster(string host) => host.Split('.') is [_, var space] && _knownNamespaces.Contains(space);
+    public bool IsInCluster(string host) => host.Split('.') is [_, var namespaceName] && _knownNamespaces.Contains(namespaceName);
 
     /// <summary>
     /// Returns the providers of hosts that have the same first label, such as the same name in other namespaces.
@@ -125,8 +127,8 @@ internal sealed class ProviderIndex
     public IEnumerable<NameProvider> FindHostsWithSameFirstLabel(string host) => _hostsByFirstLabel[GetFirstLabel(host)];
 
     /// <summary>Returns the providers of exactly this name, without applying join rules or wildcards.</summary>
-    public IEnumerable<NameProvider> FindExactMatches(string repository, SharedName need) =>
-        _byName[(GetLookupKind(need.Kind), ApplyRepositoryNamespace(repository, need.Kind, need.Name))];
+    public IEnumerable<NameProvider> FindExactMatches(string repository, SharedName requiredName) =>
+        _byName[(GetLookupKind(requiredName.Kind), ApplyRepositoryNamespace(repository, requiredName.Kind, requiredName.Name))];
 
     /// <summary>Returns the candidate providers of a name. A single result means that the match is unambiguous.</summary>
     /// <param name="repository">The repository that requires the name.</param>
@@ -142,16 +144,16 @@ internal sealed class ProviderIndex
     {
         // A host name without a dot is a Compose service, which only its own repository can resolve. Another repository can
         // provide it only through a rule in org.yml.
-        var isLocal = GetLookupKind(kind) == SharedNameKind.Host && !name.Contains('.');
+        var isComposeServiceName = GetLookupKind(kind) == SharedNameKind.Host && !name.Contains('.');
         var exactMatches = _byName[(GetLookupKind(kind), name)];
         var candidates = exactMatches.Any() ? exactMatches : FindWildcardMatches(kind, name);
         var visibleCandidates = candidates
-            .Where(p => !isLocal || p.Repository == repository)
+            .Where(p => !isComposeServiceName || p.Repository == repository)
             .DistinctBy(p => (p.Repository, p.Name.NodeId));
-        var named = filter([.. visibleCandidates]);
-        if (named.Length == 1)
+        var matchesByName = filter([.. visibleCandidates]);
+        if (matchesByName.Length == 1)
         {
-            return named;
+            return matchesByName;
         }
 
         foreach (var rule in GetMatchingRules(repository, kind, name))
@@ -172,18 +174,18 @@ internal sealed class ProviderIndex
             }
         }
 
-        return named;
+        return matchesByName;
     }
 
     /// <summary>Returns providers from every repository that <see cref="FindProviders"/> could select with any filter.</summary>
-    public IEnumerable<NameProvider> FindPossibleProviders(string repository, SharedNameKey need) =>
-        new[] { ApplyRepositoryNamespace(repository, need.Kind, need.Name), need.Name }
+    public IEnumerable<NameProvider> FindPossibleProviders(string repository, SharedNameKey requiredName) =>
+        new[] { ApplyRepositoryNamespace(repository, requiredName.Kind, requiredName.Name), requiredName.Name }
             .Distinct()
             .SelectMany(name =>
-                _byName[(GetLookupKind(need.Kind), name)]
-                    .Concat(FindWildcardMatches(need.Kind, name))
+                _byName[(GetLookupKind(requiredName.Kind), name)]
+                    .Concat(FindWildcardMatches(requiredName.Kind, name))
                     .Concat(
-                        GetMatchingRules(repository, need.Kind, name)
+                        GetMatchingRules(repository, requiredName.Kind, name)
                             .SelectMany(rule => _byRepository.GetValueOrDefault(rule.Provider, []).Take(1))
                     )
             );

@@ -9,7 +9,7 @@ internal static class ExternalHosts
     /// Returns the id of an external host's component, adding it if needed. Returns null for hosts that are never dependencies:
     /// loopback and bind addresses, documentation names, placeholders and, if the target has manifests, platform-internal names.
     /// </summary>
-    public static string? GetOrAdd(TargetGraph graph, EndpointAddress address, string? technology, Evidence at)
+    public static string? GetOrAdd(TargetGraph graph, EndpointAddress address, string? technology, Evidence evidence)
     {
         var id = "host:" + address.Host;
         if (graph.FindComponent(id) is not null)
@@ -18,22 +18,22 @@ internal static class ExternalHosts
         }
 
         var classification = HostClassifier.Classify(address.Host, HostClassifierOptions.Empty);
-        var isName = classification.Class is HostClass.SingleLabel or HostClass.KubernetesService;
-        var known =
-            isName && !graph.Declaration.Kind.HasManifests
+        var isPlatformName = classification.Class is HostClass.SingleLabel or HostClass.KubernetesService;
+        var inferredKind =
+            isPlatformName && !graph.Declaration.Kind.HasManifests
                 ? InferComponentKind(address, technology)
                 : InferComponentKind(address, technology, classification.Class);
-        if (known is not { } kind)
+        if (inferredKind is not { } kind)
         {
             return null;
         }
 
-        AddHost(graph, address, technology, at, kind, classification);
+        AddHost(graph, address, technology, evidence, kind, classification);
         return id;
     }
 
     /// <summary>Returns the id of the component for a host that the user declares, adding it regardless of its name.</summary>
-    public static string GetOrAddUserDeclared(TargetGraph graph, string host, Evidence at)
+    public static string GetOrAddUserDeclared(TargetGraph graph, string host, Evidence evidence)
     {
         var id = "host:" + host;
         if (graph.FindComponent(id) is null)
@@ -41,7 +41,7 @@ internal static class ExternalHosts
             var address = new EndpointAddress(host);
             var classification = HostClassifier.Classify(host, HostClassifierOptions.Empty);
             var kind = InferComponentKind(address, technology: null, classification.Class) ?? ComponentKind.ThirdParty;
-            AddHost(graph, address, technology: null, at, kind, classification);
+            AddHost(graph, address, technology: null, evidence, kind, classification);
         }
 
         return id;
@@ -54,15 +54,15 @@ internal static class ExternalHosts
         TargetGraph graph,
         EndpointAddress address,
         string? technology,
-        Evidence at,
+        Evidence evidence,
         ComponentKind kind,
         HostClassification classification
     )
     {
         var clientProduct = technology is { } t ? ComponentClassifier.ClassifyByClientLibrary(t)?.Technology : null;
         var inferredKind = InferComponentKind(address, technology);
-        var isOwn = graph.OwnDomains.Contains(address.Host);
-        if (isOwn && kind == ComponentKind.ThirdParty)
+        var isInOwnDomain = graph.OwnDomains.Contains(address.Host);
+        if (isInOwnDomain && kind == ComponentKind.ThirdParty)
         {
             kind = inferredKind == ComponentKind.ThirdParty ? ComponentKind.Workload : inferredKind;
         }
@@ -72,14 +72,21 @@ internal static class ExternalHosts
             (ComponentKind.ThirdParty, _) => null,
             (_, HostClass.CloudManaged) =>
                 $"'{address.Host}' is a managed service that the scanned infrastructure code does not declare",
-            _ when isOwn => $"'{address.Host}' is in your own domain, and the scanned files do not show how it is deployed",
+            _ when isInOwnDomain =>
+                $"'{address.Host}' is in your own domain, and the scanned files do not show how it is deployed",
             _ => $"the scanned files do not show what runs behind '{address.Host}'",
         };
         graph.AddComponent(
-            ComponentFactory.CreateExternalHost(address, kind, clientProduct ?? classification.Category, unknownReason, at) with
+            ComponentFactory.CreateExternalHost(
+                address,
+                kind,
+                clientProduct ?? classification.Category,
+                unknownReason,
+                evidence
+            ) with
             {
                 StoreBehind = kind == ComponentKind.ThirdParty && inferredKind.IsStore() ? inferredKind : null,
-                IsInOwnDomain = isOwn,
+                IsInOwnDomain = isInOwnDomain,
             }
         );
     }

@@ -35,7 +35,7 @@ internal sealed class OwnDomains
             .Select(declared => HostClassifier.Normalize(declared.Host).TrimStart('*', '.'))
             .Distinct(StringComparer.Ordinal)
             .Where(IsPublicName)
-            .Select(host => RegistrableDomains.Find(host) ?? host);
+            .Select(host => RegistrableDomains.FindForHost(host) ?? host);
         return new(served, code.InternalDomains);
     }
 
@@ -46,7 +46,7 @@ internal sealed class OwnDomains
         return HostClassifier.Classify(name, _configuredDomains).Class switch
         {
             HostClass.Own => true,
-            HostClass.PublicName => _servedDomains.Contains(RegistrableDomains.Find(name) ?? name),
+            HostClass.PublicName => _servedDomains.Contains(RegistrableDomains.FindForHost(name) ?? name),
             _ => false,
         };
     }

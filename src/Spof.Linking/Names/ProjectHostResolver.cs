@@ -19,9 +19,9 @@ internal sealed class ProjectHostResolver(TargetGraph graph, ProjectMatcher matc
     /// <summary>Finds the component that runs the project that a host is named after.</summary>
     /// <param name="host">A name that only the platform's DNS could resolve.</param>
     /// <param name="caller">The component that calls the host.</param>
-    /// <param name="at">The location of the address. If several projects match, the nearest one is used.</param>
+    /// <param name="addressLocation">The location of the address. If several projects match, the nearest one is used.</param>
     /// <returns>The id of the component, or null if no project matches or several workloads run it.</returns>
-    public string? Find(string host, AddressCaller caller, SourcePosition at)
+    public string? FindOrAddComponentId(string host, AddressCaller caller, SourcePosition addressLocation)
     {
         // A data store client never calls a project, and the backend of a route must be declared.
         var isStoreClient =
@@ -37,7 +37,7 @@ internal sealed class ProjectHostResolver(TargetGraph graph, ProjectMatcher matc
             return null;
         }
 
-        if (matcher.FindByName(host.Split('.')[0], at.Path) is not { } project)
+        if (matcher.FindByName(host.Split('.')[0], addressLocation.Path) is not { } project)
         {
             return null;
         }
@@ -62,7 +62,7 @@ internal sealed class ProjectHostResolver(TargetGraph graph, ProjectMatcher matc
         {
             // The pods run, but only a Service gives them a DNS name.
             var service = $"k8s:{caller.Scope}/Service/{host.Split('.')[0]}";
-            graph.AddUnknown(new UnknownFact(service, $"no Service in the scanned files has the name '{host}'", at));
+            graph.AddUnknown(new UnknownFact(service, $"no Service in the scanned files has the name '{host}'", addressLocation));
         }
 
         graph.AddAlias("host:" + host, id);

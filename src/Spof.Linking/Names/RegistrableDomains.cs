@@ -44,7 +44,7 @@ internal static class RegistrableDomains
     /// <returns>
     /// Null if the host is a public suffix or belongs to a provider's shared domain, such as <c>azurewebsites.net</c>.
     /// </returns>
-    public static string? Find(string host)
+    public static string? FindForHost(string host)
     {
         if (ProviderDomains.Any(provider => HostClassifier.IsDomainOrSubdomain(host, provider)))
         {

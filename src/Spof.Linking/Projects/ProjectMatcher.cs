@@ -105,7 +105,7 @@ internal sealed class ProjectMatcher
         }
 
         var file = workload.At.At.Path;
-        var parts = GetNameParts(workload.Name);
+        var parts = GetWordSequences(workload.Name);
         var project = parts
             .Prepend(workload.Id.Split('.', '/')[^1])
             .Select(part => FindByName(part, file) ?? FindByTrimmedName(part, file))
@@ -135,7 +135,7 @@ internal sealed class ProjectMatcher
     /// Returns each sequence of adjacent words in a resource name, longest first and from right to left. For example,
     /// <c>app-orders</c> gives <c>apporders</c>, <c>orders</c> and <c>app</c>.
     /// </summary>
-    private static IEnumerable<string> GetNameParts(string resourceName)
+    private static IEnumerable<string> GetWordSequences(string resourceName)
     {
         var words = resourceName.Split('-', '_', '.', '/').Take(MaxResourceNameWords).ToArray();
         for (var length = words.Length; length > 0; length--)
@@ -181,8 +181,8 @@ internal sealed class ProjectMatcher
         }
 
         // A project with the image's name takes precedence over a well-known product with a similar name.
-        var last = ImageName.GetDistinctiveName(reference);
-        if (FindNearest(_byName[NameNormalizer.Normalize(last)], manifest) is { } byName)
+        var shortImageName = ImageName.GetDistinctiveName(reference);
+        if (FindNearest(_byName[NameNormalizer.Normalize(shortImageName)], manifest) is { } byName)
         {
             return new DeployedProject(byName, container, [at with { How = EvidenceCertainty.Resolved }]);
         }
@@ -193,13 +193,15 @@ internal sealed class ProjectMatcher
         }
 
         // An image that Compose builds under a bare name is pushed under a registry-qualified name.
-        var byLikeness = (FindImageBuild(last, manifest) is { } local ? FindByBuild(local)?.Project : null)
-            ?? FindByTrimmedName(last, manifest)
+        var bySimilarName = (
+            FindImageBuild(shortImageName, manifest) is { } composeBuild ? FindByBuild(composeBuild)?.Project : null
+        )
+            ?? FindByTrimmedName(shortImageName, manifest)
             ?? FindByTrimmedName(workload.Name, manifest)
             ?? FindByBuildInOtherTarget(workload, container, manifest);
-        return byLikeness is null
+        return bySimilarName is null
             ? null
-            : new DeployedProject(byLikeness, container, [at with { How = EvidenceCertainty.Inferred }]);
+            : new DeployedProject(bySimilarName, container, [at with { How = EvidenceCertainty.Inferred }]);
     }
 
     /// <summary>

@@ -8,20 +8,20 @@ internal static class ConfiguredEntryPoints
 {
     /// <summary>Returns the entry points with the user's settings applied, ordered by tier and id.</summary>
     /// <param name="graph">The graph of the deployment target.</param>
-    /// <param name="found">The entry points that were detected.</param>
+    /// <param name="detectedEntryPoints">The entry points that were detected.</param>
     /// <param name="settings">The user's settings.</param>
     /// <param name="matches">Records which settings matched.</param>
     /// <param name="routes">Receives the settings that apply to individual routes, with the id of their entry point.</param>
     public static ImmutableArray<EntryPoint> Apply(
         TargetGraph graph,
-        ImmutableArray<EntryPoint> found,
+        ImmutableArray<EntryPoint> detectedEntryPoints,
         SpofSettings settings,
         SettingMatcher matches,
         ICollection<(string EntryPoint, EntryPointSetting Setting)> routes
     )
     {
-        var result = found.ToList();
-        var exposing = found
+        var result = detectedEntryPoints.ToList();
+        var exposingNodes = detectedEntryPoints
             .Select(SettingMatcher.GetExposingNode)
             .Where(n => graph.FindComponent(n.Id) is null)
             .DistinctBy(n => n.Id)
@@ -29,7 +29,7 @@ internal static class ConfiguredEntryPoints
         foreach (var setting in settings.EntryPoints)
         {
             var evidence = new Evidence(EvidenceLayer.Config, setting.At, "entryPoints: " + setting.Name);
-            var selection = FindSelectedEntryPoints(graph, result, exposing, setting, matches);
+            var selection = FindSelectedEntryPoints(graph, result, exposingNodes, setting, matches);
             var matched = false;
             for (var i = 0; i < result.Count; i++)
             {

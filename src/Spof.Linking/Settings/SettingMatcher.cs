@@ -35,11 +35,11 @@ internal sealed class SettingMatcher
         return ids;
     }
 
-    /// <summary>Returns the ids of the nodes that match a '*' pattern, or that <see cref="NodeNameResolver.Find"/> finds.</summary>
+    /// <summary>Returns the ids of the nodes that match a '*' pattern, or that <see cref="NodeNameResolver.FindMatchingIds"/> finds.</summary>
     public static ImmutableArray<string> FindMatchingIds(IReadOnlyCollection<NamedNode> nodes, string text) =>
         IdPattern.IsPattern(text)
             ? [.. nodes.Where(n => n.Aliases.Prepend(n.Id).Any(id => IdPattern.Matches(text, id))).Select(n => n.Id)]
-            : NodeNameResolver.Find(nodes, text);
+            : NodeNameResolver.FindMatchingIds(nodes, text);
 
     public static SettingsException CreateAmbiguousMatchException(
         string target,

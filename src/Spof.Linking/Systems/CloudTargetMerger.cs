@@ -45,9 +45,9 @@ internal static class CloudTargetMerger
     /// Returns true if a target uses a cloud target. A cloud target that has only stores is assumed to serve the Kubernetes
     /// targets, and the targets of the same format that have unresolved addresses.
     /// </summary>
-    private static bool IsUsingCloudTarget(TargetDeclaration user, TargetDeclaration cloud)
+    private static bool IsUsingCloudTarget(TargetDeclaration consumer, TargetDeclaration cloud)
     {
-        if (IsAssumedToUse(user, cloud))
+        if (IsAssumedToUse(consumer, cloud))
         {
             return true;
         }
@@ -56,26 +56,26 @@ internal static class CloudTargetMerger
             .Names.SelectMany(n => n.OtherNames)
             .Where(name => name.Contains('.'))
             .ToLookup(name => name.Split('.')[0], StringComparer.OrdinalIgnoreCase);
-        var hosts = GetEnvironmentVariables(user).SelectMany(s => s.Endpoints).Select(e => e.Host);
+        var hosts = GetEnvironmentVariables(consumer).SelectMany(s => s.Endpoints).Select(e => e.Host);
         return hosts.Any(IsCloudName);
 
         bool IsCloudName(string host) =>
             names[host.Split('.')[0]].Any(name => System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(name, host));
     }
 
-    private static bool IsAssumedToUse(TargetDeclaration user, TargetDeclaration cloud)
+    private static bool IsAssumedToUse(TargetDeclaration consumer, TargetDeclaration cloud)
     {
-        if (!user.IsCloud)
+        if (!consumer.IsCloud)
         {
-            return user.Kind.RunsInCluster && (cloud.Workloads.Any(IsCluster) || !HasContainers(cloud));
+            return consumer.Kind.RunsInCluster && (cloud.Workloads.Any(IsCluster) || !HasContainers(cloud));
         }
 
-        if (user.Kind != cloud.Kind || GetPurpose(user) != FolderPurpose.Product)
+        if (consumer.Kind != cloud.Kind || GetPurpose(consumer) != FolderPurpose.Product)
         {
             return false;
         }
 
-        return HasContainers(user) && !HasContainers(cloud) && HasUnresolvedAddresses(user);
+        return HasContainers(consumer) && !HasContainers(cloud) && HasUnresolvedAddresses(consumer);
     }
 
     private static bool HasUnresolvedAddresses(TargetDeclaration target) =>
@@ -84,23 +84,23 @@ internal static class CloudTargetMerger
     private static IEnumerable<Setting> GetEnvironmentVariables(TargetDeclaration target) =>
         target.Workloads.SelectMany(w => w.Containers).SelectMany(c => c.Environment);
 
-    private static TargetDeclaration Merge(TargetDeclaration user, TargetDeclaration cloud)
+    private static TargetDeclaration Merge(TargetDeclaration consumer, TargetDeclaration cloud)
     {
         var clusters = cloud.Workloads.Where(IsCluster).ToList();
-        return user with
+        return consumer with
         {
-            Workloads = [.. user.Workloads.Select(PlaceOnClusters), .. cloud.Workloads],
-            Names = [.. user.Names, .. cloud.Names],
-            Routes = [.. user.Routes, .. cloud.Routes],
-            CustomDomains = [.. user.CustomDomains, .. cloud.CustomDomains],
-            Exposures = [.. user.Exposures, .. cloud.Exposures],
-            AllowedTraffic = [.. user.AllowedTraffic, .. cloud.AllowedTraffic],
-            Unknowns = [.. user.Unknowns, .. cloud.Unknowns],
+            Workloads = [.. consumer.Workloads.Select(PlaceOnClusters), .. cloud.Workloads],
+            Names = [.. consumer.Names, .. cloud.Names],
+            Routes = [.. consumer.Routes, .. cloud.Routes],
+            CustomDomains = [.. consumer.CustomDomains, .. cloud.CustomDomains],
+            Exposures = [.. consumer.Exposures, .. cloud.Exposures],
+            AllowedTraffic = [.. consumer.AllowedTraffic, .. cloud.AllowedTraffic],
+            Unknowns = [.. consumer.Unknowns, .. cloud.Unknowns],
         };
 
         WorkloadDeclaration PlaceOnClusters(WorkloadDeclaration workload)
         {
-            if (workload.Cloud is not null || !user.Kind.RunsInCluster || clusters.Count == 0)
+            if (workload.Cloud is not null || !consumer.Kind.RunsInCluster || clusters.Count == 0)
             {
                 return workload;
             }

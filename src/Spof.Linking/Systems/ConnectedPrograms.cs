@@ -16,7 +16,7 @@ internal static class ConnectedPrograms
         DeploymentTarget combinedTarget
     )
     {
-        var closure = new ProjectReferenceGraph(projects);
+        var referenceGraph = new ProjectReferenceGraph(projects);
         var ids = programs.Select(p => p.Id).ToHashSet(StringComparer.Ordinal);
         var hasSolutions = programs.Any(p => !p.Solutions.IsEmpty);
         var called = combinedTarget
@@ -53,12 +53,13 @@ internal static class ConnectedPrograms
 
         List<string> GetSharedSolutionsAndLibraries(CodeProject program)
         {
-            if (NonProductFolders.GetOutermostFolder(program.Path) is { Length: > 0 } side)
+            if (NonProductFolders.GetOutermostNonProductFolder(program.Path) is { Length: > 0 } nonProductFolder)
             {
                 return
                 [
                     .. program.Solutions.Where(s =>
-                        s.StartsWith(side + "/", StringComparison.Ordinal) && s.LastIndexOf('/') > side.Length
+                        s.StartsWith(nonProductFolder + "/", StringComparison.Ordinal)
+                        && s.LastIndexOf('/') > nonProductFolder.Length
                     ),
                 ];
             }
@@ -68,7 +69,7 @@ internal static class ConnectedPrograms
             return
             [
                 .. program.Solutions.DefaultIfEmpty(defaultSolution),
-                .. closure.GetProjectAndReferences(program).Select(p => p.Id),
+                .. referenceGraph.GetProjectAndReferences(program).Select(p => p.Id),
             ];
         }
 

@@ -54,7 +54,7 @@ internal sealed class DeploymentCandidate
         var folders = target.Workloads[0].At.At.Path.Split('/')[..^1];
         var distance = folders.Append(variant).Any(IsRequestedEnvironment)
             ? -1
-            : folders.Concat(variant.Split('.', '-')).Max(n => Math.Max(0, EnvironmentNames.GetRank(n)));
+            : folders.Concat(variant.Split('.', '-')).Max(n => Math.Max(0, EnvironmentNames.GetDistanceFromProduction(n)));
         var locationPurpose = GetPurposeFromLocation();
 
         // Production deployment files are often stored among the build scripts.
@@ -74,7 +74,7 @@ internal sealed class DeploymentCandidate
         _isTaggedForOtherEnvironment =
             distance >= 0
             && target.TaggedEnvironment is { } tagged
-            && EnvironmentNames.GetRank(tagged) > distance
+            && EnvironmentNames.GetDistanceFromProduction(tagged) > distance
             && !IsRequestedEnvironment(tagged);
 
         bool IsRequestedEnvironment(string name) => EnvironmentNames.AreEquivalent(name, environment);

@@ -7,7 +7,7 @@ namespace Spof.Linking;
 internal sealed class TargetSelection
 {
     /// <summary>The most production-like purpose found in the repository. For example, it is Example if there are only samples.</summary>
-    private readonly FolderPurpose _purpose;
+    private readonly FolderPurpose _analyzedPurpose;
     private readonly HashSet<string> _runningProjectPaths;
     private readonly HashSet<string> _analyzedFolders;
 
@@ -31,7 +31,7 @@ internal sealed class TargetSelection
             .Projects.Where(p => p.Kind is not (ProjectKind.Test or ProjectKind.Tool or ProjectKind.AppHost))
             .ToArray();
         var candidates = deployments.Where(f => f.Target.OtherEnvironment is null && !IsSupportOnly(f, projects)).ToArray();
-        _purpose = projects
+        _analyzedPurpose = projects
             .Select(p => NonProductFolders.GetPurpose(p.Path))
             .Concat(candidates.Select(f => f.Purpose))
             .Concat(manifests.Gaps.Where(g => g.Deploys is not null).Select(_ => FolderPurpose.Tool))
@@ -42,7 +42,7 @@ internal sealed class TargetSelection
             ? [.. deployments.Where(f => f.Target.Id == requestedTarget || f.Target.Name == requestedTarget)]
             : SelectClosestToProduction([
                 .. candidates.Where(f =>
-                    f.Purpose <= _purpose || f is { Purpose: FolderPurpose.Example, HasProductionProjects: true }
+                    f.Purpose <= _analyzedPurpose || f is { Purpose: FolderPurpose.Example, HasProductionProjects: true }
                 ),
             ]);
         AnalyzedDeployments = [.. analyzed];
@@ -51,10 +51,10 @@ internal sealed class TargetSelection
         var deployed = analyzed.SelectMany(f => f.Projects).Select(p => p.Path).ToHashSet(StringComparer.Ordinal);
         var programs = matcher
             .DeployableProjects.Where(p => !deployed.Contains(p.Path))
-            .ToLookup(p => NonProductFolders.GetPurpose(p.Path) <= _purpose);
+            .ToLookup(p => NonProductFolders.GetPurpose(p.Path) <= _analyzedPurpose);
         UndeployedPrograms = [.. programs[true]];
         NonProductionPrograms = programs[false]
-            .ToLookup(p => "code:" + NonProductFolders.GetOutermostFolder(p.Path), StringComparer.Ordinal);
+            .ToLookup(p => "code:" + NonProductFolders.GetOutermostNonProductFolder(p.Path), StringComparer.Ordinal);
 
         CodeProject[] running =
         [
@@ -70,7 +70,7 @@ internal sealed class TargetSelection
             .. AnalyzedDeployments
                 .SelectMany(f => f.Target.Workloads, (_, w) => w.At.At.Path)
                 .Concat(_runningProjectPaths)
-                .Select(NonProductFolders.GetOutermostFolder),
+                .Select(NonProductFolders.GetOutermostNonProductFolder),
         ];
     }
 
@@ -87,7 +87,7 @@ internal sealed class TargetSelection
     /// <summary>Returns true if findings in a project's code are reported.</summary>
     public bool ShouldReportFindings(CodeProject project) =>
         project.Kind != ProjectKind.Tool
-        && (NonProductFolders.GetPurpose(project.Path) <= _purpose || _runningProjectPaths.Contains(project.Path));
+        && (NonProductFolders.GetPurpose(project.Path) <= _analyzedPurpose || _runningProjectPaths.Contains(project.Path));
 
     /// <summary>Downgrades a gap in a test or sample to a note, because it does not affect the analyzed system.</summary>
     public Gap DowngradeIfOutOfScope(Gap gap)
@@ -99,12 +99,12 @@ internal sealed class TargetSelection
 
         var path = gap.At.Path + "/";
         var purpose = NonProductFolders.GetPurpose(path);
-        if (purpose == FolderPurpose.Tool || purpose <= _purpose)
+        if (purpose == FolderPurpose.Tool || purpose <= _analyzedPurpose)
         {
             return gap;
         }
 
-        var isAnalyzed = _analyzedFolders.Contains(NonProductFolders.GetOutermostFolder(path));
+        var isAnalyzed = _analyzedFolders.Contains(NonProductFolders.GetOutermostNonProductFolder(path));
         return isAnalyzed ? gap : gap with { Kind = GapKind.Note, Deploys = null };
     }
 

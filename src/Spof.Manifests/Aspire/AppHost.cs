@@ -25,13 +25,15 @@ internal sealed partial class AppHost
             libraries.AddRange([.. GetProjectReferences(files.Open(libraries[i])).Select(r => r.Path).Except(libraries)]);
         }
 
-        var others = libraries.SelectMany(GetSourceFiles).ToLookup(source => GetHostingApiRegex().IsMatch(source.Text));
+        var librarySourcesByUsesHostingApi = libraries
+            .SelectMany(GetSourceFiles)
+            .ToLookup(source => GetHostingApiRegex().IsMatch(source.Text));
         var symbols = GetElements(file, "DefineConstants")
             .Where(e => e.AncestorsAndSelf().All(a => a.Attribute("Condition") is null))
             .SelectMany(e => e.Value.Split(';'));
         Source = new(
-            [.. GetSourceFiles(file.Path), .. others[true]],
-            others[false],
+            [.. GetSourceFiles(file.Path), .. librarySourcesByUsesHostingApi[true]],
+            librarySourcesByUsesHostingApi[false],
             ["DEBUG", .. symbols.Where(symbol => symbol != "" && !GetNonIdentifierCharacterRegex().IsMatch(symbol))]
         );
     }

@@ -66,7 +66,7 @@ internal sealed class AppHostConfiguration
     public Value GetEnvironmentVariable(Value name) => GetValue(ConfigurationKey.Normalize(name.Text ?? ""));
 
     /// <inheritdoc cref="ILibraryEmulator.ResolveUnsetSetting"/>
-    public Value Settle(Value value)
+    public Value ResolveUnsetSetting(Value value)
     {
         if (value.Data is not string { Length: 2 } mark || !_unsetKeysByMarker.TryGetValue(mark, out var key))
         {
@@ -78,26 +78,26 @@ internal sealed class AppHostConfiguration
     }
 
     /// <summary>Returns an interpreted <c>IConfiguration</c> object for the section at a path.</summary>
-    public Value GetSection(string path, CSharpInterpreter program) =>
+    public Value GetSection(string path, CSharpInterpreter interpreter) =>
         InterpretedObject.FromCallHandler(call =>
-            (call.Name, CombineKey(path, program.ConvertToText(call[0]).AsString)) switch
+            (call.Name, CombineKey(path, interpreter.ConvertToText(call[0]).AsString)) switch
             {
                 (InterpretedCall.IndexerGetterName, var key) => GetValue(key),
                 ("GetConnectionString", var key) => GetValue(ConfigurationKey.ConnectionStringsPrefix + key),
                 ("GetValue", var key) => GetTypedValue(key, call),
-                ("GetSection" or "GetRequiredSection", var key) => GetSection(key, program),
-                ("GetChildren", _) => GetChildSections(path, program),
-                ("Exists", _) => GetChildKeys(path).Count > 0 || !Settle(GetValue(path)).IsNull,
+                ("GetSection" or "GetRequiredSection", var key) => GetSection(key, interpreter),
+                ("GetChildren", _) => GetChildSections(path, interpreter),
+                ("Exists", _) => GetChildKeys(path).Count > 0 || !ResolveUnsetSetting(GetValue(path)).IsNull,
                 ("Value", _) => GetValue(path),
                 ("Key", _) => path.Split(':')[^1],
-                ("Get", _) => Bind(path, GetDeclaredTypeArgument(call), program),
+                ("Get", _) => Bind(path, GetDeclaredTypeArgument(call), interpreter),
                 ("Bind", var key) when call.ArgumentValues.LastOrDefault()?.Data is InterpretedObject options => BindInto(
                     options,
                     call.Arguments.Count > 1 ? key : path,
-                    program
+                    interpreter
                 ),
                 (InterpretedCall.IndexerSetterName, var key) => _values[key] = call[1],
-                (['A', 'd', 'd', ..], _) => AddSource(call, program),
+                (['A', 'd', 'd', ..], _) => AddSource(call, interpreter),
                 _ => null,
             }
         );
@@ -107,24 +107,24 @@ internal sealed class AppHostConfiguration
 
     private Value GetTypedValue(string key, InterpretedCall call)
     {
-        var text = call.Arguments.Count > 1 ? Settle(GetValue(key)).DefaultIfNull(call[1]) : GetValue(key);
+        var text = call.Arguments.Count > 1 ? ResolveUnsetSetting(GetValue(key)).DefaultIfNull(call[1]) : GetValue(key);
         return call.TypeArguments is [{ SimpleName: "string" }]
             ? text
             : BaseClassLibraryEmulator.ParseScalar(text, GetDeclaredTypeArgument(call));
     }
 
-    private Value GetChildSections(string path, CSharpInterpreter program) =>
+    private Value GetChildSections(string path, CSharpInterpreter interpreter) =>
         GetChildKeys(path) is [_, ..] children
-            ? Value.CreateList(children.Select(child => GetSection(CombineKey(path, child), program)))
+            ? Value.CreateList(children.Select(child => GetSection(CombineKey(path, child), interpreter)))
             : GetValue(path);
 
-    private Value BindInto(InterpretedObject options, string path, CSharpInterpreter program)
+    private Value BindInto(InterpretedObject options, string path, CSharpInterpreter interpreter)
     {
-        var bound = Settle(Bind(path, options.DeclaredType, program)).Data as InterpretedObject;
+        var bound = ResolveUnsetSetting(Bind(path, options.DeclaredType, interpreter)).Data as InterpretedObject;
         return options.InitializeMembers(bound?.Members.Select(m => (m.Key, m.Value)) ?? []);
     }
 
-    private Value AddSource(InterpretedCall call, CSharpInterpreter program)
+    private Value AddSource(InterpretedCall call, CSharpInterpreter interpreter)
     {
         switch (call.Name)
         {
@@ -140,7 +140,7 @@ internal sealed class AppHostConfiguration
                 break;
         }
 
-        return GetSection("", program);
+        return GetSection("", interpreter);
     }
 
     private void AddFile(string name)
@@ -181,20 +181,20 @@ internal sealed class AppHostConfiguration
     }
 
     /// <summary>Binds a section as a list, as an instance of a class with matching properties, or as a dictionary.</summary>
-    private Value Bind(string path, InterpretedType? type, CSharpInterpreter program) =>
+    private Value Bind(string path, InterpretedType? type, CSharpInterpreter interpreter) =>
         _evaluation.EvaluateWithDepthLimit(() =>
             GetChildKeys(path) switch
             {
                 [] => BaseClassLibraryEmulator.ParseScalar(GetValue(path), type),
-                ["0", ..] items => Value.CreateList(items.Select(item => Bind(CombineKey(path, item), type, program))),
+                ["0", ..] items => Value.CreateList(items.Select(item => Bind(CombineKey(path, item), type, interpreter))),
                 var keys when type is not null && HasPropertyOrScalarKey(path, keys, type) => BindObject(
                     path,
                     keys,
                     type,
-                    program
+                    interpreter
                 ),
                 var keys => new InterpretedObject(CollectionEmulator.DictionaryTypeName).InitializeMembers(
-                    keys.Select(key => (key, Bind(CombineKey(path, key), type, program)))
+                    keys.Select(key => (key, Bind(CombineKey(path, key), type, interpreter)))
                 ),
             }
         );

@@ -24,7 +24,7 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
         : base("IDistributedApplicationBuilder")
     {
         (Host, Configuration, IsPublishMode) = (host, configuration, isPublished);
-        Program = new(host.Source, evaluation, this);
+        Interpreter = new(host.Source, evaluation, this);
     }
 
     public AppHost Host { get; }
@@ -37,9 +37,9 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
     /// <summary>True if the program has queried the execution mode or configured how a resource is published.</summary>
     public bool IsPublishAware { get; set; }
 
-    public CSharpInterpreter Program { get; }
+    public CSharpInterpreter Interpreter { get; }
 
-    public EvaluationContext Evaluation => Program.Evaluation;
+    public EvaluationContext Evaluation => Interpreter.Evaluation;
 
     /// <summary>The resources, in the order in which they were added.</summary>
     public List<AppResource> Resources { get; } = [];
@@ -56,8 +56,10 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
     {
         Evaluation.RunIsolated(null, () =>
         {
-            Program.Run();
-            _deferred.ToList().ForEach(step => Program.Branches.EvaluateConditional(step.Condition, step.Run, () => Value.Null));
+            Interpreter.Run();
+            _deferred
+                .ToList()
+                .ForEach(step => Interpreter.Branches.EvaluateConditional(step.Condition, step.Run, () => Value.Null));
         });
         Evaluation.Budget.Resume();
         // A custom InfrastructureResolver can change the redundancy settings of any Azure resource.
@@ -79,7 +81,7 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
 
     public void Defer(AppResource resource, Func<Value> step) =>
         _deferred.Add(
-            (Program.Branches.CurrentCondition is { } condition && condition != resource.Condition ? condition : true, step)
+            (Interpreter.Branches.CurrentCondition is { } condition && condition != resource.Condition ? condition : true, step)
         );
 
     /// <summary>
@@ -89,12 +91,12 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
     public Value RunConfigurationCallback(AppResource resource, InterpretedCall call, params Value[] arguments)
     {
         _resourceBeingConfigured = resource;
-        Program.CallFunction(call[0], arguments);
+        Interpreter.CallFunction(call[0], arguments);
         _resourceBeingConfigured = null;
         return Value.Null;
     }
 
-    public Value ResolveUnsetSetting(Value value) => Configuration.Settle(value);
+    public Value ResolveUnsetSetting(Value value) => Configuration.ResolveUnsetSetting(value);
 
     public Value? InvokeStatic(string type, InterpretedCall call) =>
         (type, call.Name) switch
@@ -102,7 +104,7 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
             ("DistributedApplication", "CreateBuilder") => new(this),
             ("ReferenceExpression", "Create") or ("BicepFunction", "Interpolate") => call[0],
             ("Environment", "GetEnvironmentVariable") => Configuration.GetEnvironmentVariable(call[0]),
-            ("ParameterResourceBuilderExtensions", _) => Program.CreateUnknown("it is generated"),
+            ("ParameterResourceBuilderExtensions", _) => Interpreter.CreateUnknown("it is generated"),
             _ when type.EndsWith("Extensions", StringComparison.Ordinal) && call[0].Data is AppModel or AppResource => (
                 (InterpretedObject)call[0].Data!
             ).Invoke(call with { Arguments = [.. call.Arguments.Skip(1)] }),
@@ -123,7 +125,7 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
 
         if (MayChangeModel(receiver, call))
         {
-            Evaluation.AddGap(call.At, $"the effect of '{call.Name}' on the app model is unknown", deploys: true);
+            Evaluation.AddGap(call.At, $"the effect of '{call.Name}' on the app model is unknown", mayDeployResources: true);
         }
     }
 
@@ -149,26 +151,28 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
         call.Name switch
         {
             nameof(ExecutionContext) => QueryExecutionContext(),
-            nameof(Configuration) => Configuration.GetSection("", Program),
-            "Environment" => FromCallHandler(asked =>
-                asked.Name switch
+            nameof(Configuration) => Configuration.GetSection("", Interpreter),
+            "Environment" => FromCallHandler(environmentCall =>
+                environmentCall.Name switch
                 {
                     "EnvironmentName" => Configuration.Environment,
                     "ApplicationName" => Host.Name,
                     "ContentRootPath" => ".",
                     ['I', 's', .. var name] => Configuration.Environment.Equals(
-                        asked[0].Text ?? name,
+                        environmentCall[0].Text ?? name,
                         StringComparison.OrdinalIgnoreCase
                     ),
                     _ => (Value?)null,
                 }
             ),
             "AppHostDirectory" => ".",
-            nameof(Resources) => new CollectionEmulator(Program).CreateList(Resources.Select(resource => new Value(resource))),
-            "CreateResourceBuilder" => Program.MapAlternatives(call[0], one =>
-                FindResource(one) is { } known ? new(known) : Program.CreateUnknownFrom(one)
+            nameof(Resources) => new CollectionEmulator(Interpreter).CreateList(
+                Resources.Select(resource => new Value(resource))
             ),
-            "AddResource" when call[0].Data is InterpretedObject own => new(AddCustomResource(own, call)),
+            "CreateResourceBuilder" => Interpreter.MapAlternatives(call[0], alternative =>
+                FindResource(alternative) is { } resource ? new(resource) : Interpreter.CreateUnknownFrom(alternative)
+            ),
+            "AddResource" when call[0].Data is InterpretedObject customInstance => new(AddCustomResource(customInstance, call)),
             ['A', 'd', 'd', ..] when !call.IsPropertyRead => AddResource(call) is { } added ? new(added, call.At) : null,
             _ => null,
         };
@@ -187,8 +191,8 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
     /// <summary>Adds the resource for an <c>Add…</c> call. Returns null for an unknown method without a name argument.</summary>
     public AppResource? AddResource(InterpretedCall call)
     {
-        var known = HostingIntegrations.Find(call.Name);
-        if (known is null && call[0, "name"].Data is not string)
+        var knownIntegration = HostingIntegrations.Find(call.Name);
+        if (knownIntegration is null && call[0, "name"].Data is not string)
         {
             return null;
         }
@@ -196,11 +200,11 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
         var isEnvironment = call.Name.EndsWith("Environment", StringComparison.Ordinal);
         var resource = AddResource(
             call[0, "name"].DefaultIfNull(call.Name[3..]),
-            known
+            knownIntegration
                 ?? new(isEnvironment ? ResourceKind.Environment : ResourceKind.External) { Publisher = AspirePublisher.Unknown },
             call.At!
         );
-        if (known is null)
+        if (knownIntegration is null)
         {
             resource.UnknownReason = $"the integration '{call.Name}' is not supported";
             Evaluation.AddGap(call.At, $"the deployment of '{resource.Name}' is unknown, because '{call.Name}' is not supported");
@@ -216,7 +220,7 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
     public AppResource AddResource(Value name, HostingIntegration integration, SourcePosition at, AppResource? parent = null)
     {
         Evaluation.Budget.Spend(BudgetStepsPerResource);
-        var text = Program.ConvertToText(name);
+        var text = Interpreter.ConvertToText(name);
         var displayName = GetInvalidNameCharactersRegex()
             .Replace(Redaction.RedactText(Evaluation.Symbols.GetDisplayName(text.Text)), "-")
             .Trim('-');
@@ -234,7 +238,7 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
             Evaluation.AddGap(
                 at,
                 $"the name of a resource is unknown: {unknown.Reason}",
-                deploys: resource.Condition is not null
+                mayDeployResources: resource.Condition is not null
             );
         }
 
@@ -266,9 +270,9 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
                 resource.Given = ReadParameterValue(resource, call);
                 break;
             case "AddConnectionString" when !call.Callback.IsNull:
-                Program.CallFunction(
+                Interpreter.CallFunction(
                     call.Callback,
-                    resource.Given = new BaseClassLibraryEmulator(Program, this).CreateStringBuilder()
+                    resource.Given = new BaseClassLibraryEmulator(Interpreter, this).CreateStringBuilder()
                 );
                 break;
             case "AddConnectionString":
@@ -282,7 +286,7 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
                 resource.Given = hasRemoteHost ? text : Value.Null;
                 break;
             case "AddExternalService":
-                resource.Given = Program.ConvertToText(call[1]) is { Unknown: null } url ? url : Value.Null;
+                resource.Given = Interpreter.ConvertToText(call[1]) is { Unknown: null } url ? url : Value.Null;
                 break;
             case "AddContainer":
                 resource.Image = call[1, "image"];
@@ -319,11 +323,11 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
 
     private Value ReadParameterValue(AppResource resource, InterpretedCall call)
     {
-        var argument = call[1, "value"].Data is InterpretedFunction ? Program.CallFunction(call[1]) : call[1, "value"];
+        var argument = call[1, "value"].Data is InterpretedFunction ? Interpreter.CallFunction(call[1]) : call[1, "value"];
         var isSecret = call.Arguments.Index().Any(a => a.Item.Value.Data is true && IsSecretFlag(a.Item.Name, a.Index));
         if (isSecret)
         {
-            return Program.CreateUnknown($"the parameter '{resource.Name}' is secret");
+            return Interpreter.CreateUnknown($"the parameter '{resource.Name}' is secret");
         }
 
         return call.Name == "AddParameter" && argument.Data is string
@@ -375,7 +379,8 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
             parent
         );
         (resource.CustomInstance, instance.Members["Name"]) = (instance, resource.Name);
-        resource.Given = kind == ResourceKind.Value ? Program.CreateUnknown("it is computed when the AppHost runs") : Value.Null;
+        resource.Given =
+            kind == ResourceKind.Value ? Interpreter.CreateUnknown("it is computed when the AppHost runs") : Value.Null;
         return resource;
     }
 

@@ -19,7 +19,7 @@ internal sealed class AppResource(AppModel model, string name, HostingIntegratio
     public AppResource? Parent { get; init; }
 
     /// <summary>The unresolved condition under which the resource is added, or null if it is always added.</summary>
-    public Value? Condition { get; } = model.Program.Branches.CurrentCondition;
+    public Value? Condition { get; } = model.Interpreter.Branches.CurrentCondition;
 
     /// <summary>The object that was passed to <c>AddResource</c>, or null.</summary>
     public InterpretedObject? CustomInstance { get; set; }
@@ -136,8 +136,8 @@ internal sealed class AppResource(AppModel model, string name, HostingIntegratio
             .DefaultIfNull(Server.Given)
             .DefaultIfNull(Server.Integration.ConnectionStringTemplate.Replace("*", Host, StringComparison.Ordinal));
 
-    public Evidence ToEvidence(SourcePosition? place = null, string? text = null) =>
-        new(EvidenceLayer.Manifest, place ?? at, text ?? $"'{name}' in the app model");
+    public Evidence ToEvidence(SourcePosition? location = null, string? text = null) =>
+        new(EvidenceLayer.Manifest, location ?? at, text ?? $"'{name}' in the app model");
 
     public override Value? Invoke(InterpretedCall call) =>
         new ResourceBuilderCallHandler(model, this, call with { At = call.At ?? at }).Evaluate();
@@ -163,8 +163,10 @@ internal sealed class AppResource(AppModel model, string name, HostingIntegratio
             return Parent is not null && server == _originalIntegration;
         }
 
-        return (FindIntegrationByClassName(type, "Resource") ?? FindIntegrationByClassName(type, "ServerResource")) is { } row
-            ? row == _originalIntegration && Server == this
+        return
+            (FindIntegrationByClassName(type, "Resource") ?? FindIntegrationByClassName(type, "ServerResource"))
+                is { } resourceIntegration
+            ? resourceIntegration == _originalIntegration && Server == this
             : null;
     }
 
@@ -173,5 +175,5 @@ internal sealed class AppResource(AppModel model, string name, HostingIntegratio
         type.EndsWith(suffix, StringComparison.Ordinal) ? HostingIntegrations.Find("Add" + type[..^suffix.Length]) : null;
 
     private void SetMember(Value value, [System.Runtime.CompilerServices.CallerMemberName] string member = "") =>
-        model.Program.Branches.SetMember(this, member, value);
+        model.Interpreter.Branches.SetMember(this, member, value);
 }

@@ -127,7 +127,7 @@ internal sealed class AspireContainerMapper
     public IEnumerable<ProxyRoutes> ReadProxyRoutes(
         ContainerView view,
         IEnumerable<ContainerView> neighbors,
-        ManifestScanContext reading
+        ManifestScanContext scanContext
     )
     {
         var yarp = new YarpConfigParser();
@@ -138,33 +138,33 @@ internal sealed class AspireContainerMapper
                 view.Scope,
                 view.WorkloadId,
                 view.FindVariable,
-                reading
+                scanContext
             )
             : null;
-        List<ProxyRoutes> found =
+        List<ProxyRoutes> proxyRoutes =
         [
             .. _resource.Routes.Select(route => ParseModelRoute(route, yarp, view)),
-            .. new ContainerProxyReader(ManifestFormats.ProxyParsers, reading.AddInput).Read(view, neighbors),
+            .. new ContainerProxyReader(ManifestFormats.ProxyParsers, scanContext.AddInput).Read(view, neighbors),
         ];
         if (projectRoutes is not null)
         {
-            found.Add(projectRoutes);
+            proxyRoutes.Add(projectRoutes);
         }
 
-        var lacksFile = _resource.Mounts.Exists(mount =>
+        var isConfigurationFileMissing = _resource.Mounts.Exists(mount =>
             mount.IsBind
             && ProxyConfigurationPath.IsConfigurationPath(mount.Target.Text ?? "")
             && !GetMountedFilePaths(mount.Source).Any()
         );
-        if (found.Count > 0)
+        if (proxyRoutes.Count > 0)
         {
-            return found;
+            return proxyRoutes;
         }
 
-        var proxy = lacksFile ? "the proxy" : ContainerProxyReader.FindProxyName(view);
+        var proxy = isConfigurationFileMissing ? "the proxy" : ContainerProxyReader.FindProxyName(view);
         if (proxy is null)
         {
-            return found;
+            return proxyRoutes;
         }
 
         var reason = $"the configuration of {proxy} is not in the scanned files";
@@ -179,7 +179,7 @@ internal sealed class AspireContainerMapper
     private ProxyRoutes ParseModelRoute(Value route, YarpConfigParser yarp, ContainerView view)
     {
         var data = AzureProvisioning
-            .ToData(route, _model.Program)
+            .ToData(route, _model.Interpreter)
             .Copy(scalar => scalar.Data is string ? ResolveText(scalar) : scalar);
         var section = Value.CreateMap(("Routes", Value.CreateMap((_resource.Name, data))), ("Clusters", data));
         var json = GoFormatter.ToJson(Value.CreateMap(("ReverseProxy", section)));
@@ -226,7 +226,7 @@ internal sealed class AspireContainerMapper
     {
         var nonNullOptions = value.Unknown?.PossibleValues.Where(option => !option.IsNull).ToList();
         var assumedValue = nonNullOptions is [var only] ? only : MergeSameHostAlternatives(value);
-        var text = _model.Program.ConvertToText(assumedValue);
+        var text = _model.Interpreter.ConvertToText(assumedValue);
         // Removes the port placeholder together with its separator, as in "host:port", "host,port" and "Host=host;Port=port".
         string[] portSeparators = [":", ",", ";Port="];
         var withoutPort = portSeparators.Aggregate(text.AsString, (result, separator) =>

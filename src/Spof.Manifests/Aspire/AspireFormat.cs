@@ -16,34 +16,34 @@ internal sealed class AspireFormat : IManifestFormat
 
     public bool CanRead(ManifestFile file) => AspireManifest.IsManifest(file);
 
-    public void Read(IReadOnlyList<ManifestFile> claimed, ManifestScanContext reading)
+    public void Read(IReadOnlyList<ManifestFile> claimed, ManifestScanContext scanContext)
     {
-        var hosts = reading
-            .Files.Paths.Where(path => InfrastructureProjectDetector.IsAppHost(path, reading.Files))
-            .Select(path => reading.Files.Open(path)!)
+        var hosts = scanContext
+            .Files.Paths.Where(path => InfrastructureProjectDetector.IsAppHost(path, scanContext.Files))
+            .Select(path => scanContext.Files.Open(path)!)
             .ToList();
         var manifests = claimed.ToLookup(manifest =>
             Clouds.CloudRootModule.FindNearest(hosts, host => host.Path, manifest.Path).FirstOrDefault()
         );
         hosts.ForEach(host =>
-            reading.RunIsolated(host.Start, "reading an AppHost", () => ReadHost(host, manifests[host], reading))
+            scanContext.RunIsolated(host.Start, "reading an AppHost", () => ReadHost(host, manifests[host], scanContext))
         );
         foreach (var manifest in manifests[null])
         {
-            var model = CreateModel(new(manifest, reading.Files), reading, isPublished: true);
+            var model = CreateModel(new(manifest, scanContext.Files), scanContext, isPublished: true);
             model.Evaluation.RunIsolated(null, () => AspireManifest.PopulateModel(model));
-            AddTarget(model, isVariant: false, reading);
+            AddTarget(model, isVariant: false, scanContext);
         }
     }
 
-    private static void ReadHost(ManifestFile file, IEnumerable<ManifestFile> manifests, ManifestScanContext reading)
+    private static void ReadHost(ManifestFile file, IEnumerable<ManifestFile> manifests, ManifestScanContext scanContext)
     {
-        var host = new AppHost(file, reading.Files);
-        var isPublished = !EnvironmentNames.AreEquivalent(reading.Environment, Development);
+        var host = new AppHost(file, scanContext.Files);
+        var isPublished = !EnvironmentNames.AreEquivalent(scanContext.Environment, Development);
         bool[] publishModes = isPublished ? [true, false] : [false];
         foreach (var isPublishMode in publishModes)
         {
-            var model = CreateModel(host, reading, isPublishMode);
+            var model = CreateModel(host, scanContext, isPublishMode);
             model.Build();
             model.IsPublishAware |= manifests.Any();
             if (model.IsPublishMode)
@@ -53,27 +53,27 @@ internal sealed class AspireFormat : IManifestFormat
                     model.Evaluation.RunIsolated(manifest.Start, () => AspireManifest.ReportMissingResources(manifest, model));
                 }
             }
-            reading.AppHostConfigurationKeys.UnionWith(model.Configuration.RequestedKeys);
-            AddTarget(model, isVariant: model.IsPublishMode != isPublished, reading);
+            scanContext.AppHostConfigurationKeys.UnionWith(model.Configuration.RequestedKeys);
+            AddTarget(model, isVariant: model.IsPublishMode != isPublished, scanContext);
         }
     }
 
     /// <summary>Creates an empty model with the configuration of the given mode.</summary>
-    public static AppModel CreateModel(AppHost host, ManifestScanContext reading, bool isPublished)
+    public static AppModel CreateModel(AppHost host, ManifestScanContext scanContext, bool isPublished)
     {
-        var evaluation = new EvaluationContext(reading, new(), "Aspire", host.File.Start);
+        var evaluation = new EvaluationContext(scanContext, new(), "Aspire", host.File.Start);
         evaluation.OpenFile(host.File.Path);
-        var environment = isPublished ? reading.Environment : Development;
+        var environment = isPublished ? scanContext.Environment : Development;
         var configuration = new AppHostConfiguration(
             host.Folder,
             environment,
-            reading.ConfiguredDeployments.Parameters,
+            scanContext.ConfiguredDeployments.Parameters,
             evaluation
         );
         return new(host, evaluation, configuration, isPublished);
     }
 
-    private static void AddTarget(AppModel model, bool isVariant, ManifestScanContext reading)
+    private static void AddTarget(AppModel model, bool isVariant, ManifestScanContext scanContext)
     {
         var (evaluation, host) = (model.Evaluation, model.Host);
         var (idSuffix, name) = isVariant ? ("@run", "run mode") : ("", host.Name);
@@ -86,7 +86,7 @@ internal sealed class AspireFormat : IManifestFormat
             Variant = model.IsPublishMode ? null : "run mode",
             RenderedFrom = [host.File.Path],
         };
-        evaluation.RunIsolated(null, () => target = new AspireTargetBuilder(model, reading).Build(target));
+        evaluation.RunIsolated(null, () => target = new AspireTargetBuilder(model, scanContext).Build(target));
         if (model.Configuration.KeysAssumedUnset.Count > 0)
         {
             evaluation.AddGap(
@@ -100,17 +100,17 @@ internal sealed class AspireFormat : IManifestFormat
         // gaps to the AppHost's target, so that they are reported only if that target is analyzed.
         var isSecondary =
             isVariant
-            || reading.Targets.Exists(t =>
+            || scanContext.Targets.Exists(t =>
                 (t.IsCloud || t.Kind == TargetKind.Kubernetes) && t.Workloads.Any(w => !w.Containers.IsEmpty)
             );
         if (!isSecondary)
         {
-            reading.AddGaps(evaluation.Gaps);
+            scanContext.AddGaps(evaluation.Gaps);
         }
         else if (target.Workloads.IsEmpty && !isVariant)
         {
-            reading.AddGaps(evaluation.Gaps.Select(gap => gap with { Kind = GapKind.Note, Deploys = null }));
+            scanContext.AddGaps(evaluation.Gaps.Select(gap => gap with { Kind = GapKind.Note, Deploys = null }));
         }
-        reading.AddTarget(target with { Gaps = isSecondary ? [.. evaluation.Gaps] : [] });
+        scanContext.AddTarget(target with { Gaps = isSecondary ? [.. evaluation.Gaps] : [] });
     }
 }

@@ -32,9 +32,9 @@ internal static partial class AspireManifest
     /// <summary>Fills a model from a manifest whose AppHost is not in the scanned files.</summary>
     public static void PopulateModel(AppModel model)
     {
-        var (all, start) = (ReadResources(model.Host.File, model), model.Evaluation.StartPosition);
+        var (declarations, start) = (ReadResources(model.Host.File, model), model.Evaluation.StartPosition);
         model.AddResource("the manifest", new(ResourceKind.Environment) { Publisher = AspirePublisher.Unknown }, start);
-        foreach (var (name, declaration) in all)
+        foreach (var (name, declaration) in declarations)
         {
             var resource = model.AddResource(name, new(GetResourceKind(declaration)), declaration.KeyPosition ?? start);
             resource.Path = model.ResolvePath(declaration["path"].DefaultIfNull(declaration.Find("build.dockerfile")));
@@ -52,7 +52,7 @@ internal static partial class AspireManifest
 
         Value Expand(Value text) =>
             model.Evaluation.EvaluateWithDepthLimit(() =>
-                model.Program.JoinAsText("", GetPlaceholderRegex().Replace(text.Text ?? "", ExpandPlaceholder)) with
+                model.Interpreter.JoinAsText("", GetPlaceholderRegex().Replace(text.Text ?? "", ExpandPlaceholder)) with
                 {
                     At = text.At,
                 }
@@ -61,7 +61,7 @@ internal static partial class AspireManifest
         string ExpandPlaceholder(Match match)
         {
             var (resourceName, property) = (match.Groups[1].Value, match.Groups[2].Value);
-            var referenced = all.GetValueOrDefault(resourceName, Value.Null);
+            var referenced = declarations.GetValueOrDefault(resourceName, Value.Null);
             if (referenced["type"].Text?.StartsWith("parameter", StringComparison.Ordinal) == true || property == "value")
             {
                 return model.Evaluation.CreateMissingInput("the parameter", resourceName, null).Text!;

@@ -9,7 +9,7 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Aspire;
 
 /// <summary>Converts an app model to the declarations of the workloads, names and routes that it deploys.</summary>
-internal sealed class AspireTargetBuilder(AppModel model, ManifestScanContext reading)
+internal sealed class AspireTargetBuilder(AppModel model, ManifestScanContext scanContext)
 {
     private static readonly string[] PublishingCommands =
     [
@@ -26,52 +26,60 @@ internal sealed class AspireTargetBuilder(AppModel model, ManifestScanContext re
         model.IsPublishMode && r is { Kind: ResourceKind.Environment, Parent: null }
     );
     private readonly AzureDeveloperProject? _azd = model.IsPublishMode
-        ? AzureDeveloperProject.FindAll(reading).FirstOrDefault(project => project.DeploysProject(model.Host.File.Path))
+        ? AzureDeveloperProject.FindAll(scanContext).FirstOrDefault(project => project.DeploysProject(model.Host.File.Path))
         : null;
 
     public TargetDeclaration Build(TargetDeclaration baseTarget)
     {
-        var all = model
+        var publishedResources = model
             .Resources.Where(r =>
                 r.Server == r && r.Kind is not (ResourceKind.Value or ResourceKind.DaprComponent) && r.Given.IsNull
             )
             .GroupBy(r => r.Host)
             .Select(CreatePublishedResource)
             .ToList();
-        var deployed = all.FindAll(p => p.Resource.Kind != ResourceKind.Environment);
-        var cloudResources = all.Select(p => p.ToCloudResource()).OfType<CloudResource>().ToList();
-        var cloud =
+        var deployed = publishedResources.FindAll(p => p.Resource.Kind != ResourceKind.Environment);
+        var cloudResources = publishedResources.Select(p => p.ToCloudResource()).OfType<CloudResource>().ToList();
+        var cloudWorkloadsById =
             cloudResources.Count > 0
                 ? new CloudTargetBuilder(cloudResources, model.Evaluation).Build(baseTarget).Workloads.ToDictionary(w => w.Id)
                 : [];
         var files = new PublishedFiles(
             model.IsPublishMode ? deployed.ConvertAll(p => p.Resource) : [],
             _azd?.InfrastructureFolder,
-            reading
+            scanContext
         );
         var scope = files.Targets.Find(t => !t.IsCloud)?.Workloads[0].Scope ?? model.Host.File.Path;
-        var parts = deployed
+        var deployments = deployed
             .Select(p =>
                 (
                     Published: p,
-                    Workload: p.CreateWorkload(scope, cloud.GetValueOrDefault(p.Id), files.FindPublishedWorkload(p.Resource))
+                    Workload: p.CreateWorkload(
+                        scope,
+                        cloudWorkloadsById.GetValueOrDefault(p.Id),
+                        files.FindPublishedWorkload(p.Resource)
+                    )
                 )
             )
-            .Where(part => CheckHasInstances(part.Workload))
+            .Where(deployment => CheckHasInstances(deployment.Workload))
             .ToList();
         var referencedHosts = GetReferencedHosts(
-            parts.SelectMany(part => part.Workload.Containers).SelectMany(container => container.Environment)
+            deployments.SelectMany(deployment => deployment.Workload.Containers).SelectMany(container => container.Environment)
         );
-        parts.RemoveAll(part =>
-            !ShouldInclude(part.Published, referencedHosts) && files.FindPublishedWorkload(part.Published.Resource) is null
+        deployments.RemoveAll(deployment =>
+            !ShouldInclude(deployment.Published, referencedHosts)
+            && files.FindPublishedWorkload(deployment.Published.Resource) is null
         );
-        var ids = parts.ToDictionary(part => part.Published.Resource.Host, part => part.Workload.Id);
-        var names = CreateNames(parts);
-        var views = parts.ConvertAll(part => part.Published.Container.CreateView(part.Workload));
+        var workloadIdsByHost = deployments.ToDictionary(
+            deployment => deployment.Published.Resource.Host,
+            deployment => deployment.Workload.Id
+        );
+        var names = CreateNames(deployments);
+        var views = deployments.ConvertAll(deployment => deployment.Published.Container.CreateView(deployment.Workload));
         var clusters = ClusterDetector.FindMemberships(views, new WorkloadHostResolver(names));
-        var proxies = parts
+        var proxies = deployments
             .Zip(views)
-            .SelectMany(pair => pair.First.Published.Container.ReadProxyRoutes(pair.Second, views, reading))
+            .SelectMany(pair => pair.First.Published.Container.ReadProxyRoutes(pair.Second, views, scanContext))
             .ToList();
         var routeIds = new HashSet<string>();
         var routes = proxies
@@ -82,9 +90,11 @@ internal sealed class AspireTargetBuilder(AppModel model, ManifestScanContext re
             .ToImmutableArray();
         var exposures = files.Targets.SelectMany(t => t.Exposures).ToList();
         model.Evaluation.Gaps.UnionWith(proxies.SelectMany(proxy => proxy.Gaps));
-        var platform = deployed.Select(p => p.Publisher.Platform).FirstOrDefault(known => known is not null)
+        var platform = deployed
+            .Select(p => p.Publisher.Platform)
+            .FirstOrDefault(publisherPlatform => publisherPlatform is not null)
             ?? files.Targets.Find(t => !t.IsCloud)?.Kind;
-        if (platform is null && model.IsPublishMode && _environments.Count == 0 && parts.Count > 0)
+        if (platform is null && model.IsPublishMode && _environments.Count == 0 && deployments.Count > 0)
         {
             model.Evaluation.AddGap(
                 null,
@@ -99,49 +109,49 @@ internal sealed class AspireTargetBuilder(AppModel model, ManifestScanContext re
             IsUnpublished = model.IsPublishMode && files.Targets.Count == 0 && !MayBePublished(),
             Workloads =
             [
-                .. parts
-                    .Select(part => AddSidecarAndStartupOrder(part.Published, part.Workload, ids))
+                .. deployments
+                    .Select(deployment => AddSidecarAndStartupOrder(deployment.Published, deployment.Workload, workloadIdsByHost))
                     .Select(w => clusters.GetValueOrDefault(w.Id)?.ApplyTo(w) ?? w)
                     .Concat(files.UnmatchedWorkloads)
                     .DistinctBy(w => w.Id),
             ],
             Names = [.. names, .. files.Targets.SelectMany(t => t.Names)],
             Routes = routes,
-            Exposures = [.. exposures, .. GetExternalEndpoints(parts, routes, exposures)],
+            Exposures = [.. exposures, .. GetExternalEndpoints(deployments, routes, exposures)],
             Unknowns = [.. proxies.SelectMany(proxy => proxy.Unknowns), .. files.Targets.SelectMany(t => t.Unknowns)],
         };
     }
 
     /// <summary>Creates a host name for each deployed resource and its children, in every scope of the target.</summary>
     private ImmutableArray<HostNameDeclaration> CreateNames(
-        List<(PublishedResource Published, WorkloadDeclaration Workload)> parts
+        List<(PublishedResource Published, WorkloadDeclaration Workload)> deployments
     )
     {
         var resourcesByServer = model.Resources.ToLookup(r => r.Server);
         return
         [
-            .. from scope in parts.Select(part => part.Workload.Scope).Distinct()
-            from part in parts
-            from resource in resourcesByServer[part.Published.Resource]
+            .. from scope in deployments.Select(deployment => deployment.Workload.Scope).Distinct()
+            from deployment in deployments
+            from resource in resourcesByServer[deployment.Published.Resource]
             select new HostNameDeclaration
             {
                 Id = $"aspire:{resource.Name}",
                 Name = resource.Host,
                 Scope = scope,
-                WorkloadIds = [part.Workload.Id],
-                At = part.Workload.At,
+                WorkloadIds = [deployment.Workload.Id],
+                At = deployment.Workload.At,
             },
         ];
     }
 
     /// <summary>Returns an exposure for each external endpoint that the published files do not already cover.</summary>
     private static IEnumerable<ExposureDeclaration> GetExternalEndpoints(
-        List<(PublishedResource Published, WorkloadDeclaration Workload)> parts,
+        List<(PublishedResource Published, WorkloadDeclaration Workload)> deployments,
         ImmutableArray<RouteDeclaration> routes,
         List<ExposureDeclaration> publishedExposures
     )
     {
-        foreach (var (published, workload) in parts)
+        foreach (var (published, workload) in deployments)
         {
             var isPublic = published.Resource.IsPublic;
             if (isPublic.IsNull || publishedExposures.Exists(e => e.TargetId == workload.Id || workload.Cloud is null))
@@ -177,10 +187,11 @@ internal sealed class AspireTargetBuilder(AppModel model, ManifestScanContext re
             return true;
         }
 
-        var hasAspirateFile = reading
+        var hasAspirateFile = scanContext
             .Files.GetPathsInFolder(model.Host.Folder)
             .Any(path => RepositoryPath.GetFileName(path).StartsWith("aspirate", StringComparison.Ordinal));
-        return hasAspirateFile || Kubernetes.Deployments.DeploymentScript.FindContaining(reading.Files, PublishingCommands).Any();
+        return hasAspirateFile
+            || Kubernetes.Deployments.DeploymentScript.FindContaining(scanContext.Files, PublishingCommands).Any();
     }
 
     /// <summary>Returns the hosts that the given settings and the Dapr components reference.</summary>
@@ -268,7 +279,7 @@ internal sealed class AspireTargetBuilder(AppModel model, ManifestScanContext re
     private WorkloadDeclaration AddSidecarAndStartupOrder(
         PublishedResource published,
         WorkloadDeclaration workload,
-        Dictionary<string, string> ids
+        Dictionary<string, string> workloadIdsByHost
     ) =>
         workload with
         {
@@ -276,9 +287,9 @@ internal sealed class AspireTargetBuilder(AppModel model, ManifestScanContext re
             DependsOn =
             [
                 .. from wait in published.Resource.Waits
-                where published.Publisher.WaitForCondition is not null && ids.ContainsKey(wait.Other.Host)
+                where published.Publisher.WaitForCondition is not null && workloadIdsByHost.ContainsKey(wait.Other.Host)
                 select new DependsOnDeclaration(
-                    ids[wait.Other.Host],
+                    workloadIdsByHost[wait.Other.Host],
                     wait.Until == StartCondition.Healthy ? published.Publisher.WaitForCondition!.Value : wait.Until,
                     published.Resource.ToEvidence(wait.At, $"waits for '{wait.Other.Name}'")
                 ),
@@ -299,15 +310,15 @@ internal sealed class AspireTargetBuilder(AppModel model, ManifestScanContext re
             .Select(model.ResolvePath)
             .OfType<string>();
         var fileResources = DaprResourceReader.FromFiles(
-            folders.SelectMany(reading.Files.GetPathsInFolder).Concat(components.Select(c => c.Path).OfType<string>()),
+            folders.SelectMany(scanContext.Files.GetPathsInFolder).Concat(components.Select(c => c.Path).OfType<string>()),
             _ => null,
-            reading
+            scanContext
         );
         var sidecar = fileResources.CreateSidecar(
             model.Evaluation.Symbols.GetDisplayName(options["AppId"].Text) is { Length: > 0 } id ? id : resource.Name,
             resource.ToEvidence(resource.Sidecar.At, "Dapr sidecar")
         );
-        var modelComponents = components
+        var modelComponentsByHasAddress = components
             .Select(c =>
                 DaprComponentFactory.Create(
                     c.Name,
@@ -325,7 +336,10 @@ internal sealed class AspireTargetBuilder(AppModel model, ManifestScanContext re
             IsManaged = published.Publisher.CloudResourceType is not null,
             Components =
             [
-                .. modelComponents[true].Concat(sidecar.Components).Concat(modelComponents[false]).DistinctBy(c => c.Name),
+                .. modelComponentsByHasAddress[true]
+                    .Concat(sidecar.Components)
+                    .Concat(modelComponentsByHasAddress[false])
+                    .DistinctBy(c => c.Name),
             ],
         };
     }

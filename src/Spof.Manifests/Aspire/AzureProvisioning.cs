@@ -43,26 +43,26 @@ internal static class AzureProvisioning
         );
 
     /// <summary>Converts interpreted objects to maps and lists, and enum members to their names.</summary>
-    public static Value ToData(Value value, CSharpInterpreter program) =>
-        program.Evaluation.EvaluateWithDepthLimit(() =>
+    public static Value ToData(Value value, CSharpInterpreter interpreter) =>
+        interpreter.Evaluation.EvaluateWithDepthLimit(() =>
             value.Data switch
             {
                 StaticSymbolName member => value with { Data = member.SimpleName },
-                List<Value> items => value with { Data = items.ConvertAll(item => ToData(item, program)) },
-                ConditionalObject either => program.Evaluation.EvaluateConditional(
-                    either.Condition,
-                    () => ToData(either.WhenTrue, program),
-                    () => ToData(either.WhenFalse, program)
+                List<Value> items => value with { Data = items.ConvertAll(item => ToData(item, interpreter)) },
+                ConditionalObject conditional => interpreter.Evaluation.EvaluateConditional(
+                    conditional.Condition,
+                    () => ToData(conditional.WhenTrue, interpreter),
+                    () => ToData(conditional.WhenFalse, interpreter)
                 ),
-                AppResource or AppModel or InterpretedFunction or ByRefArgument => program.ConvertToText(value),
+                AppResource or AppModel or InterpretedFunction or ByRefArgument => interpreter.ConvertToText(value),
                 InterpretedObject { IsEmptyPlaceholder: true } => Value.Null,
-                InterpretedObject { Members.Count: 0, ConstructorArguments: [var only] } => ToData(only, program),
-                InterpretedObject list when IsList(list) => ToData(Value.CreateList(list.Members.Values), program),
+                InterpretedObject { Members.Count: 0, ConstructorArguments: [var only] } => ToData(only, interpreter),
+                InterpretedObject list when IsList(list) => ToData(Value.CreateList(list.Members.Values), interpreter),
                 InterpretedObject map => Value.CreateMap(
                     map.Members.Select(m =>
                         (
                             m.Key is ['I', 's', >= 'A' and <= 'Z', ..] ? m.Key[2..] : m.Key,
-                            ToData(m.Value, program).WithUnknownReason(value.Unknown)
+                            ToData(m.Value, interpreter).WithUnknownReason(value.Unknown)
                         )
                     )
                 ),

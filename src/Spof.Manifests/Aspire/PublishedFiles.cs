@@ -12,15 +12,16 @@ internal sealed partial class PublishedFiles
 {
     private readonly Dictionary<AppResource, WorkloadDeclaration> _workloadByResource = [];
 
-    /// <summary>Finds the published targets and removes them from <paramref name="reading"/>.</summary>
+    /// <summary>Finds the published targets and removes them from <paramref name="scanContext"/>.</summary>
     /// <param name="resources">The resources of the app model.</param>
-    /// <param name="infrastructure">The folder that the Azure Developer CLI deploys for the AppHost, or null.</param>
-    /// <param name="reading">The results of the other manifest formats.</param>
-    public PublishedFiles(IReadOnlyList<AppResource> resources, string? infrastructure, ManifestScanContext reading)
+    /// <param name="infrastructureFolder">The folder that the Azure Developer CLI deploys for the AppHost, or null.</param>
+    /// <param name="scanContext">The results of the other manifest formats.</param>
+    public PublishedFiles(IReadOnlyList<AppResource> resources, string? infrastructureFolder, ManifestScanContext scanContext)
     {
         var templates = resources.Where(r => r.Kind == ResourceKind.External).ToLookup(r => r.Path);
-        var found = new List<(TargetDeclaration Target, List<(WorkloadDeclaration Workload, AppResource? Resource)> Pairs)>();
-        foreach (var target in reading.Targets)
+        var publishedTargets =
+            new List<(TargetDeclaration Target, List<(WorkloadDeclaration Workload, AppResource? Resource)> Pairs)>();
+        foreach (var target in scanContext.Targets)
         {
             if (resources.Count == 0 || target is not { IsVariant: false, OtherEnvironment: null, Kind: not TargetKind.Aspire })
             {
@@ -32,26 +33,29 @@ internal sealed partial class PublishedFiles
                 .Where(pair => pair.Resource is not null)
                 .DistinctBy(pair => pair.Resource)
                 .ToList();
-            if (target.RenderedFrom.Any(IsDeployedByAppHost) || pairs.Exists(pair => IsGenerated(pair.Workload, reading.Files)))
+            if (
+                target.RenderedFrom.Any(IsDeployedByAppHost)
+                || pairs.Exists(pair => IsGenerated(pair.Workload, scanContext.Files))
+            )
             {
-                found.Add((target, pairs));
+                publishedTargets.Add((target, pairs));
             }
         }
 
         // If several targets deploy the same resource, they are independent deployments.
-        var pairsByResource = found.SelectMany(candidate => candidate.Pairs).ToLookup(pair => pair.Resource);
-        var targetsWithoutOverlap = found.Where(candidate =>
+        var pairsByResource = publishedTargets.SelectMany(candidate => candidate.Pairs).ToLookup(pair => pair.Resource);
+        var targetsWithoutOverlap = publishedTargets.Where(candidate =>
             candidate.Pairs.TrueForAll(pair => pairsByResource[pair.Resource].Count() == 1)
         );
         foreach (var (target, pairs) in targetsWithoutOverlap)
         {
             pairs.ForEach(pair => _workloadByResource[pair.Resource!] = pair.Workload);
-            reading.Targets.Remove(target);
+            scanContext.Targets.Remove(target);
             Targets.Add(target);
         }
 
         bool IsDeployedByAppHost(string path) =>
-            templates.Contains(path) || RepositoryPath.GetAncestorFolders(path).Contains(infrastructure);
+            templates.Contains(path) || RepositoryPath.GetAncestorFolders(path).Contains(infrastructureFolder);
         AppResource? FindMatchingResource(WorkloadDeclaration workload, TargetDeclaration target)
         {
             var path = workload.At.At.Path;

@@ -135,13 +135,13 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         }
 
         var properties = AzureProvisioning
-            .ToData(new(resource.IsProgram ? PublisherSettings : resource.Infrastructure), model.Program)
+            .ToData(new(resource.IsProgram ? PublisherSettings : resource.Infrastructure), model.Interpreter)
             .DefaultIfNull(Value.CreateMap());
         properties.Entries["Name"] = resource.Name;
         if (resource.IsProgram)
         {
             var scale = properties.GetOrCreateMap("Template").GetOrCreateMap("Scale");
-            scale.Entries["MinReplicas"] = AzureProvisioning.ToData(Replicas, model.Program);
+            scale.Entries["MinReplicas"] = AzureProvisioning.ToData(Replicas, model.Interpreter);
             scale.Entries["MaxReplicas"] = StoreProduct is null ? scale["MaxReplicas"] : scale["MinReplicas"];
             properties.Entries["EnvironmentId"] = properties.Entries["ServerFarmId"] = environment is null
                 ? null
@@ -196,12 +196,12 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
     /// <summary>Applies the published container. Its variables take precedence only if they hold a known address.</summary>
     private static ContainerDeclaration MergePublishedContainer(ContainerDeclaration container, ContainerDeclaration published)
     {
-        var isKnown = published.Environment.ToLookup(s =>
+        var variablesByHasResolvedAddress = published.Environment.ToLookup(s =>
             s.UnknownReason is null && s.Endpoints.Any(e => !e.Host.AsSpan().ContainsAny("${"))
         );
-        var variables = isKnown[true]
+        var variables = variablesByHasResolvedAddress[true]
             .Concat(container.Environment)
-            .Concat(isKnown[false].Where(s => s.NonSecretValue is not null));
+            .Concat(variablesByHasResolvedAddress[false].Where(s => s.NonSecretValue is not null));
         return container with
         {
             Probes = published.Probes,
@@ -269,7 +269,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
 
     private WorkloadDeclaration CreatePlatformWorkload()
     {
-        var (isCompose, isCluster) = (publisher == AspirePublisher.Compose, publisher == AspirePublisher.Kubernetes);
+        var (isCompose, isKubernetes) = (publisher == AspirePublisher.Compose, publisher == AspirePublisher.Kubernetes);
         PlacementDeclaration placement = isCompose
             ? new() { Host = environment!.Name, Restrictions = [new(FailureDomainKind.Host, environment.ToEvidence())] }
             : new();
@@ -286,13 +286,13 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             Volumes = Container.CreateVolumes(VolumeKind),
             Placement = placement,
             Repair = HasRestartPolicy() ? SelfHealingPolicy.OnExit : publisher.RestartBehavior,
-            Update = (isCompose, isCluster) switch
+            Update = (isCompose, isKubernetes) switch
             {
                 (true, _) => UpdateStyle.AllAtOnce,
                 (_, true) => UpdateStyle.Rolling,
                 _ => UpdateStyle.Unknown,
             },
-            Relocation = (isCompose, isCluster) switch
+            Relocation = (isCompose, isKubernetes) switch
             {
                 (true, _) => RelocationPolicy.None,
                 (_, false) => RelocationPolicy.Unknown,
@@ -378,7 +378,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             yield return CreateDifferenceCheck(
                 LostInPublishingRuleId,
                 "resource",
-                at: null,
+                location: null,
                 $"is in the app model, but {deployerName} does not deploy it",
                 resource.HasImage
                     ? "Use a managed service for it, or another compute environment."
@@ -492,12 +492,18 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         return quoted.Length <= 2 ? string.Join(", ", quoted) : $"{quoted[0]} and {quoted.Length - 1} more";
     }
 
-    private ConceptCheck CreateDifferenceCheck(string rule, string aspect, SourcePosition? at, string problem, string fix) =>
+    private ConceptCheck CreateDifferenceCheck(
+        string ruleId,
+        string aspect,
+        SourcePosition? location,
+        string problem,
+        string fix
+    ) =>
         new(
             "aspire." + aspect.Replace(' ', '-'),
-            rule,
+            ruleId,
             problem,
-            resource.ToEvidence(at, $"the {aspect} of '{resource.Name}' in the app model")
+            resource.ToEvidence(location, $"the {aspect} of '{resource.Name}' in the app model")
         )
         {
             Fix = fix,

@@ -29,7 +29,7 @@ internal sealed class ResourceBuilderCallHandler(AppModel model, AppResource res
         "LambdaFunction",
     ];
 
-    private readonly CSharpInterpreter _interpreter = model.Program;
+    private readonly CSharpInterpreter _interpreter = model.Interpreter;
 
     private Value ResourceValue => new(resource);
 
@@ -55,8 +55,8 @@ internal sealed class ResourceBuilderCallHandler(AppModel model, AppResource res
             "Port" => PortPlaceholder,
             "GetConnectionProperty" => _interpreter.GetMember(ResourceValue, call[0].Text ?? ""),
             _ when call.IsPropertyRead && IsAddressPropertyName(call.Name) => resource.ConnectionString,
-            _ when call.IsPropertyRead => resource.CustomInstance is { } own
-                ? resource.Members.GetValueOrDefault(call.Name) ?? _interpreter.GetMember(new(own), call.Name)
+            _ when call.IsPropertyRead => resource.CustomInstance is { } customInstance
+                ? resource.Members.GetValueOrDefault(call.Name) ?? _interpreter.GetMember(new(customInstance), call.Name)
                 : _interpreter.CreateUnknown($"'{call.Name}' of '{resource.Name}' is known only after deployment"),
             ['A', 'd', 'd', _, ..] when call[0, "name"].Data is string => AddChild(),
             ['W', 'i', 't', 'h', ..] or ['W', 'a', 'i', 't', ..] or ['A', 'd', 'd', ..] or ['A', 's', ..] or ['O', 'n', ..] =>
@@ -157,7 +157,11 @@ internal sealed class ResourceBuilderCallHandler(AppModel model, AppResource res
             case "WithAnnotation"
             or "Add" when call[0].Data is InterpretedObject { Type: "EnvironmentCallbackAnnotation" } annotation:
                 resource.Invoke(
-                    new("WithEnvironment", call.At, [.. annotation.ConstructorArguments.Select(given => ((string?)null, given))])
+                    new(
+                        "WithEnvironment",
+                        call.At,
+                        [.. annotation.ConstructorArguments.Select(argument => ((string?)null, argument))]
+                    )
                 );
                 break;
             case "WithHostStorage":
@@ -416,20 +420,20 @@ internal sealed class ResourceBuilderCallHandler(AppModel model, AppResource res
     /// Adds the environment variables of a reference: a connection string for a data store, or a service discovery entry for a
     /// service. A reference to an Orleans cluster copies the cluster's own references.
     /// </summary>
-    private void AddReference(AppResource other, string name, bool isEndpoint)
+    private void AddReference(AppResource referenced, string name, bool isEndpoint)
     {
-        resource.References.Add(other);
+        resource.References.Add(referenced);
         // A resource without an address of its own, such as an Orleans cluster, only groups other references.
-        if (other is { Kind: ResourceKind.Value, Integration.ConnectionStringTemplate: "", Given.IsNull: true })
+        if (referenced is { Kind: ResourceKind.Value, Integration.ConnectionStringTemplate: "", Given.IsNull: true })
         {
-            other.Environment.Members.ToList().ForEach(variable => SetEnvironmentVariable(variable.Key, variable.Value));
+            referenced.Environment.Members.ToList().ForEach(variable => SetEnvironmentVariable(variable.Key, variable.Value));
         }
-        else if (other.Kind != ResourceKind.DaprComponent)
+        else if (referenced.Kind != ResourceKind.DaprComponent)
         {
             var isService =
                 isEndpoint
-                || other.Integration.IsDiscoverableService
-                || other
+                || referenced.Integration.IsDiscoverableService
+                || referenced
                     is {
                         IsProgram: true,
                         Integration: { Type: null or "yarp" or "keycloak", ProvisioningClass: "" },
@@ -437,11 +441,11 @@ internal sealed class ResourceBuilderCallHandler(AppModel model, AppResource res
                     };
             if (isService)
             {
-                SetEnvironmentVariable($"services__{name}__http__0", CreateEndpointReference(other));
+                SetEnvironmentVariable($"services__{name}__http__0", CreateEndpointReference(referenced));
             }
             else
             {
-                SetEnvironmentVariable($"ConnectionStrings__{name}", new(other));
+                SetEnvironmentVariable($"ConnectionStrings__{name}", new(referenced));
             }
         }
     }

@@ -10,7 +10,7 @@ namespace Spof.Manifests.Clouds;
 /// <summary>
 /// Reads an <c>azure.yaml</c> file of the Azure Developer CLI, which maps projects to resources and can declare those resources.
 /// </summary>
-internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestScanContext reading)
+internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestScanContext scanContext)
 {
     private readonly YamlNode? _root = file.Yaml.Documents.FirstOrDefault();
 
@@ -19,13 +19,13 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestS
 
     private IReadOnlyList<YamlEntry> Services => _root?["services"]?.Entries ?? [];
 
-    public static IEnumerable<AzureDeveloperProject> FindAll(ManifestScanContext reading) =>
-        reading
+    public static IEnumerable<AzureDeveloperProject> FindAll(ManifestScanContext scanContext) =>
+        scanContext
             .Files.Paths.Where(path => RepositoryPath.GetFileName(path) is "azure.yaml" or "azure.yml")
-            .Select(reading.Files.Open)
+            .Select(scanContext.Files.Open)
             .OfType<ManifestFile>()
             .Where(found => TextLines.HasTopLevelKey(found.Text, "services"))
-            .Select(found => new AzureDeveloperProject(found, reading));
+            .Select(found => new AzureDeveloperProject(found, scanContext));
 
     /// <summary>
     /// Reads <c>minReplicas</c> from the template that <c>azd infra generate</c> writes for an AppHost resource. Returns
@@ -50,20 +50,21 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestS
 
     public bool DeploysProject(string project) =>
         Services.Any(service =>
-            GetProjectPath(service) is { } own && (own == project || own == RepositoryPath.GetFolder(project))
+            GetProjectPath(service) is { } servicePath
+            && (servicePath == project || servicePath == RepositoryPath.GetFolder(project))
         );
 
     /// <summary>Links each service's project to the workload that runs it. Reports a gap for a service without one.</summary>
     public void LinkServicesToWorkloads()
     {
-        reading.AddInput(file.Path, "azure developer cli");
-        reading.AddGaps(file.Yaml.Errors.Select(error => error.ToGap()));
+        scanContext.AddInput(file.Path, "azure developer cli");
+        scanContext.AddGaps(file.Yaml.Errors.Select(error => error.ToGap()));
         DeclareResources();
         foreach (var service in Services.Where(s => !IsAppHost(s)))
         {
             if (!TryLinkService(service) && service.Value["host"]?.Text != "staticwebapp")
             {
-                reading.AddGap(
+                scanContext.AddGap(
                     new(
                         service.KeyPosition,
                         $"Azure Developer CLI: no resource that runs the service '{service.Key}' was found in the scanned files."
@@ -102,11 +103,11 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestS
                 null
             );
         var isFound = false;
-        foreach (var (index, target) in reading.Targets.Index().ToList())
+        foreach (var (index, target) in scanContext.Targets.Index().ToList())
         {
-            var hosts = target.Workloads.Where(workload => IsHostedByWorkload(service, workload, target)).ToHashSet();
+            var hosts = target.Workloads.Where(workload => IsServiceHostedBy(service, workload, target)).ToHashSet();
             isFound |= hosts.Count > 0;
-            reading.Targets[index] = target with
+            scanContext.Targets[index] = target with
             {
                 Workloads = [.. target.Workloads.Select(w => hosts.Contains(w) ? WithBuild(w, build) : w)],
             };
@@ -116,7 +117,7 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestS
     }
 
     private bool IsAppHost(YamlEntry service) =>
-        reading.Targets.Exists(t =>
+        scanContext.Targets.Exists(t =>
             t.Kind == TargetKind.Aspire
             && (
                 GetProjectPath(service) == t.RenderedFrom[0]
@@ -132,13 +133,15 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestS
             _root?["resources"] is not { } resourcesNode
             || InfrastructureFolder is null
             || Services.Any(IsAppHost)
-            || reading.Files.GetPathsInFolder(InfrastructureFolder).Any(path => path.StartsWith(module, StringComparison.Ordinal))
+            || scanContext
+                .Files.GetPathsInFolder(InfrastructureFolder)
+                .Any(path => path.StartsWith(module, StringComparison.Ordinal))
         )
         {
             return;
         }
 
-        var evaluation = new EvaluationContext(reading, new(), "Azure Developer CLI", file.Start);
+        var evaluation = new EvaluationContext(scanContext, new(), "Azure Developer CLI", file.Start);
         var target = new TargetDeclaration
         {
             Id = $"azd:{file.Folder}".TrimEnd(':'),
@@ -152,10 +155,10 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestS
             var resources = new AzureDeveloperResourceMapper(entries, evaluation).CreateResources();
             target = new CloudTargetBuilder(resources, evaluation).Build(target);
         });
-        reading.AddGaps(evaluation.Gaps);
+        scanContext.AddGaps(evaluation.Gaps);
         if (!target.Workloads.IsEmpty)
         {
-            reading.AddTarget(target);
+            scanContext.AddTarget(target);
         }
     }
 
@@ -163,10 +166,10 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestS
     private string? GetProjectPath(YamlEntry service)
     {
         var path = RepositoryPath.Resolve(file.Folder, service.Value["project"]?.Text ?? "/");
-        return AppHost.FindProjectAt(path, reading.Files) ?? path;
+        return AppHost.FindProjectAt(path, scanContext.Files) ?? path;
     }
 
-    private bool IsHostedByWorkload(YamlEntry service, WorkloadDeclaration workload, TargetDeclaration target)
+    private bool IsServiceHostedBy(YamlEntry service, WorkloadDeclaration workload, TargetDeclaration target)
     {
         var isInThisProject = target
             .RenderedFrom.Append(workload.At.At.Path)

@@ -64,7 +64,7 @@ internal sealed class AzureDeveloperResourceMapper(ValueMap resources, Evaluatio
             evaluation.AddGap(
                 resource.KeyPosition,
                 $"the resource '{Spof.Text.Redaction.RedactText(name)}' {problem}",
-                deploys: !isSupportedType
+                mayDeployResources: !isSupportedType
             );
         }
 

@@ -38,19 +38,19 @@ internal static class CidrCalculator
 
     private static string GetAddress(string prefix, int bits, BigInteger number)
     {
-        var (start, hostBits) = ParsePrefix(prefix);
+        var (baseAddress, hostBits) = ParsePrefix(prefix);
         if (number < 0 || number.GetBitLength() > bits)
         {
             throw new OverflowException();
         }
 
         var offset = number << checked((byte)(hostBits - bits));
-        return new IPAddress([.. start.Select(AddOffsetBits)]).ToString();
+        return new IPAddress([.. baseAddress.Select(AddOffsetBits)]).ToString();
 
         // The address is big-endian, so its first byte takes the highest bits of the offset.
         byte AddOffsetBits(byte addressByte, int index)
         {
-            var shift = 8 * (start.Length - 1 - index);
+            var shift = 8 * (baseAddress.Length - 1 - index);
             var offsetByte = (byte)((offset >> shift) & byte.MaxValue);
             return (byte)(addressByte | offsetByte);
         }

@@ -138,9 +138,9 @@ internal sealed partial class CloudContainerMapper(
     private BuildDeclaration? CreateBuild(CatalogResource owner, Value container)
     {
         var (code, handler) = (owner.GetAttribute(container, "code"), owner.GetAttribute(container, "handler"));
-        var at = code.At ?? handler.At ?? owner.Resource.At;
+        var location = code.At ?? handler.At ?? owner.Resource.At;
         var path = code is { Unknown: null, Text: { } relativePath }
-            ? RepositoryPath.Resolve(RepositoryPath.GetFolder(at.Path), relativePath)
+            ? RepositoryPath.Resolve(RepositoryPath.GetFolder(location.Path), relativePath)
             : null;
         var assembly =
             handler.Unknown is null && !SymbolicValueTable.ContainsPlaceholder(handler.Text)
@@ -154,10 +154,10 @@ internal sealed partial class CloudContainerMapper(
         string[] projects = path is null ? [] : [path, .. FindProjectFiles(path)];
         return new(
             path ?? "",
-            RepositoryPath.Join(path ?? RepositoryPath.GetFolder(at.Path), "Dockerfile"),
+            RepositoryPath.Join(path ?? RepositoryPath.GetFolder(location.Path), "Dockerfile"),
             assembly,
             [.. projects],
-            new(EvidenceLayer.Manifest, at, $"the code of '{owner.DisplayName}'"),
+            new(EvidenceLayer.Manifest, location, $"the code of '{owner.DisplayName}'"),
             null
         );
     }
@@ -316,8 +316,8 @@ internal sealed partial class CloudContainerMapper(
         var name = GetSecretNameRegex().Match(plainText) is { Success: true } match
             ? match.Groups[1].Value
             : plainText.Split(':')[0];
-        var mentioned = index.FindReferencedInText(text, owner).ToList();
-        var secret = mentioned
+        var referencedResources = index.FindReferencedInText(text, owner).ToList();
+        var secret = referencedResources
             .Concat(index.FindByName(SecretKeyword, name))
             .Concat(index.FindByName(SecretKeyword, name.Split('/')[0]))
             .FirstOrDefault(r => r.CatalogEntry.Service == SecretKeyword);
@@ -326,7 +326,7 @@ internal sealed partial class CloudContainerMapper(
             return ResolveSecrets(SelectJsonField(content, plainText), owner, isSecretName: false, remainingDepth - 1);
         }
 
-        return !isSecretName || mentioned.Exists(r => r.Kind == ComponentKind.Database)
+        return !isSecretName || referencedResources.Exists(r => r.Kind == ComponentKind.Database)
             ? value
             : _symbols.GetOrCreateUnknown(SecretKeyword, "it is a secret whose value is not in the scanned files");
 

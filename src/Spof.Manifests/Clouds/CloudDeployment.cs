@@ -116,9 +116,12 @@ internal sealed record CloudRootModule(
     /// <summary>
     /// Returns the path that best matches the end of a URL or relative path, or null if there is no single match.
     /// </summary>
-    public static string? FindTemplatePath(string? url, string from, IReadOnlyCollection<string> paths)
+    public static string? FindTemplatePath(string? url, string referencingPath, IReadOnlyCollection<string> paths)
     {
-        if (RepositoryPath.Resolve(RepositoryPath.GetFolder(from), url ?? "") is { } resolved && paths.Contains(resolved))
+        if (
+            RepositoryPath.Resolve(RepositoryPath.GetFolder(referencingPath), url ?? "") is { } resolved
+            && paths.Contains(resolved)
+        )
         {
             return resolved;
         }
@@ -133,7 +136,10 @@ internal sealed record CloudRootModule(
             return null;
         }
 
-        return FindNearest(bestMatches.Where(path => path != from), path => path, from).ToList() is [var only] ? only : null;
+        return
+            FindNearest(bestMatches.Where(path => path != referencingPath), path => path, referencingPath).ToList() is [var only]
+            ? only
+            : null;
 
         IEnumerable<(string First, string Second)> PairSegmentsFromEnd(string path) =>
             path.Split('/').Reverse().Zip(reversedUrlSegments);
@@ -212,7 +218,7 @@ internal sealed partial class CloudDeployment(
 
     private bool NamesOtherEnvironment(Value value) =>
         value is { Unknown: null, Text: { } name }
-        && EnvironmentNames.GetRank(name) >= 0
+        && EnvironmentNames.GetDistanceFromProduction(name) >= 0
         && !EnvironmentNames.AreEquivalent(name, environment);
 
     public void AddResource(CloudResource resource)
@@ -272,9 +278,9 @@ internal sealed partial class CloudDeployment(
         var yaml = isJson
             ? YamlReader.Read(file.Path, Proxies.Yarp.JsonComments.ReplaceWithSpaces(file.Text).Replace('\t', ' '))
             : file.Yaml;
-        if (yaml.FirstFatalError is { } broken)
+        if (yaml.FirstFatalError is { } error)
         {
-            throw new EvaluationException(broken.Message, broken.At);
+            throw new EvaluationException(error.Message, error.At);
         }
 
         return yaml.Documents.FirstOrDefault() ?? throw new EvaluationException("the file is empty", file.Start);

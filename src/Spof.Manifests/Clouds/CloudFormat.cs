@@ -14,7 +14,7 @@ internal sealed class CloudFormat(
     string name,
     string targetIdPrefix,
     Func<string, bool> isCandidate,
-    Func<ManifestFile, bool> claims,
+    Func<ManifestFile, bool> canRead,
     Func<IReadOnlyList<ManifestFile>, ManifestScanContext, IEnumerable<CloudRootModule>> findRoots
 ) : IManifestFormat
 {
@@ -54,17 +54,17 @@ internal sealed class CloudFormat(
     /// Returns the user-specified files and parameter names that no template uses. They are errors, because otherwise a different
     /// deployment than the intended one would be analyzed without warning.
     /// </summary>
-    public static IEnumerable<string> FindUnusedUserInputs(IReadOnlyList<ManifestFile> templates, ManifestScanContext reading)
+    public static IEnumerable<string> FindUnusedUserInputs(IReadOnlyList<ManifestFile> templates, ManifestScanContext scanContext)
     {
-        return reading
-            .ConfiguredDeployments.Parameters.Concat(reading.ConfiguredDeployments.VariableFiles)
-            .Concat(reading.ConfiguredDeployments.Variables)
+        return scanContext
+            .ConfiguredDeployments.Parameters.Concat(scanContext.ConfiguredDeployments.VariableFiles)
+            .Concat(scanContext.ConfiguredDeployments.Variables)
             .Select(input => input.Split('=', 2))
-            .Where(parts => parts.Length == 1 ? !reading.WasRead(parts[0]) : !IsParameterUsed(parts[0]))
+            .Where(parts => parts.Length == 1 ? !scanContext.WasRead(parts[0]) : !IsParameterUsed(parts[0]))
             .Select(parts => parts[0]);
 
         bool IsParameterUsed(string parameter) =>
-            reading.AppHostConfigurationKeys.Overlaps([
+            scanContext.AppHostConfigurationKeys.Overlaps([
                 Spof.Text.ConfigurationKey.Normalize(parameter),
                 "Parameters:" + parameter,
             ]) || templates.Any(file => Regex.IsMatch(file.Text, $@"\b{Regex.Escape(parameter)}\b"));
@@ -72,19 +72,24 @@ internal sealed class CloudFormat(
 
     public bool IsCandidate(string path) => isCandidate(path);
 
-    public bool CanRead(ManifestFile file) => claims(file);
+    public bool CanRead(ManifestFile file) => canRead(file);
 
-    public void Read(IReadOnlyList<ManifestFile> claimed, ManifestScanContext reading)
+    public void Read(IReadOnlyList<ManifestFile> claimed, ManifestScanContext scanContext)
     {
-        if (claimed.Count + reading.ConfiguredDeployments.Modules.Length == 0)
+        if (claimed.Count + scanContext.ConfiguredDeployments.Modules.Length == 0)
         {
             return;
         }
 
-        var (analyzed, variants) = EvaluateDeployments(claimed, reading);
+        var (analyzed, variants) = EvaluateDeployments(claimed, scanContext);
         foreach (var group in GroupByImports(analyzed))
         {
-            DeclareTarget(group, isVariant: false, includeVariantName: analyzed.Count(d => d.Root == group[0].Root) > 1, reading);
+            DeclareTarget(
+                group,
+                isVariant: false,
+                includeVariantName: analyzed.Count(d => d.Root == group[0].Root) > 1,
+                scanContext
+            );
         }
 
         variants.ForEach(variant =>
@@ -92,7 +97,7 @@ internal sealed class CloudFormat(
                 [variant, .. variant.ImportedDeployments.Except([variant])],
                 isVariant: true,
                 includeVariantName: true,
-                reading
+                scanContext
             )
         );
     }
@@ -100,13 +105,13 @@ internal sealed class CloudFormat(
     /// <summary>Evaluates all deployments and their resources. A template that another one nests is not returned.</summary>
     public (List<CloudDeployment> Judged, List<CloudDeployment> Variants) EvaluateDeployments(
         IReadOnlyList<ManifestFile> claimed,
-        ManifestScanContext reading
+        ManifestScanContext scanContext
     )
     {
-        var (symbols, roots) = (new SymbolicValueTable(), findRoots(claimed, reading).ToList());
-        var parameterChoice = new ParameterSetSelector(roots, reading);
+        var (symbols, roots) = (new SymbolicValueTable(), findRoots(claimed, scanContext).ToList());
+        var parameterSetSelector = new ParameterSetSelector(roots, scanContext);
         var deployments = roots
-            .SelectMany(parameterChoice.GetParameterSets, (root, choice) =>
+            .SelectMany(parameterSetSelector.GetParameterSets, (root, choice) =>
                 (Deployment: CreateDeployment(root, choice.Set), IsAnalyzed: choice.IsJudged)
             )
             .ToList();
@@ -132,7 +137,7 @@ internal sealed class CloudFormat(
         return ([.. topLevel[true]], [.. topLevel[false]]);
 
         CloudDeployment CreateDeployment(CloudRootModule root, ParameterSet parameters) =>
-            new(root, parameters, reading.Environment, new(reading, symbols, root.Format, new(root.Path, 1)));
+            new(root, parameters, scanContext.Environment, new(scanContext, symbols, root.Format, new(root.Path, 1)));
 
         // A root is nested, and so not top-level, if another root reads its file and it does not read that root in turn.
         bool IsTopLevel(CloudDeployment candidate) =>
@@ -177,7 +182,7 @@ internal sealed class CloudFormat(
         List<CloudDeployment> deployments,
         bool isVariant,
         bool includeVariantName,
-        ManifestScanContext reading
+        ManifestScanContext scanContext
     )
     {
         var primary = deployments[0];
@@ -185,7 +190,7 @@ internal sealed class CloudFormat(
         var variantName = includeVariantName ? primary.Parameters.Variant : null;
         var idSuffix = variantName is null ? "" : "@" + variantName;
         var evaluation = new EvaluationContext(
-            reading,
+            scanContext,
             primary.Evaluation.Symbols,
             root.Format,
             primary.Evaluation.StartPosition
@@ -202,22 +207,22 @@ internal sealed class CloudFormat(
         {
             var resources = deployments.SelectMany(d => d.Resources).ToLookup(TerraformKubernetesConverter.IsKubernetesResource);
             var (kubernetesResources, cloudResources) = (resources[true], resources[false]);
-            var cloud = new CloudTargetBuilder([.. cloudResources], evaluation);
-            target = cloud.Build(target) with { TaggedEnvironment = FindEnvironmentTag(cloudResources) };
+            var targetBuilder = new CloudTargetBuilder([.. cloudResources], evaluation);
+            target = targetBuilder.Build(target) with { TaggedEnvironment = FindEnvironmentTag(cloudResources) };
             if (!isVariant)
             {
-                var converter = new TerraformKubernetesConverter(cloud.ContainerMapper, root, evaluation);
-                reading.TerraformDeployments.AddRange(converter.CreateDeployments(kubernetesResources));
+                var converter = new TerraformKubernetesConverter(targetBuilder.ContainerMapper, root, evaluation);
+                scanContext.TerraformDeployments.AddRange(converter.CreateDeployments(kubernetesResources));
             }
         });
         Gap[] gaps = [.. deployments.SelectMany(d => d.Evaluation.Gaps).Concat(evaluation.Gaps)];
-        reading.AddGaps(isVariant ? [] : gaps);
+        scanContext.AddGaps(isVariant ? [] : gaps);
         if (!target.Workloads.IsEmpty)
         {
-            reading.AddTarget(
+            scanContext.AddTarget(
                 target with
                 {
-                    Variant = primary.Variant ?? EnvironmentNames.FindEnvironmentName(root.Name, reading.Environment),
+                    Variant = primary.Variant ?? EnvironmentNames.FindEnvironmentName(root.Name, scanContext.Environment),
                     Gaps = isVariant ? [.. gaps] : [],
                 }
             );

@@ -122,7 +122,11 @@ internal sealed partial class CloudTargetBuilder
             .Where(r => GetWorkloadTypeRegex().IsMatch(r.Type));
         foreach (var resource in unsupported)
         {
-            _evaluation.AddGap(resource.At, $"resources of the type '{resource.Type}' are not supported", deploys: true);
+            _evaluation.AddGap(
+                resource.At,
+                $"resources of the type '{resource.Type}' are not supported",
+                mayDeployResources: true
+            );
         }
     }
 
@@ -331,11 +335,11 @@ internal sealed partial class CloudTargetBuilder
             .SelectMany(resource => resource.GetComponents())
             .Where(component => component != proxy)
             .ToList();
-        var at = address.At ?? resources.FirstOrDefault()?.Resource.At ?? proxy.Resource.At;
+        var location = address.At ?? resources.FirstOrDefault()?.Resource.At ?? proxy.Resource.At;
         _routedComponents.UnionWith(components);
         if (resources.Count == 0 && address.Unknown is { } unknown)
         {
-            _unknowns.Add(new("a backend", unknown.Reason, at) { UnresolvedCallerId = _components[proxy].Id });
+            _unknowns.Add(new("a backend", unknown.Reason, location) { UnresolvedCallerId = _components[proxy].Id });
         }
 
         var isLiteralAddress = resources.Count == 0 && address.Unknown is null;
@@ -346,7 +350,7 @@ internal sealed partial class CloudTargetBuilder
             endpoint,
             NameScope,
             IsBackup: false,
-            new(EvidenceLayer.Manifest, at, "to " + endpoint.Host)
+            new(EvidenceLayer.Manifest, location, "to " + endpoint.Host)
         ));
     }
 

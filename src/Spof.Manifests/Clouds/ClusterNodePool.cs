@@ -47,7 +47,7 @@ internal sealed record ClusterNodePool(CatalogResource NodeComponent, ImmutableA
         return new(
             label[0],
             label.ElementAtOrDefault(1) ?? "",
-            Array.Find(BlockingTaintEffects, known => known.Equals(effect, StringComparison.OrdinalIgnoreCase))
+            Array.Find(BlockingTaintEffects, blockingEffect => blockingEffect.Equals(effect, StringComparison.OrdinalIgnoreCase))
         );
     }
 

@@ -7,7 +7,7 @@ namespace Spof.Manifests.Clouds;
 /// Determines the parameter sets of each root from parameter files, scripts, pipelines and user input, and selects the sets to
 /// analyze.
 /// </summary>
-internal sealed class ParameterSetSelector(IReadOnlyList<CloudRootModule> roots, ManifestScanContext reading)
+internal sealed class ParameterSetSelector(IReadOnlyList<CloudRootModule> roots, ManifestScanContext scanContext)
 {
     private static readonly string[] SharedFileKeywords =
     [
@@ -26,7 +26,7 @@ internal sealed class ParameterSetSelector(IReadOnlyList<CloudRootModule> roots,
 
     private readonly ILookup<CloudRootModule, ParameterSet> _pipelineSetsByRoot = PipelineParameterReader.ReadParameterSets(
         roots,
-        reading
+        scanContext
     );
 
     /// <summary>Returns the parameter sets of a root and whether each one is analyzed.</summary>
@@ -163,7 +163,7 @@ internal sealed class ParameterSetSelector(IReadOnlyList<CloudRootModule> roots,
     )
     {
         var variant = paths is [.., var last] ? ParameterSet.FromFile(last, root.Name).Variant : null;
-        var sameEnvironment = EnvironmentNames.FindEnvironmentName(variant ?? "", reading.Environment) is { } environment
+        var sameEnvironment = EnvironmentNames.FindEnvironmentName(variant ?? "", scanContext.Environment) is { } environment
             ? variantSets.FindAll(set => IsVariantOfEnvironment(environment, set.Variant))
             : [];
         var alternatives = sameEnvironment.Count > 0 ? sameEnvironment : selectedSets.Union(variantSets);
@@ -174,25 +174,27 @@ internal sealed class ParameterSetSelector(IReadOnlyList<CloudRootModule> roots,
     {
         var inputs =
             root.Kind == TargetKind.Terraform
-                ? reading.ConfiguredDeployments.Variables
-                : reading.ConfiguredDeployments.Parameters;
+                ? scanContext.ConfiguredDeployments.Variables
+                : scanContext.ConfiguredDeployments.Parameters;
         var assignments = inputs.Where(text => text.Contains('=')).Select(text => (Value)text);
         return set with { Assignments = [.. set.Assignments, .. assignments] };
     }
 
     private bool IsVariantOfEnvironment(string environment, string? variant) =>
-        EnvironmentNames.FindEnvironmentName(variant ?? "", reading.Environment) is { } name
+        EnvironmentNames.FindEnvironmentName(variant ?? "", scanContext.Environment) is { } name
         && EnvironmentNames.AreEquivalent(name, environment);
 
     /// <summary>Returns -1 if a name contains the analyzed environment, the rank of any other one, or null for none.</summary>
     private int? GetEnvironmentDistance(string name)
     {
-        if (EnvironmentNames.FindEnvironmentName(name, reading.Environment) is not { } environment)
+        if (EnvironmentNames.FindEnvironmentName(name, scanContext.Environment) is not { } environment)
         {
             return null;
         }
 
-        return EnvironmentNames.AreEquivalent(environment, reading.Environment) ? -1 : EnvironmentNames.GetRank(environment);
+        return EnvironmentNames.AreEquivalent(environment, scanContext.Environment)
+            ? -1
+            : EnvironmentNames.GetDistanceFromProduction(environment);
     }
 
     /// <summary>
@@ -206,7 +208,7 @@ internal sealed class ParameterSetSelector(IReadOnlyList<CloudRootModule> roots,
             return false;
         }
 
-        var hasEnvironmentFolder = root.Name.Split('/').Any(segment => EnvironmentNames.GetRank(segment) >= 0);
+        var hasEnvironmentFolder = root.Name.Split('/').Any(segment => EnvironmentNames.GetDistanceFromProduction(segment) >= 0);
         return roots.Any(other =>
             GetEnvironmentDistance(GetKebabCaseName(other)) < distance
             && (hasEnvironmentFolder || GetBaseName(root) == GetBaseName(other))

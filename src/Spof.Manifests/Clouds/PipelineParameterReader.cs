@@ -12,7 +12,7 @@ namespace Spof.Manifests.Clouds;
 internal sealed partial class PipelineParameterReader(
     ManifestFile script,
     IReadOnlyList<CloudRootModule> roots,
-    ManifestScanContext reading
+    ManifestScanContext scanContext
 )
 {
     private static readonly string[] ParameterOptionNames = ["-var", "--var", "--parameters", "-p", "--parameter-overrides"];
@@ -20,18 +20,18 @@ internal sealed partial class PipelineParameterReader(
 
     public static ILookup<CloudRootModule, ParameterSet> ReadParameterSets(
         IReadOnlyList<CloudRootModule> roots,
-        ManifestScanContext reading
+        ManifestScanContext scanContext
     )
     {
-        var scripts = reading
+        var scripts = scanContext
             .Files.Paths.Where(path =>
                 ScriptCommandParser.IsScript(RepositoryPath.GetFileName(path)) || ScriptCommandParser.IsPipeline(path)
             )
             .Where(path => NonProductFolders.GetExclusionReason(path) is null)
-            .Select(reading.Files.Open)
+            .Select(scanContext.Files.Open)
             .OfType<ManifestFile>();
         return scripts
-            .Select(script => new PipelineParameterReader(script, roots, reading))
+            .Select(script => new PipelineParameterReader(script, roots, scanContext))
             .SelectMany(reader => reader.ReadFromSettings().Concat(reader.ReadFromCommands()))
             .Where(found => found.Set.Assignments.Count + found.Set.Paths.Count > 0)
             .ToLookup(found => found.Root, found => found.Set);
@@ -94,16 +94,16 @@ internal sealed partial class PipelineParameterReader(
             : !IsTerraformVariable(setting)
                 && script.Text.Contains(RepositoryPath.GetFileName(root.Path), StringComparison.Ordinal);
 
-    private ParameterSet ParseSetting(Match setting, string line, SourcePosition at)
+    private ParameterSet ParseSetting(Match setting, string line, SourcePosition location)
     {
         var (name, value) = (setting.Groups[1].Value, setting.Groups[2].Value);
         if (IsTerraformVariable(setting))
         {
-            return CreateParameterSet(at, words: [], paths: [], [$"{name}={value.TrimEnd().TrimEnd('"', '\'')}"]);
+            return CreateParameterSet(location, words: [], paths: [], [$"{name}={value.TrimEnd().TrimEnd('"', '\'')}"]);
         }
 
         var assignments = GetAssignmentRegex().Matches(value).Select(m => $"{m.Groups["name"]}={m.Groups["value"]}");
-        return CreateParameterSet(at, words: [line], paths: [], assignments);
+        return CreateParameterSet(location, words: [line], paths: [], assignments);
     }
 
     private IEnumerable<(CloudRootModule Root, ParameterSet Set)> ReadFromCommands() =>
@@ -138,7 +138,7 @@ internal sealed partial class PipelineParameterReader(
             .SelectMany(option => words.Skip(option.Index + 1).TakeWhile(word => !word.StartsWith('-')));
 
     private ParameterSet CreateParameterSet(
-        SourcePosition at,
+        SourcePosition location,
         string[] words,
         IEnumerable<string> paths,
         IEnumerable<string> assignments
@@ -146,16 +146,16 @@ internal sealed partial class PipelineParameterReader(
     {
         var enclosingNames = GetEnclosingNames(
             ManifestFileExtensions.IsYaml(script.Name) ? script.Yaml.Documents.FirstOrDefault() : null,
-            at.Line
+            location.Line
         );
         var argumentValues = words.SelectMany(word => word.Split(' ')).Select(word => word.Split('=')[^1]);
         var environment = EnvironmentNames.FindEnvironmentName(
-            string.Join('/', [at.Path, .. enclosingNames, .. argumentValues]),
-            reading.Environment
+            string.Join('/', [location.Path, .. enclosingNames, .. argumentValues]),
+            scanContext.Environment
         );
         return new(environment, [.. paths.Where(_ => environment is not null)])
         {
-            Assignments = [.. assignments.Select(text => new Value(text, at))],
+            Assignments = [.. assignments.Select(text => new Value(text, location))],
         };
     }
 

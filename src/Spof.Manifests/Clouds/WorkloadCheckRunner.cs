@@ -14,10 +14,10 @@ internal static class WorkloadCheckRunner
         YamlNode source,
         YamlNode pod,
         KubernetesObjectSet objects,
-        ManifestScanContext reading
+        ManifestScanContext scanContext
     )
     {
-        if (!reading.AreWorkloadChecksEnabled)
+        if (!scanContext.AreWorkloadChecksEnabled)
         {
             return workload;
         }
@@ -27,7 +27,7 @@ internal static class WorkloadCheckRunner
             "Kubernetes",
             workload,
             source,
-            reading,
+            scanContext,
             ("pod", YamlValueConverter.Default.ToValue(pod)),
             ("is_replicated", workload.Instances.Min > 1),
             ("has_budget", workload.DisruptionBudget is not null),
@@ -39,21 +39,21 @@ internal static class WorkloadCheckRunner
     public static WorkloadDeclaration AddComposeChecks(
         WorkloadDeclaration workload,
         YamlNode service,
-        ManifestScanContext reading
+        ManifestScanContext scanContext
     ) =>
-        reading.AreWorkloadChecksEnabled && workload.Role == WorkloadRole.Service
-            ? AddChecks("Compose", workload, service, reading, ("restarts", workload.Repair != SelfHealingPolicy.None))
+        scanContext.AreWorkloadChecksEnabled && workload.Role == WorkloadRole.Service
+            ? AddChecks("Compose", workload, service, scanContext, ("restarts", workload.Repair != SelfHealingPolicy.None))
             : workload;
 
     private static WorkloadDeclaration AddChecks(
         string format,
         WorkloadDeclaration workload,
         YamlNode source,
-        ManifestScanContext reading,
+        ManifestScanContext scanContext,
         params (string, Value)[] facts
     )
     {
-        var evaluation = new EvaluationContext(reading, new(), format, workload.At.At);
+        var evaluation = new EvaluationContext(scanContext, new(), format, workload.At.At);
         var properties = ValueOperations.MergeObjects([YamlValueConverter.Default.ToValue(source), Value.CreateMap(facts)]);
         var resource = new CloudResource(
             Key: workload.Id,
@@ -72,7 +72,7 @@ internal static class WorkloadCheckRunner
                 FailedChecks = [.. checks.Select(check => check with { RuleId = ConceptCheck.WorkloadRuleId })],
             };
         });
-        reading.AddGaps(evaluation.Gaps);
+        scanContext.AddGaps(evaluation.Gaps);
         return workload;
     }
 }

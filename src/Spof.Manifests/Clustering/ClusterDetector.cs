@@ -81,8 +81,8 @@ internal sealed class ClusterDetector
         foreach (var members in GroupMembers(indicator, matches))
         {
             var ids = members.ToImmutableArray();
-            var evidence = matches.Where(t => members.Contains(t.Container.WorkloadId)).ToList();
-            var hasNoReplicas = evidence.Exists(e =>
+            var memberMatches = matches.Where(t => members.Contains(t.Container.WorkloadId)).ToList();
+            var hasNoReplicas = memberMatches.Exists(e =>
                 indicator.ReplicaCountVariables.Any(v => e.Container.GetVariableValue(v) == "0")
             );
             var style = hasNoReplicas ? ReplicationStyle.Sharded : indicator.Style;
@@ -95,16 +95,16 @@ internal sealed class ClusterDetector
                 Destinations =
                 [
                     .. indicator.ImageKeywords.Contains("kafka") ? _createdKafkaTopics : [],
-                    .. evidence.Take(1).SelectMany(e => BrokerReplicationDefaults.ReadFromContainer(e.Container)),
+                    .. memberMatches.Take(1).SelectMany(e => BrokerReplicationDefaults.ReadFromContainer(e.Container)),
                 ],
-                ClusterName = evidence
+                ClusterName = memberMatches
                     .SelectMany(e => indicator.ClusterNameVariables.Select(e.Container.GetVariableValue))
                     .FirstOrDefault(n => n is { Length: > 0 }),
-                CoordinatorHosts = [.. ClusterCoordinators.GetCoordinatorHosts(evidence.Select(e => e.Container))],
+                CoordinatorHosts = [.. ClusterCoordinators.GetCoordinatorHosts(memberMatches.Select(e => e.Container))],
             };
             if (
                 indicator.Kind == ClusterIndicatorKind.PrimaryHost
-                && FindMonitoringSentinels(evidence, members) is { Length: > 0 } sentinels
+                && FindMonitoringSentinels(memberMatches, members) is { Length: > 0 } sentinels
             )
             {
                 replication = replication with { Failover = Failover.Automatic, CoordinatorHosts = [.. sentinels.Except(ids)] };
@@ -112,18 +112,18 @@ internal sealed class ClusterDetector
 
             foreach (var id in ids)
             {
-                ImmutableArray<Evidence> at =
+                ImmutableArray<Evidence> memberEvidence =
                 [
-                    .. evidence
+                    .. memberMatches
                         .OrderByDescending(e => e.Container.WorkloadId == id)
                         .Select(e => e.At)
                         .Distinct()
                         .Take(MaxEvidence),
                 ];
                 var unknown = indicator.UnknownReplicationReason is { } reason
-                    ? new UnknownFact("replication", reason, at[0].At)
+                    ? new UnknownFact("replication", reason, memberEvidence[0].At)
                     : null;
-                yield return (id, new ClusterMembership(replication with { Evidence = at }, unknown));
+                yield return (id, new ClusterMembership(replication with { Evidence = memberEvidence }, unknown));
             }
         }
     }
@@ -133,8 +133,8 @@ internal sealed class ClusterDetector
     /// </summary>
     private IEnumerable<SortedSet<string>> GroupMembers(ClusterIndicator indicator, List<IndicatorMatch> matches)
     {
-        var sets = new Dictionary<string, SortedSet<string>>(StringComparer.Ordinal);
-        var byValue = new Dictionary<(string, string, string), string>();
+        var groupsByWorkloadId = new Dictionary<string, SortedSet<string>>(StringComparer.Ordinal);
+        var firstWorkloadIdByValue = new Dictionary<(string, string, string), string>();
         foreach (var (container, value, _) in matches)
         {
             MergeGroups(container.WorkloadId, container.WorkloadId);
@@ -160,14 +160,14 @@ internal sealed class ClusterDetector
 
             if (
                 indicator.MatchesImage(container)
-                && !byValue.TryAdd((container.Scope, container.ImageName, value), container.WorkloadId)
+                && !firstWorkloadIdByValue.TryAdd((container.Scope, container.ImageName, value), container.WorkloadId)
             )
             {
-                MergeGroups(byValue[(container.Scope, container.ImageName, value)], container.WorkloadId);
+                MergeGroups(firstWorkloadIdByValue[(container.Scope, container.ImageName, value)], container.WorkloadId);
             }
         }
 
-        return sets
+        return groupsByWorkloadId
             .Values.Distinct()
             .Where(s =>
                 s.Count > 1
@@ -176,11 +176,11 @@ internal sealed class ClusterDetector
 
         void MergeGroups(string a, string b)
         {
-            var joined = sets.GetValueOrDefault(a) ?? [a];
-            joined.UnionWith(sets.GetValueOrDefault(b) ?? [b]);
+            var joined = groupsByWorkloadId.GetValueOrDefault(a) ?? [a];
+            joined.UnionWith(groupsByWorkloadId.GetValueOrDefault(b) ?? [b]);
             foreach (var id in joined)
             {
-                sets[id] = joined;
+                groupsByWorkloadId[id] = joined;
             }
         }
     }

@@ -26,12 +26,12 @@ internal static class ComposeBuildReader
             return ReportUnknownBuild("the build context is not part of this repository");
         }
 
-        if (ComposeContext.ResolvePath(contextNode ?? build, folder.Text) is not { } root)
+        if (ComposeContext.ResolvePath(contextNode ?? build, folder.Text) is not { } contextFolder)
         {
             return ReportUnknownBuild("the build context is outside the scanned folder");
         }
 
-        var at = ComposeContext.CreateEvidence(buildNode.At, $"build: {(root.Length == 0 ? "." : root)}");
+        var evidence = ComposeContext.CreateEvidence(buildNode.At, $"build: {(contextFolder.Length == 0 ? "." : contextFolder)}");
         var arguments = ReadBuildArguments(build["args"], context);
         if (build["dockerfile_inline"] is YamlScalar { Text: { } inline } inlineNode)
         {
@@ -45,23 +45,23 @@ internal static class ComposeBuildReader
             return ReportUnknownBuild(name.UnknownReason!);
         }
 
-        if (RepositoryPath.Resolve(root, name.Text) is not { } path)
+        if (RepositoryPath.Resolve(contextFolder, name.Text) is not { } path)
         {
             return ReportUnknownBuild("the Dockerfile is outside the scanned folder");
         }
 
-        if (context.Reading.Files.Open(path) is not { } file)
+        if (context.ScanContext.Files.Open(path) is not { } file)
         {
             context.AddMissingDockerfile(buildNode.At, path);
-            return new ComposeImageBuild(new BuildDeclaration(root, path, null, [], at, null), null, null, null);
+            return new ComposeImageBuild(new BuildDeclaration(contextFolder, path, null, [], evidence, null), null, null, null);
         }
 
-        context.Reading.AddInput(path, "dockerfile");
+        context.ScanContext.AddInput(path, "dockerfile");
         return CreateBuild(DockerfileReader.Read(path, file.Text, arguments), path);
 
         ComposeImageBuild CreateBuild(Dockerfile dockerfile, string dockerfilePath)
         {
-            context.Reading.AddGaps(dockerfile.Gaps);
+            context.ScanContext.AddGaps(dockerfile.Gaps);
             var target = context.Expand(build["target"]);
             var stage = dockerfile.FindTargetStage(target.Text.Length == 0 ? null : target.Text);
             if (stage is null)
@@ -76,20 +76,27 @@ internal static class ComposeBuildReader
                 }
 
                 return new ComposeImageBuild(
-                    new BuildDeclaration(root, dockerfilePath, null, [], at, null),
+                    new BuildDeclaration(contextFolder, dockerfilePath, null, [], evidence, null),
                     dockerfile,
                     null,
                     null
                 );
             }
 
-            var entry = ImageEntryPoint.FromStage(dockerfile, stage, root);
-            var entryAt =
-                entry.At is { } position && entry.EntryAssembly is { } assembly
+            var entryPoint = ImageEntryPoint.FromStage(dockerfile, stage, contextFolder);
+            var entryPointEvidence =
+                entryPoint.At is { } position && entryPoint.EntryAssembly is { } assembly
                     ? ComposeContext.CreateEvidence(position, $"starts {assembly}")
                     : null;
-            var declaration = new BuildDeclaration(root, dockerfilePath, entry.EntryAssembly, entry.ProjectFiles, at, entryAt);
-            return new ComposeImageBuild(declaration, dockerfile, stage, entry);
+            var declaration = new BuildDeclaration(
+                contextFolder,
+                dockerfilePath,
+                entryPoint.EntryAssembly,
+                entryPoint.ProjectFiles,
+                evidence,
+                entryPointEvidence
+            );
+            return new ComposeImageBuild(declaration, dockerfile, stage, entryPoint);
         }
 
         ComposeImageBuild ReportUnknownBuild(string reason)

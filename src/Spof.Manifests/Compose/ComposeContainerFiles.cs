@@ -76,15 +76,15 @@ internal sealed class ComposeContainerFiles
         }
 
         return copy
-            .Sources.Select(source => PublishedProjects.FindRepositoryPath(dockerfile, stage, source, context: ""))
+            .Sources.Select(source => PublishedProjects.FindRepositoryPath(dockerfile, stage, source, buildContext: ""))
             .OfType<string>();
     }
 
-    private void AddCopy(DockerfileCopy copy, string context)
+    private void AddCopy(DockerfileCopy copy, string buildContext)
     {
         foreach (var source in copy.Sources)
         {
-            if (RepositoryPath.Resolve(context, source.TrimStart('/')) is not { } path || path.Contains('$'))
+            if (RepositoryPath.Resolve(buildContext, source.TrimStart('/')) is not { } path || path.Contains('$'))
             {
                 continue;
             }
@@ -93,7 +93,7 @@ internal sealed class ComposeContainerFiles
             {
                 AddWildcardMatches(path, copy.Destination);
             }
-            else if (_context.Reading.Files.Contains(path))
+            else if (_context.ScanContext.Files.Contains(path))
             {
                 var isCopiedIntoFolder = copy.IsDestinationFolder || ProxyConfigurationPath.IsKnownFolder(copy.Destination);
                 var containerPath = isCopiedIntoFolder
@@ -101,7 +101,7 @@ internal sealed class ComposeContainerFiles
                     : copy.Destination;
                 AddFile(path, containerPath);
             }
-            else if (ScannedFolder.EnumerateFiles(_context.Reading.Files, path).Any())
+            else if (ScannedFolder.EnumerateFiles(_context.ScanContext.Files, path).Any())
             {
                 AddFolder(path, copy.Destination);
             }
@@ -112,26 +112,28 @@ internal sealed class ComposeContainerFiles
         }
     }
 
-    private void AddWildcardMatches(string pattern, string target)
+    private void AddWildcardMatches(string pattern, string containerFolder)
     {
         var folder = RepositoryPath.GetFolder(pattern);
-        var files = IsConfigurationFolder(target) ? ScannedFolder.EnumerateFiles(_context.Reading.Files, folder) : [];
+        var files = IsConfigurationFolder(containerFolder)
+            ? ScannedFolder.EnumerateFiles(_context.ScanContext.Files, folder)
+            : [];
         var matches = files.Where(p =>
             RepositoryPath.GetFolder(p) == folder && FileSystemName.MatchesSimpleExpression(pattern, p, ignoreCase: false)
         );
         foreach (var path in matches.Take(MaxFilesPerFolder))
         {
-            AddFile(path, ImagePath.Combine(target, RepositoryPath.GetFileName(path)));
+            AddFile(path, ImagePath.Combine(containerFolder, RepositoryPath.GetFileName(path)));
         }
     }
 
     private void AddMountSource(string source, ComposeMount mount)
     {
-        if (_context.Reading.Files.Contains(source))
+        if (_context.ScanContext.Files.Contains(source))
         {
             AddFile(source, mount.Target);
         }
-        else if (ScannedFolder.EnumerateFiles(_context.Reading.Files, source).Any())
+        else if (ScannedFolder.EnumerateFiles(_context.ScanContext.Files, source).Any())
         {
             AddFolder(source, mount.Target);
         }
@@ -151,27 +153,27 @@ internal sealed class ComposeContainerFiles
         }
     }
 
-    private void AddFolder(string folder, string target)
+    private void AddFolder(string folder, string containerFolder)
     {
-        if (!IsConfigurationFolder(target))
+        if (!IsConfigurationFolder(containerFolder))
         {
             return;
         }
 
-        foreach (var path in ScannedFolder.EnumerateFiles(_context.Reading.Files, folder).Take(MaxFilesPerFolder))
+        foreach (var path in ScannedFolder.EnumerateFiles(_context.ScanContext.Files, folder).Take(MaxFilesPerFolder))
         {
-            AddFile(path, ImagePath.Combine(target, folder.Length == 0 ? path : path[(folder.Length + 1)..]));
+            AddFile(path, ImagePath.Combine(containerFolder, folder.Length == 0 ? path : path[(folder.Length + 1)..]));
         }
     }
 
-    private void AddFile(string path, string target)
+    private void AddFile(string path, string containerPath)
     {
-        if (_context.Reading.Files.Open(path) is { } file)
+        if (_context.ScanContext.Files.Open(path) is { } file)
         {
-            _files[target] = new IncludedConfig(target, file.Text, file.Start);
+            _files[containerPath] = new IncludedConfig(containerPath, file.Text, file.Start);
         }
     }
 
-    private static bool IsConfigurationFolder(string target) =>
-        ConfigurationFolders.Any(f => (target + "/").StartsWith(f, StringComparison.Ordinal));
+    private static bool IsConfigurationFolder(string containerPath) =>
+        ConfigurationFolders.Any(f => (containerPath + "/").StartsWith(f, StringComparison.Ordinal));
 }

@@ -5,7 +5,7 @@ namespace Spof.Manifests.Compose;
 /// <summary>Recognizes Compose files by content, for names such as <c>stack.yml</c> or <c>podman-compose.yml</c>.</summary>
 internal static class ComposeContentDetector
 {
-    private static readonly string[] TopLevelKeys =
+    private static readonly string[] AllowedTopLevelKeys =
     [
         "version",
         "name",
@@ -50,8 +50,8 @@ internal static class ComposeContentDetector
     private static readonly string[] NonComposeServiceKeys = ["project", "host", "language"];
 
     /// <summary>Determines whether Compose allows a key at the top level of a file. Compose rejects all other keys.</summary>
-    public static bool IsTopLevelKey(string key) =>
-        TopLevelKeys.Contains(key, StringComparer.Ordinal) || key.StartsWith("x-", StringComparison.Ordinal);
+    public static bool IsAllowedTopLevelKey(string key) =>
+        AllowedTopLevelKeys.Contains(key, StringComparer.Ordinal) || key.StartsWith("x-", StringComparison.Ordinal);
 
     /// <summary>Determines whether a file has a service with an image or a build, or has only service overrides.</summary>
     public static bool IsCompose(ManifestFile file)
@@ -61,7 +61,10 @@ internal static class ComposeContentDetector
             return false;
         }
 
-        if (!root.Entries.All(e => IsTopLevelKey(e.Key)) || root["services"] is not YamlMapping { Entries.Count: > 0 } services)
+        if (
+            !root.Entries.All(e => IsAllowedTopLevelKey(e.Key))
+            || root["services"] is not YamlMapping { Entries.Count: > 0 } services
+        )
         {
             return false;
         }

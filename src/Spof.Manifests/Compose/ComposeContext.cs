@@ -6,7 +6,7 @@ using Spof.Text;
 namespace Spof.Manifests.Compose;
 
 /// <summary>Holds the state shared while a Compose project is read: its name, variables, scanned files and gaps.</summary>
-internal sealed class ComposeContext(ComposeGroup group, string project, ManifestScanContext reading)
+internal sealed class ComposeContext(ComposeGroup group, string project, ManifestScanContext scanContext)
 {
     private readonly HashSet<string> _reportedGapReasons = new(StringComparer.Ordinal);
     private readonly List<(SourcePosition At, string Path)> _missingDockerfiles = [];
@@ -15,7 +15,7 @@ internal sealed class ComposeContext(ComposeGroup group, string project, Manifes
 
     public YamlNode Root { get; } = group.Document.Root;
 
-    public ManifestScanContext Reading { get; } = reading;
+    public ManifestScanContext ScanContext { get; } = scanContext;
 
     public string TargetId => $"compose:{ProjectName}";
 
@@ -65,7 +65,7 @@ internal sealed class ComposeContext(ComposeGroup group, string project, Manifes
     }
 
     public void ReportGap(SourcePosition at, string reason, GapKind kind = GapKind.Unread) =>
-        Reading.AddGap(new Gap(at, "Compose: " + Redaction.RedactText(reason), kind));
+        ScanContext.AddGap(new Gap(at, "Compose: " + Redaction.RedactText(reason), kind));
 
     public static Evidence CreateEvidence(SourcePosition at, string text) =>
         new(EvidenceLayer.Manifest, at, Redaction.RedactText(text));

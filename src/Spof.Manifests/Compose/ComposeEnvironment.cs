@@ -89,7 +89,7 @@ internal sealed class ComposeEnvironment
             return;
         }
 
-        if (context.Reading.Files.Open(path) is not { } file)
+        if (context.ScanContext.Files.Open(path) is not { } file)
         {
             if (node["required"]?.BooleanValue != false)
             {
@@ -99,14 +99,14 @@ internal sealed class ComposeEnvironment
             return;
         }
 
-        context.Reading.AddInput(path, "env");
+        context.ScanContext.AddInput(path, "env");
         var envFile = EnvFileReader.Read(
             path,
             file.Text,
             name => context.FindVariable(name, node.At),
             isRaw: node["format"]?.Text == "raw"
         );
-        context.Reading.AddGaps(envFile.Gaps);
+        context.ScanContext.AddGaps(envFile.Gaps);
         var envFileEvidence = ComposeContext.CreateEvidence(node.At, $"env_file: {path}");
         _files.Add(new SharedWorkloadResource(SharedResourceKind.Configuration, "file:" + path, path, envFileEvidence));
         foreach (var variable in envFile.Variables)
@@ -120,14 +120,14 @@ internal sealed class ComposeEnvironment
         }
     }
 
-    private void Set(string name, InterpolatedText value, ImmutableArray<Evidence> at, bool isFromEnvFile = false)
+    private void Set(string name, InterpolatedText value, ImmutableArray<Evidence> evidence, bool isFromEnvFile = false)
     {
         if (!_entries.ContainsKey(name))
         {
             _namesInOrder.Add(name);
         }
 
-        _entries[name] = new EnvironmentEntry(value, at, isFromEnvFile);
+        _entries[name] = new EnvironmentEntry(value, evidence, isFromEnvFile);
     }
 
     private static Setting ToSetting(string name, EnvironmentEntry entry)

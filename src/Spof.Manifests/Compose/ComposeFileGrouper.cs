@@ -9,9 +9,9 @@ namespace Spof.Manifests.Compose;
 /// folder whose services they call. Every other file is a variant. A variant forms its own group if it is complete and is merged
 /// over the base file otherwise. If it is still incomplete, it is skipped and reported as a gap.
 /// </remarks>
-internal sealed class ComposeFileGrouper(ManifestScanContext reading)
+internal sealed class ComposeFileGrouper(ManifestScanContext scanContext)
 {
-    private readonly ComposeCommandIndex _commands = new(reading.Files);
+    private readonly ComposeCommandIndex _commands = new(scanContext.Files);
     private readonly HashSet<string> _consumedFiles = new(StringComparer.Ordinal);
 
     public List<ComposeGroup> CreateGroups(IReadOnlyList<ManifestFile> files)
@@ -27,7 +27,7 @@ internal sealed class ComposeFileGrouper(ManifestScanContext reading)
         foreach (var folder in folders)
         {
             var ordered = folder.OrderBy(f => f.Name.Rank).ThenBy(f => f.File.Path, StringComparer.Ordinal).ToList();
-            reading.RunIsolated(ordered[0].File.Start, "merging the Compose files of a folder", () =>
+            scanContext.RunIsolated(ordered[0].File.Start, "merging the Compose files of a folder", () =>
                 AddGroupsForFolder(folder.Key, ordered, groups)
             );
         }
@@ -70,7 +70,7 @@ internal sealed class ComposeFileGrouper(ManifestScanContext reading)
         var basePath = configuredFiles.FirstOrDefault() ?? defaultFiles.FirstOrDefault()?.Path;
         foreach (var file in defaultFiles.Where(f => f.Path != basePath && !configuredFiles.Contains(f.Path)))
         {
-            reading.AddGap(
+            scanContext.AddGap(
                 new Gap(file.Start, $"Compose: not used, because Compose prefers '{basePath}' in the same folder", GapKind.Note)
             );
         }
@@ -78,7 +78,7 @@ internal sealed class ComposeFileGrouper(ManifestScanContext reading)
         var variantFiles = files.Where(f =>
             f.Name is { Variant: not null, IsOverride: false } && !configuredFiles.Contains(f.File.Path)
         );
-        var pieces = variantFiles
+        var fragments = variantFiles
             .Select(f => LoadFragment(folder, f.Name, [f.File.Path, .. FindOverrideFile(files, f.Name.Variant)]))
             .OrderBy(p => p.Name.Variant!.Length)
             .ThenBy(p => p.Files[0], StringComparer.Ordinal)
@@ -87,10 +87,10 @@ internal sealed class ComposeFileGrouper(ManifestScanContext reading)
         if (basePath is not null)
         {
             var startPaths = configuredFiles.Count > 0 ? configuredFiles : [basePath, .. FindOverrideFile(files, variant: null)];
-            var start = LoadFragment(folder, name: default, startPaths);
-            var siblings = ExtractSiblings(start, pieces, isBase: true);
+            var baseFragment = LoadFragment(folder, name: default, startPaths);
+            var siblings = ExtractSiblings(baseFragment, fragments, isBase: true);
             groups.Add(
-                LoadGroup(folder, variant: null, [.. start.Files, .. siblings.SelectMany(s => s.Files)], reportGaps: true)
+                LoadGroup(folder, variant: null, [.. baseFragment.Files, .. siblings.SelectMany(s => s.Files)], reportGaps: true)
             );
             baseFiles.AddRange(siblings.SelectMany(s => s.Files));
         }
@@ -98,7 +98,7 @@ internal sealed class ComposeFileGrouper(ManifestScanContext reading)
         {
             foreach (var path in FindOverrideFile(files, variant: null))
             {
-                reading.AddGap(
+                scanContext.AddGap(
                     new Gap(
                         new SourcePosition(path, 1),
                         "Compose: not used, because there is no readable file that it could override",
@@ -107,12 +107,12 @@ internal sealed class ComposeFileGrouper(ManifestScanContext reading)
                 );
             }
 
-            baseFiles.AddRange(AddGroupsWithoutBaseFile(folder, pieces, groups));
+            baseFiles.AddRange(AddGroupsWithoutBaseFile(folder, fragments, groups));
         }
 
-        foreach (var piece in pieces.OrderBy(p => p.Files[0], StringComparer.Ordinal))
+        foreach (var fragment in fragments.OrderBy(p => p.Files[0], StringComparer.Ordinal))
         {
-            AddVariantGroup(folder, piece, baseFiles, groups);
+            AddVariantGroup(folder, fragment, baseFiles, groups);
         }
 
         ReportOrphanedOverrides(files);
@@ -124,7 +124,7 @@ internal sealed class ComposeFileGrouper(ManifestScanContext reading)
         var orphans = files.Where(f => f.Name is { Variant: not null, IsOverride: true } && !variants.Contains(f.Name.Variant));
         foreach (var (file, name) in orphans)
         {
-            reading.AddGap(
+            scanContext.AddGap(
                 new Gap(
                     file.Start,
                     $"Compose: not used, because there is no variant '{name.Variant}' that it could override",
@@ -139,28 +139,32 @@ internal sealed class ComposeFileGrouper(ManifestScanContext reading)
     /// together with other files, or whose services every other complete file redefines in part.
     /// </summary>
     /// <returns>The files of the main group, or an empty list if there is no main group.</returns>
-    private IReadOnlyList<string> AddGroupsWithoutBaseFile(string folder, List<ComposeFragment> pieces, List<ComposeGroup> groups)
+    private IReadOnlyList<string> AddGroupsWithoutBaseFile(
+        string folder,
+        List<ComposeFragment> fragments,
+        List<ComposeGroup> groups
+    )
     {
         IReadOnlyList<string> mainFiles = [];
-        foreach (var start in pieces.Where(p => p.IsComplete).ToList())
+        foreach (var candidate in fragments.Where(p => p.IsComplete).ToList())
         {
-            if (!pieces.Contains(start))
+            if (!fragments.Contains(candidate))
             {
                 continue;
             }
 
-            var siblings = ExtractSiblings(start, pieces, isBase: false);
+            var siblings = ExtractSiblings(candidate, fragments, isBase: false);
             var hasOnlyAlternatives =
-                ComposeFileName.Parse(RepositoryPath.GetFileName(start.Files[0])) is null
-                && pieces.TrueForAll(p => p == start || p.IsAlternativeOf(start) || !p.IsComplete);
+                ComposeFileName.Parse(RepositoryPath.GetFileName(candidate.Files[0])) is null
+                && fragments.TrueForAll(p => p == candidate || p.IsAlternativeOf(candidate) || !p.IsComplete);
             if (siblings.Count == 0 && (!hasOnlyAlternatives || mainFiles.Count > 0))
             {
                 continue;
             }
 
-            pieces.Remove(start);
-            string[] files = [.. start.Files, .. siblings.SelectMany(s => s.Files)];
-            groups.Add(LoadGroup(folder, mainFiles.Count == 0 ? null : start.Name.Variant, files, reportGaps: true));
+            fragments.Remove(candidate);
+            string[] files = [.. candidate.Files, .. siblings.SelectMany(s => s.Files)];
+            groups.Add(LoadGroup(folder, mainFiles.Count == 0 ? null : candidate.Name.Variant, files, reportGaps: true));
             mainFiles = mainFiles.Count == 0 ? files : mainFiles;
         }
 
@@ -168,15 +172,15 @@ internal sealed class ComposeFileGrouper(ManifestScanContext reading)
     }
 
     /// <summary>Finds the fragments that are started together with the given one, and removes them from the list.</summary>
-    private List<ComposeFragment> ExtractSiblings(ComposeFragment start, List<ComposeFragment> pieces, bool isBase)
+    private List<ComposeFragment> ExtractSiblings(ComposeFragment mainFragment, List<ComposeFragment> fragments, bool isBase)
     {
         var siblings = ComposeSiblingFinder.FindSiblings(
-            start,
-            [.. pieces.Where(p => p.IsComplete && p != start)],
+            mainFragment,
+            [.. fragments.Where(p => p.IsComplete && p != mainFragment)],
             isBase,
             _commands
         );
-        pieces.RemoveAll(siblings.Contains);
+        fragments.RemoveAll(siblings.Contains);
         return siblings;
     }
 
@@ -186,7 +190,7 @@ internal sealed class ComposeFileGrouper(ManifestScanContext reading)
     /// <summary>Returns the files listed in COMPOSE_FILE, or an empty list if it is unset or lists a missing file.</summary>
     private List<string> ReadComposeFileVariable(string folder)
     {
-        var variables = new ComposeVariables(reading);
+        var variables = new ComposeVariables(scanContext);
         variables.LoadProjectVariables(folder);
         if (variables.Find("COMPOSE_FILE", folder) is not { IsKnown: true, Text: { Length: > 0 } text })
         {
@@ -196,17 +200,17 @@ internal sealed class ComposeFileGrouper(ManifestScanContext reading)
         var paths = text.Split([':', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .Select(p => RepositoryPath.Resolve(folder, p))
             .ToList();
-        return paths.TrueForAll(p => p is not null && reading.Files.Contains(p)) ? [.. paths.OfType<string>()] : [];
+        return paths.TrueForAll(p => p is not null && scanContext.Files.Contains(p)) ? [.. paths.OfType<string>()] : [];
     }
 
-    private void AddVariantGroup(string folder, ComposeFragment piece, List<string> baseFiles, List<ComposeGroup> groups)
+    private void AddVariantGroup(string folder, ComposeFragment fragment, List<string> baseFiles, List<ComposeGroup> groups)
     {
-        var variant = piece.Name.Variant;
-        var at = new SourcePosition(piece.Files[0], 1);
+        var variant = fragment.Name.Variant;
+        var location = new SourcePosition(fragment.Files[0], 1);
         var standalone = LoadGroup(
             folder,
             variant,
-            _commands.FindFileListEndingWith(piece.Files[0]) ?? piece.Files,
+            _commands.FindFileListEndingWith(fragment.Files[0]) ?? fragment.Files,
             reportGaps: false
         );
         if (!standalone.Document.GetIncompleteServices().Any() && !standalone.Document.GetUndefinedServices().Any())
@@ -217,9 +221,9 @@ internal sealed class ComposeFileGrouper(ManifestScanContext reading)
 
         if (baseFiles.Count == 0)
         {
-            reading.AddGap(
+            scanContext.AddGap(
                 new Gap(
-                    at,
+                    location,
                     $"Compose: not used; {DescribeMissingService(standalone.Document)}, and the folder has no readable base file",
                     GapKind.Note
                 )
@@ -227,12 +231,12 @@ internal sealed class ComposeFileGrouper(ManifestScanContext reading)
             return;
         }
 
-        var merged = LoadGroup(folder, variant, [.. baseFiles, .. piece.Files], reportGaps: false);
+        var merged = LoadGroup(folder, variant, [.. baseFiles, .. fragment.Files], reportGaps: false);
         if (merged.Document.GetIncompleteServices().Any() || merged.Document.GetUndefinedServices().Any())
         {
-            reading.AddGap(
+            scanContext.AddGap(
                 new Gap(
-                    at,
+                    location,
                     $"Compose: not used; merged with '{baseFiles[0]}', {DescribeMissingService(merged.Document)}",
                     GapKind.Note
                 )
@@ -245,8 +249,8 @@ internal sealed class ComposeFileGrouper(ManifestScanContext reading)
 
     private ComposeGroup LoadGroup(string folder, string? variant, IReadOnlyList<string> paths, bool reportGaps)
     {
-        var variables = new ComposeVariables(reading);
-        var loader = new ComposeLoader(reading, variables, reportGaps ? reading.AddGap : _ => { });
+        var variables = new ComposeVariables(scanContext);
+        var loader = new ComposeLoader(scanContext, variables, reportGaps ? scanContext.AddGap : _ => { });
         var document = loader.Load(paths);
         if (reportGaps)
         {

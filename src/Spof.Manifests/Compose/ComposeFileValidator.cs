@@ -51,9 +51,9 @@ internal static class ComposeFileValidator
 
     private static Gap CreateMissingServicesGap(ManifestFile file, YamlNode root)
     {
-        if (GetSyntaxErrorGap(file) is { } broken)
+        if (GetSyntaxErrorGap(file) is { } syntaxErrorGap)
         {
-            return broken;
+            return syntaxErrorGap;
         }
 
         if (root.Entries.Count > 0 && root.Entries.All(e => e.Value["image"] is not null || e.Value["build"] is not null))
@@ -62,7 +62,7 @@ internal static class ComposeFileValidator
         }
 
         // The file either only adds volumes or networks to another file, or is a CI workflow that is named after Compose.
-        return root.Entries.All(e => ComposeContentDetector.IsTopLevelKey(e.Key))
+        return root.Entries.All(e => ComposeContentDetector.IsAllowedTopLevelKey(e.Key))
             ? new Gap(file.Start, "Compose: not used, because the file defines no services")
             : new Gap(file.Start, "Compose: not read, because the file is named like a Compose file but has no 'services'");
     }

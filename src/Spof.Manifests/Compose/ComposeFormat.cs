@@ -17,14 +17,14 @@ internal sealed class ComposeFormat(IReadOnlyList<IProxyConfigParser> proxies) :
     public bool CanRead(ManifestFile file) =>
         ComposeFileName.Parse(file.Name) is not null || ComposeContentDetector.IsCompose(file);
 
-    public void Read(IReadOnlyList<ManifestFile> claimed, ManifestScanContext reading)
+    public void Read(IReadOnlyList<ManifestFile> claimed, ManifestScanContext scanContext)
     {
         var usableFiles = new List<ManifestFile>();
         foreach (var file in claimed)
         {
             if (file.Folder.Split('/').Contains(".devcontainer"))
             {
-                reading.AddGap(
+                scanContext.AddGap(
                     new Gap(file.Start, "Compose: not used, because a development container is not a deployment", GapKind.Note)
                 );
             }
@@ -33,11 +33,11 @@ internal sealed class ComposeFormat(IReadOnlyList<IProxyConfigParser> proxies) :
                 && NonProductFolders.GetExclusionReason(file.Path) is { } exclusionReason
             )
             {
-                reading.AddGap(new Gap(file.Start, $"Compose: not used; {exclusionReason}", GapKind.Note));
+                scanContext.AddGap(new Gap(file.Start, $"Compose: not used; {exclusionReason}", GapKind.Note));
             }
             else if (ComposeFileValidator.Validate(file) is { } gap)
             {
-                reading.AddGap(gap);
+                scanContext.AddGap(gap);
             }
             else
             {
@@ -45,11 +45,11 @@ internal sealed class ComposeFormat(IReadOnlyList<IProxyConfigParser> proxies) :
             }
         }
 
-        var groups = new ComposeFileGrouper(reading).CreateGroups(usableFiles);
-        foreach (var (group, name) in ComposeProjectNamer.AssignNames(groups, reading.SystemName))
+        var groups = new ComposeFileGrouper(scanContext).CreateGroups(usableFiles);
+        foreach (var (group, name) in ComposeProjectNamer.AssignNames(groups, scanContext.SystemName))
         {
-            reading.RunIsolated(new(group.Files[0], 1), "reading a Compose project", () =>
-                reading.AddTarget(new ComposeTargetReader(group, name, proxies, reading).Read())
+            scanContext.RunIsolated(new(group.Files[0], 1), "reading a Compose project", () =>
+                scanContext.AddTarget(new ComposeTargetReader(group, name, proxies, scanContext).Read())
             );
         }
     }

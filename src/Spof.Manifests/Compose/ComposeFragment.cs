@@ -23,7 +23,7 @@ internal sealed class ComposeFragment
 
     private readonly HashSet<string> _serviceNames;
     private readonly HashSet<string> _referencedHosts;
-    private readonly HashSet<string> _ownNetworks;
+    private readonly HashSet<string> _definedNetworks;
     private readonly HashSet<string> _externalNetworks;
 
     public ComposeFragment(ComposeFileName name, IReadOnlyList<string> files, ComposeDocument document)
@@ -36,7 +36,7 @@ internal sealed class ComposeFragment
             .. document.Services.SelectMany(s => FindHostCandidates(s.Value["environment"])),
         ];
         _referencedHosts.ExceptWith(_serviceNames);
-        _ownNetworks = GetNetworkNames(document, isExternal: false);
+        _definedNetworks = GetNetworkNames(document, isExternal: false);
         _externalNetworks = GetNetworkNames(document, isExternal: true);
     }
 
@@ -52,7 +52,7 @@ internal sealed class ComposeFragment
 
     /// <summary>Determines whether this file references a service or joins a network that the other file defines.</summary>
     public bool DependsOn(ComposeFragment other) =>
-        _referencedHosts.Overlaps(other._serviceNames) || _externalNetworks.Overlaps(other._ownNetworks);
+        _referencedHosts.Overlaps(other._serviceNames) || _externalNetworks.Overlaps(other._definedNetworks);
 
     private static HashSet<string> GetNetworkNames(ComposeDocument document, bool isExternal) =>
         [

@@ -11,7 +11,7 @@ internal static class ComposeHostNameReader
         ComposeContext context
     )
     {
-        var owners = new Dictionary<string, List<ComposeService>>(StringComparer.OrdinalIgnoreCase);
+        var servicesByHostName = new Dictionary<string, List<ComposeService>>(StringComparer.OrdinalIgnoreCase);
         foreach (var service in services)
         {
             foreach (var name in service.HostNames)
@@ -26,7 +26,7 @@ internal static class ComposeHostNameReader
             .Where(s => s.HostNames.Count > 0)
             .Select(s => s.Name)
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var aliasesByServiceId = owners
+        var aliasesByServiceId = servicesByHostName
             .Where(o => o.Value.Count == 1 && !serviceNames.Contains(o.Key))
             .ToLookup(o => o.Value[0].Id, o => o.Key);
         foreach (var service in services.Where(s => s.HostNames.Count > 0))
@@ -38,7 +38,7 @@ internal static class ComposeHostNameReader
                     Name = service.Name,
                     Scope = context.ProjectName,
                     OtherNames = [.. aliasesByServiceId[service.Id].Order(StringComparer.Ordinal)],
-                    WorkloadIds = [.. owners[service.Name].Select(s => s.Id)],
+                    WorkloadIds = [.. servicesByHostName[service.Name].Select(s => s.Id)],
                     Ports =
                     [
                         .. ComposePortReader.ReadContainerPorts(service.Node, context).Select(p => new PortMapping(null, p, p)),
@@ -49,7 +49,7 @@ internal static class ComposeHostNameReader
         }
 
         // An alias that several services share resolves to any of them.
-        var sharedAliases = owners.Where(o => o.Value.Count > 1 && !serviceNames.Contains(o.Key));
+        var sharedAliases = servicesByHostName.Where(o => o.Value.Count > 1 && !serviceNames.Contains(o.Key));
         foreach (var (name, aliasOwners) in sharedAliases)
         {
             names.Add(
@@ -64,12 +64,12 @@ internal static class ComposeHostNameReader
             );
         }
 
-        names.AddRange(ReadExtraHosts(services, context, owners.Keys));
+        names.AddRange(ReadExtraHosts(services, context, servicesByHostName.Keys));
         return names.ToImmutable();
 
         void AddOwner(string name, ComposeService service)
         {
-            var list = owners.GetOrAddNew(name);
+            var list = servicesByHostName.GetOrAddNew(name);
             if (!list.Contains(service))
             {
                 list.Add(service);

@@ -6,7 +6,7 @@ using Spof.Text;
 namespace Spof.Manifests.Compose;
 
 /// <summary>Loads and merges the files of one Compose project, following <c>include</c> and <c>extends</c>.</summary>
-internal sealed class ComposeLoader(ManifestScanContext reading, ComposeVariables variables, Action<Gap> reportGap)
+internal sealed class ComposeLoader(ManifestScanContext scanContext, ComposeVariables variables, Action<Gap> reportGap)
 {
     private const int MaxDepth = 32;
     private const int MaxIncludes = 200;
@@ -74,12 +74,12 @@ internal sealed class ComposeLoader(ManifestScanContext reading, ComposeVariable
 
     private YamlNode? ReadDocument(string path)
     {
-        if (reading.Files.Open(path) is not { } file)
+        if (scanContext.Files.Open(path) is not { } file)
         {
             return null;
         }
 
-        reading.AddInput(path, ComposeFormat.FormatName);
+        scanContext.AddInput(path, ComposeFormat.FormatName);
         foreach (var error in file.Yaml.Errors)
         {
             reportGap(error.ToGap());
@@ -121,8 +121,11 @@ internal sealed class ComposeLoader(ManifestScanContext reading, ComposeVariable
             return null;
         }
 
-        var ownFolder = RepositoryPath.GetFolder(paths[0]);
-        if (include["project_directory"] is { } directory && RepositoryPath.Resolve(folder, Expand(directory).Text) != ownFolder)
+        var includedFolder = RepositoryPath.GetFolder(paths[0]);
+        if (
+            include["project_directory"] is { } directory
+            && RepositoryPath.Resolve(folder, Expand(directory).Text) != includedFolder
+        )
         {
             reportGap(
                 new Gap(
@@ -135,7 +138,7 @@ internal sealed class ComposeLoader(ManifestScanContext reading, ComposeVariable
         if (include["env_file"] is { } envFiles)
         {
             variables.SetEnvFiles(
-                ownFolder,
+                includedFolder,
                 [.. ComposeContext.GetItemsOrSelf(envFiles).Select(n => ResolveFilePath(n, folder, "env file")).OfType<string>()]
             );
         }
@@ -211,7 +214,7 @@ internal sealed class ComposeLoader(ManifestScanContext reading, ComposeVariable
         {
             reportGap(new Gap(node.At, $"Compose: {description} is outside the scanned folder"));
         }
-        else if (!reading.Files.Contains(path))
+        else if (!scanContext.Files.Contains(path))
         {
             reportGap(new Gap(node.At, $"Compose: {description} '{path}' is not in the scanned folder"));
         }

@@ -27,35 +27,35 @@ internal sealed class ComposeMountReader(ComposeContext context)
 
     public static List<ComposeMount> Read(YamlNode service, ComposeContext context)
     {
-        var mounts = new ComposeMountReader(context);
+        var reader = new ComposeMountReader(context);
         foreach (var node in service["volumes"]?.Items ?? [])
         {
             if (node is YamlMapping)
             {
-                mounts.AddLongSyntaxVolume(node);
+                reader.AddLongSyntaxVolume(node);
             }
             else
             {
-                mounts.AddShortSyntaxVolume(node);
+                reader.AddShortSyntaxVolume(node);
             }
         }
 
         foreach (var node in ComposeContext.GetItemsOrSelf(service["tmpfs"]))
         {
-            mounts.AddMount(node, context.Expand(node).Text.Split(':')[0], source: null, VolumeKind.Ephemeral);
+            reader.AddMount(node, context.Expand(node).Text.Split(':')[0], source: null, VolumeKind.Ephemeral);
         }
 
         foreach (var node in service["configs"]?.Items ?? [])
         {
-            mounts.AddConfigOrSecret(node, "configs", name => "/" + name);
+            reader.AddConfigOrSecret(node, "configs", name => "/" + name);
         }
 
         foreach (var node in service["secrets"]?.Items ?? [])
         {
-            mounts.AddConfigOrSecret(node, "secrets", name => "/run/secrets/" + name);
+            reader.AddConfigOrSecret(node, "secrets", name => "/run/secrets/" + name);
         }
 
-        return [.. Enumerable.Reverse(mounts._mounts).DistinctBy(m => m.Target, StringComparer.Ordinal).Reverse()];
+        return [.. Enumerable.Reverse(reader._mounts).DistinctBy(m => m.Target, StringComparer.Ordinal).Reverse()];
     }
 
     private void AddShortSyntaxVolume(YamlNode node)
@@ -138,7 +138,7 @@ internal sealed class ComposeMountReader(ComposeContext context)
         }
 
         // Files that are checked into the repository are configuration, not data that the service writes.
-        var files = context.Reading.Files;
+        var files = context.ScanContext.Files;
         return path is not null && (files.Contains(path) || ScannedFolder.EnumerateFiles(files, path).Any());
     }
 

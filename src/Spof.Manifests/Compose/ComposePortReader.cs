@@ -40,21 +40,21 @@ internal static class ComposePortReader
     /// <summary>Returns the container ports of a service, published or not. A long range yields only its two ends.</summary>
     public static SortedSet<int> ReadContainerPorts(YamlNode service, ComposeContext context)
     {
-        var all = new SortedSet<int>();
+        var ports = new SortedSet<int>();
         foreach (var node in service["ports"]?.Items ?? [])
         {
             if ((node is YamlMapping ? ParseLongSyntax(node, context) : ParseShortSyntax(node, context)) is { } spec)
             {
-                all.UnionWith(ExpandPortRange(spec.ContainerPort));
+                ports.UnionWith(ExpandPortRange(spec.ContainerPort));
             }
         }
 
         foreach (var node in service["expose"]?.Items ?? [])
         {
-            all.UnionWith(ExpandPortRange(context.Expand(node).Text.Split('/')[0]));
+            ports.UnionWith(ExpandPortRange(context.Expand(node).Text.Split('/')[0]));
         }
 
-        return all;
+        return ports;
     }
 
     private static PortSpec? ParseLongSyntax(YamlNode node, ComposeContext context)
@@ -83,16 +83,16 @@ internal static class ComposePortReader
         var slash = text.LastIndexOf('/');
         var protocol = slash < 0 ? "tcp" : text[(slash + 1)..];
         var rest = slash < 0 ? text : text[..slash];
-        var (head, container) = SplitAtLastColon(rest);
-        var (ip, host) = head is null
+        var (hostBinding, containerPort) = SplitAtLastColon(rest);
+        var (ip, hostPort) = hostBinding is null
             ? ("", "")
-            : SplitAtLastColon(head) switch
+            : SplitAtLastColon(hostBinding) switch
             {
                 (null, var only) when only.Contains('.') => (only, ""),
                 (null, var only) => ("", only),
                 var (address, port) => (address, port),
             };
-        return new PortSpec(ip.Trim('[', ']'), host, container, protocol);
+        return new PortSpec(ip.Trim('[', ']'), hostPort, containerPort, protocol);
     }
 
     /// <summary>Splits the text at the last colon that is outside brackets and variable references.</summary>

@@ -12,33 +12,39 @@ internal sealed class ComposeProxyRouteReader(
     ComposeContext context
 )
 {
-    private readonly ContainerProxyReader _proxies = new(parsers.Where(p => p is not YarpConfigParser), context.Reading.AddInput);
-    private readonly YarpGatewayFinder _gateways = new(parsers, context.Reading);
+    private readonly ContainerProxyReader _proxies = new(
+        parsers.Where(p => p is not YarpConfigParser),
+        context.ScanContext.AddInput
+    );
+    private readonly YarpGatewayFinder _gateways = new(parsers, context.ScanContext);
 
     public ProxyRoutes ReadRoutes(ComposeService service, ContainerView container)
     {
-        var missing = ReportMissingConfiguration(service);
-        var found = _proxies
+        var missingConfigurationUnknowns = ReportMissingConfiguration(service);
+        var routeSets = _proxies
             .Read(container, containers)
             .Append(
                 service.Build.Declaration is null ? _gateways.ReadRoutes(container) ?? ProxyRoutes.None : ReadYarpRoutes(service)
             )
             .Where(r => !r.Routes.IsEmpty || !r.Gaps.IsEmpty || !r.SelfServedPorts.IsEmpty)
             .ToList();
-        if (found.Count == 0)
+        if (routeSets.Count == 0)
         {
-            return missing.IsEmpty
+            return missingConfigurationUnknowns.IsEmpty
                 ? InferRoutesWithoutConfiguration(service, container)
                 : ProxyRoutes.None with
                 {
-                    Unknowns = missing,
+                    Unknowns = missingConfigurationUnknowns,
                 };
         }
 
-        return new ProxyRoutes([.. found.SelectMany(f => f.Routes).DistinctBy(r => r.Id)], [.. found.SelectMany(f => f.Gaps)])
+        return new ProxyRoutes(
+            [.. routeSets.SelectMany(f => f.Routes).DistinctBy(r => r.Id)],
+            [.. routeSets.SelectMany(f => f.Gaps)]
+        )
         {
-            Unknowns = [.. found.SelectMany(f => f.Unknowns), .. missing],
-            SelfServedPorts = [.. found.SelectMany(f => f.SelfServedPorts).Distinct()],
+            Unknowns = [.. routeSets.SelectMany(f => f.Unknowns), .. missingConfigurationUnknowns],
+            SelfServedPorts = [.. routeSets.SelectMany(f => f.SelfServedPorts).Distinct()],
         };
     }
 
@@ -80,7 +86,7 @@ internal sealed class ComposeProxyRouteReader(
             .Distinct(StringComparer.Ordinal);
         return folders
             .Select(f =>
-                YarpProjectReader.Read(f, parser, context.ProjectName, service.Id, service.Environment.Find, context.Reading)
+                YarpProjectReader.Read(f, parser, context.ProjectName, service.Id, service.Environment.Find, context.ScanContext)
             )
             .FirstOrDefault(r => r is not null)
             ?? ProxyRoutes.None;
@@ -109,7 +115,7 @@ internal sealed class ComposeProxyRouteReader(
     /// <summary>Creates routes to the Patroni members. The Patroni image generates its HAProxy configuration from them.</summary>
     private ProxyRoutes CreatePatroniRoutes(ComposeService service, ContainerView container, List<ContainerView> members)
     {
-        var scope = container.FindVariable("PATRONI_SCOPE")!.At with { How = EvidenceCertainty.Inferred };
+        var scopeEvidence = container.FindVariable("PATRONI_SCOPE")!.At with { How = EvidenceCertainty.Inferred };
         var routes = service
             .Ports.Where(p => p.ContainerPort is not null)
             .DistinctBy(p => p.ContainerPort)
@@ -124,7 +130,7 @@ internal sealed class ComposeProxyRouteReader(
                         new EndpointAddress(RepositoryPath.GetFileName(m.WorkloadId)),
                         context.ProjectName,
                         IsBackup: false,
-                        scope
+                        scopeEvidence
                     )),
                 ],
                 At = port.At,

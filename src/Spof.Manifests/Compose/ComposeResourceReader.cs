@@ -10,7 +10,7 @@ internal static class ComposeResourceReader
     {
         var evidence = ImmutableArray.CreateBuilder<Evidence>();
         var resources = service.Find("deploy", "resources");
-        var read = new InstanceResources
+        var amounts = new InstanceResources
         {
             CpuRequest = ReadAmount(resources?.Find("reservations", "cpus"), "reservations.cpus", ParsePositiveNumber),
             CpuLimit = ReadAmount(resources?.Find("limits", "cpus") ?? service["cpus"], "limits.cpus", ParsePositiveNumber),
@@ -21,7 +21,7 @@ internal static class ComposeResourceReader
             ),
             MemoryLimit = ReadAmount(resources?.Find("limits", "memory") ?? service["mem_limit"], "limits.memory", ParseByteSize),
         };
-        return evidence.Count == 0 ? null : read with { Evidence = evidence.ToImmutable() };
+        return evidence.Count == 0 ? null : amounts with { Evidence = evidence.ToImmutable() };
 
         decimal? ReadAmount(YamlNode? node, string name, Func<string, decimal?> parse)
         {

@@ -71,13 +71,13 @@ internal static class ComposeServiceReader
             );
         }
 
-        if ((node["scale"] ?? node.Find("deploy", "replicas")) is not { IsNull: false } written)
+        if ((node["scale"] ?? node.Find("deploy", "replicas")) is not { IsNull: false } countNode)
         {
             return (Count.FromExact(1), ComposeContext.CreateEvidence(at, $"{name}:"));
         }
 
-        var text = context.Expand(written);
-        var evidence = ComposeContext.CreateEvidence(written.At, $"replicas: {text.Text}");
+        var text = context.Expand(countNode);
+        var evidence = ComposeContext.CreateEvidence(countNode.At, $"replicas: {text.Text}");
         if (!text.IsKnown)
         {
             return (Count.CreateUnknown(text.UnknownReason!), evidence);

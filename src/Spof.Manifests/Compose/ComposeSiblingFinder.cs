@@ -22,27 +22,27 @@ internal static class ComposeSiblingFinder
         ComposeCommandIndex commands
     )
     {
-        var together = new List<ComposeFragment> { start };
+        var projectFragments = new List<ComposeFragment> { start };
         while (others.FirstOrDefault(IsSibling) is { } next)
         {
-            together.Add(next);
+            projectFragments.Add(next);
         }
 
-        return together[1..];
+        return projectFragments[1..];
 
-        bool IsSibling(ComposeFragment piece)
+        bool IsSibling(ComposeFragment candidate)
         {
-            if (together.Contains(piece) || together.Exists(t => t.IsAlternativeOf(piece)))
+            if (projectFragments.Contains(candidate) || projectFragments.Exists(t => t.IsAlternativeOf(candidate)))
             {
                 return false;
             }
 
-            return together.Exists(member => BelongsWith(member, piece));
+            return projectFragments.Exists(member => BelongsWith(member, candidate));
         }
 
-        bool BelongsWith(ComposeFragment member, ComposeFragment piece) =>
-            member.DependsOn(piece)
-            || (!isBase && piece.DependsOn(member))
-            || commands.AreStartedTogether(member.Files[0], piece.Files[0]);
+        bool BelongsWith(ComposeFragment member, ComposeFragment candidate) =>
+            member.DependsOn(candidate)
+            || (!isBase && candidate.DependsOn(member))
+            || commands.AreStartedTogether(member.Files[0], candidate.Files[0]);
     }
 }

@@ -11,10 +11,10 @@ internal sealed class ComposeTargetReader(
     ComposeGroup group,
     string project,
     IReadOnlyList<IProxyConfigParser> parsers,
-    ManifestScanContext reading
+    ManifestScanContext scanContext
 )
 {
-    private readonly ComposeContext _context = new(group, project, reading);
+    private readonly ComposeContext _context = new(group, project, scanContext);
 
     public TargetDeclaration Read()
     {
@@ -22,15 +22,15 @@ internal sealed class ComposeTargetReader(
         var views = services.ConvertAll(s => s.ToView(_context));
         var names = ComposeHostNameReader.ReadHostNames(services, _context);
         var clusters = ClusterDetector.FindMemberships(views, new WorkloadHostResolver(names));
-        var jobs = services
+        var awaitedJobIds = services
             .SelectMany(s => s.DependsOn)
             .Where(d => d.Condition == StartCondition.Completed)
             .Select(d => d.TargetId)
             .ToHashSet(StringComparer.Ordinal);
-        var sidecars = DaprSidecarDetector.FindComposeSidecars(services.Zip(views), _context, reading);
+        var sidecars = DaprSidecarDetector.FindComposeSidecars(services.Zip(views), _context, scanContext);
         var proxies = new ComposeProxyRouteReader(parsers, views, _context);
         var routes = services.Zip(views, (s, view) => (Service: s, Proxy: proxies.ReadRoutes(s, view))).ToList();
-        reading.AddGaps(routes.SelectMany(r => r.Proxy.Gaps));
+        scanContext.AddGaps(routes.SelectMany(r => r.Proxy.Gaps));
 
         return new TargetDeclaration
         {
@@ -56,11 +56,11 @@ internal sealed class ComposeTargetReader(
         {
             var workload = ComposeWorkloadFactory.CreateWorkload(
                 service,
-                IsJob(service, jobs),
+                IsJob(service, awaitedJobIds),
                 GetDefinitionLocations(service),
                 _context
             );
-            workload = Clouds.WorkloadCheckRunner.AddComposeChecks(workload, service.Node, reading);
+            workload = Clouds.WorkloadCheckRunner.AddComposeChecks(workload, service.Node, scanContext);
             workload = DaprSidecarDetector.ClassifyControlPlaneWorkload(
                 workload with
                 {
@@ -92,7 +92,7 @@ internal sealed class ComposeTargetReader(
 
     private List<ComposeService> ReadServices()
     {
-        var active = GetActiveProfiles();
+        var activeProfiles = GetActiveProfiles();
         var services = new List<ComposeService>();
         var inactiveServiceIds = new HashSet<string>(StringComparer.Ordinal);
         foreach (var (name, keyAt, node) in group.Document.Services)
@@ -105,7 +105,7 @@ internal sealed class ComposeTargetReader(
             }
 
             var profiles = ComposeContext.GetItemsOrSelf(node["profiles"]).Select(p => _context.Expand(p).Text).ToList();
-            if (profiles.Count > 0 && !active.Contains("*") && !profiles.Exists(active.Contains))
+            if (profiles.Count > 0 && !activeProfiles.Contains("*") && !profiles.Exists(activeProfiles.Contains))
             {
                 _context.ReportGap(
                     at,
@@ -119,18 +119,18 @@ internal sealed class ComposeTargetReader(
             services.Add(ComposeServiceReader.Read(name, node, at, _context));
         }
 
-        var ids = services.Select(s => s.Id).ToHashSet(StringComparer.Ordinal);
+        var activeServiceIds = services.Select(s => s.Id).ToHashSet(StringComparer.Ordinal);
         _context.ReportMissingDockerfiles();
-        return [.. services.Select(s => RemoveUnresolvedDependencies(s, ids, inactiveServiceIds))];
+        return [.. services.Select(s => RemoveUnresolvedDependencies(s, activeServiceIds, inactiveServiceIds))];
     }
 
     private ComposeService RemoveUnresolvedDependencies(
         ComposeService service,
-        HashSet<string> ids,
+        HashSet<string> activeServiceIds,
         HashSet<string> inactiveServiceIds
     )
     {
-        foreach (var dependency in service.DependsOn.Where(d => !ids.Contains(d.TargetId)))
+        foreach (var dependency in service.DependsOn.Where(d => !activeServiceIds.Contains(d.TargetId)))
         {
             var reason = inactiveServiceIds.Contains(dependency.TargetId)
                 ? "whose profile is not active"
@@ -142,11 +142,11 @@ internal sealed class ComposeTargetReader(
             );
         }
 
-        return service.DependsOn.All(d => ids.Contains(d.TargetId))
+        return service.DependsOn.All(d => activeServiceIds.Contains(d.TargetId))
             ? service
             : service with
             {
-                DependsOn = [.. service.DependsOn.Where(d => ids.Contains(d.TargetId))],
+                DependsOn = [.. service.DependsOn.Where(d => activeServiceIds.Contains(d.TargetId))],
             };
     }
 

@@ -7,7 +7,7 @@ namespace Spof.Manifests.Compose;
 /// Resolves the interpolation variables of a Compose project. They come from the <c>.env</c> file next to the first file and,
 /// for an included file, from its own <c>.env</c> file. Variables set by the shell are unknown.
 /// </summary>
-internal sealed class ComposeVariables(ManifestScanContext reading)
+internal sealed class ComposeVariables(ManifestScanContext scanContext)
 {
     private const string DefaultEnvFileName = ".env";
 
@@ -27,9 +27,9 @@ internal sealed class ComposeVariables(ManifestScanContext reading)
 
     private IReadOnlyDictionary<string, EnvVariable> GetFolderVariables(string folder)
     {
-        if (_byFolder.TryGetValue(folder, out var known))
+        if (_byFolder.TryGetValue(folder, out var cachedVariables))
         {
-            return known;
+            return cachedVariables;
         }
 
         var variables = new Dictionary<string, EnvVariable>(StringComparer.Ordinal);
@@ -38,15 +38,15 @@ internal sealed class ComposeVariables(ManifestScanContext reading)
             ?? [folder.Length == 0 ? DefaultEnvFileName : folder + "/" + DefaultEnvFileName];
         foreach (var path in paths)
         {
-            if (reading.Files.Open(path) is not { } file)
+            if (scanContext.Files.Open(path) is not { } file)
             {
                 continue;
             }
 
-            reading.AddInput(path, "env");
-            var read = EnvFileReader.Read(path, file.Text, name => _projectVariables?.GetValueOrDefault(name));
-            reading.AddGaps(read.Gaps);
-            foreach (var variable in read.Variables)
+            scanContext.AddInput(path, "env");
+            var envFile = EnvFileReader.Read(path, file.Text, name => _projectVariables?.GetValueOrDefault(name));
+            scanContext.AddGaps(envFile.Gaps);
+            foreach (var variable in envFile.Variables)
             {
                 variables[variable.Name] = variable;
             }

@@ -116,10 +116,10 @@ internal static class ComposeWorkloadFactory
     {
         foreach (var (key, value, _) in CommandLineSettings.ParseSettings(service.CommandLine))
         {
-            var at = ComposeContext.CreateEvidence(service.CommandLineAt, $"argument {key}");
+            var evidence = ComposeContext.CreateEvidence(service.CommandLineAt, $"argument {key}");
             yield return value.Contains("${", StringComparison.Ordinal)
-                ? SettingFactory.CreateUnknown(key, "a variable on the command line is not set", [at])
-                : SettingFactory.Create(key, value, [at]);
+                ? SettingFactory.CreateUnknown(key, "a variable on the command line is not set", [evidence])
+                : SettingFactory.Create(key, value, [evidence]);
         }
     }
 

@@ -54,7 +54,7 @@ internal static class CommandLineSettings
         words.Any(w => w.EndsWith(".dll", StringComparison.OrdinalIgnoreCase))
         && words.Any(w => RepositoryPath.GetFileName(w) == "dotnet");
 
-    private static bool IsConfigurationKey(string key, bool isDotnet)
+    private static bool IsConfigurationKey(string key, bool isDotnetOption)
     {
         if (key.Length == 0 || !char.IsAsciiLetter(key[0]))
         {
@@ -69,6 +69,6 @@ internal static class CommandLineSettings
         // Unless the program is known to be .NET, accept only keys with a .NET section separator.
         var hasSectionSeparator =
             key.Trim(':').Contains(':', StringComparison.Ordinal) || key.Contains("__", StringComparison.Ordinal);
-        return hasSectionSeparator || (isDotnet && !DotnetHostKeys.Contains(key, StringComparer.OrdinalIgnoreCase));
+        return hasSectionSeparator || (isDotnetOption && !DotnetHostKeys.Contains(key, StringComparer.OrdinalIgnoreCase));
     }
 }

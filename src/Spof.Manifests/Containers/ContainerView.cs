@@ -87,13 +87,13 @@ internal sealed record ContainerView
     {
         const string WordDelimiters = " \t\r\n\"'()=;";
         for (
-            var at = script.IndexOf(option, StringComparison.Ordinal);
-            at >= 0;
-            at = script.IndexOf(option, at + 1, StringComparison.Ordinal)
+            var index = script.IndexOf(option, StringComparison.Ordinal);
+            index >= 0;
+            index = script.IndexOf(option, index + 1, StringComparison.Ordinal)
         )
         {
-            var rest = script.AsSpan(at + option.Length);
-            if ((at == 0 || WordDelimiters.Contains(script[at - 1])) && (rest.IsEmpty || WordDelimiters.Contains(rest[0])))
+            var rest = script.AsSpan(index + option.Length);
+            if ((index == 0 || WordDelimiters.Contains(script[index - 1])) && (rest.IsEmpty || WordDelimiters.Contains(rest[0])))
             {
                 rest = rest.TrimStart(" \t\"'=");
                 var valueEnd = rest.IndexOfAny(" \t\r\n\"');");

@@ -91,18 +91,18 @@ internal static partial class DockerfileLexer
         return '\\';
     }
 
-    private static string ReadLogicalLine(string[] lines, ref int i, char escape)
+    private static string ReadLogicalLine(string[] lines, ref int lineIndex, char escape)
     {
-        var first = lines[i].AsSpan().Trim().TrimStart('\uFEFF');
+        var first = lines[lineIndex].AsSpan().Trim().TrimStart('\uFEFF');
         if (first[^1] != escape)
         {
             return first.ToString();
         }
 
         var joined = new StringBuilder().Append(first[..^1]);
-        while (i + 1 < lines.Length)
+        while (lineIndex + 1 < lines.Length)
         {
-            var next = lines[++i].AsSpan().Trim();
+            var next = lines[++lineIndex].AsSpan().Trim();
             if (next.IsEmpty || next[0] == '#')
             {
                 continue;
@@ -129,20 +129,20 @@ internal static partial class DockerfileLexer
     private static string? ReadHereDocumentBody(
         string[] lines,
         HereDocumentDelimiterIndex delimiterIndex,
-        ref int i,
+        ref int lineIndex,
         string delimiter,
         bool stripTabs
     )
     {
-        if (!delimiterIndex.OccursAfter(i, delimiter, stripTabs))
+        if (!delimiterIndex.OccursAfter(lineIndex, delimiter, stripTabs))
         {
             return null;
         }
 
         var body = new StringBuilder();
-        for (var at = i + 1; at < lines.Length; at++)
+        for (var bodyLineIndex = lineIndex + 1; bodyLineIndex < lines.Length; bodyLineIndex++)
         {
-            var line = lines[at].TrimEnd('\r');
+            var line = lines[bodyLineIndex].TrimEnd('\r');
             if (stripTabs)
             {
                 line = line.TrimStart('\t');
@@ -150,7 +150,7 @@ internal static partial class DockerfileLexer
 
             if (line == delimiter)
             {
-                i = at;
+                lineIndex = bodyLineIndex;
                 return body.ToString();
             }
 
@@ -172,8 +172,8 @@ internal static partial class DockerfileLexer
                 _lastIndexesByStripTabs[stripTabs] = lastIndexByText = new Dictionary<string, int>(StringComparer.Ordinal);
                 for (var i = 0; i < lines.Length; i++)
                 {
-                    var read = lines[i].TrimEnd('\r');
-                    lastIndexByText[stripTabs ? read.TrimStart('\t') : read] = i;
+                    var lineText = lines[i].TrimEnd('\r');
+                    lastIndexByText[stripTabs ? lineText.TrimStart('\t') : lineText] = i;
                 }
             }
 

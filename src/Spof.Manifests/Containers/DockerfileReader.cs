@@ -126,13 +126,13 @@ internal static class DockerfileReader
 
         public void CloseStage()
         {
-            if (_stage is not { } draft)
+            if (_stage is not { } stageBuilder)
             {
                 return;
             }
 
             _variablesByStageIndex[Stages.Count] = _variables;
-            Stages.Add(draft.ToStage(Stages.Count));
+            Stages.Add(stageBuilder.ToStage(Stages.Count));
             _stage = null;
         }
 
@@ -153,9 +153,12 @@ internal static class DockerfileReader
                 .Expand(words[0], n => _globalArguments.GetValueOrDefault(n), DollarEscape.Backslash)
                 .Text;
             var name = words.Length >= 3 && words[1].Equals("AS", StringComparison.OrdinalIgnoreCase) ? words[2] : null;
-            var parent = Stages.FindLastIndex(s => s.IsNamed(image));
-            _variables = parent < 0 ? new(StringComparer.Ordinal) : new(_variablesByStageIndex[parent], StringComparer.Ordinal);
-            _stage = new DockerfileStageBuilder(name, image, parent < 0 ? "/" : Stages[parent].WorkingFolder);
+            var baseStageIndex = Stages.FindLastIndex(s => s.IsNamed(image));
+            _variables =
+                baseStageIndex < 0
+                    ? new(StringComparer.Ordinal)
+                    : new(_variablesByStageIndex[baseStageIndex], StringComparer.Ordinal);
+            _stage = new DockerfileStageBuilder(name, image, baseStageIndex < 0 ? "/" : Stages[baseStageIndex].WorkingFolder);
         }
 
         private void ApplyArg(DockerfileInstruction instruction)
@@ -218,7 +221,7 @@ internal static class DockerfileReader
 
         private void ApplyCopy(DockerfileInstruction instruction, DockerfileStageBuilder stage)
         {
-            string? from = null;
+            string? fromStage = null;
             var rest = instruction.Arguments;
             while (rest.StartsWith("--", StringComparison.Ordinal))
             {
@@ -230,7 +233,7 @@ internal static class DockerfileReader
 
                 if (rest.StartsWith("--from=", StringComparison.Ordinal))
                 {
-                    from = Expand(rest["--from=".Length..space]).Text;
+                    fromStage = Expand(rest["--from=".Length..space]).Text;
                 }
 
                 rest = rest[space..].TrimStart();
@@ -256,7 +259,13 @@ internal static class DockerfileReader
             var isFolder =
                 destination.EndsWith('/') || destination.EndsWith('\\') || destination is "." or ".." || sources.Length > 1;
             stage.CopyInstructions.Add(
-                new DockerfileCopy(sources, ImagePath.Combine(stage.WorkingFolder, destination), isFolder, from, instruction.At)
+                new DockerfileCopy(
+                    sources,
+                    ImagePath.Combine(stage.WorkingFolder, destination),
+                    isFolder,
+                    fromStage,
+                    instruction.At
+                )
             );
         }
 

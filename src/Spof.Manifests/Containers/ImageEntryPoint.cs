@@ -32,25 +32,25 @@ internal sealed record ImageEntryPoint(
     /// <summary>Determines the entry point of the image that a stage produces.</summary>
     /// <param name="dockerfile">The Dockerfile.</param>
     /// <param name="stage">The stage that is built.</param>
-    /// <param name="context">The build context, relative to the scanned root.</param>
-    public static ImageEntryPoint FromStage(Dockerfile dockerfile, DockerfileStage stage, string context)
+    /// <param name="buildContext">The build context, relative to the scanned root.</param>
+    public static ImageEntryPoint FromStage(Dockerfile dockerfile, DockerfileStage stage, string buildContext)
     {
-        var projects = PublishedProjects.FromStage(dockerfile, stage, context);
-        var (entry, command) = GetEffectiveCommands(dockerfile, stage);
-        var start = entry is { Words.IsEmpty: false } ? entry : command;
-        if (start is null)
+        var projects = PublishedProjects.FromStage(dockerfile, stage, buildContext);
+        var (entryPoint, command) = GetEffectiveCommands(dockerfile, stage);
+        var startCommand = entryPoint is { Words.IsEmpty: false } ? entryPoint : command;
+        if (startCommand is null)
         {
             return new ImageEntryPoint(null, projects.Files, [], null);
         }
 
-        var words = start.Words;
-        if (entry is { Words.IsEmpty: false, IsShellForm: false } && command is not null)
+        var words = startCommand.Words;
+        if (entryPoint is { Words.IsEmpty: false, IsShellForm: false } && command is not null)
         {
             // Only the exec form of ENTRYPOINT receives CMD as its arguments.
             words = words.AddRange(command.Words);
         }
         var assembly = FindEntryAssembly(words, projects.UsesDotnet || HasDotnetBaseImage(dockerfile, stage));
-        return new ImageEntryPoint(assembly, projects.Files, words, start.At);
+        return new ImageEntryPoint(assembly, projects.Files, words, startCommand.At);
     }
 
     /// <summary>
@@ -60,28 +60,32 @@ internal sealed record ImageEntryPoint(
     /// <param name="isDotnetImage">Whether the image is known to contain .NET, so that an executable may be a .NET app.</param>
     public static string? FindEntryAssembly(ImmutableArray<string> words, bool isDotnetImage)
     {
-        var flat = SplitNestedCommands(words);
-        for (var i = 0; i < flat.Count; i++)
+        var splitWords = SplitNestedCommands(words);
+        for (var i = 0; i < splitWords.Count; i++)
         {
-            if (IsDotnetHost(flat[i]))
+            if (IsDotnetHost(splitWords[i]))
             {
-                return FindAssemblyArgument(flat.Skip(i + 1));
+                return FindAssemblyArgument(splitWords.Skip(i + 1));
             }
         }
 
-        if (flat.Count == 0 || !isDotnetImage)
+        if (splitWords.Count == 0 || !isDotnetImage)
         {
             return null;
         }
 
-        var program = flat[0] == "exec" && flat.Count > 1 ? flat[1] : flat[0];
+        var program = splitWords[0] == "exec" && splitWords.Count > 1 ? splitWords[1] : splitWords[0];
         if (program.EndsWith(".exe", StringComparison.OrdinalIgnoreCase))
         {
             return GetLiteralNameOrNull(GetFileName(program)[..^4]);
         }
 
-        var isLocal = program.StartsWith("./", StringComparison.Ordinal) || program.StartsWith("/app/", StringComparison.Ordinal);
-        if (!isLocal || ScriptExtensions.Any(extension => program.EndsWith(extension, StringComparison.OrdinalIgnoreCase)))
+        var isInApplicationFolder =
+            program.StartsWith("./", StringComparison.Ordinal) || program.StartsWith("/app/", StringComparison.Ordinal);
+        if (
+            !isInApplicationFolder
+            || ScriptExtensions.Any(extension => program.EndsWith(extension, StringComparison.OrdinalIgnoreCase))
+        )
         {
             return null;
         }

@@ -12,7 +12,7 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
     /// Finds the projects passed to <c>dotnet publish</c>, falling back to <c>build</c>, <c>run</c>, <c>restore</c> and finally
     /// the only copied project file. Image paths are mapped back to the repository through COPY instructions.
     /// </summary>
-    public static PublishedProjects FromStage(Dockerfile dockerfile, DockerfileStage stage, string context)
+    public static PublishedProjects FromStage(Dockerfile dockerfile, DockerfileStage stage, string buildContext)
     {
         var stages = dockerfile.GetContributingStages(stage).ToList();
         var projectsByVerb = DotnetVerbsByPriority.ToDictionary(v => v, _ => new SortedSet<string>(StringComparer.Ordinal));
@@ -21,7 +21,7 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
         {
             foreach (var run in contributor.RunInstructions)
             {
-                usesDotnet |= CollectProjects(dockerfile, contributor, run, context, projectsByVerb);
+                usesDotnet |= CollectProjects(dockerfile, contributor, run, buildContext, projectsByVerb);
             }
         }
 
@@ -33,16 +33,16 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
             }
         }
 
-        var copied = stages
+        var copiedProjectFiles = stages
             .SelectMany(s => s.CopyInstructions)
             .Where(c => c.FromStage is null)
             .SelectMany(c => c.Sources)
             .Where(IsProjectFile)
-            .Select(s => RepositoryPath.Resolve(context, s.TrimStart('/')))
+            .Select(s => RepositoryPath.Resolve(buildContext, s.TrimStart('/')))
             .OfType<string>()
             .Distinct(StringComparer.Ordinal)
             .ToList();
-        return new PublishedProjects(copied.Count == 1 ? [copied[0]] : [], usesDotnet);
+        return new PublishedProjects(copiedProjectFiles.Count == 1 ? [copiedProjectFiles[0]] : [], usesDotnet);
     }
 
     /// <summary>Collects the projects that a RUN instruction passes to dotnet, and returns whether it runs dotnet.</summary>
@@ -50,7 +50,7 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
         Dockerfile dockerfile,
         DockerfileStage stage,
         DockerfileRun run,
-        string context,
+        string buildContext,
         Dictionary<string, SortedSet<string>> projectsByVerb
     )
     {
@@ -76,13 +76,16 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
             }
 
             var file = FindProjectArgument(run.Words, i + 2);
-            if (file is not null && FindRepositoryPath(dockerfile, stage, ImagePath.Combine(folder, file), context) is { } origin)
+            if (
+                file is not null
+                && FindRepositoryPath(dockerfile, stage, ImagePath.Combine(folder, file), buildContext) is { } projectPath
+            )
             {
-                projects.Add(origin);
+                projects.Add(projectPath);
             }
-            else if (file is null && FindSingleProjectInFolder(dockerfile, stage, folder, context) is { } only)
+            else if (file is null && FindSingleProjectInFolder(dockerfile, stage, folder, buildContext) is { } singleProject)
             {
-                projects.Add(only);
+                projects.Add(singleProject);
             }
         }
 
@@ -103,7 +106,7 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
     }
 
     /// <summary>Returns the repository file that is copied to an image path, or null if none is or the path is unknown.</summary>
-    public static string? FindRepositoryPath(Dockerfile dockerfile, DockerfileStage stage, string imagePath, string context)
+    public static string? FindRepositoryPath(Dockerfile dockerfile, DockerfileStage stage, string imagePath, string buildContext)
     {
         if (imagePath.Contains('$'))
         {
@@ -116,7 +119,7 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
             {
                 if (copy.FromStage is null && FindCopySource(copy, imagePath) is { } source && !source.Contains('$'))
                 {
-                    return RepositoryPath.Resolve(context, source.TrimStart('/'));
+                    return RepositoryPath.Resolve(buildContext, source.TrimStart('/'));
                 }
             }
         }
@@ -154,7 +157,12 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
         return null;
     }
 
-    private static string? FindSingleProjectInFolder(Dockerfile dockerfile, DockerfileStage stage, string folder, string context)
+    private static string? FindSingleProjectInFolder(
+        Dockerfile dockerfile,
+        DockerfileStage stage,
+        string folder,
+        string buildContext
+    )
     {
         var copiesFromContext = dockerfile
             .GetStageAndAncestors(stage)
@@ -173,7 +181,7 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
             }
         }
 
-        return projects.Count == 1 ? RepositoryPath.Resolve(context, projects.Single().TrimStart('/')) : null;
+        return projects.Count == 1 ? RepositoryPath.Resolve(buildContext, projects.Single().TrimStart('/')) : null;
     }
 
     private static bool IsProjectFile(string word) =>

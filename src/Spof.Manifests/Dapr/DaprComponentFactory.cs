@@ -85,13 +85,13 @@ internal static partial class DaprComponentFactory
     /// <param name="name">The component name.</param>
     /// <param name="type">The component type, such as <c>state.redis</c>.</param>
     /// <param name="metadata">The component's metadata settings.</param>
-    /// <param name="at">The location of the component.</param>
+    /// <param name="evidence">The location of the component.</param>
     /// <param name="ignoresErrors">Whether the sidecar starts even if the component fails to initialize.</param>
     public static DaprComponent Create(
         string name,
         string type,
         IReadOnlyList<Setting> metadata,
-        Evidence at,
+        Evidence evidence,
         bool ignoresErrors = false
     )
     {
@@ -103,7 +103,7 @@ internal static partial class DaprComponentFactory
             .FirstOrDefault();
         if (address is null && knownServer.Host is { } fixedHost && !fixedHost.Contains('*'))
         {
-            address = SettingFactory.Create("host", fixedHost, [at]);
+            address = SettingFactory.Create("host", fixedHost, [evidence]);
         }
         else if (address is { Endpoints: [], NonSecretValue: { } hostOrAccount })
         {
@@ -117,12 +117,12 @@ internal static partial class DaprComponentFactory
         var typeSegments = type.Split('.');
         var serverAddress = typeSegments.Any(ServerlessTypeSegments.Contains)
             ? null
-            : address ?? SettingFactory.CreateUnknown(name, $"the Dapr component '{name}' has no server address", [at]);
+            : address ?? SettingFactory.CreateUnknown(name, $"the Dapr component '{name}' has no server address", [evidence]);
         var isDurable =
             knownServer.Server == Server.RabbitMq
                 ? FindBooleanSetting("deletedWhenUnused") == false
                 : typeSegments.Any(DurablePubSubTypes.Contains);
-        return new(name, type, knownServer.Server.Key, serverAddress, at)
+        return new(name, type, knownServer.Server.Key, serverAddress, evidence)
         {
             IsActorStateStore = FindBooleanSetting("actorStateStore") == true,
             IsDurable = isDurable,

@@ -20,13 +20,13 @@ internal sealed class DaprResourceReader(IReadOnlyList<YamlNode> documents, Func
     public static DaprResourceReader FromFiles(
         IEnumerable<string> paths,
         Func<string, string?> getVariable,
-        ManifestScanContext reading
+        ManifestScanContext scanContext
     )
     {
         var documents = paths
             .Distinct()
             .Where(path => ManifestFileExtensions.IsYaml(path) || ManifestFileExtensions.IsJson(path))
-            .SelectMany(path => reading.Files.Open(path)?.Yaml.Documents ?? [])
+            .SelectMany(path => scanContext.Files.Open(path)?.Yaml.Documents ?? [])
             .ToLookup(document => document["apiVersion"]?.Text?.StartsWith(ApiGroup, StringComparison.Ordinal) == true);
         var daprResources = documents[true];
         var secretFiles = documents[false];
@@ -46,12 +46,12 @@ internal sealed class DaprResourceReader(IReadOnlyList<YamlNode> documents, Func
         }
     }
 
-    public DaprSidecar CreateSidecar(string appId, Evidence at)
+    public DaprSidecar CreateSidecar(string appId, Evidence evidence)
     {
         var resourcesByKind = documents
             .Where(d => !IsScoped(d) || d["scopes"]!.Items.Any(scope => scope.Text == appId))
             .ToLookup(d => d["kind"]?.Text);
-        return new(Redaction.RedactText(appId), at)
+        return new(Redaction.RedactText(appId), evidence)
         {
             Components =
             [

@@ -22,7 +22,7 @@ internal static class DaprSidecarDetector
     /// and for local development. The cluster definition nearest to the pod is used.
     /// </summary>
     public static DaprSidecar? FindPodSidecar(
-        KubernetesObject source,
+        KubernetesObject podOwner,
         YamlNode? annotations,
         KubernetesObjectSet objects,
         ConfigurationValueLookup values
@@ -39,25 +39,25 @@ internal static class DaprSidecarDetector
         var resources = DaprResourceReader
             .ResourceKinds.SelectMany(objects.GetByKind)
             .SelectMany(resource => resource.Variants.Prepend(resource))
-            .Where(resource => CanShareNamespace(resource, source))
+            .Where(resource => CanShareNamespace(resource, podOwner))
             .GroupBy(resource => (resource.Kind, resource.Name))
-            .Select(definitions => SelectDefinition(definitions, source).Node);
-        var reader = new DaprResourceReader([.. resources], item => FindSecretValue(item, source.Namespace, values));
-        var appId = annotations["dapr.io/app-id"]?.Text ?? source.Name;
+            .Select(definitions => SelectDefinition(definitions, podOwner).Node);
+        var reader = new DaprResourceReader([.. resources], item => FindSecretValue(item, podOwner.Namespace, values));
+        var appId = annotations["dapr.io/app-id"]?.Text ?? podOwner.Name;
         return reader.CreateSidecar(appId, new(EvidenceLayer.Manifest, enabled.At, "dapr.io/enabled"));
     }
 
-    private static bool CanShareNamespace(KubernetesObject resource, KubernetesObject source) =>
-        resource.Namespace == source.Namespace
+    private static bool CanShareNamespace(KubernetesObject resource, KubernetesObject podOwner) =>
+        resource.Namespace == podOwner.Namespace
         || resource.Node.Find("metadata", "namespace") is null
-        || source.Node.Find("metadata", "namespace") is null;
+        || podOwner.Node.Find("metadata", "namespace") is null;
 
-    private static KubernetesObject SelectDefinition(IEnumerable<KubernetesObject> definitions, KubernetesObject source)
+    private static KubernetesObject SelectDefinition(IEnumerable<KubernetesObject> definitions, KubernetesObject podOwner)
     {
         // Definitions that target localhost are used only if there are no others.
         var preferred = definitions.GroupBy(definition => TargetsLocalhost(definition.Node)).MinBy(group => group.Key)!;
-        var nearest = CloudRootModule.FindNearest(preferred, definition => definition.At.Path, source.At.Path);
-        return nearest.MaxBy(definition => definition.Namespace == source.Namespace)!;
+        var nearest = CloudRootModule.FindNearest(preferred, definition => definition.At.Path, podOwner.At.Path);
+        return nearest.MaxBy(definition => definition.Namespace == podOwner.Namespace)!;
     }
 
     private static string? FindSecretValue(YamlNode item, string ns, ConfigurationValueLookup values)
@@ -79,7 +79,7 @@ internal static class DaprSidecarDetector
     public static Dictionary<string, DaprSidecar> FindComposeSidecars(
         IEnumerable<(ComposeService Service, ContainerView View)> services,
         ComposeContext context,
-        ManifestScanContext reading
+        ManifestScanContext scanContext
     )
     {
         var sidecars = new Dictionary<string, DaprSidecar>();
@@ -97,7 +97,7 @@ internal static class DaprSidecarDetector
             var resourcesPath = GetOptionValue(view, "resources-path") ?? GetOptionValue(view, "components-path");
             var resourcesFolder = "/" + resourcesPath?.TrimStart('.').Trim('/') + "/";
             var sidecar = DaprResourceReader
-                .FromFiles(FindMountedFiles(service, resourcesFolder, reading), view.GetVariableValue, reading)
+                .FromFiles(FindMountedFiles(service, resourcesFolder, scanContext), view.GetVariableValue, scanContext)
                 .CreateSidecar(appId, ComposeContext.CreateEvidence(service.At, $"{service.Name}:"));
             sidecars.TryAdd(context.GetServiceId(applicationService), sidecar with { WorkloadId = service.Id });
         }
@@ -109,11 +109,11 @@ internal static class DaprSidecarDetector
     private static IEnumerable<string> FindMountedFiles(
         ComposeService service,
         string containerFolder,
-        ManifestScanContext reading
+        ManifestScanContext scanContext
     ) =>
         from mount in service.Mounts
         where mount.Source is not null
-        from path in reading.Files.GetPathsInFolder(mount.Source!).Append(mount.Source!)
+        from path in scanContext.Files.GetPathsInFolder(mount.Source!).Append(mount.Source!)
         let containerPath = $"{mount.Target.TrimEnd('/')}/{path[mount.Source!.Length..].TrimStart('/')}"
         where containerPath.StartsWith(containerFolder, StringComparison.Ordinal)
         select path;

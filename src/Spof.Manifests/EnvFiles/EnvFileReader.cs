@@ -74,40 +74,42 @@ internal static class EnvFileReader
                 return;
             }
 
-            var at = new Evidence(EvidenceLayer.Manifest, position, name);
+            var evidence = new Evidence(EvidenceLayer.Manifest, position, name);
             if (_position >= text.Length || text[_position] is '\n' or '#')
             {
                 AddVariable(
                     findOuterVariable?.Invoke(name)
-                        ?? new EnvVariable(name, "", $"'{name}' comes from the shell that starts the project", at)
+                        ?? new EnvVariable(name, "", $"'{name}' comes from the shell that starts the project", evidence)
                 );
                 return;
             }
 
             _position++;
             SkipBlanks();
-            AddVariable(ParseValue(name, at));
+            AddVariable(ParseValue(name, evidence));
         }
 
-        private EnvVariable ParseValue(string name, Evidence at)
+        private EnvVariable ParseValue(string name, Evidence evidence)
         {
             var quote = !isRaw && _position < text.Length ? text[_position] : '\0';
             if (quote is '\'' or '"')
             {
                 if (ReadQuotedValue(quote) is not { } quoted)
                 {
-                    Gaps.Add(new Gap(at.At, $"value of '{name}' has an opening quote and no closing one", GapKind.Error));
-                    return new EnvVariable(name, "", "its value in the env file has no closing quote", at);
+                    Gaps.Add(new Gap(evidence.At, $"value of '{name}' has an opening quote and no closing one", GapKind.Error));
+                    return new EnvVariable(name, "", "its value in the env file has no closing quote", evidence);
                 }
 
-                return quote == '\'' ? new EnvVariable(name, quoted, null, at) : CreateInterpolatedVariable(name, quoted, at);
+                return quote == '\''
+                    ? new EnvVariable(name, quoted, null, evidence)
+                    : CreateInterpolatedVariable(name, quoted, evidence);
             }
 
             var end = text.IndexOf('\n', _position);
             var value = text[_position..(end < 0 ? text.Length : end)].TrimEnd();
             if (isRaw)
             {
-                return new EnvVariable(name, value, null, at);
+                return new EnvVariable(name, value, null, evidence);
             }
 
             for (var i = 0; i < value.Length; i++)
@@ -119,13 +121,13 @@ internal static class EnvFileReader
                 }
             }
 
-            return CreateInterpolatedVariable(name, value, at);
+            return CreateInterpolatedVariable(name, value, evidence);
         }
 
-        private EnvVariable CreateInterpolatedVariable(string name, string value, Evidence at)
+        private EnvVariable CreateInterpolatedVariable(string name, string value, Evidence evidence)
         {
             var expanded = VariableInterpolator.Expand(value, FindVariable);
-            return new EnvVariable(name, expanded.Text, expanded.UnknownReason, at);
+            return new EnvVariable(name, expanded.Text, expanded.UnknownReason, evidence);
         }
 
         /// <summary>

@@ -62,26 +62,26 @@ internal static class VariableInterpolator
                 return;
             }
 
-            var at = start;
-            while (at < end)
+            var position = start;
+            while (position < end)
             {
-                var dollar = text.IndexOf('$', at, end - at);
+                var dollar = text.IndexOf('$', position, end - position);
                 if (dollar < 0)
                 {
-                    Append(text.AsSpan(at, end - at));
+                    Append(text.AsSpan(position, end - position));
                     return;
                 }
 
-                if (escape == DollarEscape.Backslash && dollar > at && text[dollar - 1] == '\\')
+                if (escape == DollarEscape.Backslash && dollar > position && text[dollar - 1] == '\\')
                 {
-                    Append(text.AsSpan(at, dollar - 1 - at));
+                    Append(text.AsSpan(position, dollar - 1 - position));
                     Append("$");
-                    at = dollar + 1;
+                    position = dollar + 1;
                     continue;
                 }
 
-                Append(text.AsSpan(at, dollar - at));
-                at = ExpandReference(dollar, end, depth);
+                Append(text.AsSpan(position, dollar - position));
+                position = ExpandReference(dollar, end, depth);
             }
         }
 
@@ -114,27 +114,27 @@ internal static class VariableInterpolator
         {
             var nameStart = dollar + 2;
             var nameEnd = FindNameEnd(nameStart, end);
-            var close = FindClosingBrace(dollar + 1, end);
-            if (close < 0 || nameEnd == nameStart)
+            var closingBraceIndex = FindClosingBrace(dollar + 1, end);
+            if (closingBraceIndex < 0 || nameEnd == nameStart)
             {
-                var stop = close < 0 ? end : close + 1;
+                var stop = closingBraceIndex < 0 ? end : closingBraceIndex + 1;
                 AppendUnresolved("a variable reference is not well formed", text.AsSpan(dollar, stop - dollar));
                 return stop;
             }
 
             var name = text[nameStart..nameEnd];
-            if (nameEnd == close)
+            if (nameEnd == closingBraceIndex)
             {
                 AppendVariableValue(name);
-                return close + 1;
+                return closingBraceIndex + 1;
             }
 
             var treatsEmptyAsUnset = text[nameEnd] == ':';
-            var operatorAt = treatsEmptyAsUnset ? nameEnd + 1 : nameEnd;
-            var argument = operatorAt + 1;
+            var operatorIndex = treatsEmptyAsUnset ? nameEnd + 1 : nameEnd;
+            var argumentStart = operatorIndex + 1;
             var variable = lookup(name);
             var isSet = variable is not null && !(treatsEmptyAsUnset && variable is { IsKnown: true, Text.Length: 0 });
-            switch (operatorAt < close ? text[operatorAt] : '\0')
+            switch (operatorIndex < closingBraceIndex ? text[operatorIndex] : '\0')
             {
                 case '-':
                     if (isSet)
@@ -143,12 +143,12 @@ internal static class VariableInterpolator
                     }
                     else
                     {
-                        Expand(argument, close, depth + 1);
+                        Expand(argumentStart, closingBraceIndex, depth + 1);
                     }
 
                     break;
                 case '+' when isSet:
-                    Expand(argument, close, depth + 1);
+                    Expand(argumentStart, closingBraceIndex, depth + 1);
                     break;
                 case '+' when variable is not null:
                     break;
@@ -164,11 +164,14 @@ internal static class VariableInterpolator
 
                     break;
                 default:
-                    AppendUnresolved("a variable reference is not well formed", text.AsSpan(dollar, close + 1 - dollar));
+                    AppendUnresolved(
+                        "a variable reference is not well formed",
+                        text.AsSpan(dollar, closingBraceIndex + 1 - dollar)
+                    );
                     break;
             }
 
-            return close + 1;
+            return closingBraceIndex + 1;
         }
 
         private void AppendVariableValue(string name)
@@ -210,13 +213,20 @@ internal static class VariableInterpolator
 
         private int FindNameEnd(int start, int end)
         {
-            var at = start;
-            while (at < end && (text[at] == '_' || char.IsAsciiLetter(text[at]) || (at > start && char.IsAsciiDigit(text[at]))))
+            var position = start;
+            while (
+                position < end
+                && (
+                    text[position] == '_'
+                    || char.IsAsciiLetter(text[position])
+                    || (position > start && char.IsAsciiDigit(text[position]))
+                )
+            )
             {
-                at++;
+                position++;
             }
 
-            return at;
+            return position;
         }
 
         /// <summary>Returns the index of the matching closing brace, or -1. Only braces that follow a dollar sign nest.</summary>

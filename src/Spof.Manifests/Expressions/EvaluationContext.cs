@@ -6,12 +6,12 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Expressions;
 
 /// <summary>Holds the state of evaluating one deployment: unknown values, the remaining resource budget and gaps.</summary>
-/// <param name="reading">The current manifest scan.</param>
+/// <param name="scanContext">The current manifest scan.</param>
 /// <param name="symbols">The unknown values, shared by all deployments because they can reference each other.</param>
 /// <param name="format">The display name of the format.</param>
 /// <param name="start">The location at which the deployment begins.</param>
 internal sealed class EvaluationContext(
-    ManifestScanContext reading,
+    ManifestScanContext scanContext,
     SymbolicValueTable symbols,
     string format,
     SourcePosition start
@@ -23,15 +23,13 @@ internal sealed class EvaluationContext(
 
     private int _depth;
 
-    public string FormatName => format;
-
     public SourcePosition StartPosition => start;
 
     public SymbolicValueTable Symbols => symbols;
 
-    public ScannedFiles Files => reading.Files;
+    public ScannedFiles Files => scanContext.Files;
 
-    public EvaluationBudget Budget { get; } = reading.Files.Budget.CreateUnitBudget(start, format);
+    public EvaluationBudget Budget { get; } = scanContext.Files.Budget.CreateUnitBudget(start, format);
 
     public SecretMasker Secrets => field ??= new(symbols, Budget);
 
@@ -49,22 +47,22 @@ internal sealed class EvaluationContext(
         }
 
         OpenedPaths.Add(path);
-        reading.AddInput(path, format.ToLowerInvariant());
+        scanContext.AddInput(path, format.ToLowerInvariant());
         return file;
     }
 
-    public void AddGap(SourcePosition? at, string reason, GapKind kind = GapKind.Unread, bool deploys = false) =>
-        Gaps.Add(CreateGap(at, reason, kind, deploys));
+    public void AddGap(SourcePosition? position, string reason, GapKind kind = GapKind.Unread, bool mayDeployResources = false) =>
+        Gaps.Add(CreateGap(position, reason, kind, mayDeployResources));
 
-    private Gap CreateGap(SourcePosition? at, string reason, GapKind kind, bool deploys) =>
-        new((at ?? start) with { ValuePosition = null }, $"{format}: {reason.TrimEnd('.')}.", kind)
+    private Gap CreateGap(SourcePosition? position, string reason, GapKind kind, bool mayDeployResources) =>
+        new((position ?? start) with { ValuePosition = null }, $"{format}: {reason.TrimEnd('.')}.", kind)
         {
-            Deploys = deploys || kind == GapKind.Error ? format : null,
+            Deploys = mayDeployResources || kind == GapKind.Error ? format : null,
             Subject = GapSubject.Rendering,
         };
 
     /// <summary>Runs a step that declares resources. A failure is recorded as a gap and evaluation continues.</summary>
-    public void RunIsolated(SourcePosition? at, Action step)
+    public void RunIsolated(SourcePosition? position, Action step)
     {
         var isOutermost = _depth == 0;
         try
@@ -78,7 +76,10 @@ internal sealed class EvaluationContext(
         catch (EvaluationException failure) when (isOutermost || !failure.IsFatal)
         {
             Gaps.Add(
-                Budget.MarkIfStopped(CreateGap(failure.Position ?? at, failure.Message, GapKind.Error, deploys: true), failure)
+                Budget.MarkIfStopped(
+                    CreateGap(failure.Position ?? position, failure.Message, GapKind.Error, mayDeployResources: true),
+                    failure
+                )
             );
         }
         catch (RegexMatchTimeoutException)
@@ -87,12 +88,12 @@ internal sealed class EvaluationContext(
         }
         catch (Exception exception) when (exception is not EvaluationException && !InternalErrors.IsCancellation(exception))
         {
-            reading.AddGap(InternalErrors.ToGap(exception, at ?? start, $"evaluating {format}"));
+            scanContext.AddGap(InternalErrors.ToGap(exception, position ?? start, $"evaluating {format}"));
         }
     }
 
     /// <summary>Computes a value. If that fails, records a gap and returns an unknown value.</summary>
-    public Value EvaluateOrUnknown(SourcePosition? at, Func<Value> compute)
+    public Value EvaluateOrUnknown(SourcePosition? position, Func<Value> compute)
     {
         try
         {
@@ -101,8 +102,8 @@ internal sealed class EvaluationContext(
         catch (EvaluationException failure) when (!failure.IsFatal)
         {
             Budget.Spend(FailureCostInSteps);
-            AddGap(failure.Position ?? at, failure.Message);
-            return symbols.GetOrCreateUnknown($"failure {at}", "it cannot be evaluated") with { At = at };
+            AddGap(failure.Position ?? position, failure.Message);
+            return symbols.GetOrCreateUnknown($"failure {position}", "it cannot be evaluated") with { At = position };
         }
     }
 
@@ -137,10 +138,10 @@ internal sealed class EvaluationContext(
     /// Creates the unknown value of an input, such as a parameter, that nothing supplies. This records no gap: the value only
     /// carries the reason why it is unknown, which is reported if a result depends on the value.
     /// </summary>
-    public Value CreateMissingInput(string kind, string name, SourcePosition? at)
+    public Value CreateMissingInput(string kind, string name, SourcePosition? position)
     {
         var unknown = symbols.GetOrCreateUnknown($"{start} {name}", $"{kind} '{name}' has no value", name);
-        return unknown with { At = at };
+        return unknown with { At = position };
     }
 
     /// <summary>
@@ -269,7 +270,8 @@ internal sealed class EvaluationContext(
     /// Determines whether a value is an unknown string that cannot be empty, because it contains other text besides a single
     /// placeholder or because it is an attribute of a resource, such as its ID.
     /// </summary>
-    public bool IsKnownToBeNonEmpty(Value value) => value.IsOpaque && symbols.GetSingleSymbol(value) is not { ResourceKey: null };
+    public bool IsUnknownButNonEmpty(Value value) =>
+        value.IsOpaque && symbols.GetSingleSymbol(value) is not { ResourceKey: null };
 
     public Value EvaluateEquality(Value one, Value other, Func<Value, Value, bool> equals)
     {
@@ -323,7 +325,7 @@ internal sealed class EvaluationContext(
 
     private bool DiffersFromNullOrEmpty(Value value, Value blank) =>
         (blank.IsNull && (value.IsList || value.IsObject) && value.Unknown is null)
-        || (blank.Data is null or "" && IsKnownToBeNonEmpty(value));
+        || (blank.Data is null or "" && IsUnknownButNonEmpty(value));
 
     /// <summary>Merges the values of both branches of a conditional whose condition is unknown.</summary>
     private Value MergeBranches(Value condition, Value one, Value other)

@@ -3,9 +3,9 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Expressions;
 
 /// <summary>Evaluates expressions. Derived classes define the names and functions of a specific language.</summary>
-internal abstract class ExpressionEvaluator(EvaluationContext evaluation)
+internal abstract class ExpressionEvaluator(EvaluationContext context)
 {
-    protected EvaluationContext Context { get; } = evaluation;
+    protected EvaluationContext Context { get; } = context;
 
     protected SymbolicValueTable Symbols => Context.Symbols;
 
@@ -87,18 +87,18 @@ internal abstract class ExpressionEvaluator(EvaluationContext evaluation)
 
     protected Value EvaluateAll(IEnumerable<Expression> expressions, BindingScope? scope)
     {
-        var all = new Value(new List<Value>());
+        var result = new Value(new List<Value>());
         foreach (var expression in expressions)
         {
-            var part = expression is SpreadExpression spread
+            var items = expression is SpreadExpression spread
                 ? Evaluate(spread.List, scope)
                 : Value.CreateList([Evaluate(expression, scope)]);
-            Context.Budget.Spend(part.AsList.Count);
-            all.Items.AddRange(part.AsList);
-            all = all.WithUnknownReason(part.Unknown);
+            Context.Budget.Spend(items.AsList.Count);
+            result.Items.AddRange(items.AsList);
+            result = result.WithUnknownReason(items.Unknown);
         }
 
-        return all;
+        return result;
     }
 
     private Value CreateClosure(LambdaExpression lambda, BindingScope? scope)

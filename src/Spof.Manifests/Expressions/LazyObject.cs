@@ -47,13 +47,13 @@ internal sealed class LazyObject(EvaluationContext evaluation, StringComparer? n
 
     public Value? Find(string name)
     {
-        var own = this[name];
-        if (own is null or { IsNull: true } && FallbackResolver is not null)
+        var declaredValue = this[name];
+        if (declaredValue is null or { IsNull: true } && FallbackResolver is not null)
         {
             return FallbackResolver(name);
         }
 
-        return own;
+        return declaredValue;
     }
 
     private sealed class LazyMember(SourcePosition? at)

@@ -158,9 +158,9 @@ internal sealed class SecretMasker(SymbolicValueTable symbols, EvaluationBudget 
             return masked;
         }
 
-        if (masked.Data is string known && real.Data is string text && ContainsSecret(known))
+        if (masked.Data is string maskedText && real.Data is string realText && ContainsSecret(maskedText))
         {
-            return masked with { Data = MaskDifferingPart(known, text) };
+            return masked with { Data = MaskDifferingPart(maskedText, realText) };
         }
 
         return TransformStrings(real.Copy(MaskScalar), symbols.MaskLiteralParts);
@@ -170,15 +170,18 @@ internal sealed class SecretMasker(SymbolicValueTable symbols, EvaluationBudget 
     private string MaskDifferingPart(string masked, string real)
     // Neither the prefix nor the suffix may split a surrogate pair.
     {
-        var start = masked.AsSpan().CommonPrefixLength(real);
-        start -= start > 0 && char.IsHighSurrogate(real[start - 1]) ? 1 : 0;
-        var length = 0;
-        while (length < Math.Min(masked.Length, real.Length) - start && masked[^(length + 1)] == real[^(length + 1)])
+        var prefixLength = masked.AsSpan().CommonPrefixLength(real);
+        prefixLength -= prefixLength > 0 && char.IsHighSurrogate(real[prefixLength - 1]) ? 1 : 0;
+        var suffixLength = 0;
+        while (
+            suffixLength < Math.Min(masked.Length, real.Length) - prefixLength
+            && masked[^(suffixLength + 1)] == real[^(suffixLength + 1)]
+        )
         {
-            length++;
+            suffixLength++;
         }
 
-        length -= length > 0 && char.IsLowSurrogate(real[^length]) ? 1 : 0;
-        return real[..start] + symbols.MaskLiteralParts(real[start..^length]) + real[^length..];
+        suffixLength -= suffixLength > 0 && char.IsLowSurrogate(real[^suffixLength]) ? 1 : 0;
+        return real[..prefixLength] + symbols.MaskLiteralParts(real[prefixLength..^suffixLength]) + real[^suffixLength..];
     }
 }

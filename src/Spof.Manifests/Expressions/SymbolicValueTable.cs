@@ -91,8 +91,10 @@ internal sealed partial class SymbolicValueTable
     /// <summary>Formats a name for display by removing its unknown and secret parts.</summary>
     public string GetDisplayName(string? text)
     {
-        var known = PlaceholderRegex().Replace(text ?? "", "");
-        return known == text ? known : known.Replace("--", "-", StringComparison.Ordinal).Trim('-', '_', '.', ':', ' ');
+        var literalText = PlaceholderRegex().Replace(text ?? "", "");
+        return literalText == text
+            ? literalText
+            : literalText.Replace("--", "-", StringComparison.Ordinal).Trim('-', '_', '.', ':', ' ');
     }
 
     /// <summary>Matches a placeholder, including one whose surrogate pair was split by truncation.</summary>
@@ -115,11 +117,11 @@ internal sealed partial class SymbolicValueTable
     {
         if (!_byIdentity.TryGetValue(identity, out var value))
         {
-            var mark =
+            var placeholder =
                 _symbols.Count < MaxPlaceholders
                     ? char.ConvertFromUtf32(FirstPlaceholderCodePoint + _symbols.Count)
                     : throw new EvaluationException("the number of unknown values exceeds the limit");
-            _byIdentity[identity] = value = new(mark) { Unknown = new(symbol.Reason) };
+            _byIdentity[identity] = value = new(placeholder) { Unknown = new(symbol.Reason) };
             _symbols.Add(symbol);
         }
 

@@ -80,27 +80,30 @@ internal static class ValueOperations
             value.Unknown
             ?? (value.Map?.Values ?? value.Data as IEnumerable<Value>)
                 ?.Select(part => part.FirstUnknown)
-                .FirstOrDefault(doubt => doubt is not null);
+                .FirstOrDefault(unknown => unknown is not null);
 
         /// <summary>
         /// Returns a copy of the value whose position is that of the key it is assigned to. If the value is written on another
         /// line, that position is kept in <see cref="SourcePosition.ValuePosition"/>.
         /// </summary>
-        public Value WithKeyPosition(SourcePosition? at)
+        public Value WithKeyPosition(SourcePosition? keyPosition)
         {
-            if (at is null)
+            if (keyPosition is null)
             {
                 return value;
             }
 
-            if ((value.At?.ValuePosition ?? value.At) is { } origin && (origin.Path, origin.Line) != (at.Path, at.Line))
+            if (
+                (value.At?.ValuePosition ?? value.At) is { } origin
+                && (origin.Path, origin.Line) != (keyPosition.Path, keyPosition.Line)
+            )
             {
-                return value with { At = at with { ValuePosition = origin } };
+                return value with { At = keyPosition with { ValuePosition = origin } };
             }
 
             return value with
             {
-                At = at,
+                At = keyPosition,
             };
         }
     }
@@ -123,7 +126,7 @@ internal static class ValueOperations
         {
             LazyObject lazy => lazy.Find("id")?.Text ?? "",
             string text => '"' + text,
-            ExpressionEvaluator described => $"{described}",
+            ExpressionEvaluator evaluator => $"{evaluator}",
             _ => Templates.GoFormatter.ToJson(value),
         };
 

@@ -75,12 +75,18 @@ internal sealed class ConfigurationValueLookup(KubernetesObjectSet objects)
         bool isVerbatim
     )
     {
-        var at = entry.Value.At;
-        var firstLine = entry.Value is YamlScalar { IsBlock: true } ? at with { Line = at.Line + 1, Column = 1 } : at;
+        var valuePosition = entry.Value.At;
+        var firstLine = entry.Value is YamlScalar { IsBlock: true }
+            ? valuePosition with
+            {
+                Line = valuePosition.Line + 1,
+                Column = 1,
+            }
+            : valuePosition;
         var evidenceText = $"{source.Kind} {source.Name}, key {entry.Key}";
-        var keyPosition = entry.KeyPosition with { ValuePosition = at.ValuePosition };
+        var keyPosition = entry.KeyPosition with { ValuePosition = valuePosition.ValuePosition };
         var evidence = new Evidence(EvidenceLayer.Manifest, keyPosition, evidenceText, EvidenceCertainty.Resolved);
-        return new ConfigurationValue(entry.Key, text, isSecret, at, isVerbatim ? firstLine : null, evidence);
+        return new ConfigurationValue(entry.Key, text, isSecret, valuePosition, isVerbatim ? firstLine : null, evidence);
     }
 
     private static string? GetScalarText(YamlNode node) => (node as YamlScalar)?.Value;

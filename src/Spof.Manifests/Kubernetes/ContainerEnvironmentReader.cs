@@ -35,7 +35,7 @@ internal sealed class ContainerEnvironmentReader(ConfigurationValueLookup config
         _variables.TryGetValue(name, out var found) && !found.IsSecret ? found.Text : null;
 
     /// <summary>Returns a variable for proxy and cluster detection, or null if it is not set. Secrets appear as unknown.</summary>
-    public EnvFiles.EnvVariable? Find(string name)
+    public EnvFiles.EnvVariable? FindVariable(string name)
     {
         if (!_variables.TryGetValue(name, out var found))
         {
@@ -64,7 +64,7 @@ internal sealed class ContainerEnvironmentReader(ConfigurationValueLookup config
         var prefix = source["prefix"]?.Text ?? "";
         foreach (var (field, kind) in ((string, string)[])[("configMapRef", "ConfigMap"), ("secretRef", "Secret")])
         {
-            if (source[field]?["name"] is not { Text: { } name } at)
+            if (source[field]?["name"] is not { Text: { } name } nameNode)
             {
                 continue;
             }
@@ -74,14 +74,18 @@ internal sealed class ContainerEnvironmentReader(ConfigurationValueLookup config
                 if (source[field]!["optional"]?.BooleanValue != true)
                 {
                     _unknowns.Add(
-                        new UnknownFact(UnknownFact.EnvironmentSubject, $"{kind} '{name}' is not in the scanned files", at.At)
+                        new UnknownFact(
+                            UnknownFact.EnvironmentSubject,
+                            $"{kind} '{name}' is not in the scanned files",
+                            nameNode.At
+                        )
                     );
                 }
 
                 continue;
             }
 
-            var evidence = new Evidence(EvidenceLayer.Manifest, at.At, $"envFrom {kind} {name}");
+            var evidence = new Evidence(EvidenceLayer.Manifest, nameNode.At, $"envFrom {kind} {name}");
             foreach (var value in values)
             {
                 _variables[prefix + value.Key] = ToVariable(value, evidence) with { IsFromEnvFrom = true };
@@ -172,9 +176,9 @@ internal sealed class ContainerEnvironmentReader(ConfigurationValueLookup config
             {
                 var close = text.IndexOf(')', i);
                 var name = text[(i + 2)..close];
-                var known = _variables.GetValueOrDefault(name);
-                isSecret |= known?.IsSecret ?? false;
-                result.Append(known?.Text ?? GetServiceVariable(name) ?? text[i..(close + 1)]);
+                var variable = _variables.GetValueOrDefault(name);
+                isSecret |= variable?.IsSecret ?? false;
+                result.Append(variable?.Text ?? GetServiceVariable(name) ?? text[i..(close + 1)]);
                 i = close;
             }
             else

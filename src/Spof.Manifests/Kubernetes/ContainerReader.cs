@@ -60,7 +60,7 @@ internal sealed class ContainerReader(KubernetesObjectSet objects, Configuration
         var files = _mountedFiles.GetMountedFiles(ns, podSpec, container);
         var arguments = ReadCommandLine(container);
         var imageNode = container["image"];
-        var image = imageNode?.Text is { } written ? ImageReference.RemoveCredentials(written) : null;
+        var image = imageNode?.Text is { } declaredImage ? ImageReference.RemoveCredentials(declaredImage) : null;
         var declaration = new ContainerDeclaration
         {
             Name = container["name"]?.Text ?? "",
@@ -85,7 +85,7 @@ internal sealed class ContainerReader(KubernetesObjectSet objects, Configuration
             Instances = instances,
             Image = image,
             Arguments = arguments,
-            FindVariable = variables.Find,
+            FindVariable = variables.FindVariable,
             // Base64-encoded files are skipped because they have no source lines to report.
             Files =
             [
@@ -121,8 +121,8 @@ internal sealed class ContainerReader(KubernetesObjectSet objects, Configuration
         var words = arguments.ConvertAll(a => variables.Expand(a.Text));
         foreach (var (key, value, index) in CommandLineSettings.ParseSettings(words.ConvertAll(w => w.Text ?? "")))
         {
-            var at = new Evidence(EvidenceLayer.Manifest, arguments[index].At, $"argument {key}");
-            yield return SettingFactory.Create(key, value, [at], words.Exists(w => w.IsSecret));
+            var evidence = new Evidence(EvidenceLayer.Manifest, arguments[index].At, $"argument {key}");
+            yield return SettingFactory.Create(key, value, [evidence], words.Exists(w => w.IsSecret));
         }
     }
 

@@ -24,7 +24,7 @@ internal sealed class GatewayApiReader(KubernetesObjectSet objects)
         var ids = new HashSet<string>(StringComparer.Ordinal);
         var seenHostsAndPaths = new HashSet<(string?, string?)>();
         var gateways = (route.Spec?["parentRefs"]?.Items ?? []).Where(p => (p["kind"]?.Text ?? "Gateway") == "Gateway").ToList();
-        var service = route.Spec?["parentRefs"]?.Items.FirstOrDefault(p => p["kind"]?.Text == "Service");
+        var parentService = route.Spec?["parentRefs"]?.Items.FirstOrDefault(p => p["kind"]?.Text == "Service");
         var hosts = (route.Spec?["hostnames"]?.Items ?? []).Select(h => h.Text).OfType<string>().ToList();
         foreach (var rule in route.Spec?["rules"]?.Items ?? [])
         {
@@ -34,12 +34,12 @@ internal sealed class GatewayApiReader(KubernetesObjectSet objects)
                 continue;
             }
 
-            foreach (var original in GetMatchedPaths(route, rule))
+            foreach (var unredactedPath in GetMatchedPaths(route, rule))
             {
-                var path = original is null ? null : Redaction.RedactPath(original);
+                var path = unredactedPath is null ? null : Redaction.RedactPath(unredactedPath);
                 foreach (var host in hosts.Count == 0 ? [null] : hosts.ToArray<string?>())
                 {
-                    if (!seenHostsAndPaths.Add((host, original)))
+                    if (!seenHostsAndPaths.Add((host, unredactedPath)))
                     {
                         continue;
                     }
@@ -56,7 +56,7 @@ internal sealed class GatewayApiReader(KubernetesObjectSet objects)
                             RewrittenPathPrefix = GetRewrittenPath(rule),
                             Backends = backends,
                             BackendResilience = ReadResilience(rule) ?? ServiceMeshReader.ReadLinkerdResilience(route),
-                            InterceptedNameId = FindParentServiceId(route, service),
+                            InterceptedNameId = FindParentServiceId(route, parentService),
                             // The Gateway API splits traffic by weight and has no failover, so requests to an unavailable backend
                             // fail.
                             IsSplit = backends.Length > 1,
@@ -127,7 +127,7 @@ internal sealed class GatewayApiReader(KubernetesObjectSet objects)
         var backends = ImmutableArray.CreateBuilder<BackendDeclaration>();
         foreach (var reference in rule["backendRefs"]?.Items ?? [])
         {
-            if (reference["name"] is not { Text: { } name } at || reference["weight"]?.IntegerValue == 0)
+            if (reference["name"] is not { Text: { } name } nameNode || reference["weight"]?.IntegerValue == 0)
             {
                 continue;
             }
@@ -141,7 +141,7 @@ internal sealed class GatewayApiReader(KubernetesObjectSet objects)
             }
 
             var ns = reference["namespace"]?.Text ?? route.Namespace;
-            backends.Add(IngressReader.CreateServiceBackend(objects, name, ns, reference["port"], at.At));
+            backends.Add(IngressReader.CreateServiceBackend(objects, name, ns, reference["port"], nameNode.At));
         }
 
         return backends.ToImmutable();

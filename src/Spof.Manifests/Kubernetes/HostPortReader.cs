@@ -19,12 +19,12 @@ internal static class HostPortReader
                 name.Contains("metrics", StringComparison.OrdinalIgnoreCase)
                 || name.Contains("scrape", StringComparison.OrdinalIgnoreCase);
             if (
-                port["hostPort"] is { IntegerValue: > 0 and var number } at
+                port["hostPort"] is { IntegerValue: > 0 and var number } hostPortNode
                 && port["hostIP"]?.Text is not ("127.0.0.1" or "::1")
                 && !isMetrics
             )
             {
-                ports.Add((number, at.At));
+                ports.Add((number, hostPortNode.At));
             }
         }
 

@@ -18,11 +18,11 @@ internal sealed class IngressReader(KubernetesObjectSet objects, IngressControll
     {
         objects.ReadEach(objects.GetByKind("Ingress"), ingress =>
         {
-            if (FindCanaryAnnotation(ingress) is { } mark)
+            if (FindCanaryAnnotation(ingress) is { } annotationPosition)
             {
                 const string Reason =
                     "it is a canary that receives a share of another Ingress's requests, which this version does not analyze";
-                Unknowns.Add(new UnknownFact($"routes of {ingress.Id}", Reason, mark));
+                Unknowns.Add(new UnknownFact($"routes of {ingress.Id}", Reason, annotationPosition));
             }
             else
             {
@@ -50,7 +50,7 @@ internal sealed class IngressReader(KubernetesObjectSet objects, IngressControll
         var ids = new HashSet<string>(StringComparer.Ordinal);
         var seenHostsAndPaths = new HashSet<(string?, string?)>();
         var controllerId = controllers.FindControllerId(ingress);
-        var client = NginxIngressAnnotations.ReadResilience(ingress);
+        var backendResilience = NginxIngressAnnotations.ReadResilience(ingress);
         var rewrittenPath = RewrittenPath.GetConstantPrefix(ingress.GetAnnotation("nginx.ingress.kubernetes.io/rewrite-target"));
         var rules = ingress.Spec?["rules"]?.Items ?? [];
         var hostCount = rules.Select(r => r["host"]?.Text).Distinct(StringComparer.Ordinal).Count();
@@ -59,14 +59,14 @@ internal sealed class IngressReader(KubernetesObjectSet objects, IngressControll
             var host = rule["host"]?.Text;
             foreach (var path in rule.Find("http", "paths")?.Items ?? [])
             {
-                var original = path["path"]?.Text ?? "/";
-                var text = Redaction.RedactPath(original);
+                var unredactedPath = path["path"]?.Text ?? "/";
+                var text = Redaction.RedactPath(unredactedPath);
                 if (ReadBackend(ingress, path["backend"]) is not { } backend)
                 {
                     continue;
                 }
 
-                if (!seenHostsAndPaths.Add((hostCount > 1 ? host : null, original)))
+                if (!seenHostsAndPaths.Add((hostCount > 1 ? host : null, unredactedPath)))
                 {
                     var message = $"Ingress '{ingress.Name}' defines the path '{text}' twice; the first is used.";
                     Gaps.Add(new Gap(path.At, message, GapKind.Note));
@@ -106,7 +106,7 @@ internal sealed class IngressReader(KubernetesObjectSet objects, IngressControll
                     Path = path,
                     RewrittenPathPrefix = rewrittenPath,
                     Backends = [backend],
-                    BackendResilience = client,
+                    BackendResilience = backendResilience,
                     IsPublic = true,
                     At = new Evidence(EvidenceLayer.Manifest, at, text),
                 }

@@ -34,62 +34,66 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         return hasValidObject || MalformedManifestDetector.IsMalformedManifest(file);
     }
 
-    public void Read(IReadOnlyList<ManifestFile> claimed, ManifestScanContext reading)
+    public void Read(IReadOnlyList<ManifestFile> manifestFiles, ManifestScanContext scanContext)
     {
-        var search = new DeploymentFinder(reading);
-        var rendered = search
-            .FindAndRenderAll(claimed)
-            .ToLookup(d => d.Origin == DeploymentOrigin.User ? "" : GetTestOrExampleFolder(d.Root.At.Path, reading));
-        var plainFilesByIsUnused = claimed
-            .Where(f => !search.UsedPaths.Contains(f.Path))
-            .ToLookup(f => IsInKustomizeFolder(f, reading.Files));
+        var deploymentFinder = new DeploymentFinder(scanContext);
+        var rendered = deploymentFinder
+            .FindAndRenderAll(manifestFiles)
+            .ToLookup(d => d.Origin == DeploymentOrigin.User ? "" : GetTestOrExampleFolder(d.Root.At.Path, scanContext));
+        var plainFilesByIsUnused = manifestFiles
+            .Where(f => !deploymentFinder.UsedPaths.Contains(f.Path))
+            .ToLookup(f => IsInKustomizeFolder(f, scanContext.Files));
         var unusedKustomizeFiles = plainFilesByIsUnused[true];
         var standaloneFiles = plainFilesByIsUnused[false];
-        reading.AddGaps(
+        scanContext.AddGaps(
             unusedKustomizeFiles.Select(f => new Gap(
                 f.Start,
                 "Kustomize: not deployed, because no overlay includes it",
                 GapKind.Note
             ))
         );
-        var environments = new OtherEnvironmentManifestFilter([.. standaloneFiles], reading.Environment);
-        var byEnvironment = standaloneFiles.ToLookup(f => environments.FindExcludedEnvironment(f.Path), StringComparer.Ordinal);
+        var environmentFilter = new OtherEnvironmentManifestFilter([.. standaloneFiles], scanContext.Environment);
+        var byEnvironment = standaloneFiles.ToLookup(
+            f => environmentFilter.FindExcludedEnvironment(f.Path),
+            StringComparer.Ordinal
+        );
 
         // Each test or example folder is read separately. The empty key holds the files of the product itself.
-        var files = byEnvironment[null].ToLookup(f => GetTestOrExampleFolder(f.Path, reading), StringComparer.Ordinal);
-        string[] sideFolders = [.. files.Select(f => f.Key).Union(rendered.Select(r => r.Key))];
-        foreach (var sideFolder in sideFolders)
+        var files = byEnvironment[null].ToLookup(f => GetTestOrExampleFolder(f.Path, scanContext), StringComparer.Ordinal);
+        string[] sourceGroups = [.. files.Select(f => f.Key).Union(rendered.Select(r => r.Key))];
+        foreach (var testOrExampleFolder in sourceGroups)
         {
-            var getSystemName = SiblingSystems.CreateFolderResolver(files[sideFolder]);
-            var filesBySystem = files[sideFolder].ToLookup(f => getSystemName(f.Path));
-            var renderedBySystem = rendered[sideFolder].ToLookup(d => getSystemName(d.Folder + "/"));
+            var getSystemName = SiblingSystems.CreateFolderResolver(files[testOrExampleFolder]);
+            var filesBySystem = files[testOrExampleFolder].ToLookup(f => getSystemName(f.Path));
+            var renderedBySystem = rendered[testOrExampleFolder].ToLookup(d => getSystemName(d.Folder + "/"));
             var systemNames = filesBySystem.Select(f => f.Key).Union(renderedBySystem.Select(r => r.Key));
             var systemNamesWithUnnamedFirst = systemNames.OrderBy(name => name.Length > 0);
             foreach (var system in systemNamesWithUnnamedFirst)
             {
-                var name = system.Length == 0 && sideFolders.Length > 1 ? sideFolder : system;
+                var name = system.Length == 0 && sourceGroups.Length > 1 ? testOrExampleFolder : system;
                 var variants = new VariantSelection(
                     name,
                     filesBySystem[system],
                     [.. renderedBySystem[system]],
-                    reading.Environment,
-                    reading.Models.Operators
+                    scanContext.Environment,
+                    scanContext.Models.Operators
                 );
                 var clusters = variants.OtherClusters.Prepend(new(name, variants.Files, variants.SelectedDeployments));
                 foreach (var content in clusters)
                 {
                     var isVariant =
-                        sideFolder.Length > 0 && IsVariantOfProduct(content, sideFolder, rendered[""], reading.Models.Operators);
-                    ReadTarget(isVariant ? content with { IsVariant = true } : content, reading);
+                        testOrExampleFolder.Length > 0
+                        && IsVariantOfProduct(content, testOrExampleFolder, rendered[""], scanContext.Models.Operators);
+                    ReadTarget(isVariant ? content with { IsVariant = true } : content, scanContext);
                 }
             }
         }
 
-        ReadOtherEnvironments(byEnvironment, reading);
+        ReadOtherEnvironments(byEnvironment, scanContext);
     }
 
     /// <summary>Reads one target per environment that was not requested, even if its files are in several folders.</summary>
-    private void ReadOtherEnvironments(ILookup<string?, ManifestFile> filesByEnvironmentFolder, ManifestScanContext reading)
+    private void ReadOtherEnvironments(ILookup<string?, ManifestFile> filesByEnvironmentFolder, ManifestScanContext scanContext)
     {
         var environments = filesByEnvironmentFolder
             .Where(e => e.Key is not null)
@@ -97,7 +101,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         foreach (var environment in environments)
         {
             var folder = environment.Count() == 1 ? environment.First().Key! : environment.Key;
-            ReadTarget(new(folder, [.. environment.SelectMany(e => e)], []) { OtherEnvironment = environment.Key }, reading);
+            ReadTarget(new(folder, [.. environment.SelectMany(e => e)], []) { OtherEnvironment = environment.Key }, scanContext);
         }
     }
 
@@ -107,43 +111,46 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
     /// </summary>
     private static bool IsVariantOfProduct(
         ClusterContent content,
-        string sideFolder,
-        IEnumerable<RenderedDeployment> product,
+        string testOrExampleFolder,
+        IEnumerable<RenderedDeployment> productDeployments,
         OperatorCatalog operators
     )
     {
         var workloads = new WorkloadSet(content.Objects, operators);
-        return product.Any(deployment => deployment.Workloads.SharesNameOrImageWith(workloads) || IsEnclosingChart(deployment));
+        return productDeployments.Any(deployment =>
+            deployment.Workloads.SharesNameOrImageWith(workloads) || IsEnclosingChart(deployment)
+        );
 
         bool IsEnclosingChart(RenderedDeployment deployment) =>
             deployment is { Format: "Helm", Workloads.Count: > 0, Folder: not "" }
-            && deployment.Folder == RepositoryPath.GetFolder(sideFolder);
+            && deployment.Folder == RepositoryPath.GetFolder(testOrExampleFolder);
     }
 
     /// <summary>
     /// Determines whether a file is in or below a folder that has a kustomization file. A kustomization in the repository root
     /// counts only for the files directly in the root.
     /// </summary>
-    private static bool IsInKustomizeFolder(ManifestFile file, ScannedFiles tree) =>
+    private static bool IsInKustomizeFolder(ManifestFile file, ScannedFiles scannedFiles) =>
         RepositoryPath
             .GetAncestorFolders(file.Path)
             .Any(folder =>
-                (folder.Length > 0 || file.Folder.Length == 0) && KustomizeBuilder.FindKustomizationFile(folder, tree) is not null
+                (folder.Length > 0 || file.Folder.Length == 0)
+                && KustomizeBuilder.FindKustomizationFile(folder, scannedFiles) is not null
             );
 
     /// <summary>Returns the test or example folder that contains a path, or an empty string for a product file.</summary>
-    private static string GetTestOrExampleFolder(string path, ManifestScanContext reading)
+    private static string GetTestOrExampleFolder(string path, ManifestScanContext scanContext)
     {
         if (NonProductFolders.GetPurpose(path) is not (FolderPurpose.Example or FolderPurpose.Test))
         {
             return "";
         }
 
-        var folder = NonProductFolders.GetOutermostFolder(path);
-        return folder.Equals(reading.Environment, StringComparison.OrdinalIgnoreCase) ? "" : folder;
+        var folder = NonProductFolders.GetOutermostNonProductFolder(path);
+        return folder.Equals(scanContext.Environment, StringComparison.OrdinalIgnoreCase) ? "" : folder;
     }
 
-    private void ReadTarget(ClusterContent content, ManifestScanContext reading)
+    private void ReadTarget(ClusterContent content, ManifestScanContext scanContext)
     {
         List<Gap> gaps =
         [
@@ -155,21 +162,21 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             .Rendered.Select(d => d.At)
             .Concat(content.Files.Select(f => f.Start))
             .FirstOrDefault(new SourcePosition(".", 1));
-        reading.RunIsolated(start, "reading a Kubernetes target", () => target = CreateTarget(content, reading, gaps));
+        scanContext.RunIsolated(start, "reading a Kubernetes target", () => target = CreateTarget(content, scanContext, gaps));
         if (!content.IsVariant)
         {
-            reading.AddGaps(content.OtherEnvironment is null ? gaps : gaps.Select(g => g with { ProvidedScale = null }));
+            scanContext.AddGaps(content.OtherEnvironment is null ? gaps : gaps.Select(g => g with { ProvidedScale = null }));
         }
         if (target is not (null or { Workloads: [], Names: [], Routes: [] }))
         {
-            reading.AddTarget(target with { Gaps = content.IsVariant ? [.. gaps] : [] });
+            scanContext.AddTarget(target with { Gaps = content.IsVariant ? [.. gaps] : [] });
         }
     }
 
-    private TargetDeclaration CreateTarget(ClusterContent content, ManifestScanContext reading, List<Gap> gaps)
+    private TargetDeclaration CreateTarget(ClusterContent content, ManifestScanContext scanContext, List<Gap> gaps)
     {
-        var (objects, objectGaps) = KubernetesObjectReader.Read(content.Objects, reading);
-        var (workloads, workloadGaps) = new WorkloadReader(objects, new ConfigurationValueLookup(objects), reading).Read();
+        var (objects, objectGaps) = KubernetesObjectReader.Read(content.Objects, scanContext);
+        var (workloads, workloadGaps) = new WorkloadReader(objects, new ConfigurationValueLookup(objects), scanContext).Read();
         var pods = new PodIndex(workloads);
         var services = new ServiceReader(objects, pods);
         services.Read();
@@ -191,11 +198,11 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         mesh.Read();
         var policies = new NetworkPolicyReader(objects, pods);
         policies.Read();
-        var mounted = new PodProxyRouteReader(
-            new ContainerProxyReader(proxies, reading.AddInput),
-            new YarpGatewayFinder(proxies, reading)
+        var proxyRouteReader = new PodProxyRouteReader(
+            new ContainerProxyReader(proxies, scanContext.AddInput),
+            new YarpGatewayFinder(proxies, scanContext)
         );
-        mounted.Read(workloads);
+        proxyRouteReader.Read(workloads);
         gaps.AddRange([
             .. objectGaps,
             .. workloadGaps,
@@ -204,10 +211,10 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             .. gateways.Gaps,
             .. mesh.Gaps,
             .. policies.Gaps,
-            .. mounted.Gaps,
+            .. proxyRouteReader.Gaps,
         ]);
 
-        var declared = workloads
+        var workloadDeclarations = workloads
             .Select(pods.ResolveAntiAffinity)
             .Select(w => clusters.GetValueOrDefault(w.Id)?.ApplyTo(w) ?? w)
             .Concat(operators.Select(o => o.Workload))
@@ -216,7 +223,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         var routes = ingresses
             .Routes.Concat(gateways.Routes)
             .Concat(mesh.Routes)
-            .Concat(mounted.Routes)
+            .Concat(proxyRouteReader.Routes)
             .Concat(operatorReader.Routes)
             .OrderBy(r => r.Id, StringComparer.Ordinal)
             .ToImmutableArray();
@@ -237,19 +244,19 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
                 .Select(d => d.Variant)
                 .FirstOrDefault(v => v is not null),
             RenderedFrom = [.. content.Rendered.Select(d => d.Root.At.Path).Distinct()],
-            Workloads = declared,
+            Workloads = workloadDeclarations,
             Names = [.. names, .. mesh.SubsetNames.DistinctBy(n => n.Id)],
             Routes = routes,
             IngressClasses = [.. controllers.ServedClasses],
-            DirectResponses = [.. mounted.OwnAnswers],
+            DirectResponses = [.. proxyRouteReader.DirectResponses],
             Exposures = [.. exposures.OrderBy(e => e.Id, StringComparer.Ordinal)],
             AllowedTraffic = [.. policies.Traffic],
             Unknowns =
             [
                 .. services.Unknowns,
                 .. ingresses.Unknowns,
-                .. mounted.Unknowns,
-                .. declared.SelectMany(FindMissingKeys),
+                .. proxyRouteReader.Unknowns,
+                .. workloadDeclarations.SelectMany(FindMissingKeys),
             ],
         };
     }

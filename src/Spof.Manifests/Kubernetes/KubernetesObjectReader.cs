@@ -16,13 +16,13 @@ internal sealed class KubernetesObjectReader(OperatorCatalog operators)
 
     /// <summary>Returns the supported objects, and gaps for unsupported or invalid ones.</summary>
     /// <param name="documents">The documents, each an object or a list of objects.</param>
-    /// <param name="reading">The current manifest scan.</param>
+    /// <param name="scanContext">The current manifest scan.</param>
     public static (KubernetesObjectSet Objects, IReadOnlyList<Gap> Gaps) Read(
         IEnumerable<YamlNode> documents,
-        Scanning.ManifestScanContext reading
+        Scanning.ManifestScanContext scanContext
     )
     {
-        var reader = new KubernetesObjectReader(reading.Models.Operators);
+        var reader = new KubernetesObjectReader(scanContext.Models.Operators);
         foreach (var document in documents)
         {
             reader.AddObject(document, listVersion: null, listKind: null);
@@ -40,7 +40,7 @@ internal sealed class KubernetesObjectReader(OperatorCatalog operators)
             );
         }
 
-        return (new KubernetesObjectSet(reader._objectsInOrder, reading), reader._gaps);
+        return (new KubernetesObjectSet(reader._objectsInOrder, scanContext), reader._gaps);
     }
 
     private void AddObject(YamlNode node, string? listVersion, string? listKind)
@@ -73,9 +73,9 @@ internal sealed class KubernetesObjectReader(OperatorCatalog operators)
         {
             AddSupportedObject(node, group, kind!, at);
         }
-        else if (UnsupportedDeploymentKinds.GetDeploymentFormat(group, kind!, node) is { } deploys)
+        else if (UnsupportedDeploymentKinds.GetDeploymentFormat(group, kind!, node) is { } deploymentFormat)
         {
-            RecordUnsupportedKind($"{apiVersion} {kind}", at, deploys);
+            RecordUnsupportedKind($"{apiVersion} {kind}", at, deploymentFormat);
         }
         else if (!KubernetesKindCatalog.IsIgnoredKind(group, kind!) && DeploymentFinder.GetToolName(apiVersion, kind) is null)
         {
@@ -148,10 +148,14 @@ internal sealed class KubernetesObjectReader(OperatorCatalog operators)
     private static HashSet<(string, string?)> GetPodLabels(KubernetesObject controller) =>
         [.. (controller.Spec?.Find("template", "metadata", "labels")?.Entries ?? []).Select(e => (e.Key, e.Value.Text))];
 
-    private void RecordUnsupportedKind(string kind, SourcePosition at, string? deploys)
+    private void RecordUnsupportedKind(string kind, SourcePosition at, string? deploymentFormat)
     {
-        var occurrences = _unsupportedKinds.GetValueOrDefault(kind, (at, 0, deploys, []));
+        var occurrences = _unsupportedKinds.GetValueOrDefault(kind, (at, 0, deploymentFormat, []));
         occurrences.Files.Add(at.Path);
-        _unsupportedKinds[kind] = occurrences with { Count = occurrences.Count + 1, Deploys = occurrences.Deploys ?? deploys };
+        _unsupportedKinds[kind] = occurrences with
+        {
+            Count = occurrences.Count + 1,
+            Deploys = occurrences.Deploys ?? deploymentFormat,
+        };
     }
 }

@@ -8,11 +8,11 @@ internal sealed class KubernetesObjectSet
     private readonly Dictionary<string, List<KubernetesObject>> _byKind = new(StringComparer.Ordinal);
     private readonly Dictionary<(string, string, string), KubernetesObject> _byName = [];
     private readonly HashSet<(string Namespace, string Name)> _createdSecrets;
-    private readonly Scanning.ManifestScanContext _reading;
+    private readonly Scanning.ManifestScanContext _scanContext;
 
-    public KubernetesObjectSet(IReadOnlyList<KubernetesObject> objects, Scanning.ManifestScanContext reading)
+    public KubernetesObjectSet(IReadOnlyList<KubernetesObject> objects, Scanning.ManifestScanContext scanContext)
     {
-        _reading = reading;
+        _scanContext = scanContext;
         All = objects;
         foreach (var item in objects)
         {
@@ -31,7 +31,7 @@ internal sealed class KubernetesObjectSet
     public IReadOnlyList<KubernetesObject> All { get; }
 
     /// <summary>The catalog of operators whose custom resources are supported.</summary>
-    public OperatorCatalog Operators => _reading.Models.Operators;
+    public OperatorCatalog Operators => _scanContext.Models.Operators;
 
     public IReadOnlyList<KubernetesObject> GetByKind(string kind) => _byKind.TryGetValue(kind, out var found) ? found : [];
 
@@ -40,7 +40,7 @@ internal sealed class KubernetesObjectSet
     {
         foreach (var item in objects)
         {
-            _reading.RunIsolated(item.At, "reading a Kubernetes object", () => read(item));
+            _scanContext.RunIsolated(item.At, "reading a Kubernetes object", () => read(item));
         }
     }
 

@@ -13,7 +13,8 @@ internal static class KubernetesValueExtensions
 
         public string Name => item["metadata"]["name"].Text ?? "";
 
-        public string Namespace => item["metadata"]["namespace"].Text is { Length: > 0 } stated ? stated : "default";
+        public string Namespace =>
+            item["metadata"]["namespace"].Text is { Length: > 0 } declaredNamespace ? declaredNamespace : "default";
     }
 
     /// <summary>Returns the items of a List recursively, the document itself if it is another object, or else nothing.</summary>

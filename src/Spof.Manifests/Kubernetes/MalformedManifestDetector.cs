@@ -43,17 +43,17 @@ internal static class MalformedManifestDetector
     private static bool HasKey(string text, string key, bool isJson)
     {
         for (
-            var at = text.IndexOf(key, StringComparison.Ordinal);
-            at >= 0;
-            at = text.IndexOf(key, at + key.Length, StringComparison.Ordinal)
+            var index = text.IndexOf(key, StringComparison.Ordinal);
+            index >= 0;
+            index = text.IndexOf(key, index + key.Length, StringComparison.Ordinal)
         )
         {
-            var isQuoted = at > 0 && text[at - 1] == '"';
-            var before = text.AsSpan(0, isQuoted ? at - 1 : at);
-            var lead = before[(before.LastIndexOf('\n') + 1)..].TrimStart("- ");
-            var after = text.AsSpan(at + key.Length);
+            var isQuoted = index > 0 && text[index - 1] == '"';
+            var before = text.AsSpan(0, isQuoted ? index - 1 : index);
+            var linePrefix = before[(before.LastIndexOf('\n') + 1)..].TrimStart("- ");
+            var after = text.AsSpan(index + key.Length);
             after = isQuoted && after.StartsWith("\"") ? after[1..] : after;
-            if (after.TrimStart(' ').StartsWith(':') && (isJson ? isQuoted : lead.IsEmpty))
+            if (after.TrimStart(' ').StartsWith(':') && (isJson ? isQuoted : linePrefix.IsEmpty))
             {
                 return true;
             }

@@ -99,13 +99,13 @@ internal static class MountedSettingsReader
     // For plain text, point to the line of the setting. For base64, only the position of the whole value is known.
     private static Evidence CreateSettingEvidence(MountedFile file, JsonSetting leaf)
     {
-        var at = file.Value.FirstLine is { } first
+        var position = file.Value.FirstLine is { } first
             ? first with
             {
                 Line = first.Line + leaf.KeyPosition.Line - 1,
                 Column = 1,
             }
             : file.Value.At;
-        return new Evidence(EvidenceLayer.Config, at, $"{file.Name}, {leaf.Key}", EvidenceCertainty.Resolved);
+        return new Evidence(EvidenceLayer.Config, position, $"{file.Name}, {leaf.Key}", EvidenceCertainty.Resolved);
     }
 }

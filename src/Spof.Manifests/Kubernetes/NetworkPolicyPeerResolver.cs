@@ -52,9 +52,9 @@ internal sealed class NetworkPolicyPeerResolver(KubernetesObjectSet objects, Pod
         }
 
         // A namespace selector alone identifies a workload only if the selected namespaces contain exactly one.
-        var all = LabelSelector.RequiresLabel(namespaceSelector)
+        var workloadsInNamespaces = LabelSelector.RequiresLabel(namespaceSelector)
             ? _namespaces.FindMatching(namespaceSelector).SelectMany(n => pods.GetWorkloadsInNamespace(n)).Take(2).ToArray()
             : [];
-        return all is [var only] ? [only.Declaration.Id] : null;
+        return workloadsInNamespaces is [var only] ? [only.Declaration.Id] : null;
     }
 }

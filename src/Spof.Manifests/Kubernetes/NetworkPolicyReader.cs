@@ -21,39 +21,39 @@ internal sealed class NetworkPolicyReader(KubernetesObjectSet objects, PodIndex 
     private void Read(KubernetesObject policy)
     {
         var selector = policy.Spec?["podSelector"];
-        if (_peers.ResolvePodSelector(policy.Namespace, selector) is not { } subjects)
+        if (_peers.ResolvePodSelector(policy.Namespace, selector) is not { } policyTargetIds)
         {
             return;
         }
 
-        if (subjects.IsEmpty)
+        if (policyTargetIds.IsEmpty)
         {
             ReportUnmatchedSelector(policy, selector!);
             return;
         }
 
-        YamlNode? missing = null;
+        YamlNode? unmatchedPeer = null;
         var peers = GetPeers(policy, "Ingress", "from").Concat(GetPeers(policy, "Egress", "to"));
         foreach (var (isCaller, peer) in peers)
         {
-            var named = _peers.ResolvePeer(peer, policy.Namespace);
-            if (named is [] && peer["namespaceSelector"] is null)
+            var peerIds = _peers.ResolvePeer(peer, policy.Namespace);
+            if (peerIds is [] && peer["namespaceSelector"] is null)
             {
-                missing ??= peer;
+                unmatchedPeer ??= peer;
             }
 
-            foreach (var other in named ?? [])
+            foreach (var peerId in peerIds ?? [])
             {
-                foreach (var subject in subjects)
+                foreach (var policyTargetId in policyTargetIds)
                 {
-                    AddAllowedTraffic(policy, peer, isCaller ? (other, subject) : (subject, other));
+                    AddAllowedTraffic(policy, peer, isCaller ? (peerId, policyTargetId) : (policyTargetId, peerId));
                 }
             }
         }
 
-        if (missing is not null)
+        if (unmatchedPeer is not null)
         {
-            ReportUnmatchedSelector(policy, missing["podSelector"]!);
+            ReportUnmatchedSelector(policy, unmatchedPeer["podSelector"]!);
         }
     }
 

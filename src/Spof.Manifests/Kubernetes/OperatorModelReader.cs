@@ -56,8 +56,10 @@ internal static partial class OperatorModelReader
         }
 
         fields.Require("workload");
-        var workload = fields.GetObject("workload", part => ReadComponent(part, suffix: ""));
-        var coordinator = fields.GetObject("coordinator", part => ReadComponent(part, "#" + ReadCoordinatorName(part)));
+        var workload = fields.GetObject("workload", componentFields => ReadComponent(componentFields, suffix: ""));
+        var coordinator = fields.GetObject("coordinator", componentFields =>
+            ReadComponent(componentFields, "#" + ReadCoordinatorName(componentFields))
+        );
         return new OperatorResource
         {
             Group = fields.GetRequiredString("group"),
@@ -82,7 +84,7 @@ internal static partial class OperatorModelReader
     {
         fields.Require("replicasPath");
         fields.Require("defaultReplicas");
-        var port = fields.GetCount("port");
+        var port = fields.GetNonNegativeInteger("port");
         if (port is 0 or > ushort.MaxValue)
         {
             fields.ReportError("'port' must be from 1 to 65535", fields.Get("port"));
@@ -95,7 +97,7 @@ internal static partial class OperatorModelReader
             Technology = fields.GetRequiredString("product"),
             Kind = ReadChoice(fields, "kind", ComponentKindNames),
             InstanceCountPath = ReadPath(fields, "replicasPath", ReplicasPathRegex()) ?? "",
-            DefaultInstanceCount = fields.GetCount("defaultReplicas") ?? 0,
+            DefaultInstanceCount = fields.GetNonNegativeInteger("defaultReplicas") ?? 0,
             Style = ReadChoice(fields, "replication", ReplicationStyleNames),
             Failover = new Failover(ReadChoice(fields, "failover", FailoverKindNames)),
             Port = port,
@@ -112,7 +114,7 @@ internal static partial class OperatorModelReader
     private static T ReadChoice<T>(JsonFields fields, string name, (string Text, T Value)[] choices)
     {
         fields.Require(name);
-        return choices[fields.GetChoice(name, [.. choices.Select(choice => choice.Text)]) ?? 0].Value;
+        return choices[fields.GetChoiceIndex(name, [.. choices.Select(choice => choice.Text)]) ?? 0].Value;
     }
 
     /// <summary>Converts <c>spec.a.b</c> to <c>a/b</c>.</summary>

@@ -12,15 +12,19 @@ internal sealed class OperatorPodResolver(KubernetesObjectSet objects)
     /// </summary>
     public (string ResourceId, AccessModes Serves)? FindOwningResource(string ns, IReadOnlyList<YamlEntry> selector)
     {
-        foreach (var known in objects.Operators.All)
+        foreach (var operatorResource in objects.Operators.All)
         {
-            var name = selector.FirstOrDefault(e => e.Key == known.NameLabel).Value?.Text;
-            if (name is null || objects.Find(known.Kind, ns, name) is not { } resource || resource.Group != known.Group)
+            var name = selector.FirstOrDefault(e => e.Key == operatorResource.NameLabel).Value?.Text;
+            if (
+                name is null
+                || objects.Find(operatorResource.Kind, ns, name) is not { } resource
+                || resource.Group != operatorResource.Group
+            )
             {
                 continue;
             }
 
-            var role = selector.FirstOrDefault(e => e.Key == known.RoleLabel).Value?.Text;
+            var role = selector.FirstOrDefault(e => e.Key == operatorResource.RoleLabel).Value?.Text;
             return (resource.Id, role is "replica" ? AccessModes.Read : AccessModes.Both);
         }
 

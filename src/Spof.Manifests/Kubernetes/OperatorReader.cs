@@ -15,41 +15,49 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
 
     public List<(WorkloadDeclaration Workload, IReadOnlyList<HostNameDeclaration> Names)> Read()
     {
-        var found = new List<(WorkloadDeclaration, IReadOnlyList<HostNameDeclaration>)>();
+        var workloads = new List<(WorkloadDeclaration, IReadOnlyList<HostNameDeclaration>)>();
         objects.ReadEach(objects.All, resource =>
         {
-            if (objects.Operators.Find(resource.Group, resource.Kind) is not { } known)
+            if (objects.Operators.Find(resource.Group, resource.Kind) is not { } operatorResource)
             {
                 return;
             }
 
-            if (FindStopAnnotation(resource, known) is var (state, at))
+            if (FindStopAnnotation(resource, operatorResource) is var (state, annotationPosition))
             {
-                Gaps.Add(new StoppedWorkload(resource.Id, state).ToGap(at, $"{resource.Kind} '{resource.Name}'"));
+                Gaps.Add(new StoppedWorkload(resource.Id, state).ToGap(annotationPosition, $"{resource.Kind} '{resource.Name}'"));
                 return;
             }
 
-            if (resource.Spec is { } spec && known.GetBackend?.Invoke(spec) is { } backend)
+            if (resource.Spec is { } spec && operatorResource.GetBackend?.Invoke(spec) is { } backend)
             {
-                Routes.Add(CreateRoute(resource, backend, known.Components[0].Port));
+                Routes.Add(CreateRoute(resource, backend, operatorResource.Components[0].Port));
             }
 
-            var parts = known.Components.Where(p => IsComponentPresent(p, resource)).ToList();
+            var components = operatorResource.Components.Where(p => IsComponentPresent(p, resource)).ToList();
 
             // The data store itself has no ID suffix. Every other component, such as "#sentinel", coordinates it.
-            ImmutableArray<string> coordinators = [.. parts.Where(p => p.IdSuffix != "").Select(p => resource.Id + p.IdSuffix)];
-            foreach (var part in parts)
+            ImmutableArray<string> coordinators =
+            [
+                .. components.Where(p => p.IdSuffix != "").Select(p => resource.Id + p.IdSuffix),
+            ];
+            foreach (var component in components)
             {
-                var names = part.ServiceNamePatterns.Select(n => CreateServiceName(resource, part, n.Pattern, n.Serves));
-                found.Add((CreateWorkload(resource, known, part, coordinators), [.. names]));
+                var names = component.ServiceNamePatterns.Select(n =>
+                    CreateServiceName(resource, component, n.Pattern, n.Serves)
+                );
+                workloads.Add((CreateWorkload(resource, operatorResource, component, coordinators), [.. names]));
             }
         });
-        return found;
+        return workloads;
     }
 
-    private static (string State, SourcePosition At)? FindStopAnnotation(KubernetesObject resource, OperatorResource known)
+    private static (string State, SourcePosition At)? FindStopAnnotation(
+        KubernetesObject resource,
+        OperatorResource operatorResource
+    )
     {
-        foreach (var (name, value) in known.StopAnnotations)
+        foreach (var (name, value) in operatorResource.StopAnnotations)
         {
             if (
                 resource.Node.Find("metadata", "annotations", name) is { Text: { } text } annotation
@@ -73,17 +81,17 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
             At = pooler.ToEvidence(),
         };
 
-    private static bool IsComponentPresent(OperatorComponent part, KubernetesObject resource) =>
-        !part.IsOptional || FindCountNodes(resource.Spec, part.InstanceCountPath).Any(n => n is not null);
+    private static bool IsComponentPresent(OperatorComponent component, KubernetesObject resource) =>
+        !component.IsOptional || FindCountNodes(resource.Spec, component.InstanceCountPath).Any(n => n is not null);
 
     private WorkloadDeclaration CreateWorkload(
         KubernetesObject resource,
-        OperatorResource known,
+        OperatorResource operatorResource,
         OperatorComponent part,
         ImmutableArray<string> coordinators
     )
     {
-        var (instances, at) = ReadInstanceCount(resource, part);
+        var (instances, instancesEvidence) = ReadInstanceCount(resource, part);
         var id = resource.Id + part.IdSuffix;
         var unknowns = ImmutableArray.CreateBuilder<UnknownFact>();
         if (part.UnknownReplicationReason is { } reason && instances.Max > 1)
@@ -99,8 +107,8 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
             Scope = resource.Namespace,
             SourceKind = resource.Kind,
             Instances = instances,
-            InstancesAt = at,
-            Placement = ReadPlacement(resource, known, part),
+            InstancesAt = instancesEvidence,
+            Placement = ReadPlacement(resource, operatorResource, part),
             Update = UpdateStyle.Rolling,
             Repair = SelfHealingPolicy.OnExitOrUnhealthy,
             // As in a StatefulSet, a member's data must not be used by two pods, so it moves only after its node is removed.
@@ -116,19 +124,19 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
 
     private ReplicationDeclaration CreateReplication(
         KubernetesObject resource,
-        OperatorComponent part,
+        OperatorComponent component,
         ImmutableArray<string> coordinators
     )
     {
-        var synchronous = part.SynchronousReplicationPath is { } path ? ReadSynchronousStandbys(resource, path) : null;
-        var style = resource.Spec?["replsets"]?.Items.Count > 1 ? ReplicationStyle.Sharded : part.Style;
-        var coordinatorHosts = part.IdSuffix == "" ? coordinators : [];
-        var destinations = part.Kind == ComponentKind.Broker ? ReadBrokerDestinations(resource) : [];
+        var synchronous = component.SynchronousReplicationPath is { } path ? ReadSynchronousStandbys(resource, path) : null;
+        var style = resource.Spec?["replsets"]?.Items.Count > 1 ? ReplicationStyle.Sharded : component.Style;
+        var coordinatorHosts = component.IdSuffix == "" ? coordinators : [];
+        var destinations = component.Kind == ComponentKind.Broker ? ReadBrokerDestinations(resource) : [];
         return new ReplicationDeclaration
         {
             Style = style,
-            Failover = part.Failover,
-            Members = [resource.Id + part.IdSuffix],
+            Failover = component.Failover,
+            Members = [resource.Id + component.IdSuffix],
             ClusterName = resource.Name,
             CoordinatorHosts = coordinatorHosts,
             Destinations = destinations,
@@ -137,17 +145,17 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
         };
     }
 
-    private (Count, Evidence) ReadInstanceCount(KubernetesObject resource, OperatorComponent part)
+    private (Count, Evidence) ReadInstanceCount(KubernetesObject resource, OperatorComponent component)
     {
         // Newer Strimzi versions declare the broker count in separate KafkaNodePool resources.
         var pools =
-            resource.Kind == "Kafka" && part.IdSuffix == ""
+            resource.Kind == "Kafka" && component.IdSuffix == ""
                 ? objects.GetByKind("KafkaNodePool").Where(p => IsKafkaBrokerPool(p, resource)).ToList()
                 : [];
         var countNodes =
             pools.Count > 0
                 ? pools.ConvertAll(p => p.Spec?["replicas"])
-                : FindCountNodes(resource.Spec, part.InstanceCountPath).ToList();
+                : FindCountNodes(resource.Spec, component.InstanceCountPath).ToList();
         var firstCountNode = countNodes.Find(n => n is not null);
         if (countNodes.Exists(n => n is not null && n.IntegerValue is null))
         {
@@ -158,8 +166,8 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
 
         var count =
             countNodes.Count == 0
-                ? part.DefaultInstanceCount
-                : countNodes.Sum(n => (long)(n?.IntegerValue ?? part.DefaultInstanceCount));
+                ? component.DefaultInstanceCount
+                : countNodes.Sum(n => (long)(n?.IntegerValue ?? component.DefaultInstanceCount));
         var negative = countNodes.Find(n => n?.IntegerValue < 0);
         if (negative is not null || count > int.MaxValue)
         {
@@ -173,17 +181,17 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
             return (Count.CreateUnknown("the replica count is out of range"), resource.ToEvidence());
         }
 
-        var field = part.InstanceCountPath[(part.InstanceCountPath.LastIndexOf('/') + 1)..];
-        var at = firstCountNode is null
+        var field = component.InstanceCountPath[(component.InstanceCountPath.LastIndexOf('/') + 1)..];
+        var evidence = firstCountNode is null
             ? resource.ToEvidence()
             : new Evidence(EvidenceLayer.Manifest, firstCountNode.At, $"{field}: {firstCountNode.IntegerValue}");
-        return (Count.FromExact((int)count), at);
+        return (Count.FromExact((int)count), evidence);
     }
 
     private static (int Standbys, Evidence At)? ReadSynchronousStandbys(KubernetesObject resource, string path)
     {
         var synchronous = resource.Spec?.Find(path.Split('/'));
-        if (synchronous?["number"] is not { IntegerValue: > 0 and var number } at)
+        if (synchronous?["number"] is not { IntegerValue: > 0 and var number } numberNode)
         {
             return null;
         }
@@ -200,7 +208,7 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
             return null;
         }
 
-        return (number, new Evidence(EvidenceLayer.Manifest, at.At, $"synchronous number: {number}"));
+        return (number, new Evidence(EvidenceLayer.Manifest, numberNode.At, $"synchronous number: {number}"));
     }
 
     private ImmutableArray<DestinationReplication> ReadBrokerDestinations(KubernetesObject broker) =>
@@ -216,15 +224,17 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
                 )),
             .. GetRabbitMqTopologyObjects(broker, "Queue").Select(queue => ReadQueueReplicas(queue, broker)),
             .. BrokerReplicationDefaults.ReadFromKafkaSettings(key =>
-                broker.Spec?.Find("kafka", "config", key) is { Text: { } text } set
-                    ? (text, new Evidence(EvidenceLayer.Manifest, set.At, $"{key}: {text}"))
+                broker.Spec?.Find("kafka", "config", key) is { Text: { } text } settingNode
+                    ? (text, new Evidence(EvidenceLayer.Manifest, settingNode.At, $"{key}: {text}"))
                     : null
             ),
             .. ReadQueueDefaults(broker),
         ];
 
     private IEnumerable<KubernetesObject> GetRabbitMqTopologyObjects(KubernetesObject broker, string kind) =>
-        objects.GetByKind(kind).Where(part => part.Spec?.Find("rabbitmqClusterReference", "name")?.Text == broker.Name);
+        objects
+            .GetByKind(kind)
+            .Where(topologyObject => topologyObject.Spec?.Find("rabbitmqClusterReference", "name")?.Text == broker.Name);
 
     private IEnumerable<DestinationReplication> ReadQueueDefaults(KubernetesObject broker)
     {
@@ -251,15 +261,16 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
         return new(queue.Spec["name"]?.Text ?? queue.Name, replicas, null, evidence);
     }
 
-    private static bool BelongsToKafkaCluster(KubernetesObject part, KubernetesObject kafka) =>
-        part.Namespace == kafka.Namespace && part.Node.Find("metadata", "labels", "strimzi.io/cluster")?.Text == kafka.Name;
+    private static bool BelongsToKafkaCluster(KubernetesObject resource, KubernetesObject kafka) =>
+        resource.Namespace == kafka.Namespace
+        && resource.Node.Find("metadata", "labels", "strimzi.io/cluster")?.Text == kafka.Name;
 
     private static bool IsKafkaBrokerPool(KubernetesObject pool, KubernetesObject kafka) =>
         BelongsToKafkaCluster(pool, kafka) && (pool.Spec?["roles"]?.Items ?? []).Any(r => r.Text == "broker");
 
     private static HostNameDeclaration CreateServiceName(
         KubernetesObject resource,
-        OperatorComponent part,
+        OperatorComponent component,
         string pattern,
         AccessModes serves
     )
@@ -271,17 +282,21 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
             Name = name,
             Scope = resource.Namespace,
             OtherNames = ServiceDnsNames.GetQualifiedNames(name, resource.Namespace),
-            WorkloadIds = [resource.Id + part.IdSuffix],
+            WorkloadIds = [resource.Id + component.IdSuffix],
             ServedAccess = serves,
-            Ports = part.Port is { } port ? [new PortMapping(null, port, port)] : [],
+            Ports = component.Port is { } port ? [new PortMapping(null, port, port)] : [],
             At = resource.ToEvidence(EvidenceCertainty.Resolved),
         };
     }
 
-    private static PlacementDeclaration ReadPlacement(KubernetesObject resource, OperatorResource known, OperatorComponent part)
+    private static PlacementDeclaration ReadPlacement(
+        KubernetesObject resource,
+        OperatorResource operatorResource,
+        OperatorComponent component
+    )
     {
-        var labels = GetPodLabels(resource, known, part);
-        if (known.AntiAffinity == AntiAffinityStyle.CloudNativePg)
+        var labels = GetPodLabels(resource, operatorResource, component);
+        if (operatorResource.AntiAffinity == AntiAffinityStyle.CloudNativePg)
         {
             var affinity = resource.Spec?["affinity"];
             var explicitPlacement = PlacementReader.Read(
@@ -303,7 +318,7 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
             return AddSpread(explicitPlacement, spread);
         }
 
-        if (known.AntiAffinity == AntiAffinityStyle.Percona)
+        if (operatorResource.AntiAffinity == AntiAffinityStyle.Percona)
         {
             var affinity = (resource.Spec?["pxc"] ?? resource.Spec?["replsets"]?.Items.FirstOrDefault())?["affinity"];
             return affinity?["antiAffinityTopologyKey"] is { Text: { } key } keyNode
@@ -311,7 +326,7 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
                 : new PlacementDeclaration();
         }
 
-        var template = part.PodTemplatePath switch
+        var template = component.PodTemplatePath switch
         {
             null => null,
             "" => resource.Spec,
@@ -338,14 +353,18 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
     }
 
     /// <summary>Returns the labels that the operator adds to its pods.</summary>
-    private static YamlMapping GetPodLabels(KubernetesObject resource, OperatorResource known, OperatorComponent part)
+    private static YamlMapping GetPodLabels(
+        KubernetesObject resource,
+        OperatorResource operatorResource,
+        OperatorComponent component
+    )
     {
-        var labels = part.PodLabels.Select(l =>
+        var labels = component.PodLabels.Select(l =>
             CreateLabel(l.Key, string.Format(CultureInfo.InvariantCulture, l.Value, resource.Name))
         );
         return YamlMapping.FromEntries(
             resource.At,
-            [.. known.NameLabel is { } name ? labels.Prepend(CreateLabel(name, resource.Name)) : labels]
+            [.. operatorResource.NameLabel is { } name ? labels.Prepend(CreateLabel(name, resource.Name)) : labels]
         );
 
         YamlEntry CreateLabel(string key, string value) =>

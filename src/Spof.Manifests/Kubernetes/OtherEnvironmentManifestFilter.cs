@@ -93,14 +93,14 @@ internal sealed class OtherEnvironmentManifestFilter
             return folder.Equals(_environment, StringComparison.OrdinalIgnoreCase);
         }
 
-        var requestedRank = GetRank(_environment);
-        var hasEquivalentFolder = requestedRank >= 0 && folders.Any(f => GetRank(f) == requestedRank);
-        var selectedRank = hasEquivalentFolder ? requestedRank : folders.Min(GetRank);
-        return GetRank(folder) == selectedRank;
+        var requestedRank = GetDistanceFromProduction(_environment);
+        var hasEquivalentFolder = requestedRank >= 0 && folders.Any(f => GetDistanceFromProduction(f) == requestedRank);
+        var selectedRank = hasEquivalentFolder ? requestedRank : folders.Min(GetDistanceFromProduction);
+        return GetDistanceFromProduction(folder) == selectedRank;
     }
 
     private bool IsEnvironmentName(string name) =>
-        GetRank(name) >= 0 || name.Equals(_environment, StringComparison.OrdinalIgnoreCase);
+        GetDistanceFromProduction(name) >= 0 || name.Equals(_environment, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>
     /// Returns the environment names in a path: first the folders, outermost first, and then the words of the file name. The

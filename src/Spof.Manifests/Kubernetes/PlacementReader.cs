@@ -33,9 +33,9 @@ internal sealed class PlacementReader
         reader.ReadAntiAffinity(podSpec.Find("affinity", "podAntiAffinity"));
         reader.ReadAffinity(podSpec.Find("affinity", "podAffinity"));
         reader.ReadNodeRestrictions(podSpec["nodeSelector"], podSpec.Find("affinity", "nodeAffinity"));
-        if (podSpec["nodeName"] is { Text: { } node } at)
+        if (podSpec["nodeName"] is { Text: { } node } nodeNameNode)
         {
-            reader.RestrictToDomains(FailureDomainKind.Host, [node], at.At, $"nodeName: {node}");
+            reader.RestrictToDomains(FailureDomainKind.Host, [node], nodeNameNode.At, $"nodeName: {node}");
         }
 
         var placement = reader.BuildPlacement();
@@ -201,14 +201,14 @@ internal sealed class PlacementReader
         foreach (var term in affinity?["requiredDuringSchedulingIgnoredDuringExecution"]?.Items ?? [])
         {
             var key = term["topologyKey"]?.Text;
-            if (IsSelfSelecting(term) && TopologyLabels.GetDomainKind(key) is { } kind)
+            if (SelectsOwnPods(term) && TopologyLabels.GetDomainKind(key) is { } kind)
             {
                 _colocationEvidence.TryAdd(kind, CreateEvidence(term.At, $"podAffinity required, topologyKey: {key}"));
             }
         }
     }
 
-    private bool IsSelfSelecting(YamlNode term)
+    private bool SelectsOwnPods(YamlNode term)
     {
         var isOwnNamespace =
             term["namespaces"]?.Items is not { Count: > 0 } named
@@ -221,7 +221,7 @@ internal sealed class PlacementReader
     private void AddAntiAffinity(YamlNode term, bool isHard)
     {
         var key = term["topologyKey"]?.Text;
-        if (IsSelfSelecting(term) && TopologyLabels.GetDomainKind(key) is { } kind)
+        if (SelectsOwnPods(term) && TopologyLabels.GetDomainKind(key) is { } kind)
         {
             var strength = isHard ? "required" : "preferred";
             var evidence = CreateEvidence(term.At, $"podAntiAffinity {strength}, topologyKey: {key}");
@@ -283,8 +283,8 @@ internal sealed class PlacementReader
 
     private void RestrictToDomains(FailureDomainKind kind, IEnumerable<string> names, SourcePosition at, string text)
     {
-        _allowedDomains[kind] = _allowedDomains.TryGetValue(kind, out var known)
-            ? [.. known.Intersect(names, StringComparer.Ordinal)]
+        _allowedDomains[kind] = _allowedDomains.TryGetValue(kind, out var previouslyAllowed)
+            ? [.. previouslyAllowed.Intersect(names, StringComparer.Ordinal)]
             : [.. names];
         _restrictions.Add(new PlacementRestriction(kind, CreateEvidence(at, text)));
     }

@@ -9,7 +9,7 @@ internal sealed class PodProxyRouteReader(ContainerProxyReader proxies, YarpGate
 {
     public List<RouteDeclaration> Routes { get; } = [];
 
-    public List<DirectResponseDeclaration> OwnAnswers { get; } = [];
+    public List<DirectResponseDeclaration> DirectResponses { get; } = [];
 
     public List<UnknownFact> Unknowns { get; } = [];
 
@@ -42,7 +42,7 @@ internal sealed class PodProxyRouteReader(ContainerProxyReader proxies, YarpGate
                 foreach (var routes in configurations)
                 {
                     AddRoutes(routes);
-                    OwnAnswers.AddRange(
+                    DirectResponses.AddRange(
                         routes.SelfServedPorts.Select(p => new DirectResponseDeclaration(workload.Declaration.Id, p))
                     );
                 }

@@ -15,9 +15,9 @@ internal static class ProbeReader
         ImmutableArray<ProbeDeclaration> probes = [];
         foreach (var kind in ProbeFields)
         {
-            if (container[kind] is { } probe && GetRequestPath(probe) is { } written)
+            if (container[kind] is { } probe && GetRequestPath(probe) is { } requestPath)
             {
-                var path = Redaction.RedactPath("/" + written.Split('?')[0].Trim('/'));
+                var path = Redaction.RedactPath("/" + requestPath.Split('?')[0].Trim('/'));
                 probes = probes.Add(
                     new(kind == LivenessProbeField, path, new Evidence(EvidenceLayer.Manifest, probe.At, $"{kind}: {path}"))
                 );

@@ -7,19 +7,19 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>Tracks the files read, the remaining work budget and the gaps while one chart or overlay is rendered.</summary>
-/// <param name="reading">The state of the current scan.</param>
+/// <param name="scanContext">The state of the current scan.</param>
 /// <param name="format">The display name of the format, such as "Helm".</param>
 /// <param name="start">The file that defines or selects the chart or overlay.</param>
-internal sealed class RenderContext(ManifestScanContext reading, string format, SourcePosition start)
+internal sealed class RenderContext(ManifestScanContext scanContext, string format, SourcePosition start)
 {
     private const int BudgetStepsPerObject = 300;
 
-    public ScannedFiles Files => reading.Files;
+    public ScannedFiles Files => scanContext.Files;
 
     /// <summary>Gets the Kubernetes operators whose custom resources can be read.</summary>
-    public OperatorCatalog Operators => reading.Models.Operators;
+    public OperatorCatalog Operators => scanContext.Models.Operators;
 
-    public EvaluationBudget Budget { get; } = reading.Files.Budget.CreateUnitBudget(start, format);
+    public EvaluationBudget Budget { get; } = scanContext.Files.Budget.CreateUnitBudget(start, format);
 
     public List<Gap> Gaps { get; } = [];
 
@@ -35,7 +35,7 @@ internal sealed class RenderContext(ManifestScanContext reading, string format, 
         }
 
         OpenedPaths.Add(path);
-        reading.AddInput(path, format.ToLowerInvariant());
+        scanContext.AddInput(path, format.ToLowerInvariant());
         return file;
     }
 
@@ -99,7 +99,7 @@ internal sealed class RenderContext(ManifestScanContext reading, string format, 
         }
         catch (Exception exception) when (!InternalErrors.IsCancellation(exception))
         {
-            reading.AddGap(InternalErrors.ToGap(exception, at, $"rendering {format}"));
+            scanContext.AddGap(InternalErrors.ToGap(exception, at, $"rendering {format}"));
         }
     }
 
@@ -111,16 +111,16 @@ internal sealed class RenderContext(ManifestScanContext reading, string format, 
     /// <summary>Applies the values files and <c>--set</c> options from the command line to the values of a release.</summary>
     public Value ApplyCommandLineValues(Value values, string chart)
     {
-        var stated = reading.ConfiguredDeployments;
-        var valuesFiles = Helm.HelmChart.ExcludeFilesOfOtherCharts(chart, stated.ValuesFiles, Files);
+        var commandLine = scanContext.ConfiguredDeployments;
+        var valuesFiles = Helm.HelmChart.ExcludeFilesOfOtherCharts(chart, commandLine.ValuesFiles, Files);
         var fileValues = ReadValuesFiles(folder: "", valuesFiles.Select(path => (Value)path));
         var merged = Helm.HelmValues.Merge(values, fileValues);
         var argumentsByOption = Helm.HelmValues.SetOptionNames.Zip([
-            stated.SetJsonArguments,
-            stated.SetArguments,
-            stated.SetStringArguments,
-            stated.SetFileArguments,
-            stated.SetLiteralArguments,
+            commandLine.SetJsonArguments,
+            commandLine.SetArguments,
+            commandLine.SetStringArguments,
+            commandLine.SetFileArguments,
+            commandLine.SetLiteralArguments,
         ]);
         foreach (var (option, arguments) in argumentsByOption)
         {

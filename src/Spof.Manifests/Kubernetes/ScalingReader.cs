@@ -166,14 +166,14 @@ internal sealed class ScalingReader
         var min = Math.Max(1, minNode?.IntegerValue ?? 1);
         const int KedaDefaultMaxReplicas = 100;
         var max = Math.Max(min, maxNode?.IntegerValue ?? (isKeda ? KedaDefaultMaxReplicas : min));
-        var at = minNode is { IntegerValue: not null }
+        var evidence = minNode is { IntegerValue: not null }
             ? new Evidence(EvidenceLayer.Manifest, minNode.At, $"{scaler.Kind} {scaler.Name}, minimum {min}")
             : scaler.ToEvidence();
         return (
             min == max
                 ? Count.FromExact(min)
                 : Count.FromRange(min, max, $"{scaler.Kind} '{scaler.Name}' scales from {min} to {max}"),
-            at
+            evidence
         );
     }
 }

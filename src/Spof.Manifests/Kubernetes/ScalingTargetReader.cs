@@ -31,11 +31,11 @@ internal static class ScalingTargetReader
         var metrics = scaler.Spec?["metrics"]?.Items ?? [];
         if (metrics.Count == 0)
         {
-            var at = scaler.ToEvidence();
+            var evidence = scaler.ToEvidence();
             return new ScalingDeclaration
             {
                 TargetUtilization = DefaultCpuUtilization,
-                At = at with { Text = $"{at.Text}, default target 80 % CPU" },
+                At = evidence with { Text = $"{evidence.Text}, default target 80 % CPU" },
             };
         }
 
@@ -50,10 +50,10 @@ internal static class ScalingTargetReader
             // autoscaling/v2beta1 has the target beside the name.
             var target = resource["target"] ?? resource;
             var utilization = target["averageUtilization"] ?? target["targetAverageUtilization"];
-            var read = utilization is not null
+            var scaling = utilization is not null
                 ? ReadUtilizationTarget(utilization, "averageUtilization")
                 : ReadAverageValueTarget(target["averageValue"] ?? target["targetAverageValue"] ?? target);
-            return read with { Container = metric["containerResource"]?["container"]?.Text };
+            return scaling with { Container = metric["containerResource"]?["container"]?.Text };
         }
 
         return CreateNonCpuTarget(scaler, metrics[0].At);
@@ -75,18 +75,18 @@ internal static class ScalingTargetReader
 
     private static ScalingDeclaration ReadUtilizationTarget(YamlNode percent, string name)
     {
-        var at = new Evidence(EvidenceLayer.Manifest, percent.At, $"{name}: {percent.Text}");
+        var evidence = new Evidence(EvidenceLayer.Manifest, percent.At, $"{name}: {percent.Text}");
         return percent.IntegerValue is > 0 and var value
-            ? new ScalingDeclaration { TargetUtilization = value / 100m, At = at }
-            : new ScalingDeclaration { UnknownReason = $"'{name}' is not a percentage", At = at };
+            ? new ScalingDeclaration { TargetUtilization = value / 100m, At = evidence }
+            : new ScalingDeclaration { UnknownReason = $"'{name}' is not a percentage", At = evidence };
     }
 
     private static ScalingDeclaration ReadAverageValueTarget(YamlNode node)
     {
-        var at = new Evidence(EvidenceLayer.Manifest, node.At, $"averageValue: {node.Text}");
+        var evidence = new Evidence(EvidenceLayer.Manifest, node.At, $"averageValue: {node.Text}");
         return KubernetesQuantity.Parse(node.Text) is { } cores
-            ? new ScalingDeclaration { TargetCores = cores, At = at }
-            : new ScalingDeclaration { UnknownReason = "the autoscaler's CPU target is not a quantity", At = at };
+            ? new ScalingDeclaration { TargetCores = cores, At = evidence }
+            : new ScalingDeclaration { UnknownReason = "the autoscaler's CPU target is not a quantity", At = evidence };
     }
 
     private static ScalingDeclaration CreateNonCpuTarget(KubernetesObject scaler, SourcePosition at) =>

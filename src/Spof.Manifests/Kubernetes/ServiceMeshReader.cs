@@ -83,7 +83,7 @@ internal sealed class ServiceMeshReader(KubernetesObjectSet objects, PodIndex po
             {
                 ReadServiceProfile(profile, service);
             }
-            else if (ReadLinkerdResilience(service) is { } client)
+            else if (ReadLinkerdResilience(service) is { } resilience)
             {
                 Routes.Add(
                     new RouteDeclaration
@@ -92,7 +92,7 @@ internal sealed class ServiceMeshReader(KubernetesObjectSet objects, PodIndex po
                         Path = "/",
                         At = service.ToEvidence(),
                         InterceptedNameId = service.Id,
-                        BackendResilience = client,
+                        BackendResilience = resilience,
                         Backends =
                         [
                             IngressReader.CreateServiceBackend(objects, service.Name, service.Namespace, null, service.At),
@@ -192,23 +192,25 @@ internal sealed class ServiceMeshReader(KubernetesObjectSet objects, PodIndex po
         return ProxyResilience.Create(seconds, attempts, defaultTimeoutName: null, [evidence], totalSeconds: seconds);
     }
 
-    private void ReadVirtualService(KubernetesObject service)
+    private void ReadVirtualService(KubernetesObject virtualService)
     {
-        string?[] gateways = [.. (service.Spec?["gateways"]?.Items ?? []).Select(g => g.Text).DefaultIfEmpty("mesh")];
-        var hosts = (service.Spec?["hosts"]?.Items ?? []).Select(h => h.Text).ToList();
-        var rules = new[] { "http", "tcp", "tls" }.SelectMany(protocol => service.Spec?[protocol]?.Items ?? []);
+        string?[] gateways = [.. (virtualService.Spec?["gateways"]?.Items ?? []).Select(g => g.Text).DefaultIfEmpty("mesh")];
+        var hosts = (virtualService.Spec?["hosts"]?.Items ?? []).Select(h => h.Text).ToList();
+        var rules = new[] { "http", "tcp", "tls" }.SelectMany(protocol => virtualService.Spec?[protocol]?.Items ?? []);
         foreach (var rule in rules)
         {
             if (rule["delegate"] is { } delegateNode)
             {
-                Gaps.Add(new Gap(delegateNode.At, $"VirtualService '{service.Name}' delegates a route, which is not followed."));
+                Gaps.Add(
+                    new Gap(delegateNode.At, $"VirtualService '{virtualService.Name}' delegates a route, which is not followed.")
+                );
             }
             var destinations = rule["route"]?.Items ?? [];
             ImmutableArray<BackendDeclaration> backends =
             [
                 .. destinations
                     .Where(d => destinations.Count == 1 || d["weight"]?.IntegerValue is not (0 or null))
-                    .Select(d => ReadIstioDestination(d["destination"] ?? d, service.Namespace)),
+                    .Select(d => ReadIstioDestination(d["destination"] ?? d, virtualService.Namespace)),
             ];
             var matches = (rule["match"]?.Items ?? []).Select(m =>
                 (
@@ -222,11 +224,11 @@ internal sealed class ServiceMeshReader(KubernetesObjectSet objects, PodIndex po
                 var redactedPath = Redaction.RedactPath(path);
                 var publicHost = hosts is [not "*" and var host] && !gateways.Contains("mesh") ? host : null;
                 var interceptsMeshTraffic = gateways.Contains("mesh") && !isConditional;
-                var hostServiceIds = hosts.Select(hostName => FindServiceByHost(hostName, service.Namespace)?.Id);
+                var hostServiceIds = hosts.Select(hostName => FindServiceByHost(hostName, virtualService.Namespace)?.Id);
                 Routes.Add(
                     new RouteDeclaration
                     {
-                        Id = IngressReader.ReserveUniqueId(_routeIds, ChildId.Format(service.Id, redactedPath)),
+                        Id = IngressReader.ReserveUniqueId(_routeIds, ChildId.Format(virtualService.Id, redactedPath)),
                         Host = publicHost,
                         Path = redactedPath,
                         RewrittenPathPrefix = rule.Find("rewrite", "uri")?.Text,
@@ -238,7 +240,7 @@ internal sealed class ServiceMeshReader(KubernetesObjectSet objects, PodIndex po
                         At = new Evidence(
                             EvidenceLayer.Manifest,
                             rule.At,
-                            $"VirtualService {service.Name}, path: {redactedPath}"
+                            $"VirtualService {virtualService.Name}, path: {redactedPath}"
                         ),
                     }
                 );

@@ -22,28 +22,32 @@ internal sealed class ServiceReader(KubernetesObjectSet objects, PodIndex pods)
     {
         var selector = service.Spec?["selector"]?.Entries ?? [];
         var isExternal = service.Spec?["type"]?.Text == "ExternalName";
-        var pod = service.Spec?.Find("selector", "statefulset.kubernetes.io/pod-name")?.Text;
-        var backends = isExternal ? [] : FindBackends(service, selector, pod);
-        var serves = AccessModes.Both;
+        var podName = service.Spec?.Find("selector", "statefulset.kubernetes.io/pod-name")?.Text;
+        var backends = isExternal ? [] : FindBackends(service, selector, podName);
+        var servedAccess = AccessModes.Both;
         if (backends.IsEmpty && !isExternal)
         {
-            (backends, serves) = FindPatroniMembers(service, selector);
+            (backends, servedAccess) = FindPatroniMembers(service, selector);
         }
 
-        ImmutableArray<string> ids = [.. backends.Select(w => w.Declaration.Id)];
-        if (ids.IsEmpty && !isExternal && _operatorPods.FindOwningResource(service.Namespace, selector) is { } operatorResource)
+        ImmutableArray<string> workloadIds = [.. backends.Select(w => w.Declaration.Id)];
+        if (
+            workloadIds.IsEmpty
+            && !isExternal
+            && _operatorPods.FindOwningResource(service.Namespace, selector) is { } operatorResource
+        )
         {
-            (ids, serves) = ([operatorResource.ResourceId], operatorResource.Serves);
+            (workloadIds, servedAccess) = ([operatorResource.ResourceId], operatorResource.Serves);
         }
 
-        var external = isExternal ? ReadExternalName(service) : null;
+        var externalAddress = isExternal ? ReadExternalName(service) : null;
         if (!isExternal && selector.Count == 0)
         {
-            external = ReadFirstEndpointAddress(service);
+            externalAddress = ReadFirstEndpointAddress(service);
         }
 
         var takesNoTraffic = selector.Count == 0 && service.Spec?["ports"]?.Items is not { Count: > 0 } && !isExternal;
-        if (ids.IsEmpty && external is null && !takesNoTraffic)
+        if (workloadIds.IsEmpty && externalAddress is null && !takesNoTraffic)
         {
             Unknowns.Add(
                 new UnknownFact(service.Id, DescribeMissingBackend(isExternal, hasSelector: selector.Count > 0), service.At)
@@ -63,10 +67,10 @@ internal sealed class ServiceReader(KubernetesObjectSet objects, PodIndex pods)
                 Name = service.Name,
                 Scope = service.Namespace,
                 OtherNames = ServiceDnsNames.GetQualifiedNames(service.Name, service.Namespace),
-                WorkloadIds = ids,
-                Pod = pod,
-                ExternalAddress = external,
-                ServedAccess = serves,
+                WorkloadIds = workloadIds,
+                Pod = podName,
+                ExternalAddress = externalAddress,
+                ServedAccess = servedAccess,
                 Ports = ports,
                 HasOnlyListedPorts =
                     !isExternal
@@ -151,11 +155,11 @@ internal sealed class ServiceReader(KubernetesObjectSet objects, PodIndex pods)
     {
         var type = service.Spec!["type"]!;
         var (kind, field) = type.Text == "NodePort" ? (ExposureKind.NodePort, "nodePort") : (ExposureKind.LoadBalancer, "port");
-        var at = new Evidence(EvidenceLayer.Manifest, type.At, $"Service {service.Name}, type: {type.Text}");
+        var evidence = new Evidence(EvidenceLayer.Manifest, type.At, $"Service {service.Name}, type: {type.Text}");
         var ports = service.Spec["ports"]?.Items.Select(p => p[field]?.IntegerValue) ?? [null];
         foreach (var port in ports)
         {
-            Exposures.Add(new ExposureDeclaration(service.Id, kind, service.Id, port, at));
+            Exposures.Add(new ExposureDeclaration(service.Id, kind, service.Id, port, evidence));
         }
     }
 

@@ -28,14 +28,14 @@ internal sealed class VolumeReader(KubernetesObjectSet objects)
         // A claim template overrides a volume of the same name.
         foreach (var template in claimTemplates?.Items ?? [])
         {
-            if (template.Find("metadata", "name") is not { Text: { } name } at)
+            if (template.Find("metadata", "name") is not { Text: { } name } nameNode)
             {
                 continue;
             }
 
             claimTemplateNames.Add(name);
             var kind = GetClaimKind(template["spec"], claim: null);
-            var evidence = CreateEvidence(at.At, $"volumeClaimTemplate {name}");
+            var evidence = CreateEvidence(nameNode.At, $"volumeClaimTemplate {name}");
             volumes.Add(new VolumeDeclaration(name, kind, evidence) { MountPath = GetMountPath(name), IsPerInstance = true });
         }
 
@@ -78,14 +78,14 @@ internal sealed class VolumeReader(KubernetesObjectSet objects)
             }
 
             var claim = objects.Find("PersistentVolumeClaim", ns, name);
-            if (claim?.Spec?["accessModes"] is not { Items: { Count: > 0 } modes } at)
+            if (claim?.Spec?["accessModes"] is not { Items: { Count: > 0 } modes } accessModesNode)
             {
                 continue;
             }
 
             if (modes.All(mode => mode.Text is "ReadWriteOnce" or "ReadWriteOncePod"))
             {
-                return CreateEvidence(at.At, $"PersistentVolumeClaim {name}, accessModes: {modes[0].Text}");
+                return CreateEvidence(accessModesNode.At, $"PersistentVolumeClaim {name}, accessModes: {modes[0].Text}");
             }
         }
 
@@ -105,8 +105,8 @@ internal sealed class VolumeReader(KubernetesObjectSet objects)
             .OfType<string>()
             .Select(name => objects.Find("PersistentVolumeClaim", source.Namespace, name))
             .Select(claim => (claim?.Spec, Claim: claim));
-        (YamlNode? Spec, KubernetesObject? Claim)[] all = [.. templates, .. claims];
-        if (source.Kind is "Pod" or "DaemonSet" || all.Any(c => GetClaimKind(c.Spec, c.Claim) == VolumeKind.Host))
+        (YamlNode? Spec, KubernetesObject? Claim)[] allClaims = [.. templates, .. claims];
+        if (source.Kind is "Pod" or "DaemonSet" || allClaims.Any(c => GetClaimKind(c.Spec, c.Claim) == VolumeKind.Host))
         {
             return RelocationPolicy.None;
         }
@@ -116,11 +116,11 @@ internal sealed class VolumeReader(KubernetesObjectSet objects)
             return RelocationPolicy.OnceHostIsGone;
         }
 
-        return all.Any(c => !AllowsMultipleHosts(c.Spec)) ? RelocationPolicy.WithVolume : RelocationPolicy.Elsewhere;
+        return allClaims.Any(c => !AllowsMultipleHosts(c.Spec)) ? RelocationPolicy.WithVolume : RelocationPolicy.Elsewhere;
     }
 
-    private static bool AllowsMultipleHosts(YamlNode? claim) =>
-        claim?["accessModes"]?.Items.Any(m => m.Text is "ReadWriteMany" or "ReadOnlyMany") == true;
+    private static bool AllowsMultipleHosts(YamlNode? claimName) =>
+        claimName?["accessModes"]?.Items.Any(m => m.Text is "ReadWriteMany" or "ReadOnlyMany") == true;
 
     private VolumeDeclaration? ReadVolume(string ns, string name, YamlNode volume)
     {
@@ -137,9 +137,13 @@ internal sealed class VolumeReader(KubernetesObjectSet objects)
                 return CreateDeclaration(VolumeKind.Configuration);
             case "persistentVolumeClaim":
                 var claim = source.Value["claimName"]?.Text ?? name;
-                var found = objects.Find("PersistentVolumeClaim", ns, claim);
-                var at = CreateEvidence(source.KeyPosition, $"persistentVolumeClaim {claim}");
-                return new VolumeDeclaration(claim, found is null ? VolumeKind.Claim : GetClaimKind(found.Spec, found), at);
+                var declaredClaim = objects.Find("PersistentVolumeClaim", ns, claim);
+                var evidence = CreateEvidence(source.KeyPosition, $"persistentVolumeClaim {claim}");
+                return new VolumeDeclaration(
+                    claim,
+                    declaredClaim is null ? VolumeKind.Claim : GetClaimKind(declaredClaim.Spec, declaredClaim),
+                    evidence
+                );
             default:
                 return CreateDeclaration(VolumeKind.Claim);
         }

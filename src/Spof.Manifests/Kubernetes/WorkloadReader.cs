@@ -21,7 +21,7 @@ internal sealed record ParsedWorkload(
 internal sealed class WorkloadReader(
     KubernetesObjectSet objects,
     ConfigurationValueLookup configuration,
-    Scanning.ManifestScanContext reading
+    Scanning.ManifestScanContext scanContext
 )
 {
     private static readonly string[] WorkloadKinds =
@@ -38,7 +38,7 @@ internal sealed class WorkloadReader(
         "DeploymentConfig",
     ];
 
-    private readonly ContainerReader _containers = new(objects, configuration, reading.Environment);
+    private readonly ContainerReader _containers = new(objects, configuration, scanContext.Environment);
     private readonly VolumeReader _volumes = new(objects);
     private readonly PodDisruptionBudgetIndex _disruptionBudgets = new(objects);
     private readonly ScalingReader _scaling = new(objects);
@@ -184,7 +184,7 @@ internal sealed class WorkloadReader(
             Unknowns = [.. unknowns],
         };
         var classified = DaprSidecarDetector.ClassifyControlPlaneWorkload(declaration);
-        var withChecks = Clouds.WorkloadCheckRunner.AddKubernetesChecks(classified, source.Node, podSpec!, objects, reading);
+        var withChecks = Clouds.WorkloadCheckRunner.AddKubernetesChecks(classified, source.Node, podSpec!, objects, scanContext);
         return new ParsedWorkload(withChecks, labels, containers)
         {
             AntiAffinitySelectors = PlacementReader.GetAntiAffinitySelectors(podSpec!),

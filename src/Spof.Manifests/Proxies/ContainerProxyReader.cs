@@ -29,9 +29,9 @@ internal sealed class ContainerProxyReader(IEnumerable<IProxyConfigParser> parse
     /// <summary>Returns the routes of each proxy configuration in the container.</summary>
     public IEnumerable<ProxyRoutes> Read(ContainerView container, IEnumerable<ContainerView> neighbors)
     {
-        if (FindProxyName(container) == "traefik" && TraefikRouteReader.Read(container, neighbors, onRead) is { } routers)
+        if (FindProxyName(container) == "traefik" && TraefikRouteReader.Read(container, neighbors, onRead) is { } traefikRoutes)
         {
-            yield return routers;
+            yield return traefikRoutes;
         }
 
         var files = AddRenderedTemplates(container.Files);

@@ -16,27 +16,27 @@ internal static class ProxyDurationParser
             return null;
         }
 
-        var sum = 0d;
+        var totalSeconds = 0d;
         while (!rest.IsEmpty)
         {
-            var digits = rest.IndexOfAnyExcept("0123456789.");
-            var number = digits < 0 ? rest : rest[..digits];
-            rest = digits < 0 ? [] : rest[digits..];
-            var letters = rest.IndexOfAny("0123456789.");
-            var name = letters < 0 ? rest : rest[..letters];
-            rest = letters < 0 ? [] : rest[letters..];
+            var unitStart = rest.IndexOfAnyExcept("0123456789.");
+            var number = unitStart < 0 ? rest : rest[..unitStart];
+            rest = unitStart < 0 ? [] : rest[unitStart..];
+            var unitEnd = rest.IndexOfAny("0123456789.");
+            var unit = unitEnd < 0 ? rest : rest[..unitEnd];
+            rest = unitEnd < 0 ? [] : rest[unitEnd..];
             if (
                 !double.TryParse(number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var value)
-                || GetUnitSeconds(name.Trim(), defaultUnitSeconds) is not { } seconds
+                || GetUnitSeconds(unit.Trim(), defaultUnitSeconds) is not { } seconds
             )
             {
                 return null;
             }
 
-            sum += value * seconds;
+            totalSeconds += value * seconds;
         }
 
-        return Math.Round(sum, 6);
+        return Math.Round(totalSeconds, 6);
     }
 
     private static double? GetUnitSeconds(ReadOnlySpan<char> name, double defaultUnitSeconds) =>

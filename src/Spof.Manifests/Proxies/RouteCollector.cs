@@ -16,9 +16,9 @@ internal sealed class RouteCollector(ProxyConfigSource source)
 
     public void AddSelfServedPort(int? port)
     {
-        if (port is { } known)
+        if (port is { } portNumber)
         {
-            _selfServedPorts.Add(known);
+            _selfServedPorts.Add(portNumber);
         }
     }
 
@@ -28,10 +28,10 @@ internal sealed class RouteCollector(ProxyConfigSource source)
     /// <param name="path">The path that the route matches, or null for a whole listener.</param>
     /// <param name="backends">The backends that serve the route.</param>
     /// <param name="unknownReason">The reason why some or all backends are unknown, or null.</param>
-    /// <param name="at">The location of the route.</param>
+    /// <param name="position">The location of the route.</param>
     /// <param name="evidenceText">The text of the route's evidence.</param>
-    /// <param name="client">The proxy's timeouts and retries, or null if they are unknown.</param>
-    /// <param name="sentPath">The replacement for the matched path prefix, or null if the path is unchanged.</param>
+    /// <param name="resilience">The proxy's timeouts and retries, or null if they are unknown.</param>
+    /// <param name="rewrittenPathPrefix">The replacement for the matched path prefix, or null if the path is unchanged.</param>
     /// <param name="isSplit">Whether each backend serves a share of the requests, without failover.</param>
     /// <param name="weakness">The failover weakness of a route with several backends, or null.</param>
     public void AddRoute(
@@ -40,10 +40,10 @@ internal sealed class RouteCollector(ProxyConfigSource source)
         string? path,
         IEnumerable<BackendDeclaration> backends,
         string? unknownReason,
-        SourcePosition at,
+        SourcePosition position,
         string evidenceText,
-        Resilience? client = null,
-        string? sentPath = null,
+        Resilience? resilience = null,
+        string? rewrittenPathPrefix = null,
         bool isSplit = false,
         Weakness? weakness = null
     )
@@ -53,7 +53,7 @@ internal sealed class RouteCollector(ProxyConfigSource source)
         var textWithRedactedPath = string.IsNullOrEmpty(path)
             ? evidenceText
             : evidenceText.Replace(path, redactedPath, StringComparison.Ordinal);
-        var evidence = new Evidence(EvidenceLayer.Manifest, at, Redaction.RedactText(textWithRedactedPath));
+        var evidence = new Evidence(EvidenceLayer.Manifest, position, Redaction.RedactText(textWithRedactedPath));
 
         // A proxy that detects no failures never uses its backup backends.
         var reachableBackends = weakness?.Kind == WeaknessKind.NoFailover ? backends.Where(b => !b.IsBackup) : backends;
@@ -62,9 +62,9 @@ internal sealed class RouteCollector(ProxyConfigSource source)
                 port,
                 host,
                 redactedPath,
-                sentPath,
+                rewrittenPathPrefix,
                 [.. reachableBackends.Distinct()],
-                client,
+                resilience,
                 unknownReason,
                 evidence,
                 isSplit,
@@ -86,36 +86,36 @@ internal sealed class RouteCollector(ProxyConfigSource source)
     {
         var routes = ImmutableArray.CreateBuilder<RouteDeclaration>(_pendingRoutes.Count);
         var unknowns = ImmutableArray.CreateBuilder<UnknownFact>();
-        var shortIds = _pendingRoutes
+        var unambiguousShortLocations = _pendingRoutes
             .GroupBy(d => d.ShortLocation, StringComparer.Ordinal)
             .Where(g => g.Count() == 1)
             .Select(g => g.Key)
             .ToHashSet(StringComparer.Ordinal);
-        var taken = new Dictionary<string, int>(StringComparer.Ordinal);
-        foreach (var draft in _pendingRoutes)
+        var usageCounts = new Dictionary<string, int>(StringComparer.Ordinal);
+        foreach (var route in _pendingRoutes)
         {
-            var location = shortIds.Contains(draft.ShortLocation) ? draft.ShortLocation : draft.LongLocation;
-            var count = taken[location] = taken.GetValueOrDefault(location) + 1;
+            var location = unambiguousShortLocations.Contains(route.ShortLocation) ? route.ShortLocation : route.LongLocation;
+            var count = usageCounts[location] = usageCounts.GetValueOrDefault(location) + 1;
             var id = ChildId.Format(Source.WorkloadId, location + (count == 1 ? "" : "~" + count));
             routes.Add(
                 new RouteDeclaration
                 {
                     Id = id,
                     ProxyWorkloadId = Source.WorkloadId,
-                    ListenPort = draft.Port,
-                    Host = draft.Host,
-                    Path = draft.Path,
-                    RewrittenPathPrefix = draft.SentPath,
-                    Backends = draft.Backends,
-                    IsSplit = draft.IsSplit || (draft.Backends.Length > 1 && draft.Weakness?.Kind == WeaknessKind.NoFailover),
-                    Weakness = draft.Weakness,
-                    BackendResilience = draft.Client,
-                    At = draft.At,
+                    ListenPort = route.Port,
+                    Host = route.Host,
+                    Path = route.Path,
+                    RewrittenPathPrefix = route.RewrittenPathPrefix,
+                    Backends = route.Backends,
+                    IsSplit = route.IsSplit || (route.Backends.Length > 1 && route.Weakness?.Kind == WeaknessKind.NoFailover),
+                    Weakness = route.Weakness,
+                    BackendResilience = route.Resilience,
+                    At = route.At,
                 }
             );
-            if (draft.UnknownReason is { } reason)
+            if (route.UnknownReason is { } reason)
             {
-                unknowns.Add(new UnknownFact($"backends of {id}", reason, draft.At.At) { UnresolvedCallerId = id });
+                unknowns.Add(new UnknownFact($"backends of {id}", reason, route.At.At) { UnresolvedCallerId = id });
             }
         }
 
@@ -137,9 +137,9 @@ internal sealed class RouteCollector(ProxyConfigSource source)
         int? Port,
         string? Host,
         string? Path,
-        string? SentPath,
+        string? RewrittenPathPrefix,
         ImmutableArray<BackendDeclaration> Backends,
-        Resilience? Client,
+        Resilience? Resilience,
         string? UnknownReason,
         Evidence At,
         bool IsSplit,

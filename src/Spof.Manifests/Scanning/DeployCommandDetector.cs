@@ -134,12 +134,12 @@ internal static class DeployCommandDetector
     private static Gap CreateNote(ScriptCommand command, string tool) =>
         new(command.At, $"commands are not run: this file deploys with {tool}", GapKind.Note);
 
-    private static string? FindTool((string Command, string Tool)[] known, ScriptCommand command) =>
-        Array.Find(known, k => command.Text.StartsWith(k.Command, StringComparison.OrdinalIgnoreCase)).Tool;
+    private static string? FindTool((string Command, string Tool)[] commandTable, ScriptCommand command) =>
+        Array.Find(commandTable, k => command.Text.StartsWith(k.Command, StringComparison.OrdinalIgnoreCase)).Tool;
 
     private static string GetProvisioningCommandName(ScriptCommand command) =>
         Array.Find(ProvisioningCommands, k => command.Text.StartsWith(k.Command, StringComparison.OrdinalIgnoreCase)).Command;
 
-    private static bool ContainsCommand(ManifestFile file, (string Command, string Tool) known) =>
-        file.Text.Contains(known.Command, StringComparison.OrdinalIgnoreCase);
+    private static bool ContainsCommand(ManifestFile file, (string Command, string Tool) entry) =>
+        file.Text.Contains(entry.Command, StringComparison.OrdinalIgnoreCase);
 }

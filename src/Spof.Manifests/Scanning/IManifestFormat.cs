@@ -15,5 +15,5 @@ internal interface IManifestFormat
     bool CanRead(ManifestFile file);
 
     /// <summary>Reads the declarations of all accepted files, which are passed in ordinal order of their paths.</summary>
-    void Read(IReadOnlyList<ManifestFile> claimed, ManifestScanContext reading);
+    void Read(IReadOnlyList<ManifestFile> manifestFiles, ManifestScanContext scanContext);
 }

@@ -20,16 +20,16 @@ internal static class ManifestFileLister
         var include = new PathGlobSet(options.Include);
         var isExcluded = new PathGlobSet(options.Exclude).CreateFullPathPredicate(root);
         var gaps = new List<Gap>();
-        var synthesized = new List<string>();
+        var cdkTemplatePaths = new List<string>();
         var links = new Dictionary<string, string>();
-        var walk = new FolderWalker(root, gaps)
+        var walker = new FolderWalker(root, gaps)
         {
             IncludeHiddenFolders = true,
             ShouldSkipFolder = isExcluded,
             OnFolderLink = (link, target) => links[root.GetRelativePath(link)] = root.GetRelativePath(target),
             OnToolOutputFolder = (folder, entries) =>
             {
-                synthesized.AddRange(ToolFolderClassifier.GetCdkTemplatePaths(folder, entries));
+                cdkTemplatePaths.AddRange(ToolFolderClassifier.GetCdkTemplatePaths(folder, entries));
                 if (entries.FirstOrDefault(e => IsManifestFileName(e.Name)) is { } manifest && !isExcluded(manifest.FullName))
                 {
                     gaps.Add(
@@ -42,9 +42,10 @@ internal static class ManifestFileLister
                 }
             },
         };
-        var paths = walk.EnumerateFiles(root.Path, cancellation)
+        var paths = walker
+            .EnumerateFiles(root.Path, cancellation)
             .ToList()
-            .Concat(synthesized)
+            .Concat(cdkTemplatePaths)
             .Where(f => !isExcluded(f))
             .Select(root.GetRelativePath)
             .Where(p => include.IsEmpty || include.IsMatch(p) || DeploymentModels.IsCatalogFile(p))

@@ -99,9 +99,9 @@ internal static class ScriptCommandParser
             var logicalLine = pendingText.Append(text).ToString();
             foreach (var command in logicalLine.Split(CommandSeparators, StringSplitOptions.RemoveEmptyEntries))
             {
-                if (RemovePrefixes(command) is { Length: > 0 } bare)
+                if (RemovePrefixes(command) is { Length: > 0 } commandText)
                 {
-                    yield return new ScriptCommand(new SourcePosition(file.Path, startLine), bare);
+                    yield return new ScriptCommand(new SourcePosition(file.Path, startLine), commandText);
                 }
             }
 

@@ -144,12 +144,17 @@ internal sealed partial class SuppressionReader
     private IEnumerable<int> GetEnclosingLines(int lineIndex)
     {
         for (
-            var at = lineIndex;
-            at >= 0;
-            at = at == 0 ? -1 : Array.FindLastIndex(_lines, at - 1, l => IsContent(l) && GetIndent(l) < GetIndent(_lines[at]))
+            var enclosingLine = lineIndex;
+            enclosingLine >= 0;
+            enclosingLine =
+                    enclosingLine == 0
+                        ? -1
+                        : Array.FindLastIndex(_lines, enclosingLine - 1, l =>
+                            IsContent(l) && GetIndent(l) < GetIndent(_lines[enclosingLine])
+                        )
         )
         {
-            yield return at;
+            yield return enclosingLine;
         }
     }
 
@@ -157,7 +162,7 @@ internal sealed partial class SuppressionReader
         _lines[(openingLine + 1)..(FindBlockEnd(openingLine) + 1)]
             .Where(IsContent)
             .GroupBy(GetIndent)
-            .MinBy(level => level.Key)
+            .MinBy(linesAtIndent => linesAtIndent.Key)
             ?.Any(l => l.TrimStart().StartsWith("\"type\"", StringComparison.OrdinalIgnoreCase)) == true;
 
     private (int First, int Last) GetBlockLines(int openingLine) => (openingLine, FindBlockEnd(openingLine));

@@ -5,7 +5,7 @@ namespace Spof.Manifests.Scanning;
 /// <summary>
 /// Groups files in unsupported formats by deployment unit, so that each unit is reported once with its file count.
 /// </summary>
-internal sealed class UnsupportedFileGroups(bool hasCluster)
+internal sealed class UnsupportedFileGroups(bool hasKubernetesWorkloads)
 {
     private readonly Dictionary<
         (UnsupportedFormat Format, string? ExclusionReason, string Folder),
@@ -16,7 +16,7 @@ internal sealed class UnsupportedFileGroups(bool hasCluster)
     {
         var exclusionReason = NonProductFolders.GetExclusionReason(path)
             ?? (
-                format.IsForLocalDevelopment && hasCluster
+                format.IsForLocalDevelopment && hasKubernetesWorkloads
                     ? "a cluster is declared, so this is assumed to be for development"
                     : null
             );

@@ -28,9 +28,6 @@ internal sealed record UnsupportedFormat(string Name)
     /// <summary>True if the gap is reported on the folder even when the folder has only one file of this format.</summary>
     public bool IsReportedByFolder { get; init; }
 
-    /// <summary>True if files of this format must be valid YAML, so that syntax errors are reported.</summary>
-    public bool IsYaml { get; init; }
-
     /// <summary>True if the format is assumed to be for local development when the repository also declares a cluster.</summary>
     public bool IsForLocalDevelopment { get; init; }
 

@@ -126,17 +126,17 @@ internal static class UnsupportedFormatDetector
     /// <summary>Recognizes formats by their top-level keys, which avoids parsing most files.</summary>
     private static UnsupportedFormat? RecognizeByTopLevelKeys(ManifestFile file)
     {
-        if (HasKey(file, "runtime"))
+        if (HasTopLevelKey(file, "runtime"))
         {
             return RecognizeFormatWithRuntimeKey(file);
         }
 
-        if (HasKey(file, "service") && HasKey(file, "provider") && HasKey(file, "functions"))
+        if (HasTopLevelKey(file, "service") && HasTopLevelKey(file, "provider") && HasTopLevelKey(file, "functions"))
         {
             return UnsupportedFormat.Serverless;
         }
 
-        if (HasKey(file, "properties") && HasKey(file, "type") && !HasKey(file, "$schema"))
+        if (HasTopLevelKey(file, "properties") && HasTopLevelKey(file, "type") && !HasTopLevelKey(file, "$schema"))
         {
             if (ContainsText(file, "Microsoft.App/containerApps"))
             {
@@ -148,17 +148,17 @@ internal static class UnsupportedFormatDetector
                 : null;
         }
 
-        if (HasKey(file, "apps") && ContainsText(file, "appDirPath"))
+        if (HasTopLevelKey(file, "apps") && ContainsText(file, "appDirPath"))
         {
             return UnsupportedFormat.DaprRun;
         }
 
-        if (file.Name == "heroku.yml" && (HasKey(file, "build") || HasKey(file, "run")))
+        if (file.Name == "heroku.yml" && (HasTopLevelKey(file, "build") || HasTopLevelKey(file, "run")))
         {
             return UnsupportedFormat.Heroku;
         }
 
-        if (HasKey(file, "type") && HasKey(file, "name") && HasAwsCopilotServiceType(file))
+        if (HasTopLevelKey(file, "type") && HasTopLevelKey(file, "name") && HasAwsCopilotServiceType(file))
         {
             return UnsupportedFormat.Copilot;
         }
@@ -173,19 +173,19 @@ internal static class UnsupportedFormatDetector
             return UnsupportedFormat.Pulumi;
         }
 
-        if (HasKey(file, "run") && HasKey(file, "build"))
+        if (HasTopLevelKey(file, "run") && HasTopLevelKey(file, "build"))
         {
             return UnsupportedFormat.AppRunner;
         }
 
         var hasAppEngineKey =
-            HasKey(file, "env")
-            || HasKey(file, "instance_class")
-            || HasKey(file, "handlers")
-            || HasKey(file, "runtime_config")
-            || HasKey(file, "automatic_scaling")
-            || HasKey(file, "manual_scaling")
-            || HasKey(file, "basic_scaling");
+            HasTopLevelKey(file, "env")
+            || HasTopLevelKey(file, "instance_class")
+            || HasTopLevelKey(file, "handlers")
+            || HasTopLevelKey(file, "runtime_config")
+            || HasTopLevelKey(file, "automatic_scaling")
+            || HasTopLevelKey(file, "manual_scaling")
+            || HasTopLevelKey(file, "basic_scaling");
         return hasAppEngineKey ? UnsupportedFormat.AppEngine : null;
     }
 
@@ -201,7 +201,7 @@ internal static class UnsupportedFormatDetector
     /// <summary>Recognizes formats that, like Compose, have a top-level <c>services</c> key.</summary>
     private static UnsupportedFormat? RecognizeByServicesList(ManifestFile file)
     {
-        if (!HasKey(file, "services"))
+        if (!HasTopLevelKey(file, "services"))
         {
             return null;
         }
@@ -217,7 +217,7 @@ internal static class UnsupportedFormatDetector
             return UnsupportedFormat.Render;
         }
 
-        if (HasKey(file, "region") && services.Items.Any(s => HasAnyKey(s, "github", "gitlab", "git", "image")))
+        if (HasTopLevelKey(file, "region") && services.Items.Any(s => HasAnyKey(s, "github", "gitlab", "git", "image")))
         {
             return UnsupportedFormat.DigitalOcean;
         }
@@ -232,13 +232,13 @@ internal static class UnsupportedFormatDetector
     /// <summary>Recognizes formats that list applications, releases or tasks.</summary>
     private static UnsupportedFormat? RecognizeByListItems(ManifestFile file)
     {
-        if (HasKey(file, "applications") && GetTopLevelItems(file, "applications").Any(IsCloudFoundryApplication))
+        if (HasTopLevelKey(file, "applications") && GetTopLevelItems(file, "applications").Any(IsCloudFoundryApplication))
         {
             return UnsupportedFormat.CloudFoundry;
         }
 
         if (
-            HasKey(file, "releases")
+            HasTopLevelKey(file, "releases")
             && ContainsText(file, "chart")
             && GetTopLevelItems(file, "releases").Any(r => r["chart"] is not null)
         )
@@ -267,12 +267,12 @@ internal static class UnsupportedFormatDetector
     /// <summary>Recognizes a manifest that a template engine must render first, such as "deployment.yaml.j2".</summary>
     private static UnsupportedFormat? RecognizeTemplatedManifest(ManifestFile file, string renderedName)
     {
-        if (HasKey(file, "apiVersion") && HasKey(file, "kind"))
+        if (HasTopLevelKey(file, "apiVersion") && HasTopLevelKey(file, "kind"))
         {
             return UnsupportedFormat.KubernetesTemplate;
         }
 
-        if (HasKey(file, "services") && (ContainsText(file, "image:") || ContainsText(file, "build:")))
+        if (HasTopLevelKey(file, "services") && (ContainsText(file, "image:") || ContainsText(file, "build:")))
         {
             return UnsupportedFormat.ComposeTemplate;
         }
@@ -324,7 +324,7 @@ internal static class UnsupportedFormatDetector
 
         if (name == "Procfile")
         {
-            return HasKey(file, "web") || HasKey(file, "worker") ? UnsupportedFormat.Heroku : null;
+            return HasTopLevelKey(file, "web") || HasTopLevelKey(file, "worker") ? UnsupportedFormat.Heroku : null;
         }
 
         return null;
@@ -351,7 +351,7 @@ internal static class UnsupportedFormatDetector
 
     private static bool ContainsText(ManifestFile file, string word) => file.Text.Contains(word, StringComparison.Ordinal);
 
-    private static bool HasKey(ManifestFile file, string key) => TextLines.HasTopLevelKey(file.Text, key);
+    private static bool HasTopLevelKey(ManifestFile file, string key) => TextLines.HasTopLevelKey(file.Text, key);
 
     private static bool HasLineStartingWith(ManifestFile file, string start) => TextLines.HasLineStartingWith(file.Text, start);
 

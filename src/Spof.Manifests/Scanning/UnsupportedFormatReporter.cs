@@ -14,24 +14,24 @@ internal static class UnsupportedFormatReporter
 
     /// <summary>Adds gaps for the files that no reader handled. Files inside Helm charts are skipped.</summary>
     /// <param name="unclaimedPaths">The paths that no format claimed, in ordinal order.</param>
-    /// <param name="reading">The scan that receives the gaps.</param>
+    /// <param name="scanContext">The scan that receives the gaps.</param>
     /// <param name="manifestFolders">The folders that contain manifests that were read.</param>
     public static void AddGaps(
         IReadOnlyList<string> unclaimedPaths,
-        ManifestScanContext reading,
+        ManifestScanContext scanContext,
         IReadOnlySet<string> manifestFolders
     )
     {
-        var files = reading.Files;
-        var units = new UnsupportedFileGroups(reading.HasKubernetesWorkloads);
+        var files = scanContext.Files;
+        var fileGroups = new UnsupportedFileGroups(scanContext.HasKubernetesWorkloads);
         foreach (var path in unclaimedPaths.Where(p => !IsInsideChart(p, files)))
         {
-            reading.RunIsolated(new(path, 1), "detecting the file format", () =>
-                reading.AddGaps(InspectFile(path, files, manifestFolders, units))
+            scanContext.RunIsolated(new(path, 1), "detecting the file format", () =>
+                scanContext.AddGaps(InspectFile(path, files, manifestFolders, fileGroups))
             );
         }
 
-        reading.AddGaps(units.CreateGaps());
+        scanContext.AddGaps(fileGroups.CreateGaps());
     }
 
     private static bool IsInsideChart(string path, ScannedFiles files) =>
@@ -50,7 +50,7 @@ internal static class UnsupportedFormatReporter
         string path,
         ScannedFiles files,
         IReadOnlySet<string> manifestFolders,
-        UnsupportedFileGroups units
+        UnsupportedFileGroups fileGroups
     )
     {
         if (UnsupportedFormatDetector.RecognizeFormat(path, files) is { } format)
@@ -60,15 +60,11 @@ internal static class UnsupportedFormatReporter
                 yield break;
             }
 
-            units.AddFile(path, format);
-            if (format.IsYaml && files.Open(path)?.Yaml.FirstFatalError is { } broken)
-            {
-                yield return broken.ToGap();
-            }
+            fileGroups.AddFile(path, format);
         }
-        else if (FindDeployCommandGap(path, files) is { } commands)
+        else if (FindDeployCommandGap(path, files) is { } commandGap)
         {
-            yield return commands;
+            yield return commandGap;
         }
         else if (DetectProxyFormat(path, files) is { } proxy)
         {
@@ -80,9 +76,9 @@ internal static class UnsupportedFormatReporter
                 kind
             );
         }
-        else if (FindInvalidYamlGap(path, files, manifestFolders) is { } fault)
+        else if (FindInvalidYamlGap(path, files, manifestFolders) is { } invalidYamlGap)
         {
-            yield return fault;
+            yield return invalidYamlGap;
         }
     }
 
@@ -120,7 +116,12 @@ internal static class UnsupportedFormatReporter
             return missingHeaderGap;
         }
 
-        return isAmongManifests && file.Yaml.FirstFatalError is { } broken ? broken.ToGap() with { Kind = GapKind.Unread } : null;
+        return isAmongManifests && file.Yaml.FirstFatalError is { } syntaxError
+            ? syntaxError.ToGap() with
+            {
+                Kind = GapKind.Unread,
+            }
+            : null;
     }
 
     /// <summary>

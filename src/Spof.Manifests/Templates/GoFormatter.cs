@@ -27,16 +27,16 @@ internal static partial class GoFormatter
     /// <summary>Formats the arguments as <c>fmt.Sprintf</c> does.</summary>
     public static string Format(string format, Value[] arguments, EvaluationBudget budget)
     {
-        var next = 0;
+        var nextArgumentIndex = 0;
         var text = GetFormatVerbRegex()
             .Replace(format, match =>
             {
                 var (flags, verb) = (match.Groups["flags"].Value, match.Value[^1]);
-                next = ParseNumberGroup("index") - 1 ?? next;
+                nextArgumentIndex = ParseNumberGroup("index") - 1 ?? nextArgumentIndex;
                 var piece = "%";
                 if (verb != '%')
                 {
-                    piece = arguments.ElementAtOrDefault(next++) is { } value
+                    piece = arguments.ElementAtOrDefault(nextArgumentIndex++) is { } value
                         ? Format(verb, value, ParseNumberGroup("precision"))
                         : $"%!{verb}(MISSING)";
                 }
@@ -50,9 +50,9 @@ internal static partial class GoFormatter
                         ? int.Parse("0" + found.Value, CultureInfo.InvariantCulture)
                         : null;
             });
-        return next >= arguments.Length || format.Contains("%[", StringComparison.Ordinal)
+        return nextArgumentIndex >= arguments.Length || format.Contains("%[", StringComparison.Ordinal)
             ? text
-            : $"{text}%!(EXTRA {string.Join(", ", arguments[next..].Select(FormatWithType))})";
+            : $"{text}%!(EXTRA {string.Join(", ", arguments[nextArgumentIndex..].Select(FormatWithType))})";
     }
 
     /// <summary>Encloses text in double quotes and escapes special characters.</summary>

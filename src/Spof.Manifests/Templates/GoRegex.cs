@@ -100,11 +100,15 @@ internal static partial class GoRegex
     /// <summary>Enumerates matches. As in Go, an empty match directly after the previous match is skipped.</summary>
     public static IEnumerable<Match> FindMatches(Regex pattern, string text, EvaluationBudget budget)
     {
-        var end = -1;
-        for (var match = pattern.Match(text); match.Success; end = match.Index + match.Length, match = match.NextMatch())
+        var previousMatchEnd = -1;
+        for (
+            var match = pattern.Match(text);
+            match.Success;
+            previousMatchEnd = match.Index + match.Length, match = match.NextMatch()
+        )
         {
             budget.Spend(EvaluationBudget.StepsPerValue * match.Groups.Count);
-            if (match.Length > 0 || match.Index != end)
+            if (match.Length > 0 || match.Index != previousMatchEnd)
             {
                 yield return match;
             }

@@ -45,16 +45,20 @@ internal sealed class RenderedTextBuilder
     }
 
     /// <summary>Appends the text of a value. The position and the unknown reason apply to lines that lack their own.</summary>
-    public void Write(string text, Value value, SourcePosition? at = null, UnknownValueInfo? enclosingUnknown = null) =>
-        Write(text, lineIndex =>
+    public void Write(
+        string text,
+        Value value,
+        SourcePosition? templatePosition = null,
+        UnknownValueInfo? enclosingUnknown = null
+    ) => Write(text, lineIndex =>
         {
             if (value.LineOrigins is not { } lines)
             {
-                return new(at, value.At?.ValuePosition ?? value.At, value.Unknown ?? enclosingUnknown);
+                return new(templatePosition, value.At?.ValuePosition ?? value.At, value.Unknown ?? enclosingUnknown);
             }
 
             var origin = lines[Math.Min(lineIndex, lines.Count - 1)];
-            return new(origin.TemplatePosition ?? at, origin.ValuePosition, origin.Unknown ?? enclosingUnknown);
+            return new(origin.TemplatePosition ?? templatePosition, origin.ValuePosition, origin.Unknown ?? enclosingUnknown);
         });
 
     public Value ToValue() => new(_text.ToString(), _lastValuePosition) { LineOrigins = _lines, Unknown = _firstUnknownReason };

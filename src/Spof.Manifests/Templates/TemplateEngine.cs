@@ -481,6 +481,6 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
         }
 
         private int GetVariableIndex(string name) =>
-            FindVariableIndex(name) is >= 0 and var at ? at : throw new EvaluationException("undefined variable");
+            FindVariableIndex(name) is >= 0 and var index ? index : throw new EvaluationException("undefined variable");
     }
 }

@@ -72,7 +72,7 @@ internal sealed class TemplateFunctions(EvaluationBudget budget)
                     _ => null,
                 }
             )
-            .FirstOrDefault(d => d is not null);
+            .FirstOrDefault(unknown => unknown is not null);
 
     /// <summary>
     /// Calls a function that returns one of its arguments. Only the deciding arguments make the result unknown.

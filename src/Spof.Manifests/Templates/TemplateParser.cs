@@ -57,7 +57,7 @@ internal sealed class TemplateParser
                 continue;
             }
 
-            var (at, start, word) = (GetCurrentPosition(), _offset, ReadWord());
+            var (position, start, word) = (GetCurrentPosition(), _offset, ReadWord());
             if (word is "end" or "else")
             {
                 terminator = word;
@@ -65,7 +65,7 @@ internal sealed class TemplateParser
             }
 
             EnterNestedLevel();
-            statements.AddRange(ReadAction(at, start, word));
+            statements.AddRange(ReadAction(position, start, word));
             _depth--;
         }
 
@@ -94,15 +94,15 @@ internal sealed class TemplateParser
         return length >= 0;
     }
 
-    private TemplateStatement[] ReadAction(SourcePosition at, int start, string word)
+    private TemplateStatement[] ReadAction(SourcePosition position, int wordOffset, string word)
     {
         switch (word)
         {
             case "if" or "with" or "range":
-                return [ReadControl(at, word)];
+                return [ReadControl(position, word)];
             case "break" or "continue":
                 ReadActionEnd();
-                return [new TemplateStatement.Jump(at, word == "break")];
+                return [new TemplateStatement.Jump(position, word == "break")];
             case "define" or "block" or "template":
                 SkipSpaces();
                 var name = ReadQuotedString();
@@ -126,16 +126,16 @@ internal sealed class TemplateParser
                     [new TemplateExpression.Literal(name), data]
                 );
                 var pipeline = new TemplateExpression.Pipeline(Variables: [], IsDeclaration: false, includeCall);
-                return [new TemplateStatement.Action(at, pipeline)];
+                return [new TemplateStatement.Action(position, pipeline)];
             default:
-                _offset = start;
-                var action = new TemplateStatement.Action(at, ReadPipeline());
+                _offset = wordOffset;
+                var action = new TemplateStatement.Action(position, ReadPipeline());
                 ReadActionEnd();
                 return [action];
         }
     }
 
-    private TemplateStatement.Control ReadControl(SourcePosition at, string keyword)
+    private TemplateStatement.Control ReadControl(SourcePosition position, string keyword)
     {
         var pipeline = ReadPipeline();
         ReadActionEnd();
@@ -148,11 +148,11 @@ internal sealed class TemplateParser
                 ? ReadControl(GetCurrentPosition(), next)
                 : throw CreateParseError("unexpected word in else");
             _depth--;
-            return new(at, keyword, pipeline, body, [chained]);
+            return new(position, keyword, pipeline, body, [chained]);
         }
 
         ReadActionEnd();
-        return new(at, keyword, pipeline, body, end == "else" ? ReadBlockBody() : []);
+        return new(position, keyword, pipeline, body, end == "else" ? ReadBlockBody() : []);
     }
 
     private List<TemplateStatement> ReadBlockBody()

@@ -204,16 +204,16 @@ internal sealed class TextFunctions(EvaluationBudget budget)
         return (high << 16) | low;
     }
 
-    private Value? TryCallTwoStringFunction(string name, string part, string text) =>
+    private Value? TryCallTwoStringFunction(string name, string operand, string text) =>
         name switch
         {
-            "contains" => ChargeForSearch(text, part).Contains(part, OrdinalComparison),
-            "hasPrefix" => text.StartsWith(part, OrdinalComparison),
-            "hasSuffix" => text.EndsWith(part, OrdinalComparison),
-            "trimPrefix" => text.StartsWith(part, OrdinalComparison) ? text[part.Length..] : text,
-            "trimAll" or "trimall" => part.Length == 0 ? text : ChargeForSearch(text, part).Trim([.. part]),
-            "splitList" => Value.CreateList(Split(part, text, -1)),
-            "split" => CreateIndexedMap(Split(part, text, -1)),
+            "contains" => ChargeForSearch(text, operand).Contains(operand, OrdinalComparison),
+            "hasPrefix" => text.StartsWith(operand, OrdinalComparison),
+            "hasSuffix" => text.EndsWith(operand, OrdinalComparison),
+            "trimPrefix" => text.StartsWith(operand, OrdinalComparison) ? text[operand.Length..] : text,
+            "trimAll" or "trimall" => operand.Length == 0 ? text : ChargeForSearch(text, operand).Trim([.. operand]),
+            "splitList" => Value.CreateList(Split(operand, text, -1)),
+            "split" => CreateIndexedMap(Split(operand, text, -1)),
             _ => default(Value),
         };
 
@@ -244,10 +244,10 @@ internal sealed class TextFunctions(EvaluationBudget budget)
             ("regexMatch", []) => pattern.IsMatch(text),
             ("regexFind", []) => pattern.Match(text).Value,
             ("regexFindAll", [var maxCount]) => Value.CreateList(
-                GoRegex.FindMatches(pattern, text, budget).Take(GetUnlimitedIfNegative(maxCount.AsInt32())).Select(m => m.Value)
+                GoRegex.FindMatches(pattern, text, budget).Take(ToMaxValueIfNegative(maxCount.AsInt32())).Select(m => m.Value)
             ),
             ("regexSplit", [var maxCount]) => Value.CreateList(
-                GoRegex.SplitAtMatches(pattern, text, GetUnlimitedIfNegative(maxCount.AsInt32()) - 1, budget)
+                GoRegex.SplitAtMatches(pattern, text, ToMaxValueIfNegative(maxCount.AsInt32()) - 1, budget)
             ),
             ("regexReplaceAll" or "regexReplaceAllLiteral", [var replacement]) => ReplaceMatches(
                 pattern,
@@ -293,9 +293,9 @@ internal sealed class TextFunctions(EvaluationBudget budget)
         return text;
     }
 
-    private string ChargeForSearch(string text, string part)
+    private string ChargeForSearch(string text, string substring)
     {
-        budget.SpendOnSearch(text, part);
+        budget.SpendOnSearch(text, substring);
         return text;
     }
 
@@ -326,7 +326,7 @@ internal sealed class TextFunctions(EvaluationBudget budget)
     private IEnumerable<string> Split(string separator, string text, int maxCount)
     {
         budget.SpendOnSplit(text, separator);
-        return separator.Length == 0 ? text.Select(c => $"{c}") : text.Split(separator, GetUnlimitedIfNegative(maxCount));
+        return separator.Length == 0 ? text.Select(c => $"{c}") : text.Split(separator, ToMaxValueIfNegative(maxCount));
     }
 
     /// <summary>Formats the entries of a map as TOML. Nested tables use the equivalent inline form.</summary>
@@ -369,7 +369,7 @@ internal sealed class TextFunctions(EvaluationBudget budget)
     private static string FormatUrlPart(Value value, string prefix, string suffix) =>
         value.IsTruthy() ? prefix + value.Text + suffix : "";
 
-    private static int GetUnlimitedIfNegative(int count) => count < 0 ? int.MaxValue : count;
+    private static int ToMaxValueIfNegative(int count) => count < 0 ? int.MaxValue : count;
 
     private static Value CreateIndexedMap(IEnumerable<string> parts) =>
         Value.CreateMap(parts.Select((part, i) => ($"_{i}", (Value)part)));

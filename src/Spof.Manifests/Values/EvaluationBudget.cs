@@ -24,9 +24,9 @@ internal sealed class ManifestBudget(ScanBudget scan, MonitoredWork? work = null
     /// </summary>
     public IEnumerable<Gap> ListMissingGaps(IEnumerable<Gap> gaps)
     {
-        var listed = gaps.Where(gap => gap is { IsOverLimit: true, IsError: true }).Select(gap => gap.At).ToHashSet();
+        var reportedPositions = gaps.Where(gap => gap is { IsOverLimit: true, IsError: true }).Select(gap => gap.At).ToHashSet();
         return StoppedUnits
-            .Where(unit => unit.ReportedGapPosition is null || !listed.Contains(unit.ReportedGapPosition))
+            .Where(unit => unit.ReportedGapPosition is null || !reportedPositions.Contains(unit.ReportedGapPosition))
             .Select(unit => unit.LimitExceededGap!);
     }
 
@@ -95,22 +95,22 @@ internal sealed class EvaluationBudget(ManifestBudget shared, SourcePosition at,
             {
                 work.BeginUnit($"reading {format}", at);
             }
-            else if (work.ExceededLimit is { } measured)
+            else if (work.ExceededLimit is { } exceededLimit)
             {
                 work.BeginUnit(work.Phase, at);
-                throw Stop(measured);
+                throw Stop(exceededLimit);
             }
         }
 
         steps = Math.Max(steps, 0);
-        var left = shared.ScanBudget.StepsLeft - steps;
+        var stepsLeft = shared.ScanBudget.StepsLeft - steps;
         var requiredReserve = (_spentSteps + steps) * _reserveFactor * (1 + shared.StoppedUnits.Count);
-        if (_exceededLimit is not null || requiredReserve > left)
+        if (_exceededLimit is not null || requiredReserve > stepsLeft)
         {
             throw Stop(_exceededLimit ?? StepLimitName);
         }
 
-        (_spentSteps, shared.ScanBudget.StepsLeft) = (_spentSteps + steps, left);
+        (_spentSteps, shared.ScanBudget.StepsLeft) = (_spentSteps + steps, stepsLeft);
     }
 
     /// <summary>Stops the unit and records its gap.</summary>
@@ -173,10 +173,10 @@ internal sealed class EvaluationBudget(ManifestBudget shared, SourcePosition at,
         Spend(stepsPerValue + (value.Data is string text ? text.Length / CharactersPerStep : 0));
         if (value.Map is { } map)
         {
-            foreach (var (key, part) in map)
+            foreach (var (key, entryValue) in map)
             {
                 SpendOnText(key.Length + depth);
-                SpendOnTraversal(part, stepsPerValue, depth + 1);
+                SpendOnTraversal(entryValue, stepsPerValue, depth + 1);
             }
         }
         else if (value.Data is List<Value> items)

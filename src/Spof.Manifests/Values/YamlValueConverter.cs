@@ -25,8 +25,8 @@ internal sealed class YamlValueConverter(
         budget?.Spend(ParserStartupSteps + ((text.Text?.Length ?? 0) / 4));
         var conversion = new YamlValueConverter(isHelm, GetLineOrigin, budget);
         var file = YamlReader.Read("", text.Text ?? "", budget);
-        return file.FirstFatalError is { } broken
-            ? throw new EvaluationException(broken.Message.TrimEnd('.'), GetLineOrigin(broken.At.Line).TemplatePosition)
+        return file.FirstFatalError is { } syntaxError
+            ? throw new EvaluationException(syntaxError.Message.TrimEnd('.'), GetLineOrigin(syntaxError.At.Line).TemplatePosition)
             : [.. file.Documents.Select(conversion.ToValue)];
 
         LineOrigin GetLineOrigin(int line)
@@ -46,15 +46,21 @@ internal sealed class YamlValueConverter(
     /// <param name="fallbackPosition">The position to use if the value has no source position.</param>
     public static YamlNode ToYaml(Value value, SourcePosition fallbackPosition)
     {
-        var at = value.At ?? fallbackPosition;
+        var position = value.At ?? fallbackPosition;
         return value.Data switch
         {
             ValueMap map => YamlMapping.FromEntries(
-                at,
-                [.. map.Select(e => new YamlEntry(e.Key, e.Value.KeyPosition ?? e.Value.At ?? at, ToYaml(e.Value, at)))]
+                position,
+                [
+                    .. map.Select(e => new YamlEntry(
+                        e.Key,
+                        e.Value.KeyPosition ?? e.Value.At ?? position,
+                        ToYaml(e.Value, position)
+                    )),
+                ]
             ),
-            List<Value> items => new YamlSequence(at, null, [.. items.Select(item => ToYaml(item, at))]),
-            _ => new EvaluatedScalar(at, value),
+            List<Value> items => new YamlSequence(position, null, [.. items.Select(item => ToYaml(item, position))]),
+            _ => new EvaluatedScalar(position, value),
         };
     }
 
@@ -98,7 +104,7 @@ internal sealed class YamlValueConverter(
 
     public Value ToValue(YamlNode node) => ToValue(node, null);
 
-    private Value ToValue(YamlNode node, SourcePosition? keyAt)
+    private Value ToValue(YamlNode node, SourcePosition? keySourcePosition)
     {
         budget?.Spend(EvaluationBudget.StepsPerValue);
         var scalar = node as YamlScalar;
@@ -117,7 +123,10 @@ internal sealed class YamlValueConverter(
                 ValuePosition = from,
             }
             : origin.TemplatePosition ?? origin.ValuePosition;
-        var keyPosition = keyAt is null || getLineOrigin is null ? keyAt : getLineOrigin(keyAt.Line).TemplatePosition;
+        var keyPosition =
+            keySourcePosition is null || getLineOrigin is null
+                ? keySourcePosition
+                : getLineOrigin(keySourcePosition.Line).TemplatePosition;
         return new(data, position)
         {
             KeyPosition = keyPosition,

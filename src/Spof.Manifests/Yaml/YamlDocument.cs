@@ -55,14 +55,14 @@ internal sealed class YamlDocument(string path, YamlRow[] rows, List<string> tex
 
     private string GetKeyAt(int row) => texts[rows[row].KeyIndex];
 
-    private YamlNode? FindMappingValue(string key, int first, int count)
+    private YamlNode? FindMappingValue(string key, int firstRow, int count)
     {
         if (count > LinearSearchLimit)
         {
-            return GetOrCreateKeyIndex(first, count).TryGetValue(key, out var found) ? GetNodeAt(found) : null;
+            return GetOrCreateKeyIndex(firstRow, count).TryGetValue(key, out var found) ? GetNodeAt(found) : null;
         }
 
-        for (var row = first; row < first + count; row++)
+        for (var row = firstRow; row < firstRow + count; row++)
         {
             if (GetKeyAt(row) == key)
             {

@@ -58,9 +58,13 @@ public static partial class YamlReader
             {
                 // The scanner does not always report the error position. In that case, use the position where reading stopped.
                 var mark = broken.Start.CompareTo(builder.LastNodeStart) > 0 ? broken.Start : builder.LastNodeStart;
-                var at = new SourcePosition(path, Math.Max(1, (int)mark.Line) + linesBefore, Math.Max(1, (int)mark.Column));
-                errors.Add(new YamlError(at, DescribeError(broken), IsFatal: true));
-                (start, linesBefore) = FindNextDocument(text, start, linesBefore, at.Line);
+                var errorPosition = new SourcePosition(
+                    path,
+                    Math.Max(1, (int)mark.Line) + linesBefore,
+                    Math.Max(1, (int)mark.Column)
+                );
+                errors.Add(new YamlError(errorPosition, DescribeError(broken), IsFatal: true));
+                (start, linesBefore) = FindNextDocument(text, start, linesBefore, errorPosition.Line);
                 if (start < text.Length && ++invalidDocumentCount == InvalidDocumentLimit)
                 {
                     var reason = $"YAML: {InvalidDocumentLimit} documents are invalid; the rest of the file is not read.";

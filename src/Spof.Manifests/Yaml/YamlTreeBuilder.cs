@@ -42,8 +42,8 @@ internal sealed class YamlTreeBuilder(
             _anchors.Clear();
             _rows.Clear();
             Advance(parser);
-            var top = ReadNode(parser, 1);
-            var root = new YamlDocument(path, [.. _rows], _stringTable).CreateNode(top);
+            var rootRow = ReadNode(parser, 1);
+            var root = new YamlDocument(path, [.. _rows], _stringTable).CreateNode(rootRow);
             if (!root.IsNull)
             {
                 documents.Add(root);
@@ -176,7 +176,7 @@ internal sealed class YamlTreeBuilder(
             else
             {
                 var keyedValue = value with { KeyIndex = key.ContentIndex, KeyLine = key.Line, KeyColumn = key.Column };
-                var isDuplicate = AddEntry(keyedValue, overwrite: true);
+                var isDuplicate = AddEntryAndDetectDuplicate(keyedValue, overwrite: true);
                 if (isDuplicate)
                 {
                     // Parsers that accept duplicate keys use the last value.
@@ -188,13 +188,13 @@ internal sealed class YamlTreeBuilder(
         // Explicit keys override merged keys, and earlier merge sources override later ones (YAML merge key specification).
         for (var i = 0; i < merged?.Count; i++)
         {
-            AddEntry(merged[i], overwrite: false);
+            AddEntryAndDetectDuplicate(merged[i], overwrite: false);
         }
 
         return CreateCollectionRow(start, form, entries);
 
         // Returns true if the key already existed.
-        bool AddEntry(in YamlRow entry, bool overwrite)
+        bool AddEntryAndDetectDuplicate(in YamlRow entry, bool overwrite)
         {
             var existingIndex = FindEntryIndex(entry.KeyIndex);
             if (existingIndex < 0)
@@ -215,13 +215,13 @@ internal sealed class YamlTreeBuilder(
         {
             if (entries.Count < 8)
             {
-                var at = entries.Count - 1;
-                while (at >= 0 && entries[at].KeyIndex != key)
+                var index = entries.Count - 1;
+                while (index >= 0 && entries[index].KeyIndex != key)
                 {
-                    at--;
+                    index--;
                 }
 
-                return at;
+                return index;
             }
 
             entryIndexes ??= entries.Index().ToDictionary(e => e.Item.KeyIndex, e => e.Index);
@@ -277,12 +277,15 @@ internal sealed class YamlTreeBuilder(
         }
     }
 
-    private void AddToNodeCount(int nodes, ParsingEvent at)
+    private void AddToNodeCount(int nodes, ParsingEvent parsingEvent)
     {
         _nodeCount += nodes;
         if (_nodeCount > YamlReader.NodeLimit)
         {
-            throw new YamlLimitException(at.Start, $"YAML: more than {YamlReader.NodeLimit} nodes after expanding aliases.");
+            throw new YamlLimitException(
+                parsingEvent.Start,
+                $"YAML: more than {YamlReader.NodeLimit} nodes after expanding aliases."
+            );
         }
     }
 
@@ -300,17 +303,17 @@ internal sealed class YamlTreeBuilder(
         return index;
     }
 
-    private YamlRow CreateRow(NodeEvent start, YamlNodeForm form, int content, int count) =>
+    private YamlRow CreateRow(NodeEvent start, YamlNodeForm form, int contentIndex, int childCount) =>
         new(
             form,
             GetLine(start),
             (int)start.Start.Column,
             start.Tag.IsEmpty || start.Tag.IsNonSpecific ? YamlRow.NoTag : InternString(start.Tag.Value),
-            content,
-            count
+            contentIndex,
+            childCount
         );
 
-    private int GetLine(ParsingEvent at) => (int)at.Start.Line + linesBefore;
+    private int GetLine(ParsingEvent parsingEvent) => (int)parsingEvent.Start.Line + linesBefore;
 
     private SourcePosition GetPosition(in YamlRow row) => new(path, row.Line, row.Column);
 

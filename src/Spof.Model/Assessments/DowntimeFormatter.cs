@@ -20,7 +20,7 @@ public static class DowntimeFormatter
     /// <summary>Formats a yearly downtime, such as "about 4 hours a year". Returns "unknown" for null.</summary>
     /// <inheritdoc cref="Format"/>
     public static string FormatPerYear(double? minutes, bool isUserSpecified) =>
-        minutes is { } known ? Format(known, isUserSpecified) + " a year" : "unknown";
+        minutes is { } knownMinutes ? Format(knownMinutes, isUserSpecified) + " a year" : "unknown";
 
     /// <summary>Formats a duration, such as "40 seconds", "12 minutes", "4.4 hours" or "131 hours".</summary>
     public static string FormatExact(double minutes) =>

@@ -5,7 +5,7 @@ namespace Spof.Model;
 /// </summary>
 public static class SettingFactory
 {
-    private const int MaxPlainLength = 128;
+    private const int MaxNonSecretValueLength = 128;
 
     /// <summary>Parses a raw value and creates a setting from the parts that are safe to keep.</summary>
     /// <param name="key">The configuration key with ':' separators, or the name of the environment variable.</param>
@@ -23,23 +23,25 @@ public static class SettingFactory
         bool isPartial = false
     )
     {
-        var name = SettingKeyTraits.FromKey(key);
+        var keyTraits = SettingKeyTraits.FromKey(key);
         var parsed = EndpointParser.Parse(raw);
-        var endpoints = ShouldExtractEndpoints(name, raw, parsed.Form) ? ToEndpointAddresses(parsed.Endpoints, isSecret) : [];
+        var endpoints = ShouldExtractEndpoints(keyTraits, raw, parsed.Form)
+            ? ToEndpointAddresses(parsed.Endpoints, isSecret)
+            : [];
         var options = endpoints.IsEmpty ? ImmutableArray<string>.Empty : [.. parsed.Options];
-        var canKeepValue = !isSecret && !isPartial && IsClearlyNotSecret(name, raw);
-        var plain = canKeepValue ? raw.Trim() : null;
+        var canKeepValue = !isSecret && !isPartial && IsClearlyNotSecret(keyTraits, raw);
+        var nonSecretValue = canKeepValue ? raw.Trim() : null;
         var mayBeConnectionString = !endpoints.IsEmpty || raw.Contains('=', StringComparison.Ordinal);
-        var connectionString = mayBeConnectionString ? raw : plain;
+        var connectionString = mayBeConnectionString ? raw : nonSecretValue;
         return new Setting
         {
             Key = key,
             Endpoints = endpoints,
             Options = options,
             CommandSeconds = endpoints.IsEmpty ? null : parsed.CommandTimeoutSeconds,
-            NonSecretValue = plain,
+            NonSecretValue = nonSecretValue,
             RawConnectionString = connectionString,
-            Display = FormatForDisplay(name, raw, endpoints, options, plain),
+            Display = FormatForDisplay(keyTraits, raw, endpoints, options, nonSecretValue),
             Evidence = evidence,
         };
     }
@@ -54,9 +56,9 @@ public static class SettingFactory
             Evidence = evidence,
         };
 
-    private static bool ShouldExtractEndpoints(SettingKeyTraits name, string raw, AddressForm form)
+    private static bool ShouldExtractEndpoints(SettingKeyTraits keyTraits, string raw, AddressForm form)
     {
-        if (name.IsNeverEndpoint || name.IsPassword)
+        if (keyTraits.IsNeverEndpoint || keyTraits.IsPassword)
         {
             return false;
         }
@@ -64,9 +66,9 @@ public static class SettingFactory
         return form switch
         {
             AddressForm.Uri or AddressForm.ConnectionString or AddressForm.RedisConfiguration => true,
-            AddressForm.HostAndPort => !name.IsSecret && !name.IsVersionKey,
-            AddressForm.Word => (name.IsHostKey || IsKubernetesServiceName(raw))
-                && !name.IsSecret
+            AddressForm.HostAndPort => !keyTraits.IsSecret && !keyTraits.IsVersionKey,
+            AddressForm.Word => (keyTraits.IsHostKey || IsKubernetesServiceName(raw))
+                && !keyTraits.IsSecret
                 && !bool.TryParse(raw, out _)
                 && !Redaction.IsLikelySecret(raw.Trim()),
             _ => false,
@@ -86,10 +88,10 @@ public static class SettingFactory
                 .Distinct(),
         ];
 
-    private static bool IsClearlyNotSecret(SettingKeyTraits name, string raw)
+    private static bool IsClearlyNotSecret(SettingKeyTraits keyTraits, string raw)
     {
         var text = raw.Trim();
-        if (text.Length > MaxPlainLength || name.IsSecret || name.IsUser || Redaction.IsLikelySecret(text))
+        if (text.Length > MaxNonSecretValueLength || keyTraits.IsSecret || keyTraits.IsUser || Redaction.IsLikelySecret(text))
         {
             return false;
         }
@@ -103,11 +105,11 @@ public static class SettingFactory
     }
 
     private static string FormatForDisplay(
-        SettingKeyTraits name,
+        SettingKeyTraits keyTraits,
         string raw,
         ImmutableArray<EndpointAddress> endpoints,
         ImmutableArray<string> options,
-        string? plain
+        string? nonSecretValue
     )
     {
         if (!endpoints.IsEmpty)
@@ -121,8 +123,9 @@ public static class SettingFactory
             return "(empty)";
         }
 
-        var isShortBooleanOrNumber = plain is { Length: <= 6 } && (bool.TryParse(plain, out _) || plain.All(char.IsDigit));
-        var isShown = plain is not null && (isShortBooleanOrNumber || name.IsHostKey);
-        return isShown ? plain! : "(not shown)";
+        var isShortBooleanOrNumber =
+            nonSecretValue is { Length: <= 6 } && (bool.TryParse(nonSecretValue, out _) || nonSecretValue.All(char.IsDigit));
+        var isShown = nonSecretValue is not null && (isShortBooleanOrNumber || keyTraits.IsHostKey);
+        return isShown ? nonSecretValue! : "(not shown)";
     }
 }

@@ -18,17 +18,17 @@ public static class ConfidenceCalculator
     /// </summary>
     public static Confidence GetChainConfidence(IEnumerable<Evidence> chain)
     {
-        var inferred = 0;
-        var resolved = false;
-        foreach (var hop in chain)
+        var inferredStepCount = 0;
+        var hasResolvedStep = false;
+        foreach (var step in chain)
         {
-            inferred += hop.How == EvidenceCertainty.Inferred ? 1 : 0;
-            resolved |= hop.How == EvidenceCertainty.Resolved;
+            inferredStepCount += step.How == EvidenceCertainty.Inferred ? 1 : 0;
+            hasResolvedStep |= step.How == EvidenceCertainty.Resolved;
         }
 
-        return inferred switch
+        return inferredStepCount switch
         {
-            0 => resolved ? Confidence.High : Confidence.VeryHigh,
+            0 => hasResolvedStep ? Confidence.High : Confidence.VeryHigh,
             1 => Confidence.Medium,
             _ => Confidence.Low,
         };

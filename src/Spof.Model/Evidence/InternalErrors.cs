@@ -74,7 +74,7 @@ public static class InternalErrors
     /// <summary>Returns whether the exception is a cancellation, even if a parallel loop has wrapped it.</summary>
     public static bool IsCancellation(Exception exception) =>
         exception is OperationCanceledException
-        || (exception is AggregateException all && all.InnerExceptions.Any(IsCancellation));
+        || (exception is AggregateException aggregate && aggregate.InnerExceptions.Any(IsCancellation));
 
     /// <summary>Returns the exception type and this tool's innermost method. The Native AOT build has no method names.</summary>
     private static string DescribeCause(Exception exception)

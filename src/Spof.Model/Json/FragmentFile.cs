@@ -89,10 +89,10 @@ public static class FragmentFile
     /// <summary>Writes the fragments to a compressed file, sorted by repository name.</summary>
     public static void Write(Stream stream, IEnumerable<StoredFragment> fragments)
     {
-        using var packed = new GZipStream(stream, CompressionLevel.Optimal, leaveOpen: true);
+        using var gzip = new GZipStream(stream, CompressionLevel.Optimal, leaveOpen: true);
         foreach (var fragment in fragments.OrderBy(f => f.Head.Repository, StringComparer.Ordinal))
         {
-            packed.Write(fragment.JsonLines.Span);
+            gzip.Write(fragment.JsonLines.Span);
         }
     }
 

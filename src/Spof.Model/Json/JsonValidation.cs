@@ -100,7 +100,7 @@ internal static class JsonValidation
         foreach (var result in assessment.Targets)
         {
             var analyzedTarget = targets.First(target => target.Id == result.TargetId);
-            if (!HasOnlyKnownEntryPoints(result, analyzedTarget))
+            if (!RefersOnlyToEntryPointsOfTarget(result, analyzedTarget))
             {
                 return false;
             }
@@ -109,7 +109,7 @@ internal static class JsonValidation
         return assessment.Findings.All(finding => finding.Class is null || targets.Any(target => target.Id == finding.TargetId));
     }
 
-    private static bool HasOnlyKnownEntryPoints(TargetAssessment result, DeploymentTarget target)
+    private static bool RefersOnlyToEntryPointsOfTarget(TargetAssessment result, DeploymentTarget target)
     {
         var declaredIds = target.EntryPoints.Select(entryPoint => entryPoint.Id).ToHashSet();
         string[] referencedIds =
@@ -125,26 +125,26 @@ internal static class JsonValidation
 
     private static bool IsConsistent(DeploymentTarget target)
     {
-        var components = target.Components.Select(component => component.Id).ToHashSet();
-        var domains = target.Domains.Select(domain => domain.Id).ToHashSet();
+        var componentIds = target.Components.Select(component => component.Id).ToHashSet();
+        var domainIds = target.Domains.Select(domain => domain.Id).ToHashSet();
         var hasUniqueIds =
-            components.Count == target.Components.Length
-            && domains.Count == target.Domains.Length
+            componentIds.Count == target.Components.Length
+            && domainIds.Count == target.Domains.Length
             && AreUnique(target.EntryPoints.Select(entryPoint => entryPoint.Id));
         return hasUniqueIds && RefersOnlyToKnownComponents() && RefersOnlyToKnownDomains();
 
         bool RefersOnlyToKnownComponents() =>
-            target.EntryPoints.All(entryPoint => components.Contains(entryPoint.ComponentId))
-            && target.Dependencies.All(edge => components.Contains(edge.From) && edge.Targets.All(components.Contains))
-            && components.IsSupersetOf(target.Components.Select(component => component.PartOf).OfType<string>());
+            target.EntryPoints.All(entryPoint => componentIds.Contains(entryPoint.ComponentId))
+            && target.Dependencies.All(edge => componentIds.Contains(edge.From) && edge.Targets.All(componentIds.Contains))
+            && componentIds.IsSupersetOf(target.Components.Select(component => component.PartOf).OfType<string>());
 
         bool RefersOnlyToKnownDomains()
         {
             var shares = target
                 .Components.SelectMany(component => component.Placements)
                 .SelectMany(placement => placement.Shares);
-            return target.Domains.All(domain => domain.ParentId is null || domains.Contains(domain.ParentId))
-                && shares.All(share => domains.Contains(share.DomainId));
+            return target.Domains.All(domain => domain.ParentId is null || domainIds.Contains(domain.ParentId))
+                && shares.All(share => domainIds.Contains(share.DomainId));
         }
     }
 

@@ -86,18 +86,18 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
             }
         }
 
-        private void Pack(ProgramEntryDependency need)
+        private void Pack(ProgramEntryDependency dependency)
         {
-            Pack(need.Dependency);
-            Write((byte)need.Level);
-            Write((byte)need.Access);
-            Pack(need.Reason);
-            Pack(need.Chain, Pack);
-            Pack(need.When);
+            Pack(dependency.Dependency);
+            Write((byte)dependency.Level);
+            Write((byte)dependency.Access);
+            Pack(dependency.Reason);
+            Pack(dependency.Chain, Pack);
+            Pack(dependency.When);
 
-            Pack(need.Route);
-            Write(need.IsOfIntegration);
-            Write(need.IsFallback);
+            Pack(dependency.Route);
+            Write(dependency.IsOfIntegration);
+            Write(dependency.IsFallback);
         }
 
         private void Pack(UnknownFact unknown)
@@ -107,32 +107,32 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
             Pack(unknown.At);
         }
 
-        private void Pack(Evidence? hop)
+        private void Pack(Evidence? evidence)
         {
-            if (WriteReference(hop))
+            if (WriteReference(evidence))
             {
-                Write((byte)hop.Layer);
-                Pack(hop.At);
-                Write(hop.Text);
-                Write((byte)hop.How);
+                Write((byte)evidence.Layer);
+                Pack(evidence.At);
+                Write(evidence.Text);
+                Write((byte)evidence.How);
             }
         }
 
-        private void Pack(SourcePosition? at)
+        private void Pack(SourcePosition? position)
         {
-            Pack(at?.Path);
-            if (at is not null)
+            Pack(position?.Path);
+            if (position is not null)
             {
-                Write7BitEncodedInt(at.Line);
-                Write7BitEncodedInt(at.Column);
+                Write7BitEncodedInt(position.Line);
+                Write7BitEncodedInt(position.Column);
             }
         }
 
-        private void Pack(string? name)
+        private void Pack(string? text)
         {
-            if (WriteReference(name))
+            if (WriteReference(text))
             {
-                Write(name);
+                Write(text);
             }
         }
 

@@ -34,9 +34,11 @@ public sealed class ReadableJsonEncoder : JavaScriptEncoder
             return -1;
         }
 
-        var first = RelaxedEncoder.FindFirstCharacterToEncode(text, textLength);
-        var invisible = InvisibleCharacters.FindFirstIndex(new ReadOnlySpan<char>(text, first < 0 ? textLength : first));
-        return invisible < 0 ? first : invisible;
+        var firstEscapedIndex = RelaxedEncoder.FindFirstCharacterToEncode(text, textLength);
+        var firstInvisibleIndex = InvisibleCharacters.FindFirstIndex(
+            new ReadOnlySpan<char>(text, firstEscapedIndex < 0 ? textLength : firstEscapedIndex)
+        );
+        return firstInvisibleIndex < 0 ? firstEscapedIndex : firstInvisibleIndex;
     }
 
     public override int FindFirstCharacterToEncodeUtf8(ReadOnlySpan<byte> utf8Text) =>

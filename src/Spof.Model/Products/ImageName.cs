@@ -12,8 +12,8 @@ internal static class ImageName
         var digestStart = image.IndexOf('@', StringComparison.Ordinal);
         var name = digestStart < 0 ? image : image[..digestStart];
         var slash = name.LastIndexOf('/');
-        var tag = name.IndexOf(':', slash + 1);
-        name = tag < 0 ? name : name[..tag];
+        var tagStart = name.IndexOf(':', slash + 1);
+        name = tagStart < 0 ? name : name[..tagStart];
         var firstSlash = name.IndexOf('/', StringComparison.Ordinal);
         var firstSegment = firstSlash < 0 ? "" : name[..firstSlash];
         var startsWithRegistry =

@@ -3,7 +3,7 @@ namespace Spof.Model;
 /// <summary>Recognizes environment names, such as "prod" or "staging", in file and folder names.</summary>
 public static class EnvironmentNames
 {
-    private static readonly string[][] SynonymsByRank =
+    private static readonly string[][] SynonymsByDistanceFromProduction =
     [
         ["production", "prod", "prd", "live"],
         ["staging", "stage", "stg", "preprod", "nonprod"],
@@ -15,8 +15,8 @@ public static class EnvironmentNames
     /// Returns 0 for production, 1 for staging, 2 for test and 3 for development, and the same for their synonyms. Returns -1
     /// for any other name.
     /// </summary>
-    public static int GetRank(string name) =>
-        Array.FindIndex(SynonymsByRank, n => n.Contains(name, StringComparer.OrdinalIgnoreCase));
+    public static int GetDistanceFromProduction(string name) =>
+        Array.FindIndex(SynonymsByDistanceFromProduction, n => n.Contains(name, StringComparer.OrdinalIgnoreCase));
 
     /// <summary>
     /// Returns the last word of a name or path that is a common environment name, such as "staging", or that is the requested
@@ -38,7 +38,7 @@ public static class EnvironmentNames
             .Replace("non-prod", "nonprod", StringComparison.Ordinal)
             .Split('/', '.', '-', '_')
             .Select(word => AreEquivalent(word, requestedEnvironment) ? word : word.TrimEnd([.. "0123456789"]))
-            .LastOrDefault(word => GetRank(word) >= 0 || AreEquivalent(word, requestedEnvironment));
+            .LastOrDefault(word => GetDistanceFromProduction(word) >= 0 || AreEquivalent(word, requestedEnvironment));
     }
 
     /// <summary>Returns whether the text contains the name as whole words.</summary>
@@ -50,9 +50,10 @@ public static class EnvironmentNames
 
     /// <summary>Removes the environment words that an overlay or a release has added to a name.</summary>
     public static string RemoveEnvironmentWords(string name) =>
-        string.Join('-', name.Split('-').Where(word => GetRank(word) < 0));
+        string.Join('-', name.Split('-').Where(word => GetDistanceFromProduction(word) < 0));
 
     /// <summary>Returns whether two names are equal or are synonyms for the same environment.</summary>
     public static bool AreEquivalent(string one, string other) =>
-        one.Equals(other, StringComparison.OrdinalIgnoreCase) || (GetRank(one) is >= 0 and var rank && rank == GetRank(other));
+        one.Equals(other, StringComparison.OrdinalIgnoreCase)
+        || (GetDistanceFromProduction(one) is >= 0 and var rank && rank == GetDistanceFromProduction(other));
 }

@@ -24,7 +24,7 @@ public static class NodeNameResolver
     /// Returns the ids of the nodes that the text refers to. It tries ids and aliases, then names, then id or alias suffixes
     /// after a slash or colon. More than one result means that the text is ambiguous.
     /// </summary>
-    public static ImmutableArray<string> Find(IReadOnlyCollection<NamedNode> nodes, string text)
+    public static ImmutableArray<string> FindMatchingIds(IReadOnlyCollection<NamedNode> nodes, string text)
     {
         var found = nodes.Where(n => n.Ids.Contains(text, StringComparer.Ordinal)).ToArray();
         if (found.Length == 0)
@@ -43,14 +43,14 @@ public static class NodeNameResolver
     /// <summary>Returns the ids of the nodes whose names resemble the last segment of the text, best match first.</summary>
     public static ImmutableArray<string> FindSimilar(IEnumerable<NamedNode> nodes, string text, int maxResults = 3)
     {
-        var wanted = GetLastSegment(text.TrimEnd('*').TrimEnd('/', ':')).ToLowerInvariant();
-        if (wanted.Length == 0)
+        var searchTerm = GetLastSegment(text.TrimEnd('*').TrimEnd('/', ':')).ToLowerInvariant();
+        if (searchTerm.Length == 0)
         {
             return [];
         }
 
-        var maxDistance = Math.Max(1, wanted.Length / 4);
-        var candidates = nodes.Select(n => (n.Id, Distance: GetSmallestNameDistance(n, wanted)));
+        var maxDistance = Math.Max(1, searchTerm.Length / 4);
+        var candidates = nodes.Select(n => (n.Id, Distance: GetSmallestNameDistance(n, searchTerm)));
         var ranked = candidates
             .Where(n => n.Distance <= maxDistance)
             .OrderBy(n => n.Distance)
@@ -69,8 +69,8 @@ public static class NodeNameResolver
     public static string FormatSuggestion(IReadOnlyCollection<NamedNode> nodes, IEnumerable<string> texts)
     {
         var suggestionPerText = texts.Select(text => string.Join(" or ", FindSimilar(nodes, text).Select(id => $"'{id}'")));
-        var near = suggestionPerText.Where(suggestion => suggestion.Length > 0).ToArray();
-        return near.Length == 0 ? "" : $"; did you mean {string.Join(", and ", near)}?";
+        var suggestions = suggestionPerText.Where(suggestion => suggestion.Length > 0).ToArray();
+        return suggestions.Length == 0 ? "" : $"; did you mean {string.Join(", and ", suggestions)}?";
     }
 
     private static int GetSmallestNameDistance(NamedNode node, string searchTerm)
@@ -80,10 +80,10 @@ public static class NodeNameResolver
     }
 
     /// <summary>Returns the edit distance, except that a longer name that contains the search term has distance 1.</summary>
-    private static int GetNameDistance(string name, string wanted) =>
-        name.Contains(wanted, StringComparison.Ordinal)
-            ? Math.Min(1, name.Length - wanted.Length)
-            : EditDistance.Compute(name, wanted);
+    private static int GetNameDistance(string name, string searchTerm) =>
+        name.Contains(searchTerm, StringComparison.Ordinal)
+            ? Math.Min(1, name.Length - searchTerm.Length)
+            : EditDistance.Compute(name, searchTerm);
 
     /// <summary>Returns the part of an id after the last slash or colon.</summary>
     internal static string GetLastSegment(string id) => id[(id.LastIndexOfAny(['/', ':']) + 1)..];

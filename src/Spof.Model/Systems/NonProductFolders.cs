@@ -38,15 +38,16 @@ public static class NonProductFolders
 
     /// <summary>Returns the reason why a file is always excluded from the system, or null if it may belong to it.</summary>
     public static string? GetExclusionReason(string path) =>
-        FindEnclosingFolders(path).Select(f => f.Reason).FirstOrDefault(r => r is not null);
+        FindEnclosingNonProductFolders(path).Select(f => f.Reason).FirstOrDefault(r => r is not null);
 
     public static FolderPurpose GetPurpose(string path) =>
-        FindEnclosingFolders(path).Select(f => f.Purpose).DefaultIfEmpty().Max();
+        FindEnclosingNonProductFolders(path).Select(f => f.Purpose).DefaultIfEmpty().Max();
 
     /// <summary>Returns the outermost non-product folder that contains the file, or an empty string for a product file.</summary>
-    public static string GetOutermostFolder(string path) => FindEnclosingFolders(path).Select(f => f.Folder).FirstOrDefault("");
+    public static string GetOutermostNonProductFolder(string path) =>
+        FindEnclosingNonProductFolders(path).Select(f => f.Folder).FirstOrDefault("");
 
-    private static IEnumerable<(string Folder, FolderPurpose Purpose, string? Reason)> FindEnclosingFolders(string path)
+    private static IEnumerable<(string Folder, FolderPurpose Purpose, string? Reason)> FindEnclosingNonProductFolders(string path)
     {
         var segments = path.Split('/');
         for (var depth = 0; depth < segments.Length - 1; depth++)

@@ -11,13 +11,13 @@ public static class OutcomeRelevantValues
     /// </summary>
     public static IEnumerable<UnknownFact?> Enumerate(ImmutableArray<Component> components, IEnumerable<Dependency> dependencies)
     {
-        var programs = new Lazy<Dictionary<string, string>>(() =>
+        var programIdsByComponent = new Lazy<Dictionary<string, string>>(() =>
             components.ToDictionary(c => c.Id, c => c.PartOf ?? c.Id, StringComparer.Ordinal)
         );
         var names = new Lazy<Dictionary<string, string>>(() => GetServiceNames(components));
         var unknownStrengthDependencies = dependencies
             .Where(d => d.Strength == DependencyStrength.Unknown && (d.Phase & UsagePhases.Request) != 0)
-            .DistinctBy(d => programs.Value.GetValueOrDefault(d.From, d.From), StringComparer.Ordinal);
+            .DistinctBy(d => programIdsByComponent.Value.GetValueOrDefault(d.From, d.From), StringComparer.Ordinal);
         foreach (var dependency in unknownStrengthDependencies)
         {
             var called = string.Join(", ", dependency.Targets.Select(id => names.Value.GetValueOrDefault(id, id)));

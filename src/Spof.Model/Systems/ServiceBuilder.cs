@@ -26,7 +26,7 @@ internal sealed class ServiceBuilder
         ];
         foreach (var entryPoint in entryPoints)
         {
-            OwnersByEntryPoint[entryPoint.Id] = FindOwner(components[entryPoint.ComponentId]);
+            OwnersByEntryPoint[entryPoint.Id] = FindOwnerAndBackend(components[entryPoint.ComponentId]);
         }
 
         _entryPointsByOwner = entryPoints.ToLookup(e => OwnersByEntryPoint[e.Id].Owner, StringComparer.Ordinal);
@@ -68,7 +68,7 @@ internal sealed class ServiceBuilder
     /// Follows a request through proxy routes to the service that handles it (the backend). The owner is the first proxy on
     /// that path, or the backend itself if there is no proxy. Also records the proxy as a gateway.
     /// </summary>
-    private (string Owner, string Backend) FindOwner(Component component)
+    private (string Owner, string Backend) FindOwnerAndBackend(Component component)
     {
         string? gateway = null;
         var visited = new HashSet<string>(StringComparer.Ordinal);
@@ -189,16 +189,17 @@ internal sealed class ServiceBuilder
     private ImmutableArray<ServiceRoute> CreateRoutes(Component component)
     {
         var routes = new OrderedDictionary<(string Name, string? Backend), ServiceRoute>();
-        foreach (var part in _routeGroupsByProgram[component.Id].Prepend(component))
+        foreach (var routeGroup in _routeGroupsByProgram[component.Id].Prepend(component))
         {
-            foreach (var route in part.Routes)
+            foreach (var route in routeGroup.Routes)
             {
-                Add(new(route.Name, route.Kind, [part.Id]));
+                Add(new(route.Name, route.Kind, [routeGroup.Id]));
             }
         }
 
-        ServiceRoute[] declared = [.. routes.Values];
-        var entryPointRoutes = _entryPointsByOwner[component.Id].SelectMany(e => GetEntryPointRoutes(e, component, declared));
+        ServiceRoute[] declaredRoutes = [.. routes.Values];
+        var entryPointRoutes = _entryPointsByOwner[component.Id]
+            .SelectMany(e => GetEntryPointRoutes(e, component, declaredRoutes));
         foreach (var route in entryPointRoutes)
         {
             Add(route);
@@ -214,17 +215,17 @@ internal sealed class ServiceBuilder
         void Add(ServiceRoute route)
         {
             var key = (route.Name, route.Backend);
-            routes[key] = routes.TryGetValue(key, out var known)
-                ? known with
+            routes[key] = routes.TryGetValue(key, out var existing)
+                ? existing with
                 {
-                    ComponentIds = [.. known.ComponentIds.Union(route.ComponentIds)],
+                    ComponentIds = [.. existing.ComponentIds.Union(route.ComponentIds)],
                 }
                 : route;
         }
     }
 
     /// <summary>Returns the routes of a service that an entry point represents.</summary>
-    private IEnumerable<ServiceRoute> GetEntryPointRoutes(EntryPoint entryPoint, Component service, ServiceRoute[] declared)
+    private IEnumerable<ServiceRoute> GetEntryPointRoutes(EntryPoint entryPoint, Component service, ServiceRoute[] declaredRoutes)
     {
         var backendId = OwnersByEntryPoint[entryPoint.Id].Backend;
         var backend = backendId == service.Id ? null : _components.GetValueOrDefault(backendId)?.Name;
@@ -234,7 +235,7 @@ internal sealed class ServiceBuilder
         }
 
         var isUnresolvedRoute = _components[entryPoint.ComponentId].ServedBy is not null && _gateways.Contains(service.Id);
-        if (backend is not null || declared.Length == 0 || isUnresolvedRoute)
+        if (backend is not null || declaredRoutes.Length == 0 || isUnresolvedRoute)
         {
             var prefix = service.Name + " ";
             var name = entryPoint.Name.StartsWith(prefix, StringComparison.Ordinal)
@@ -243,8 +244,8 @@ internal sealed class ServiceBuilder
             return [new(name, null, [entryPoint.ComponentId], backend)];
         }
 
-        var requests = Array.FindAll(declared, r => r.Kind?.IsBackground() != true);
-        var covered = requests.Length == 0 || entryPoint.IsBackground ? declared : requests;
+        var requests = Array.FindAll(declaredRoutes, r => r.Kind?.IsBackground() != true);
+        var covered = requests.Length == 0 || entryPoint.IsBackground ? declaredRoutes : requests;
         return covered.Select(r => r with { ComponentIds = [entryPoint.ComponentId] });
     }
 }

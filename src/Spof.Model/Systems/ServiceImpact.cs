@@ -42,8 +42,8 @@ public sealed record ServiceImpact
             return JoinWithAnd([.. impacts.Select(impact => impact.Describe())]);
         }
 
-        string[] all = [.. impacts.Select(impact => impact.Name)];
-        var names = all.Length <= maxNames ? JoinWithAnd(all) : Phrases.FormatList(all, maxNames);
+        string[] allNames = [.. impacts.Select(impact => impact.Name)];
+        var names = allNames.Length <= maxNames ? JoinWithAnd(allNames) : Phrases.FormatList(allNames, maxNames);
         if (impacts.All(impact => impact.IsWhole))
         {
             return names;

@@ -46,7 +46,7 @@ public sealed class ServiceMap
     public ImmutableArray<Service> Services { get; }
 
     /// <summary>Returns the service that the component runs or is a route of; null for any other component.</summary>
-    public Service? Find(string componentId) =>
+    public Service? FindByComponentId(string componentId) =>
         _serviceIndexesById.TryGetValue(GetOwnerId(componentId), out var position) ? Services[position] : null;
 
     /// <summary>

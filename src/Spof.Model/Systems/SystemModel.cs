@@ -363,7 +363,7 @@ public sealed record Coverage(
 {
     /// <summary>(resolved endpoints + known values) ÷ total, from 0 to 1; null if the total is zero.</summary>
     public double? Share =>
-        Endpoints + Values + InputsNotRead is var all and > 0 ? (double)(EndpointsResolved + ValuesKnown) / all : null;
+        Endpoints + Values + InputsNotRead is var total and > 0 ? (double)(EndpointsResolved + ValuesKnown) / total : null;
 
     /// <summary>The number of unresolved endpoints, unknown values and unread inputs.</summary>
     [JsonIgnore]

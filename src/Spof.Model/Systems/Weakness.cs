@@ -42,7 +42,7 @@ public sealed record Remedy(string Change, string? Caution = null)
         string[] separators = [": ", " ("];
         var end = separators
             .Select(s => action.IndexOf(s, StringComparison.Ordinal))
-            .Where(at => at > 0)
+            .Where(index => index > 0)
             .DefaultIfEmpty(-1)
             .Min();
         return end < 0 ? action : action[..end] + ".";

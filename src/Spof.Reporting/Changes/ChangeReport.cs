@@ -37,13 +37,13 @@ public static partial class ChangeReport
         foreach (var change in shownChanges)
         {
             var severity = SarifText.FormatSeverity(change.Now?.Level ?? change.Level);
-            var head =
+            var heading =
                 $"{DisplayText.Describe(change.Kind), -LabelWidth}{SafeText.MakeSafe(change.NodeName)}  {severity} {change.RuleId}";
             var coloredHead = change.Kind switch
             {
-                <= FindingChangeKind.Worse => screen.FormatRed(head),
-                FindingChangeKind.Gone => screen.FormatGreen(head),
-                _ => head,
+                <= FindingChangeKind.Worse => screen.FormatRed(heading),
+                FindingChangeKind.Gone => screen.FormatGreen(heading),
+                _ => heading,
             };
             var location = screen.FormatFaint(SafeText.MakeSafe($"{change.Now?.PrimaryEvidence?.At}"));
             output.WriteLine();
@@ -51,13 +51,13 @@ public static partial class ChangeReport
             output.WriteWithHangingIndent(new string(' ', LabelWidth), DescribeWithFix(change, changes), screen.Width);
         }
 
-        string[] rest =
+        string[] closingLines =
         [
             .. ChangeText.GetDowntimeRows(changes).Take(20).Select(d => $"Downtime of {d.EntryPoints}: {d.Before} → {d.Now}."),
             .. ChangeText.GetRemarks(assessment),
         ];
-        output.Write(rest.Length > 0 ? output.NewLine : "");
-        Array.ForEach(rest, line => output.WriteWithHangingIndent("", line, screen.Width));
+        output.Write(closingLines.Length > 0 ? output.NewLine : "");
+        Array.ForEach(closingLines, line => output.WriteWithHangingIndent("", line, screen.Width));
     }
 
     /// <summary>

@@ -49,8 +49,8 @@ internal static class ChangeText
                 $"{change.Now.Message} The probe checked only {Phrases.FormatCount(count, "dependency", "dependencies")} before.",
             { Kind: FindingChangeKind.Worse } when change.Now.Level == change.Before!.Level =>
                 $"{change.Now.Message} It ran {change.Before.Instances} instances before.",
-            { Kind: FindingChangeKind.Accepted, Now.Acceptance: { } taken } =>
-                $"{change.Now.Message} Accepted {DisplayText.Describe(taken)}",
+            { Kind: FindingChangeKind.Accepted, Now.Acceptance: { } acceptance } =>
+                $"{change.Now.Message} Accepted {DisplayText.Describe(acceptance)}",
             { Kind: FindingChangeKind.Moved } => $"It moved from {change.Before!.Path}.",
             { Kind: FindingChangeKind.Worse or FindingChangeKind.Uncertain or FindingChangeKind.Better } =>
                 $"{change.Now.Message} Its severity was {SarifText.FormatSeverity(change.Before!.Level)}.",
@@ -71,7 +71,7 @@ internal static class ChangeText
     /// <summary>Returns the warnings that are shown to a reviewer before the findings.</summary>
     public static IEnumerable<string> GetWarnings(Assessment assessment)
     {
-        var known = DisplayText.FormatCoverage(assessment.System.Coverage.Share);
+        var currentCoverage = DisplayText.FormatCoverage(assessment.System.Coverage.Share);
         if (assessment.Basis != AssessmentBasis.Deployment)
         {
             yield return assessment.Basis == AssessmentBasis.TooLittle
@@ -79,9 +79,9 @@ internal static class ChangeText
                 : "Only the code was analyzed: no deployment was found.";
         }
 
-        if (assessment.Changes?.Broken is [var broken, ..])
+        if (assessment.Changes?.Broken is [var unreadableInput, ..])
         {
-            yield return $"Inconclusive: {broken.At} can no longer be read. {broken.Reason}";
+            yield return $"Inconclusive: {unreadableInput.At} can no longer be read. {unreadableInput.Reason}";
         }
 
         if (assessment.Changes?.RelaxedSettings is [_, ..] relaxed)
@@ -110,7 +110,7 @@ internal static class ChangeText
             var caveat = changes.NotableChanges.Any(c => c.Kind == FindingChangeKind.Gone)
                 ? ", so a resolved finding may only be hidden"
                 : "";
-            yield return $"Coverage fell from {DisplayText.FormatCoverage(before)} to {known}{caveat}.";
+            yield return $"Coverage fell from {DisplayText.FormatCoverage(before)} to {currentCoverage}{caveat}.";
         }
     }
 
@@ -141,12 +141,12 @@ internal static class ChangeText
             yield return $"Accepted risks that expire soon: {Phrases.FormatList(expiringSoon)}.";
         }
 
-        var first = assessment.UnacceptedFindings.FirstOrDefault(f =>
+        var changeFinding = assessment.UnacceptedFindings.FirstOrDefault(f =>
             ChangeRuleIds.Contains(f.RuleId) && f.Level >= FindingLevel.Warning
         );
-        if (first is not null)
+        if (changeFinding is not null)
         {
-            yield return $"If the change to '{first.NodeName}' is intended, repeat this scan with '-o spof.json', and run: {DisplayText.FormatAcceptCommand(first, assessment.System)}";
+            yield return $"If the change to '{changeFinding.NodeName}' is intended, repeat this scan with '-o spof.json', and run: {DisplayText.FormatAcceptCommand(changeFinding, assessment.System)}";
         }
 
         var notes = assessment.Changes?.Findings.Count(c => c is { Kind: FindingChangeKind.New, Level: FindingLevel.Note }) ?? 0;

@@ -26,7 +26,7 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
 
     private const int MaxGraphEdges = 40;
 
-    private readonly FindingChange[] _rows =
+    private readonly FindingChange[] _reportedChanges =
     [
         .. assessment.Changes?.NotableChanges
             ?? assessment
@@ -68,7 +68,7 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
 
         var gateIcon = run.ExitCode == 0 ? "✅" : "❌";
         var gate = run.Gate is null ? "" : $"{gateIcon} Gate: {Escape(run.Gate)} · ";
-        var end =
+        var footer =
             string.Concat(ChangeText.GetRemarks(assessment).Select(remark => Escape(remark) + "\n\n"))
             + $"{gate}coverage {DisplayText.FormatCoverage(assessment.System.Coverage.Share)} · spof {run.ToolVersion}\n";
         const string TruncationNotice = "The rest does not fit here. See the full report.\n\n";
@@ -76,14 +76,17 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
         AppendWhileFits(FormatFindingRows(), maxLength / 2);
         AppendWhileFits(FormatDowntimeRows(), maxLength * 2 / 3);
         AppendWhileFits(FormatChangeGraphs(), maxLength);
-        AppendWhileFits(_rows.Where(c => c.Kind <= FindingChangeKind.Worse).Select(c => FormatDetails(c.Now!)), maxLength);
-        return text.Append(isTruncated ? TruncationNotice : "").Append(end).ToString();
+        AppendWhileFits(
+            _reportedChanges.Where(c => c.Kind <= FindingChangeKind.Worse).Select(c => FormatDetails(c.Now!)),
+            maxLength
+        );
+        return text.Append(isTruncated ? TruncationNotice : "").Append(footer).ToString();
 
         void AppendWhileFits(IEnumerable<string> pieces, int lengthLimit)
         {
             foreach (var piece in pieces)
             {
-                if (text.Length + piece.Length + TruncationNotice.Length + end.Length + 4 > lengthLimit)
+                if (text.Length + piece.Length + TruncationNotice.Length + footer.Length + 4 > lengthLimit)
                 {
                     isTruncated = true;
                     break;
@@ -120,9 +123,11 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
     }
 
     private IEnumerable<string> FormatFindingRows() =>
-        _rows.Length == 0
+        _reportedChanges.Length == 0
             ? []
-            : SplitLines(FormatTable(["Severity", "Component", "Finding", "Location"], _rows.Select(FormatFindingCells)));
+            : SplitLines(
+                FormatTable(["Severity", "Component", "Finding", "Location"], _reportedChanges.Select(FormatFindingCells))
+            );
 
     private string[] FormatFindingCells(FindingChange change)
     {
@@ -158,7 +163,7 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
         foreach (var target in assessment.System.AnalyzedTargets)
         {
             var map = new ComponentMap(target);
-            var changedIds = _rows
+            var changedIds = _reportedChanges
                 .Where(c => c.Kind != FindingChangeKind.Moved && (c.Now?.TargetId ?? c.Before?.TargetId) == target.Id)
                 .Select(c => c.NodeId)
                 .Concat(changes.Parts.Select(part => part.Id));

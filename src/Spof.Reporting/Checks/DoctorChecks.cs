@@ -198,7 +198,7 @@ public sealed class DoctorChecks
                     $"{text}. {target.Unreached.Length} not analyzed, because no caller was found:"
                 )
                 {
-                    Details = [.. target.Unreached.Select(services.GetName)],
+                    Details = [.. target.Unreached.Select(services.GetServiceName)],
                     Repair = "Add their callers under 'links' in spof.yml.",
                     Settings = KeepIfConfigurable(target.Unreached.Select(SuggestedSetting.CreateForUnreachedComponent)),
                 };
@@ -209,7 +209,7 @@ public sealed class DoctorChecks
     {
         var map = new ServiceMap(target);
         var services = map.Services.Length;
-        var others = target.Components.Count(c => c.Kind != ComponentKind.Route && map.Find(c.Id) is null);
+        var others = target.Components.Count(c => c.Kind != ComponentKind.Route && map.FindByComponentId(c.Id) is null);
         return $"{Phrases.FormatCount(services, "service", "services")}, {Phrases.FormatCount(others, "other component", "other components")}";
     }
 
@@ -225,8 +225,8 @@ public sealed class DoctorChecks
                 from call in target.Unlinked
                 where !call.IsProject
                 select (
-                    Text: DisplayText.Describe(call with { From = services.GetName(call.From) }),
-                    Setting: SuggestedSetting.CreateForUnresolvedAddress(services.GetId(call.From), call.Text)
+                    Text: DisplayText.Describe(call with { From = services.GetServiceName(call.From) }),
+                    Setting: SuggestedSetting.CreateForUnresolvedAddress(services.GetServiceId(call.From), call.Text)
                 )
             ).ToArray();
             yield return new("endpoints", CheckState.Warning, $"{calls.Length} unresolved")

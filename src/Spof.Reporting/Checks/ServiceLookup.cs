@@ -12,10 +12,10 @@ internal sealed class ServiceLookup(DeploymentTarget target)
     );
 
     /// <summary>Returns the ID of the service of a group of routes, and any other ID unchanged.</summary>
-    public string GetId(string id) => _components.GetValueOrDefault(id)?.PartOf ?? id;
+    public string GetServiceId(string id) => _components.GetValueOrDefault(id)?.PartOf ?? id;
 
     /// <summary>
-    /// Returns the name of the component that <see cref="GetId"/> gives, or that ID if the target has no such component.
+    /// Returns the name of the component that <see cref="GetServiceId"/> gives, or that ID if the target has no such component.
     /// </summary>
-    public string GetName(string id) => _components.GetValueOrDefault(GetId(id))?.Name ?? GetId(id);
+    public string GetServiceName(string id) => _components.GetValueOrDefault(GetServiceId(id))?.Name ?? GetServiceId(id);
 }

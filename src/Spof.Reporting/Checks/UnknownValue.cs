@@ -38,9 +38,9 @@ internal sealed record UnknownValue(string Text, string? Key = null, SuggestedSe
             from unknown in OutcomeRelevantValues.Enumerate([], [dependency]).OfType<UnknownFact>()
             from called in dependency.Targets
             select new UnknownValue(
-                Describe($"{services.GetName(dependency.From)} may need {services.GetName(called)}", unknown),
+                Describe($"{services.GetServiceName(dependency.From)} may need {services.GetServiceName(called)}", unknown),
                 "links[].strength",
-                SuggestedSetting.CreateForDependency(services.GetId(dependency.From), services.GetId(called))
+                SuggestedSetting.CreateForDependency(services.GetServiceId(dependency.From), services.GetServiceId(called))
             );
     }
 

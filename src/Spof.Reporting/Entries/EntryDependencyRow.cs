@@ -58,7 +58,7 @@ public sealed record EntryDependencyRow(
     {
         var entry = variants[0];
         ImmutableArray<SourcePosition> declaration = entry.At is { At: var position } ? [position] : [];
-        var empty = new EntryDependencyRow(
+        var rowWithoutDependency = new EntryDependencyRow(
             program,
             entry.Name,
             NoDependency,
@@ -75,7 +75,7 @@ public sealed record EntryDependencyRow(
             let dependencyName = dependency is null ? use.Dependency : FormatDependencyName(dependency)
             group (Use: use, Dependency: dependency) by dependencyName into usesOfDependency
             let strongest = usesOfDependency.MaxBy(call => call.Use.Level)
-            select empty with
+            select rowWithoutDependency with
             {
                 Dependency = usesOfDependency.Key,
                 Strength = strongest.Use.Level.ToString().ToLowerInvariant(),
@@ -84,14 +84,14 @@ public sealed record EntryDependencyRow(
                 IsInferred = strongest.Dependency?.Evidence is [{ How: EvidenceCertainty.Inferred }, ..],
             };
         var unresolved = entry.Unknowns.Select(call =>
-            empty with
+            rowWithoutDependency with
             {
                 Dependency = UnresolvedDependency,
                 Strength = "unknown",
                 Reason = call.Reason,
             }
         );
-        return calls.Concat(unresolved).DefaultIfEmpty(empty);
+        return calls.Concat(unresolved).DefaultIfEmpty(rowWithoutDependency);
     }
 
     private static string FormatDependencyName(CodeDependency dependency) =>

@@ -36,7 +36,7 @@ public sealed class RoutesReport
             var projects = target
                 .Components.SelectMany(c => c.Projects.Where(programs.ContainsKey), (c, id) => (c.Id, Program: programs[id]))
                 .ToLookup(p => p.Id, p => p.Program);
-            var matchingServices = resolver.Services.Services.Where(s => projects[s.Id].Append(s.Name).Any(IsWanted));
+            var matchingServices = resolver.Services.Services.Where(s => projects[s.Id].Append(s.Name).Any(MatchesNameFilter));
             foreach (var service in matchingServices)
             {
                 var dependenciesByRoute = service.Routes.Select(route => resolver.Resolve(service, route)).ToArray();
@@ -44,7 +44,7 @@ public sealed class RoutesReport
             }
         }
 
-        var shown = _services.SelectMany(s => s.Programs).ToHashSet(StringComparer.Ordinal);
+        var shownPrograms = _services.SelectMany(s => s.Programs).ToHashSet(StringComparer.Ordinal);
         var requirements = (
             from service in _services
             from program in service.Programs
@@ -56,12 +56,12 @@ public sealed class RoutesReport
         Calls =
         [
             .. calls
-                .Where(row => IsWanted(row.Program) || shown.Contains(row.Program))
+                .Where(row => MatchesNameFilter(row.Program) || shownPrograms.Contains(row.Program))
                 .Select(row => AddServiceRequirements(row, requirements[(row.Program, row.Entry)])),
         ];
         _calls = Calls.ToLookup(row => row.Program, StringComparer.Ordinal);
 
-        bool IsWanted(string candidate) => name is null || candidate.Equals(name, StringComparison.OrdinalIgnoreCase);
+        bool MatchesNameFilter(string candidate) => name is null || candidate.Equals(name, StringComparison.OrdinalIgnoreCase);
     }
 
     /// <summary>The calls in the code of the programs that are shown.</summary>
@@ -74,11 +74,11 @@ public sealed class RoutesReport
     {
         foreach (var service in _services)
         {
-            var code = service
+            var headingDetails = service
                 .Programs.Where(program => program != service.Service.Name)
                 .Prepend(ServiceSummarizer.DescribeSize(service.Service));
             output.WriteLine(
-                $"{screen.FormatBold(SafeText.MakeSafe(service.Service.Name))} ({SafeText.MakeSafe(string.Join(", ", code))})"
+                $"{screen.FormatBold(SafeText.MakeSafe(service.Service.Name))} ({SafeText.MakeSafe(string.Join(", ", headingDetails))})"
             );
             WriteRows(
                 output,
@@ -136,16 +136,16 @@ public sealed class RoutesReport
         foreach (var (name, lines) in rows)
         {
             var indent = new string(' ', width + 4);
-            var head = $"  {SafeText.MakeSafe(name, 2000).PadRight(width)}  ";
-            if (head.Length > indent.Length)
+            var linePrefix = $"  {SafeText.MakeSafe(name, 2000).PadRight(width)}  ";
+            if (linePrefix.Length > indent.Length)
             {
-                output.WriteLine(head.TrimEnd());
-                head = indent;
+                output.WriteLine(linePrefix.TrimEnd());
+                linePrefix = indent;
             }
 
             foreach (var (position, line) in lines.Index())
             {
-                output.WriteWithHangingIndent(position == 0 ? head : indent, line, screen.Width);
+                output.WriteWithHangingIndent(position == 0 ? linePrefix : indent, line, screen.Width);
             }
         }
 
@@ -172,7 +172,9 @@ public sealed class RoutesReport
         foreach (var group in routeGroups)
         {
             var name = group.Key.Name
-                ?? Phrases.FormatToFit(MaxRouteColumnWidth, 2, most => Phrases.FormatList(group.Select(r => r.Route.Name), most));
+                ?? Phrases.FormatToFit(MaxRouteColumnWidth, 2, maxNames =>
+                    Phrases.FormatList(group.Select(r => r.Route.Name), maxNames)
+                );
             var lines = DescribeDependencies(group.First().Dependencies);
             if (unresolved[name].FirstOrDefault() is { } reason)
             {
@@ -275,7 +277,7 @@ public sealed class RoutesReport
             ["answer"] = row.Strength,
             ["inferred"] = row.IsInferred,
             ["reason"] = row.Reason,
-            ["way"] = row.CallPath.ToJsonArray(at => $"{at.Path}:{at.Line}"),
+            ["way"] = row.CallPath.ToJsonArray(position => $"{position.Path}:{position.Line}"),
         };
 
     /// <summary>A service with the names of its programs, and the dependencies of each of its routes.</summary>

@@ -24,9 +24,9 @@ public static class FaultTreeJson
         json.WriteNumber("events", tree.Events.Length);
         WriteCutSets(json, solution, maxOrder, limit);
         WriteNumber(json, "probability", solution.Probability);
-        if (solution.MissingProbabilityReason is { } why)
+        if (solution.MissingProbabilityReason is { } reason)
         {
-            json.WriteString("noProbabilityBecause", why);
+            json.WriteString("noProbabilityBecause", reason);
         }
 
         WriteImportances(json, solution);
@@ -62,9 +62,9 @@ public static class FaultTreeJson
         foreach (var set in sets.EnumerateAll().Take(limit))
         {
             json.WriteStartArray();
-            foreach (var e in set)
+            foreach (var eventIndex in set)
             {
-                json.WriteStringValue(solution.Tree.Events[e].Name);
+                json.WriteStringValue(solution.Tree.Events[eventIndex].Name);
             }
 
             json.WriteEndArray();
@@ -77,16 +77,16 @@ public static class FaultTreeJson
     private static void WriteImportances(Utf8JsonWriter json, FaultTreeSolution solution)
     {
         json.WriteStartArray("importances");
-        foreach (var i in solution.Importances)
+        foreach (var importance in solution.Importances)
         {
             json.WriteStartObject();
-            json.WriteString("event", solution.Tree.Events[i.EventIndex].Name);
-            WriteNumber(json, "probability", solution.Tree.Events[i.EventIndex].Probability);
-            WriteNumber(json, "birnbaum", i.Birnbaum);
-            WriteNumber(json, "criticality", i.Criticality);
-            WriteNumber(json, "fussellVesely", i.FussellVesely);
-            WriteNumber(json, "riskAchievementWorth", i.RiskAchievementWorth);
-            WriteNumber(json, "riskReductionWorth", i.RiskReductionWorth);
+            json.WriteString("event", solution.Tree.Events[importance.EventIndex].Name);
+            WriteNumber(json, "probability", solution.Tree.Events[importance.EventIndex].Probability);
+            WriteNumber(json, "birnbaum", importance.Birnbaum);
+            WriteNumber(json, "criticality", importance.Criticality);
+            WriteNumber(json, "fussellVesely", importance.FussellVesely);
+            WriteNumber(json, "riskAchievementWorth", importance.RiskAchievementWorth);
+            WriteNumber(json, "riskReductionWorth", importance.RiskReductionWorth);
             json.WriteEndObject();
         }
 

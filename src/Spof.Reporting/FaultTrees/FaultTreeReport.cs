@@ -90,9 +90,9 @@ public sealed class FaultTreeReport(TextWriter output, FaultTreeSolution solutio
         );
         foreach (var i in listed)
         {
-            var e = _tree.Events[i.EventIndex];
+            var basicEvent = _tree.Events[i.EventIndex];
             output.WriteLine(
-                $"  {SafeText.MakeSafe(e.Name).PadRight(width)}  {FormatRounded(e.Probability!.Value), 11} {FormatRounded(i.Birnbaum), 10} {FormatRounded(i.Criticality), 12} {FormatRounded(i.FussellVesely), 15} {FormatRounded(i.RiskAchievementWorth), 10} {FormatRounded(i.RiskReductionWorth), 10}"
+                $"  {SafeText.MakeSafe(basicEvent.Name).PadRight(width)}  {FormatRounded(basicEvent.Probability!.Value), 11} {FormatRounded(i.Birnbaum), 10} {FormatRounded(i.Criticality), 12} {FormatRounded(i.FussellVesely), 15} {FormatRounded(i.RiskAchievementWorth), 10} {FormatRounded(i.RiskReductionWorth), 10}"
             );
         }
     }

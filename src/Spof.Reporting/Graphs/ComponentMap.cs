@@ -41,16 +41,16 @@ internal sealed class ComponentMap
         _indexesById.TryGetValue(_components.GetValueOrDefault(id)?.PartOf ?? id, out var position) ? position : null;
 
     /// <summary>Returns the start indexes and all components within <paramref name="depth"/> edges, nearest first.</summary>
-    public List<int> GetNeighborhood(IEnumerable<int> start, int depth)
+    public List<int> GetNeighborhood(IEnumerable<int> startIndexes, int depth)
     {
-        var reached = start.Distinct().ToList();
+        var reached = startIndexes.Distinct().ToList();
         var previousCount = -1;
         while (depth-- > 0 && previousCount < reached.Count)
         {
             previousCount = reached.Count;
-            var known = reached.ToHashSet();
+            var reachedSet = reached.ToHashSet();
             var neighbors = Edges
-                .Where(e => known.Contains(e.From) || known.Contains(e.To))
+                .Where(e => reachedSet.Contains(e.From) || reachedSet.Contains(e.To))
                 .SelectMany(e => new[] { e.From, e.To });
             reached = [.. reached.Union(neighbors)];
         }

@@ -12,14 +12,14 @@ internal sealed class GraphSlice
     /// <summary>The maximum length of a key without its suffix. Backstage limits names to 63 characters.</summary>
     private const int MaxKeyLength = 50;
 
-    public GraphSlice(Assessment assessment, DeploymentTarget target, ComponentMap map, IEnumerable<int> positions)
+    public GraphSlice(Assessment assessment, DeploymentTarget target, ComponentMap map, IEnumerable<int> componentIndexes)
     {
         var singlePointIds = assessment
             .Findings.Where(f => f.TargetId == target.Id && f.IsCertainSingleFailure)
             .Select(f => f.NodeId)
             .ToHashSet(StringComparer.Ordinal);
         var nodes = new Dictionary<int, GraphNode>();
-        var indexesByKey = positions.Order().GroupBy(position => CreateKey(map.Components[position].Name));
+        var indexesByKey = componentIndexes.Order().GroupBy(position => CreateKey(map.Components[position].Name));
         foreach (var sameKey in indexesByKey)
         {
             foreach (var (ordinal, position) in sameKey.Index())

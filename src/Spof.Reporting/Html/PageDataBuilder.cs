@@ -34,9 +34,10 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
     private readonly Dictionary<DeploymentTarget, ServiceSummarizer> _summaries = new(ReferenceEqualityComparer.Instance);
 
     public PageTargetOverview[] CreateOverview() =>
-        Array.ConvertAll(_analyzedTargets, one => CreateOverview(one.Target, one.Map));
+        Array.ConvertAll(_analyzedTargets, analyzed => CreateOverview(analyzed.Target, analyzed.Map));
 
-    public PageTargetDetails[] CreateDetails() => Array.ConvertAll(_analyzedTargets, one => CreateDetails(one.Target, one.Map));
+    public PageTargetDetails[] CreateDetails() =>
+        Array.ConvertAll(_analyzedTargets, analyzed => CreateDetails(analyzed.Target, analyzed.Map));
 
     private static DeploymentTarget CreateEmptyTarget() =>
         new()
@@ -52,12 +53,12 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
             .Services.Take(MaxUrgentFindings)
             .Select(service => ImpactText.DescribeRoutes(service, MaxListedNames));
         var unknowns = finding.Unknowns.Take(3).Select(unknown => "unknown " + DisplayText.Describe(unknown));
-        var evidence = finding.Chain.Select(hop => new PageEvidence(
-            DisplayText.Describe(hop.Layer),
-            $"{hop.At}",
-            hop.Text,
-            hop.How == EvidenceCertainty.Inferred,
-            DisplayText.Describe(_ownership.FindByPosition(hop.At))
+        var evidence = finding.Chain.Select(step => new PageEvidence(
+            DisplayText.Describe(step.Layer),
+            $"{step.At}",
+            step.Text,
+            step.How == EvidenceCertainty.Inferred,
+            DisplayText.Describe(_ownership.FindByPosition(step.At))
         ));
         return new(
             DisplayText.FormatAcceptCommand(finding, assessment.System),
@@ -81,7 +82,7 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
     private PageTargetOverview CreateOverview(DeploymentTarget target, ComponentMap map)
     {
         var findings = GetFindings(target);
-        var levels = findings
+        var severitiesByNodeId = findings
             .Where(ScanHeadline.IsSpof)
             .DistinctBy(f => f.NodeId)
             .ToDictionary(f => f.NodeId, f => DisplayText.Describe<FindingLevel>(f.Level));
@@ -89,7 +90,7 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
         var urgent = findings.Where(f => f is { IsAccepted: false, Level: >= FindingLevel.Warning }).Take(MaxUrgentFindings);
         var services = summaries.Services.Take(MaxServiceSummaries).Select(summaries.Summarize).Select(DescribeService);
         var components = map.Components.Select(component =>
-            CreatePageComponent(component, levels.GetValueOrDefault(component.Id))
+            CreatePageComponent(component, severitiesByNodeId.GetValueOrDefault(component.Id))
         );
         var edgeTriples = map.Edges.SelectMany(edge => new[] { edge.From, edge.To, (int)edge.Strength });
         var domains = target.Domains.Select(domain => new PageDomain(
@@ -97,7 +98,7 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
             domain.Name,
             DisplayText.Describe(domain.Kind),
             domain.ParentId,
-            levels.GetValueOrDefault(domain.Id)
+            severitiesByNodeId.GetValueOrDefault(domain.Id)
         ));
         return new(
             target.Name,
@@ -118,7 +119,7 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
         );
     }
 
-    private PageComponent CreatePageComponent(Component component, string? level)
+    private PageComponent CreatePageComponent(Component component, string? severity)
     {
         var placement = component.Placements.Where(p => !p.Shares.IsEmpty).MinBy(p => p.Kind);
         return new PageComponent(
@@ -127,7 +128,7 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
             DisplayText.Describe(component.Kind),
             DisplayText.Describe(component),
             component.CanFail ? component.Instances.Min : null,
-            level,
+            severity,
             [.. placement?.Shares ?? []],
             DisplayText.Describe(_ownership.FindByComponent(component))
         );
@@ -194,9 +195,9 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
             ),
         ];
 
-        PageRoute DescribeRoute(Service service, ServiceRoute route, bool hasDependencies)
+        PageRoute DescribeRoute(Service service, ServiceRoute route, bool shouldResolveDependencies)
         {
-            var dependencies = hasDependencies ? summaries.Resolver.Resolve(service, route) : [];
+            var dependencies = shouldResolveDependencies ? summaries.Resolver.Resolve(service, route) : [];
             var routeName = route.Backend is null ? route.Name : $"{route.Name} of {route.Backend}";
             var componentIndexes = route.ComponentIds.Select(id => positions[id]);
             var descriptions = dependencies.GroupBy(
@@ -220,14 +221,14 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
         var effects = new ChangeEffectText(target);
         var targetAssessment = assessment.Targets.FirstOrDefault(t => t.TargetId == target.Id) ?? new() { TargetId = target.Id };
         var model = new FailureSimulationModel(assessment.System, target);
-        var indexesByPartId = target
+        var programIndexesByRouteGroupId = target
             .Components.Where(c => c.PartOf is not null && map.FindIndex(c.Id) is not null)
             .ToDictionary(c => c.Id, c => map.FindIndex(c.Id)!.Value);
         return new(
             model,
             DescribeRoutes(target, model),
             [.. GetSummaries(target).Services.Select(service => service.Name)],
-            indexesByPartId,
+            programIndexesByRouteGroupId,
             [.. findings.Take(MaxRows).Select(DescribeFinding)],
             findings.Count,
             [.. targetAssessment.Advice.Take(MaxRows).Select(DescribeFix)],

@@ -11,7 +11,7 @@ public static class FailCommandJson
     public static void Write(TextWriter output, IEnumerable<(DeploymentTarget Target, FailureSimulationResult Result)> results) =>
         JsonReports.Write(
             output,
-            new() { ["targets"] = results.ToJsonArray(answer => ConvertTarget(answer.Target, answer.Result)) }
+            new() { ["targets"] = results.ToJsonArray(simulation => ConvertTarget(simulation.Target, simulation.Result)) }
         );
 
     private static JsonObject ConvertTarget(DeploymentTarget target, FailureSimulationResult result)
@@ -19,7 +19,7 @@ public static class FailCommandJson
         var names = NamedNode.GetAllInTarget(target).DistinctBy(node => node.Id).ToDictionary(node => node.Id, node => node.Name);
         var outcomes = result.Outcomes.ToLookup(outcome => outcome.EntryPointId);
         var routes = target.Components.Where(c => c.Kind == ComponentKind.Route).Select(c => c.Id).ToHashSet();
-        var unresolved = result.UnknownEntryPoints.SelectMany(open => open.Calls).Distinct();
+        var unresolved = result.UnknownEntryPoints.SelectMany(entryPoint => entryPoint.Calls).Distinct();
         return new()
         {
             ["id"] = target.Id,
@@ -28,7 +28,7 @@ public static class FailCommandJson
             {
                 ["id"] = id,
                 ["name"] = names.GetValueOrDefault(id, id),
-                ["instances"] = result.PartialFailures.FirstOrDefault(loss => loss.ComponentId == id)?.FailedInstanceCount,
+                ["instances"] = result.PartialFailures.FirstOrDefault(failure => failure.ComponentId == id)?.FailedInstanceCount,
             }),
             ["services"] = result.Services.ToJsonArray(ConvertService),
             ["entryPoints"] = target.EntryPoints.ToJsonArray(entryPoint =>

@@ -14,7 +14,7 @@ public static class CodeQualityReport
         json.WriteStartArray();
         foreach (var finding in assessment.UnacceptedFindings.DistinctBy(f => f.Fingerprint))
         {
-            var at = run.GetLocation(finding);
+            var location = run.GetLocation(finding);
             json.WriteStartObject();
             json.WriteString("description", SafeText.MakeSafe(finding.Message, 1000));
             json.WriteString("check_name", finding.RuleId);
@@ -29,9 +29,9 @@ public static class CodeQualityReport
             };
             json.WriteString("severity", severity);
             json.WriteStartObject("location");
-            json.WriteString("path", at.Path);
+            json.WriteString("path", location.Path);
             json.WriteStartObject("lines");
-            json.WriteNumber("begin", at.Line);
+            json.WriteNumber("begin", location.Line);
             json.WriteEndObject();
             json.WriteEndObject();
             json.WriteEndObject();

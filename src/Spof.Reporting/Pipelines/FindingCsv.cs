@@ -22,7 +22,7 @@ public static class FindingCsv
         );
         foreach (var finding in assessment.AnalyzedFindings)
         {
-            var (at, acceptance) = (run.GetLocation(finding), finding.Acceptance);
+            var (location, acceptance) = (run.GetLocation(finding), finding.Acceptance);
             output.WriteRow(
                 SarifText.FormatSeverity(finding.Level),
                 finding.RuleId,
@@ -30,8 +30,8 @@ public static class FindingCsv
                 string.Join("; ", finding.Services.Select(service => service.Describe())),
                 finding.Message,
                 finding.Fix,
-                at.Path,
-                $"{at.Line}",
+                location.Path,
+                $"{location.Line}",
                 finding.TargetId,
                 DisplayText.GetFindingState(finding, assessment) ?? "open",
                 acceptance?.Owner,

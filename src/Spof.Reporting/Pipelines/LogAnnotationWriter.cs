@@ -14,11 +14,11 @@ public static class LogAnnotationWriter
         var system = SafeText.MakeSafe(assessment.System.Name).Replace('[', '(').Replace(']', ')');
         foreach (var finding in GetNewFindings(assessment))
         {
-            var at = run.GetLocation(finding);
-            var level = finding.Level == FindingLevel.Note ? "info" : SarifText.FormatSeverity(finding.Level);
-            var path = SafeText.MakeSafe(at.Path, 1000);
+            var location = run.GetLocation(finding);
+            var severity = finding.Level == FindingLevel.Note ? "info" : SarifText.FormatSeverity(finding.Level);
+            var path = SafeText.MakeSafe(location.Path, 1000);
             var message = SafeText.MakeSafe(finding.Message, 1000).Replace('[', '(').Replace(']', ')');
-            output.WriteLine($"{path}({at.Line},{at.Column}): {level} {finding.RuleId}: {message} [{system}]");
+            output.WriteLine($"{path}({location.Line},{location.Column}): {severity} {finding.RuleId}: {message} [{system}]");
         }
     }
 
@@ -37,9 +37,9 @@ public static class LogAnnotationWriter
                     : MaxGitHubAnnotationsPerSeverity;
             foreach (var finding in findings.Take(shownCount))
             {
-                var at = run.GetLocation(finding);
+                var location = run.GetLocation(finding);
                 output.WriteLine(
-                    $"::{findings.Key} file={EscapeProperty(at.Path)},line={at.Line},col={at.Column},title={EscapeProperty(ImpactText.GetTitle(finding))}::{EscapeData(finding.Message)}"
+                    $"::{findings.Key} file={EscapeProperty(location.Path)},line={location.Line},col={location.Column},title={EscapeProperty(ImpactText.GetTitle(finding))}::{EscapeData(finding.Message)}"
                 );
             }
 
@@ -60,9 +60,9 @@ public static class LogAnnotationWriter
         Finding[] findings = [.. GetNewFindings(assessment).Where(f => f.Level >= FindingLevel.Warning)];
         foreach (var finding in findings)
         {
-            var at = run.GetLocation(finding);
+            var location = run.GetLocation(finding);
             output.WriteLine(
-                $"##vso[task.logissue type={SarifText.FormatSeverity(finding.Level)};sourcepath={EscapeProperty(at.Path)};linenumber={at.Line};columnnumber={at.Column};code={finding.RuleId}]{EscapeData(finding.Message)}"
+                $"##vso[task.logissue type={SarifText.FormatSeverity(finding.Level)};sourcepath={EscapeProperty(location.Path)};linenumber={location.Line};columnnumber={location.Column};code={finding.RuleId}]{EscapeData(finding.Message)}"
             );
         }
 

@@ -97,14 +97,19 @@ public sealed class RulePageRenderer(TextWriter output, TerminalStyle screen)
             List<string>[] wrapped = [.. cells.Zip(widths, Wrap)];
             for (var index = 0; index < wrapped.Max(cell => cell.Count); index++)
             {
-                var parts = wrapped.Zip(widths, (cell, room) => (cell.ElementAtOrDefault(index) ?? "").PadRight(room));
+                var parts = wrapped.Zip(widths, (cell, columnWidth) =>
+                    (cell.ElementAtOrDefault(index) ?? "").PadRight(columnWidth)
+                );
                 var line = string.Join(ColumnGap, parts).TrimEnd();
                 lines.Add(Indent + (isHeader ? screen.FormatBold(line) : line));
             }
 
             if (isHeader)
             {
-                lines.Add(Indent + screen.FormatFaint(string.Join(ColumnGap, widths.Select(room => new string('─', room)))));
+                lines.Add(
+                    Indent
+                        + screen.FormatFaint(string.Join(ColumnGap, widths.Select(columnWidth => new string('─', columnWidth))))
+                );
             }
         }
 

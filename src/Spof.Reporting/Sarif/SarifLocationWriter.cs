@@ -12,21 +12,21 @@ internal sealed class SarifLocationWriter(Utf8JsonWriter json, SarifOptions opti
     private readonly Dictionary<string, IReadOnlyList<string>> _lineHashes = new(StringComparer.Ordinal);
 
     /// <summary>Writes the <c>physicalLocation</c> property.</summary>
-    /// <param name="at">The location.</param>
+    /// <param name="position">The location.</param>
     /// <param name="text">The source snippet at the location; null if it is unknown.</param>
-    public void Write(SourcePosition at, string? text)
+    public void Write(SourcePosition position, string? text)
     {
-        at = at.ToRepositoryRelative(options.PathPrefix);
+        position = position.ToRepositoryRelative(options.PathPrefix);
         json.WriteStartObject("physicalLocation");
         json.WriteStartObject("artifactLocation");
-        json.WriteString("uri", string.Join('/', at.Path.Split('/').Select(Uri.EscapeDataString)));
+        json.WriteString("uri", string.Join('/', position.Path.Split('/').Select(Uri.EscapeDataString)));
         json.WriteString("uriBaseId", RootUriBaseId);
         json.WriteEndObject();
         json.WriteStartObject("region");
-        json.WriteNumber("startLine", at.Line);
-        json.WriteNumber("startColumn", at.Column);
-        json.WriteNumber("endLine", at.Line);
-        json.WriteNumber("endColumn", at.Column + Math.Max(1, text?.Length ?? 1));
+        json.WriteNumber("startLine", position.Line);
+        json.WriteNumber("startColumn", position.Column);
+        json.WriteNumber("endLine", position.Line);
+        json.WriteNumber("endColumn", position.Column + Math.Max(1, text?.Length ?? 1));
         if (text is not null)
         {
             json.WriteMessage("snippet", SafeText.MakeSafe(text, 1000));
@@ -37,11 +37,11 @@ internal sealed class SarifLocationWriter(Utf8JsonWriter json, SarifOptions opti
     }
 
     /// <summary>Returns the code scanning fingerprint of a line, or null if the file cannot be read.</summary>
-    public string? GetLineHash(SourcePosition at)
+    public string? GetLineHash(SourcePosition position)
     {
-        var hashes = _lineHashes.GetOrAdd(at.Path, _ =>
-            options.ReadFile?.Invoke(at.Path) is { } text ? LineHashes.HashLines(text) : []
+        var hashes = _lineHashes.GetOrAdd(position.Path, _ =>
+            options.ReadFile?.Invoke(position.Path) is { } text ? LineHashes.HashLines(text) : []
         );
-        return at.Line >= 1 && at.Line <= hashes.Count ? hashes[at.Line - 1] : null;
+        return position.Line >= 1 && position.Line <= hashes.Count ? hashes[position.Line - 1] : null;
     }
 }

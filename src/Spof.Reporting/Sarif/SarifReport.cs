@@ -105,7 +105,7 @@ public sealed class SarifReport
         var id = rule.First().RuleId;
         var page = RuleBook.Find(id);
         var title = page?.Title ?? id;
-        var level = FormatSeverity(rule.Max(r => r.Level));
+        var severity = FormatSeverity(rule.Max(r => r.Level));
         _json.WriteStartObject();
         _json.WriteString("id", rule.Key);
         _json.WriteString("name", ToPascalCase(title + rule.Key[id.Length..]));
@@ -120,11 +120,11 @@ public sealed class SarifReport
         _json.WriteString("markdown", page?.Markdown ?? title);
         _json.WriteEndObject();
         _json.WriteStartObject("defaultConfiguration");
-        _json.WriteString("level", level);
+        _json.WriteString("level", severity);
         _json.WriteEndObject();
         _json.WriteStartObject("properties");
         _json.WriteString("precision", FormatPrecision(rule.Min(r => r.Confidence)));
-        _json.WriteString("problem.severity", level == "note" ? "recommendation" : level);
+        _json.WriteString("problem.severity", severity == "note" ? "recommendation" : severity);
         _json.WriteStartArray("tags");
         _json.WriteStringValue("reliability");
         _json.WriteStringValue("spof");
@@ -199,16 +199,16 @@ public sealed class SarifReport
         _json.WriteEndObject();
     }
 
-    private void WriteNotification(string level, string text, SourcePosition? at)
+    private void WriteNotification(string level, string text, SourcePosition? position)
     {
         _json.WriteStartObject();
         _json.WriteString("level", level);
         _json.WriteMessage("message", Escape(text));
-        if (at is not null)
+        if (position is not null)
         {
             _json.WriteStartArray("locations");
             _json.WriteStartObject();
-            _locationWriter.Write(at, null);
+            _locationWriter.Write(position, null);
             _json.WriteEndObject();
             _json.WriteEndArray();
         }

@@ -109,12 +109,12 @@ internal sealed class SarifResultWriter(Utf8JsonWriter json, SarifLocationWriter
         json.WriteStartArray("threadFlows");
         json.WriteStartObject();
         json.WriteStartArray("locations");
-        foreach (var hop in finding.Chain.Take(50))
+        foreach (var step in finding.Chain.Take(50))
         {
             json.WriteStartObject();
             json.WriteStartObject("location");
-            locationWriter.Write(hop.At, hop.Text);
-            json.WriteMessage("message", DescribeEvidence(hop));
+            locationWriter.Write(step.At, step.Text);
+            json.WriteMessage("message", DescribeEvidence(step));
             json.WriteEndObject();
             json.WriteEndObject();
         }

@@ -38,13 +38,13 @@ internal static class ImpactText
         }
 
         ServiceImpact[] others = [.. finding.Services.Where(s => s.ServiceId != finding.NodeId)];
-        var unit = (others.Length - maxItems) switch
+        var nounSuffix = (others.Length - maxItems) switch
         {
             < 1 => "",
             1 => " service",
             _ => " services",
         };
-        return others.Length == 0 ? null : $"{GetVerb(finding)} {ServiceImpact.Describe(others, maxItems)}{unit}.";
+        return others.Length == 0 ? null : $"{GetVerb(finding)} {ServiceImpact.Describe(others, maxItems)}{nounSuffix}.";
     }
 
     /// <summary>Returns a self-contained title, such as "Single point of failure: orders-db takes down orders".</summary>

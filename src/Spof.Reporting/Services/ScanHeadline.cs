@@ -88,8 +88,8 @@ internal sealed class ScanHeadline
 
         if (Findings.Length > SpofCount)
         {
-            var other = SpofCount > 0 ? "other finding" : "finding";
-            parts.Add(Phrases.FormatCount(Findings.Length - SpofCount, other, other + "s"));
+            var noun = SpofCount > 0 ? "other finding" : "finding";
+            parts.Add(Phrases.FormatCount(Findings.Length - SpofCount, noun, noun + "s"));
         }
 
         return string.Join(", ", parts);

@@ -60,24 +60,27 @@ internal sealed class ServiceSummarizer
     public ServiceSummary Summarize(Service service)
     {
         var routes = service.Routes.Select(route => (Route: route, Dependencies: Resolver.Resolve(service, route))).ToArray();
-        RouteDependency[] all = [.. routes.SelectMany(route => route.Dependencies).Distinct()];
-        var clauses = DescribeRequired(service, routes).ToList();
+        RouteDependency[] allDependencies = [.. routes.SelectMany(route => route.Dependencies).Distinct()];
+        var clauses = DescribeHardDependencies(service, routes).ToList();
         if (clauses.Count == 0 || service.Role == ServiceRole.Gateway)
         {
-            clauses.InsertRange(0, DescribeOwnRisks(service));
+            clauses.InsertRange(0, DescribeNonDependencyRisks(service));
         }
 
-        var required = all.Where(d => d.Kind == DependencyKind.Required).Select(d => d.Name).ToHashSet(StringComparer.Ordinal);
+        var required = allDependencies
+            .Where(d => d.Kind == DependencyKind.Required)
+            .Select(d => d.Name)
+            .ToHashSet(StringComparer.Ordinal);
         AddClause(
             clauses,
             "at startup:",
-            GetNames(all.Where(d => d.Kind == DependencyKind.Startup && !required.Contains(d.Name)))
+            GetPossibleSpofNames(allDependencies.Where(d => d.Kind == DependencyKind.Startup && !required.Contains(d.Name)))
         );
-        var possible = all.Where(d =>
+        var possible = allDependencies.Where(d =>
             d.Kind == DependencyKind.Possible || d is { Kind: DependencyKind.Required, ComponentId: null }
         );
         var listed = clauses.SelectMany(clause => clause.Names).ToHashSet(StringComparer.Ordinal);
-        var possibleNames = GetNames(possible.Where(d => !required.Contains(d.Name) || d.ComponentId is null));
+        var possibleNames = GetPossibleSpofNames(possible.Where(d => !required.Contains(d.Name) || d.ComponentId is null));
         AddClause(clauses, "unknown: may need", [.. possibleNames.Except(listed)]);
         string[] unknowns = [.. FindUnknowns(service)];
         if (clauses.Count == 0 && unknowns.Length == 0)
@@ -118,7 +121,7 @@ internal sealed class ServiceSummarizer
     /// <summary>
     /// Describes the hard dependencies of all routes, then those of only some routes, then those of only the jobs.
     /// </summary>
-    private List<SummaryClause> DescribeRequired(
+    private List<SummaryClause> DescribeHardDependencies(
         Service service,
         (ServiceRoute Route, ImmutableArray<RouteDependency> Dependencies)[] routes
     )
@@ -144,7 +147,7 @@ internal sealed class ServiceSummarizer
             .Skip(1)
             .Aggregate(requiredPerRoute[0].AsEnumerable(), (shared, next) => [.. shared.Intersect(next)])
             .ToArray();
-        AddClause(clauses, "requires", GetNames(requiredByAll));
+        AddClause(clauses, "requires", GetPossibleSpofNames(requiredByAll));
 
         // Group the remaining dependencies by the number of routes that require them, the most widely used first.
         var routeCountsByDependency = requiredPerRoute.SelectMany(d => d.Except(requiredByAll)).CountBy(d => d);
@@ -158,17 +161,17 @@ internal sealed class ServiceSummarizer
         var subject = haveSameDependencies ? Phrases.FormatCount(routeCountWithOthers, noun, noun + "s") : $"some {noun}s";
         var verb = haveSameDependencies && routeCountWithOthers == 1 ? "requires" : "require";
         var predicate = requiredByAll.Length > 0 ? "also" : verb;
-        AddClause(clauses, $"{subject} {predicate}", [.. othersByRouteCount.SelectMany(GetNames).Distinct()]);
+        AddClause(clauses, $"{subject} {predicate}", [.. othersByRouteCount.SelectMany(GetPossibleSpofNames).Distinct()]);
 
         var onlyJobs = requiredByIsBackground[true].SelectMany(d => d).Except(requiredPerRoute.SelectMany(d => d));
-        AddClause(clauses, clauses.Count > 0 ? "jobs also" : "jobs require", GetNames(onlyJobs));
+        AddClause(clauses, clauses.Count > 0 ? "jobs also" : "jobs require", GetPossibleSpofNames(onlyJobs));
         return clauses;
     }
 
     /// <summary>
     /// Describes the risks other than dependencies: the service's instances, its gateway, and its host or zone.
     /// </summary>
-    private List<SummaryClause> DescribeOwnRisks(Service service)
+    private List<SummaryClause> DescribeNonDependencyRisks(Service service)
     {
         var clauses = new List<SummaryClause>();
         var component = _components[service.Id];
@@ -249,7 +252,7 @@ internal sealed class ServiceSummarizer
     /// <summary>
     /// Returns the names of those dependencies that may be single points of failure, in the order of their findings.
     /// </summary>
-    private string[] GetNames(IEnumerable<RouteDependency> dependencies) =>
+    private string[] GetPossibleSpofNames(IEnumerable<RouteDependency> dependencies) =>
         [
             .. dependencies
                 .Where(IsPossibleSpof)

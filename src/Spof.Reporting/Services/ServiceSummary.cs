@@ -34,7 +34,7 @@ internal sealed record ServiceSummary(Service Service, string Size, ServiceHealt
         var text = Phrases.FormatToFit(width, MaxNamesPerClause, Clauses[0].Format);
         foreach (var clause in Clauses.Skip(1))
         {
-            var longer = Phrases.FormatToFit(width, MaxNamesPerClause, most => $"{text}; {clause.Format(most)}");
+            var longer = Phrases.FormatToFit(width, MaxNamesPerClause, maxNames => $"{text}; {clause.Format(maxNames)}");
             if (longer.Length > width)
             {
                 break;

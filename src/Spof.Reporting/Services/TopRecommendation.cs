@@ -19,7 +19,7 @@ internal sealed record TopRecommendation(string NodeName, Advice Advice)
     /// <summary>Returns a text such as "postgres. With a standby, 7 services survive its failure."</summary>
     public override string ToString()
     {
-        var means = Advice.Kind switch
+        var fixPhrase = Advice.Kind switch
         {
             FixKind.Replica => "With another instance",
             FixKind.Standby => "With a standby",
@@ -29,8 +29,8 @@ internal sealed record TopRecommendation(string NodeName, Advice Advice)
             FixKind.SecondProvider => "With a second provider",
             _ => null,
         };
-        return means is not null && ChangeEffectText.DescribeSurvivors(Advice) is { } survivors
-            ? $"{NodeName}. {means}, {survivors}."
+        return fixPhrase is not null && ChangeEffectText.DescribeSurvivors(Advice) is { } survivors
+            ? $"{NodeName}. {fixPhrase}, {survivors}."
             : $"{NodeName}. {Remedy.GetAction(Advice.Text)}";
     }
 }

@@ -85,11 +85,12 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
             : "";
         var downtime =
             $"down {DowntimeFormatter.Format(EntryPointAvailability.GetDowntimeMinutesPerYear(percent), estimate.IsStated)} a year";
-        var goal = DescribeSlo(service.EntryPoint.GetSlo(estimate.Mode), percent);
-        var largest = !isDetailed && !estimate.Shares.IsEmpty ? $", mostly {GetContributorName(target, estimate.Shares[0])}" : "";
+        var sloText = DescribeSlo(service.EntryPoint.GetSlo(estimate.Mode), percent);
+        var mainCause =
+            !isDetailed && !estimate.Shares.IsEmpty ? $", mostly {GetContributorName(target, estimate.Shares[0])}" : "";
         var shortNumbers = percents.Length > 0 ? percents + ", " : "";
         var numbers = isDetailed ? $"{percents, 9}  {range, -18}  " : shortNumbers;
-        output.WriteLine($"  {name, -NameWidth} {numbers}{downtime}{largest}{goal}");
+        output.WriteLine($"  {name, -NameWidth} {numbers}{downtime}{mainCause}{sloText}");
         if (!isDetailed)
         {
             return;
@@ -104,9 +105,9 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
             output.WriteWrapped("mostly ", string.Join(", ", shares));
         }
 
-        if (estimate.WhyNotExact is { } why)
+        if (estimate.WhyNotExact is { } reason)
         {
-            output.WriteWrapped("bounds ", why);
+            output.WriteWrapped("bounds ", reason);
         }
     }
 
@@ -124,14 +125,14 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
     /// <summary>Returns a name such as "orders-db" or "zone a", or "host of orders" for a domain that no input names.</summary>
     private static string GetContributorName(DeploymentTarget target, AvailabilityShare share)
     {
-        var component = target.Components.FirstOrDefault(c => c.Id == share.NodeId)?.Name;
-        var name = component ?? target.Domains.FirstOrDefault(d => d.Id == share.NodeId)?.Name ?? share.NodeId;
+        var componentName = target.Components.FirstOrDefault(c => c.Id == share.NodeId)?.Name;
+        var name = componentName ?? target.Domains.FirstOrDefault(d => d.Id == share.NodeId)?.Name ?? share.NodeId;
         if (share.Class is FailureClass.Instance or FailureClass.ThirdParty)
         {
             return name;
         }
 
-        var preposition = component is null ? "" : "of ";
+        var preposition = componentName is null ? "" : "of ";
         return $"{DisplayText.Describe(share.Class)} {preposition}{name}";
     }
 
@@ -139,10 +140,10 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
     {
         if (detail < TextDetail.Detailed)
         {
-            var stated = availability.Figures.Count(f => f.Grade == FigureGrade.Stated);
-            var assumed = availability.Figures.Count(f => f.Grade == FigureGrade.Assumed);
+            var userSpecifiedCount = availability.Figures.Count(f => f.Grade == FigureGrade.Stated);
+            var assumedCount = availability.Figures.Count(f => f.Grade == FigureGrade.Assumed);
             output.WriteLine(
-                $"  Figures: {stated} from spof.yml, {availability.Figures.Length - stated - assumed} published, {assumed} assumed: {SafeText.MakeSafe(commands.FormatScanCommand("-v", "detailed"))}"
+                $"  Figures: {userSpecifiedCount} from spof.yml, {availability.Figures.Length - userSpecifiedCount - assumedCount} published, {assumedCount} assumed: {SafeText.MakeSafe(commands.FormatScanCommand("-v", "detailed"))}"
             );
             return;
         }

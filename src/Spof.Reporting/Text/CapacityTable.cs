@@ -17,13 +17,13 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
     public void Write(bool includeUnknown)
     {
         // Groups with no instance left are skipped, because the findings already describe their failure.
-        var known = capacity.Groups.Where(g => g.Verdict is not null and not LoadOutcome.NoneLeft).ToArray();
-        if (known.Length > 0)
+        var groupsWithKnownLoad = capacity.Groups.Where(g => g.Verdict is not null and not LoadOutcome.NoneLeft).ToArray();
+        if (groupsWithKnownLoad.Length > 0)
         {
             var loadFactorSuffix = capacity.LoadFactor == 1 ? "" : $", at {FormatUtilization(capacity.LoadFactor)} of the load";
             output.WriteLine($"Load on the remaining instances after one failure{loadFactorSuffix}");
             output.WriteLine($"  {"", -NameWidth} {"n", 5} {"before", 7} {"instance", 9} {"host", 6} {"zone", 6} {"spare", 7}");
-            foreach (var group in known)
+            foreach (var group in groupsWithKnownLoad)
             {
                 Write(group, includeUnknown);
             }
@@ -38,7 +38,7 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
             }
         }
 
-        if (known.Length > 0 || includeUnknown)
+        if (groupsWithKnownLoad.Length > 0 || includeUnknown)
         {
             output.WriteLine();
         }
@@ -75,8 +75,8 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
 
     private static string FormatSignedPercent(decimal share) => $"{Math.Floor(share * 100):+0;-0;0}%";
 
-    private static string DescribeLoadResult(LoadOutcome verdict) =>
-        verdict switch
+    private static string DescribeLoadResult(LoadOutcome outcome) =>
+        outcome switch
         {
             LoadOutcome.Carried => "sufficient",
             LoadOutcome.Overloaded => "overloaded",

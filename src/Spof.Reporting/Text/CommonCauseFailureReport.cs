@@ -6,9 +6,9 @@ internal sealed class CommonCauseFailureReport(TextWriter output, DeploymentTarg
     private const int MaxRowsPerCause = 8;
     private readonly ServiceMap _services = new(target);
 
-    public void Write(IEnumerable<CommonCauseFailure> losses)
+    public void Write(IEnumerable<CommonCauseFailure> failures)
     {
-        var rows = losses.GroupBy(l => l.Cause).SelectMany(CreateRows).ToArray();
+        var rows = failures.GroupBy(l => l.Cause).SelectMany(CreateRows).ToArray();
         if (rows.Length == 0)
         {
             return;
@@ -34,9 +34,9 @@ internal sealed class CommonCauseFailureReport(TextWriter output, DeploymentTarg
                 && (cause.Key != CommonFailureCause.BadDeployment || l.TakesDown.Length > 1)
             )
             .ToArray();
-        foreach (var loss in harmful.Take(MaxRowsPerCause))
+        foreach (var failure in harmful.Take(MaxRowsPerCause))
         {
-            yield return (cause.Key, $"{loss.Name}: {DescribeImpact(loss)}");
+            yield return (cause.Key, $"{failure.Name}: {DescribeImpact(failure)}");
         }
 
         if (harmful.Length > MaxRowsPerCause)
@@ -52,12 +52,12 @@ internal sealed class CommonCauseFailureReport(TextWriter output, DeploymentTarg
         }
     }
 
-    private string DescribeImpact(CommonCauseFailure loss)
+    private string DescribeImpact(CommonCauseFailure failure)
     {
         var parts = new List<string>();
-        Add(loss.OnlyWrites ? "blocks the writes of" : "takes down", loss.Stops);
-        Add("may take down", loss.MayStop);
-        Add("degrades", loss.Degrades);
+        Add(failure.OnlyWrites ? "blocks the writes of" : "takes down", failure.Stops);
+        Add("may take down", failure.MayStop);
+        Add("degrades", failure.Degrades);
         return string.Join("; ", parts);
 
         void Add(string verb, IReadOnlyCollection<string> entryPoints)

@@ -27,20 +27,21 @@ internal sealed class CutSetCountTable(TextWriter output, Assessment assessment)
     {
         var names = target.EntryPoints.ToDictionary(e => e.Id, e => e.Describe(), StringComparer.Ordinal);
         var counted = cutSets.ToArray();
-        var orders = counted.Max(a => a.Counts.Length);
+        var maxOrder = counted.Max(a => a.Counts.Length);
         output.WriteLine("Minimal cut sets of instances and third parties, by size");
         output.WriteLine(
-            "  " + "".PadRight(NameWidth) + string.Concat(Enumerable.Range(1, orders).Select(o => $"{o, CountWidth}"))
+            "  " + "".PadRight(NameWidth) + string.Concat(Enumerable.Range(1, maxOrder).Select(o => $"{o, CountWidth}"))
         );
-        foreach (var answer in counted)
+        foreach (var cutSetsOfEntryPoint in counted)
         {
-            var name = $"{SafeText.MakeSafe(names[answer.EntryPointId])} ({DisplayText.Describe(answer.Mode)})".PadRight(
-                NameWidth
-            );
+            var name =
+                $"{SafeText.MakeSafe(names[cutSetsOfEntryPoint.EntryPointId])} ({DisplayText.Describe(cutSetsOfEntryPoint.Mode)})".PadRight(
+                    NameWidth
+                );
             output.WriteLine(
-                answer.WhyNotComputed is { } reason
+                cutSetsOfEntryPoint.WhyNotComputed is { } reason
                     ? $"  {name} not computed: {SafeText.MakeSafe(reason)}"
-                    : $"  {name}{string.Concat(answer.Counts.Select(c => $"{c.Sets, CountWidth}"))}"
+                    : $"  {name}{string.Concat(cutSetsOfEntryPoint.Counts.Select(c => $"{c.Sets, CountWidth}"))}"
             );
         }
 

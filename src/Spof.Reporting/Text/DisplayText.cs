@@ -61,9 +61,9 @@ internal static class DisplayText
     /// </summary>
     public static string Describe(UnlinkedEndpoint endpoint)
     {
-        var near = endpoint.Candidates.IsEmpty ? "" : $"; similar: {Phrases.FormatList(endpoint.Candidates, 3)}";
+        var similar = endpoint.Candidates.IsEmpty ? "" : $"; similar: {Phrases.FormatList(endpoint.Candidates, 3)}";
         var location = endpoint.Evidence.IsEmpty ? "" : $" ({endpoint.Evidence[^1].At})";
-        return $"{endpoint.Text} ({endpoint.From}): {endpoint.Reason}{near}{location}";
+        return $"{endpoint.Text} ({endpoint.From}): {endpoint.Reason}{similar}{location}";
     }
 
     /// <summary>Returns a text such as "11 projects from source, 1 project by --exact".</summary>
@@ -128,8 +128,8 @@ internal static class DisplayText
     /// <summary>Formats an availability in percent, rounded down, such as "98.42" or "99.9866".</summary>
     public static string FormatAvailability(double percent)
     {
-        var unit = percent >= 99.9 ? 10_000 : 100;
-        return (Math.Floor((percent * unit) + 1e-6) / unit).ToString("0.####", CultureInfo.InvariantCulture);
+        var scale = percent >= 99.9 ? 10_000 : 100;
+        return (Math.Floor((percent * scale) + 1e-6) / scale).ToString("0.####", CultureInfo.InvariantCulture);
     }
 
     /// <summary>Returns the name of a component or domain, or its id if another one in the target has the same name.</summary>

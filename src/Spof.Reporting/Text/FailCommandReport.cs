@@ -52,15 +52,15 @@ public sealed class FailCommandReport(
         var possible = result.Services.Count(s => s.State != RouteState.Up) - certain;
         var failed = string.Join(
             ", ",
-            result.FailedNodeIds.Select(id => $"{DescribeFailedNode(id)} {GetOwner(id).TrimStart()}".TrimEnd())
+            result.FailedNodeIds.Select(id => $"{DescribeFailedNode(id)} {FormatOwnerSuffix(id).TrimStart()}".TrimEnd())
         );
-        var all = Phrases.FormatCount(result.Services.Length, "service", "services");
+        var serviceCount = Phrases.FormatCount(result.Services.Length, "service", "services");
         return (certain, possible) switch
         {
             (0, 0) => $"Without {failed}, no service is affected.",
-            (0, _) => $"Without {failed}, {possible} of {all} may be affected.",
-            (_, 0) => $"Without {failed}, {certain} of {all} {GetIsOrAre(certain)} affected.",
-            _ => $"Without {failed}, {certain} of {all} {GetIsOrAre(certain)} affected, and {possible} more may be.",
+            (0, _) => $"Without {failed}, {possible} of {serviceCount} may be affected.",
+            (_, 0) => $"Without {failed}, {certain} of {serviceCount} {GetIsOrAre(certain)} affected.",
+            _ => $"Without {failed}, {certain} of {serviceCount} {GetIsOrAre(certain)} affected, and {possible} more may be.",
         };
 
         static string GetIsOrAre(int count) => count == 1 ? "is" : "are";
@@ -83,22 +83,24 @@ public sealed class FailCommandReport(
         foreach (var (state, service, routes) in rows)
         {
             var name = SafeText.MakeSafe(service.Name).PadRight(nameWidth);
-            var room = screen.Width - stateWidth - name.Length - 6;
-            var cause = DescribeCause(routes) + GetOwner(service.Id);
-            var text = Phrases.FormatToFit(room, MaxRoutesShown, most => DescribeRoutes(service, routes, most) + cause);
-            var head = $"  {FormatState(state, stateWidth)}  {name}  ";
-            var indent = new string(' ', screen.Width - room);
-            foreach (var (position, line) in WrappedText.Wrap("", text.Trim(), room).Index())
+            var availableWidth = screen.Width - stateWidth - name.Length - 6;
+            var cause = DescribeCause(routes) + FormatOwnerSuffix(service.Id);
+            var text = Phrases.FormatToFit(availableWidth, MaxRoutesShown, maxItems =>
+                DescribeRoutes(service, routes, maxItems) + cause
+            );
+            var linePrefix = $"  {FormatState(state, stateWidth)}  {name}  ";
+            var indent = new string(' ', screen.Width - availableWidth);
+            foreach (var (position, line) in WrappedText.Wrap("", text.Trim(), availableWidth).Index())
             {
-                output.WriteLine(((position == 0 ? head : indent) + line).TrimEnd());
+                output.WriteLine(((position == 0 ? linePrefix : indent) + line).TrimEnd());
             }
         }
 
         string[] up = [.. result.Services.Where(s => s.State == RouteState.Up).Select(s => SafeText.MakeSafe(s.Service.Name))];
         if (up.Length > 0)
         {
-            var names = Phrases.FormatToFit(screen.Width - stateWidth - 4, Math.Min(up.Length, screen.Width / 4), most =>
-                Phrases.FormatList(up, most)
+            var names = Phrases.FormatToFit(screen.Width - stateWidth - 4, Math.Min(up.Length, screen.Width / 4), maxItems =>
+                Phrases.FormatList(up, maxItems)
             );
             output.WriteLine($"  {FormatState(RouteState.Up, stateWidth)}  {names}");
         }
@@ -165,8 +167,10 @@ public sealed class FailCommandReport(
         var names = target
             .EntryPoints.Where(e => e.IsNamedByUser)
             .GroupBy(e => e.Name)
-            .Where(parts => parts.Any(e => down.Contains(e.Id)))
-            .Select(parts => parts.All(e => down.Contains(e.Id)) ? parts.Key : $"{parts.Key} (some routes)")
+            .Where(entryPoints => entryPoints.Any(e => down.Contains(e.Id)))
+            .Select(entryPoints =>
+                entryPoints.All(e => down.Contains(e.Id)) ? entryPoints.Key : $"{entryPoints.Key} (some routes)"
+            )
             .ToArray();
         if (names.Length > 0)
         {
@@ -182,9 +186,10 @@ public sealed class FailCommandReport(
             from step in result.Steps
             where step is { Round: > 0, State: >= EntryPointState.PossiblyDown }
             where
-                _services.Find(step.ComponentId) is null && _components[step.ComponentId].Any(c => c.Kind != ComponentKind.Route)
+                _services.FindByComponentId(step.ComponentId) is null
+                && _components[step.ComponentId].Any(c => c.Kind != ComponentKind.Route)
             let verb = step.State == EntryPointState.Down ? "requires" : "may need"
-            select $"{GetName(step.ComponentId)} {verb} {GetName(step.CauseComponentId!)}{GetOwner(step.ComponentId)}"
+            select $"{GetName(step.ComponentId)} {verb} {GetName(step.CauseComponentId!)}{FormatOwnerSuffix(step.ComponentId)}"
         );
 
     private void WriteUnresolvedCalls()
@@ -202,23 +207,23 @@ public sealed class FailCommandReport(
     private void WriteRemainingInstances() =>
         WriteSection("Remaining instances", result.PartialFailures.Select(DescribeRemaining));
 
-    private string DescribeRemaining(PartialFailure loss)
+    private string DescribeRemaining(PartialFailure failure)
     {
-        var left = loss.Instances.Min is { } instances
-            ? Phrases.FormatCount(instances - loss.FailedInstanceCount, "instance", "instances")
+        var left = failure.Instances.Min is { } instances
+            ? Phrases.FormatCount(instances - failure.FailedInstanceCount, "instance", "instances")
             : "an unknown number";
-        var load = loss.Load?.Utilisation is { } utilization ? $" at {CapacityTable.FormatUtilization(utilization)} load" : "";
-        var unknown = loss.UnknownReason is { } reason ? $"; the capacity is unknown: {reason}" : "";
-        return $"{GetName(loss.ComponentId)}: {left}{load}{unknown}";
+        var load = failure.Load?.Utilisation is { } utilization ? $" at {CapacityTable.FormatUtilization(utilization)} load" : "";
+        var unknown = failure.UnknownReason is { } reason ? $"; the capacity is unknown: {reason}" : "";
+        return $"{GetName(failure.ComponentId)}: {left}{load}{unknown}";
     }
 
     private void WriteOverloads() =>
         WriteSection("Overloaded, in this order", result.Overloads.Select(step => DescribeOverload(step.Overload, step.Verdict)));
 
-    private string DescribeOverload(Overload overload, OutageCertainty verdict)
+    private string DescribeOverload(Overload overload, OutageCertainty certainty)
     {
         var moved = overload.From.IsEmpty ? "" : $", including the load of {string.Join(", ", overload.From.Select(GetName))}";
-        var condition = verdict == OutageCertainty.Certain ? "" : " (if it runs at the target of its autoscaler)";
+        var condition = certainty == OutageCertainty.Certain ? "" : " (if it runs at the target of its autoscaler)";
         return $"{GetName(overload.ComponentId)}: {CapacityTable.FormatUtilization(overload.Utilisation)} on {Phrases.FormatCount(overload.Instances, "instance", "instances")}{moved}{condition}";
     }
 
@@ -245,7 +250,7 @@ public sealed class FailCommandReport(
         return $"{partialFailure.FailedInstanceCount} of {total} instances of {GetName(id)}";
     }
 
-    private string GetOwner(string id) =>
+    private string FormatOwnerSuffix(string id) =>
         _components[id].FirstOrDefault() is { } component
             ? DisplayText.FormatOwnerSuffix(ownership?.FindByComponent(component))
             : "";

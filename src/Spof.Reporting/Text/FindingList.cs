@@ -48,8 +48,8 @@ internal sealed class FindingList
                 .. FormatTitle(finding, nameWidth, kindWidth),
                 .. WrappedText.Wrap(Indent, DescribeDetails(finding), _screen.Width),
             ];
-            var footer = count + 1 < _findings.Count ? 1 : 0;
-            if (_screen.CountRows([.. lines, .. block]) + footer > maxLines)
+            var footerLineCount = count + 1 < _findings.Count ? 1 : 0;
+            if (_screen.CountRows([.. lines, .. block]) + footerLineCount > maxLines)
             {
                 break;
             }
@@ -79,7 +79,7 @@ internal sealed class FindingList
         };
         var name = GetName(finding);
         var kind = DescribeKind(finding);
-        var path = finding.PrimaryEvidence is { } place ? SafeText.MakeSafe(place.At.ToString(), 2000) : "";
+        var path = finding.PrimaryEvidence is { } evidence ? SafeText.MakeSafe(evidence.At.ToString(), 2000) : "";
         var padding = new string(' ', Math.Max(0, nameWidth - name.Length));
         // The text between the name and the path, from most to least detailed: the aligned kind, the kind, or only a gap.
         string[] middles = [$"{padding}  {kind.PadRight(kindWidth)}  ", $"  {kind}  ", "  "];
@@ -101,16 +101,16 @@ internal sealed class FindingList
             return finding.Message;
         }
 
-        var room = _screen.Width - Indent.Length;
+        var availableWidth = _screen.Width - Indent.Length;
         string[] actions = [Remedy.GetAction(finding.Fix), Remedy.GetShortAction(finding.Fix)];
         string[] forms =
         [
             .. Enumerable
                 .Range(1, MaxServicesShown)
                 .Reverse()
-                .SelectMany(most => actions.Select(action => DescribeImpactAndFix(finding, most, action))),
+                .SelectMany(maxServices => actions.Select(action => DescribeImpactAndFix(finding, maxServices, action))),
         ];
-        return forms.FirstOrDefault(form => form.Length <= room)
+        return forms.FirstOrDefault(form => form.Length <= availableWidth)
             ?? forms.FirstOrDefault(form => WrappedText.Wrap(Indent, form, _screen.Width).Count <= 2)
             ?? forms[^1];
     }
@@ -126,8 +126,8 @@ internal sealed class FindingList
                 .Select(g => g.Count() == 1 ? g.Key : $"{g.Key} ({g.Count()})"),
         ];
         var head = $"  {rest.Length} more";
-        var line = Phrases.FormatToFit(_screen.Width, Math.Min(names.Length, _screen.Width / 4), most =>
-            $"{head}: {Phrases.FormatList(names, most)}"
+        var line = Phrases.FormatToFit(_screen.Width, Math.Min(names.Length, _screen.Width / 4), maxNames =>
+            $"{head}: {Phrases.FormatList(names, maxNames)}"
         );
         return line.Length <= _screen.Width ? line : head;
     }

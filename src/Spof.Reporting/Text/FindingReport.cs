@@ -81,8 +81,8 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
     }
 
     private string[] DescribeAcceptance() =>
-        finding.Acceptance is { State: AcceptanceState.Accepted } taken
-            ? ["Accepted " + DisplayText.Describe(taken)]
+        finding.Acceptance is { State: AcceptanceState.Accepted } acceptance
+            ? ["Accepted " + DisplayText.Describe(acceptance)]
             :
             [
                 DisplayText.FormatAcceptCommand(finding, assessment.System),

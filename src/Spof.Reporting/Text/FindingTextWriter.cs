@@ -39,13 +39,13 @@ internal sealed class FindingTextWriter(TextWriter output, Assessment assessment
         }
 
         var shown = finding.Class > FailureClass.ThirdParty ? [.. finding.Chain.Take(MaxDomainEvidenceLines)] : finding.Chain;
-        var places = shown.Select(e => e.At.ToString()).ToArray();
-        var width = Math.Clamp(places.Select(p => p.Length).DefaultIfEmpty(0).Max(), 20, 44);
-        foreach (var (hop, place) in shown.Zip(places))
+        var locations = shown.Select(e => e.At.ToString()).ToArray();
+        var width = Math.Clamp(locations.Select(p => p.Length).DefaultIfEmpty(0).Max(), 20, 44);
+        foreach (var (step, location) in shown.Zip(locations))
         {
-            var how = hop.How == EvidenceCertainty.Inferred ? "  (inferred)" : "";
+            var how = step.How == EvidenceCertainty.Inferred ? "  (inferred)" : "";
             output.WriteLine(
-                $"{WrappedText.Indent}{DisplayText.Describe(hop.Layer), -8}  {SafeText.MakeSafe(place).PadRight(width)}  {SafeText.MakeSafe(hop.Text, 100)}{how}{DisplayText.FormatOwnerSuffix(_ownership.FindByPosition(hop.At))}"
+                $"{WrappedText.Indent}{DisplayText.Describe(step.Layer), -8}  {SafeText.MakeSafe(location).PadRight(width)}  {SafeText.MakeSafe(step.Text, 100)}{how}{DisplayText.FormatOwnerSuffix(_ownership.FindByPosition(step.At))}"
             );
         }
 

@@ -22,9 +22,9 @@ internal sealed class FixEffectDescriber(Assessment assessment)
             return null;
         }
 
-        var words = _effectTextByTarget[finding.TargetId!].Value;
-        var savings = words.DescribeSavings(advice.Effect, 1);
-        string[] others = [.. advice.Effect.Removes.Where(r => r != finding.NodeId).Select(words.GetName)];
+        var effectText = _effectTextByTarget[finding.TargetId!].Value;
+        var savings = effectText.DescribeSavings(advice.Effect, 1);
+        string[] others = [.. advice.Effect.Removes.Where(r => r != finding.NodeId).Select(effectText.GetName)];
         var also = others.Length > 0 ? $"; also resolves {Phrases.FormatList(others)}" : "";
         var saved = savings.Length > 0 ? savings : "an outage";
         return $"{saved} ({id}){also}";

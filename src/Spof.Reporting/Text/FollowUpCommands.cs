@@ -33,7 +33,8 @@ public sealed record FollowUpCommands(string? Path, string? ResultFile, Immutabl
 
     /// <summary>Returns the <c>spof doctor</c> command, preceded by <see cref="SaveResultCommand"/> if that is needed.</summary>
     public string FormatDoctorCommand() =>
-        (SaveResultCommand is { } first ? first + "; " : "") + JoinArguments(["spof", "doctor", .. GetInputArguments()]);
+        (SaveResultCommand is { } saveCommand ? saveCommand + "; " : "")
+        + JoinArguments(["spof", "doctor", .. GetInputArguments()]);
 
     /// <summary>Returns the <c>spof fail</c> command that simulates the failure of a node with a fix applied.</summary>
     public string FormatFailCommand(string node, string fix) =>

@@ -20,9 +20,9 @@ public static class RelatedFindings
         output.WriteLine($"Other findings that affect {SafeText.MakeSafe(service)}");
         foreach (var finding in findings)
         {
-            var level = SarifText.FormatSeverity(finding.Level);
+            var severity = SarifText.FormatSeverity(finding.Level);
             output.WriteLine(
-                $"  {GetShortFingerprint(finding)}  {level, -7}  {finding.RuleId}  {SafeText.MakeSafe(finding.NodeName)}"
+                $"  {GetShortFingerprint(finding)}  {severity, -7}  {finding.RuleId}  {SafeText.MakeSafe(finding.NodeName)}"
             );
         }
 

@@ -58,8 +58,8 @@ internal sealed class RetryAndTimeoutTable(TextWriter output, Assessment assessm
         !request.Late.IsEmpty || !request.Unlimited.IsEmpty || request.Most?.Path.Count(h => h.Attempts > 1) > 1;
 
     private static string DescribeMaxCalls(RequestAssessment request, ServiceMap services) =>
-        request.Most is { } most
-            ? $"{most.Calls.ToString("0", CultureInfo.InvariantCulture)} of {services.GetName(most.ComponentId)}"
+        request.Most is { } amplification
+            ? $"{amplification.Calls.ToString("0", CultureInfo.InvariantCulture)} of {services.GetName(amplification.ComponentId)}"
             : "1 each";
 
     private static string DescribeTimeouts(RequestAssessment request) =>

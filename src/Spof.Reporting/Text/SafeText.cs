@@ -11,26 +11,26 @@ public static partial class SafeText
     /// </summary>
     public static string MakeSafe(string text, int maxLength = 200)
     {
-        var cut = text;
+        var truncated = text;
         if (text.Length > maxLength)
         {
             // Do not split a surrogate pair.
             var omittedForEllipsis = char.IsHighSurrogate(text[maxLength - 2]) ? 2 : 1;
-            cut = text[..(maxLength - omittedForEllipsis)] + "…";
+            truncated = text[..(maxLength - omittedForEllipsis)] + "…";
         }
 
-        if (cut.Contains("##", StringComparison.Ordinal) || cut.Contains("::", StringComparison.Ordinal))
+        if (truncated.Contains("##", StringComparison.Ordinal) || truncated.Contains("::", StringComparison.Ordinal))
         {
-            cut = GetLogCommandRegex().Replace(cut, "·");
+            truncated = GetLogCommandRegex().Replace(truncated, "·");
         }
 
-        if (cut.AsSpan().IndexOfAnyExceptInRange(' ', '~') < 0)
+        if (truncated.AsSpan().IndexOfAnyExceptInRange(' ', '~') < 0)
         {
-            return cut;
+            return truncated;
         }
 
-        var result = new StringBuilder(cut.Length);
-        foreach (var rune in cut.EnumerateRunes())
+        var result = new StringBuilder(truncated.Length);
+        foreach (var rune in truncated.EnumerateRunes())
         {
             result.Append(InvisibleCharacters.IsInvisible(rune) ? "·" : rune.ToString());
         }

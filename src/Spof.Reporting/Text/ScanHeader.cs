@@ -13,24 +13,29 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, Fo
     public List<string> FormatTitle(int serviceCount)
     {
         var headline = new ScanHeadline(assessment);
-        var levels = headline.Findings.IsEmpty ? "" : $" ({headline.FormatSeverityCounts()})";
-        var lines = WrappedText.Wrap("", $"{_system.Name}: {headline}{levels}", screen.Width).ConvertAll(screen.FormatBold);
+        var severityCounts = headline.Findings.IsEmpty ? "" : $" ({headline.FormatSeverityCounts()})";
+        var lines = WrappedText
+            .Wrap("", $"{_system.Name}: {headline}{severityCounts}", screen.Width)
+            .ConvertAll(screen.FormatBold);
 
         var coverage = _system.Coverage.Share is { } share ? $", coverage {DisplayText.FormatCoverage(share)}" : "";
         var size = Phrases.FormatCount(serviceCount, "service", "services") + coverage;
-        var details = _system.Coverage.Share < 1 || GetGaps().Length > 0 ? $"Details: {commands.FormatDoctorCommand()}" : null;
+        var details =
+            _system.Coverage.Share < 1 || DescribeGaps().Length > 0 ? $"Details: {commands.FormatDoctorCommand()}" : null;
         var sources = GetSources();
-        var joined = Phrases.FormatToFit(screen.Width, 3, most => Describe(most) + (details is null ? "" : $". {details}"));
+        var joined = Phrases.FormatToFit(screen.Width, 3, maxSources =>
+            Describe(maxSources) + (details is null ? "" : $". {details}")
+        );
         string?[] sentences =
             joined.Length <= screen.Width ? [joined] : [Phrases.FormatToFit(screen.Width, 3, Describe), details];
         lines.AddRange(sentences.OfType<string>().SelectMany(sentence => WrappedText.Wrap("", sentence, screen.Width)));
         return lines;
 
-        string Describe(int most) => $"Analyzed: {Phrases.FormatList(sources, most)}, {size}";
+        string Describe(int maxSources) => $"Analyzed: {Phrases.FormatList(sources, maxSources)}, {size}";
     }
 
     /// <summary>Returns one sentence for each thing that the scan could not read or resolve, the most important first.</summary>
-    public string[] GetGaps() =>
+    public string[] DescribeGaps() =>
         [
             .. DescribeUnreadRepositories(),
             .. DescribeInvalidInputs(),
@@ -54,8 +59,8 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, Fo
         ];
         if (others.Length > 0)
         {
-            yield return Phrases.FormatToFit(screen.Width, 2, most =>
-                $"Also found: {Phrases.FormatList(others, most)} (select with --target)"
+            yield return Phrases.FormatToFit(screen.Width, 2, maxNames =>
+                $"Also found: {Phrases.FormatList(others, maxNames)} (select with --target)"
             );
         }
 
@@ -114,7 +119,9 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, Fo
     }
 
     private string FormatListToFit(IReadOnlyCollection<string> names, Func<string, string> format) =>
-        Phrases.FormatToFit(screen.Width, Math.Min(MaxNamesShown, names.Count), most => format(Phrases.FormatList(names, most)));
+        Phrases.FormatToFit(screen.Width, Math.Min(MaxNamesShown, names.Count), maxNames =>
+            format(Phrases.FormatList(names, maxNames))
+        );
 
     private IEnumerable<string> DescribeUnreadRepositories()
     {
@@ -169,10 +176,13 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, Fo
             yield return $"{target.Id} shows the dependencies, but not the replica counts of production.";
         }
 
-        string[] hosts = [.. _analyzed.Where(t => t is { IsUnpublished: true, StandsInFor: null }).Select(t => t.Id)];
-        if (hosts.Length > 0)
+        string[] unpublishedAppHostIds =
+        [
+            .. _analyzed.Where(t => t is { IsUnpublished: true, StandsInFor: null }).Select(t => t.Id),
+        ];
+        if (unpublishedAppHostIds.Length > 0)
         {
-            yield return $"No publisher or external endpoint was found for {Phrases.FormatList(hosts, 2)}, so single instances are notes. Use --target to analyze it as production.";
+            yield return $"No publisher or external endpoint was found for {Phrases.FormatList(unpublishedAppHostIds, 2)}, so single instances are notes. Use --target to analyze it as production.";
         }
     }
 

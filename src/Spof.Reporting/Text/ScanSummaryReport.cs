@@ -25,11 +25,14 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
         var footer = FormatFooter(findings);
 
         // Reserve a minimal service table, give the findings the remaining rows, then let the services use any unused rows.
-        var room = MaxRows - screen.CountRows(header) - screen.CountRows(footer) - 1;
-        var reserved = services.Count == 0 ? 0 : Math.Min(services.Count, Math.Min(MinServiceLines, room / 3)) + 1;
-        var findingLines = new FindingList(assessment, findings, screen).Format(Math.Max(1, room - reserved - 1));
-        room -= findingLines.Count == 0 ? 0 : screen.CountRows(findingLines) + 1;
-        var serviceLines = services.Format(Math.Max(1, room - 1));
+        var availableRows = MaxRows - screen.CountRows(header) - screen.CountRows(footer) - 1;
+        var rowsReservedForServices =
+            services.Count == 0 ? 0 : Math.Min(services.Count, Math.Min(MinServiceLines, availableRows / 3)) + 1;
+        var findingLines = new FindingList(assessment, findings, screen).Format(
+            Math.Max(1, availableRows - rowsReservedForServices - 1)
+        );
+        availableRows -= findingLines.Count == 0 ? 0 : screen.CountRows(findingLines) + 1;
+        var serviceLines = services.Format(Math.Max(1, availableRows - 1));
 
         List<string>[] blocks = [header, serviceLines, findingLines, footer];
         var blockTexts = blocks.Where(block => block.Count > 0).Select(block => string.Join(output.NewLine, block));
@@ -51,7 +54,7 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
             lines.AddRange(Wrap($"{omitted}: {commands.FormatScanCommand("-v", "normal")}"));
         }
 
-        var gaps = header.GetGaps();
+        var gaps = header.DescribeGaps();
         var hidden = gaps.Length - AddSentencesThatFit(lines, gaps);
         if (hidden > 0)
         {
@@ -118,27 +121,30 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
         return lines;
     }
 
-    private IEnumerable<string> GetNextCommands(Finding? first)
+    private IEnumerable<string> GetNextCommands(Finding? topFinding)
     {
-        if (commands.SaveResultCommand is { } keep)
+        if (commands.SaveResultCommand is { } saveCommand)
         {
-            yield return keep;
+            yield return saveCommand;
         }
 
-        if (first is { Class: not null, Nodes.IsEmpty: true })
+        if (topFinding is { Class: not null, Nodes.IsEmpty: true })
         {
-            var name = DisplayText.GetUniqueName(assessment.System.Targets.First(t => t.Id == first.TargetId), first.NodeId);
+            var name = DisplayText.GetUniqueName(
+                assessment.System.Targets.First(t => t.Id == topFinding.TargetId),
+                topFinding.NodeId
+            );
             yield return commands.FormatExplainCommand(name);
             yield return commands.FormatFailCommand(name);
         }
-        else if (first is not null)
+        else if (topFinding is not null)
         {
-            yield return commands.FormatExplainCommand(first.Fingerprint[..8]);
+            yield return commands.FormatExplainCommand(topFinding.Fingerprint[..8]);
         }
 
         if (!assessment.System.Targets.IsEmpty)
         {
-            yield return first is null
+            yield return topFinding is null
                 ? commands.FormatScanCommand("-v", "detailed")
                 : commands.FormatScanCommand("-o", "report.html");
         }

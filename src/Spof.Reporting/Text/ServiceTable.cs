@@ -57,8 +57,8 @@ internal sealed class ServiceTable
         foreach (var (name, summary) in shown)
         {
             var row = FormatRow($"  {name.PadRight(nameWidth)}  {summary.Value.Size.PadRight(sizeWidth)}  ", summary.Value);
-            var footer = count + 1 < _rows.Length ? 1 : 0;
-            if (lines.Count + row.Count + footer > maxLines)
+            var footerLineCount = count + 1 < _rows.Length ? 1 : 0;
+            if (lines.Count + row.Count + footerLineCount > maxLines)
             {
                 break;
             }
@@ -76,18 +76,18 @@ internal sealed class ServiceTable
         return lines;
     }
 
-    private List<string> FormatRow(string head, ServiceSummary summary)
+    private List<string> FormatRow(string linePrefix, ServiceSummary summary)
     {
-        var room = _screen.Width - head.Length;
-        var text = SafeText.MakeSafe(summary.Format(room), 2000);
-        if (room >= MinSummaryColumnWidth && text.Length <= room)
+        var availableWidth = _screen.Width - linePrefix.Length;
+        var text = SafeText.MakeSafe(summary.Format(availableWidth), 2000);
+        if (availableWidth >= MinSummaryColumnWidth && text.Length <= availableWidth)
         {
-            return [head + ColorByHealth(text, summary.Health)];
+            return [linePrefix + ColorByHealth(text, summary.Health)];
         }
 
         const string Indent = "      ";
         var below = WrappedText.Wrap(Indent, summary.Format(_screen.Width - Indent.Length), _screen.Width);
-        return [head.TrimEnd(), .. below.Select(line => ColorByHealth(line, summary.Health))];
+        return [linePrefix.TrimEnd(), .. below.Select(line => ColorByHealth(line, summary.Health))];
     }
 
     private string ColorByHealth(string text, ServiceHealth health) =>

@@ -33,13 +33,13 @@ internal sealed class SystemTables(TextWriter output, Assessment assessment, Tex
 
     private void WriteSkippedAnalyses()
     {
-        SkippedAnalysis[] missing = [.. assessment.Targets.SelectMany(t => t.LeftOut)];
-        foreach (var part in missing)
+        SkippedAnalysis[] skippedAnalyses = [.. assessment.Targets.SelectMany(t => t.LeftOut)];
+        foreach (var skipped in skippedAnalyses)
         {
-            output.WriteWrapped("skipped   ", part.Text);
+            output.WriteWrapped("skipped   ", skipped.Text);
         }
 
-        if (missing.Length > 0)
+        if (skippedAnalyses.Length > 0)
         {
             output.WriteLine();
         }

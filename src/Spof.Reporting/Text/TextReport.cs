@@ -18,8 +18,8 @@ public sealed class TextReport(
     public void Write()
     {
         var analyzed = assessment.Findings.Where(f => f.TargetRole == TargetRole.Judged).ToArray();
-        var open = analyzed.Where(f => !f.IsAccepted).ToArray();
-        if (detail == TextDetail.Quiet && !open.Any(f => f.Level >= FindingLevel.Warning))
+        var unaccepted = analyzed.Where(f => !f.IsAccepted).ToArray();
+        if (detail == TextDetail.Quiet && !unaccepted.Any(f => f.Level >= FindingLevel.Warning))
         {
             return;
         }
@@ -32,11 +32,11 @@ public sealed class TextReport(
 
         var isDetailed = detail >= TextDetail.Detailed;
         WriteSummary();
-        var text = new FindingTextWriter(output, assessment, _commands);
+        var findingWriter = new FindingTextWriter(output, assessment, _commands);
         var minimumSeverity = isDetailed ? FindingLevel.Note : FindingLevel.Warning;
-        foreach (var finding in open.Where(f => f.Level >= minimumSeverity))
+        foreach (var finding in unaccepted.Where(f => f.Level >= minimumSeverity))
         {
-            text.Write(finding);
+            findingWriter.Write(finding);
         }
 
         if (isDetailed)
@@ -45,7 +45,7 @@ public sealed class TextReport(
         }
         else
         {
-            WriteNotes(open);
+            WriteNotes(unaccepted);
         }
 
         new SystemTables(output, assessment, detail, _commands).Write();
@@ -64,7 +64,7 @@ public sealed class TextReport(
         var header = new ScanHeader(assessment, _screen, _commands);
         var services = new ServiceTable(assessment, _screen, _commands);
         header.FormatTitle(services.Count).ForEach(output.WriteLine);
-        foreach (var sentence in header.DescribeAlternatives().Concat(header.GetGaps()))
+        foreach (var sentence in header.DescribeAlternatives().Concat(header.DescribeGaps()))
         {
             output.WriteWithHangingIndent("", sentence, _screen.Width);
         }
@@ -77,9 +77,9 @@ public sealed class TextReport(
         }
     }
 
-    private void WriteNotes(Finding[] open)
+    private void WriteNotes(Finding[] unaccepted)
     {
-        var notes = open.Where(f => f.Level == FindingLevel.Note).ToArray();
+        var notes = unaccepted.Where(f => f.Level == FindingLevel.Note).ToArray();
         if (notes.Length > 0)
         {
             var byRule = notes
@@ -148,20 +148,20 @@ public sealed class TextReport(
     {
         foreach (var target in _system.Targets)
         {
-            foreach (var link in target.Dependencies)
+            foreach (var dependency in target.Dependencies)
             {
-                var needed = link.Targets.Length > link.Needed ? $"{link.Needed} of " : "";
-                var words =
-                    $"{DisplayText.Describe(link.Strength)}, {DisplayText.Describe(link.Access)}, {DisplayText.Describe(link.Phase)}";
+                var needed = dependency.Targets.Length > dependency.Needed ? $"{dependency.Needed} of " : "";
+                var traits =
+                    $"{DisplayText.Describe(dependency.Strength)}, {DisplayText.Describe(dependency.Access)}, {DisplayText.Describe(dependency.Phase)}";
                 output.WriteWrapped(
                     "link        ",
-                    $"{target.Id}: {link.From} → {needed}{string.Join(", ", link.Targets)} ({words})"
+                    $"{target.Id}: {dependency.From} → {needed}{string.Join(", ", dependency.Targets)} ({traits})"
                 );
-                foreach (var hop in link.Evidence)
+                foreach (var step in dependency.Evidence)
                 {
                     output.WriteWrapped(
                         "              ",
-                        $"{DisplayText.Describe(hop.Layer)} {hop.At} {hop.Text} ({DisplayText.Describe(hop.How)})"
+                        $"{DisplayText.Describe(step.Layer)} {step.At} {step.Text} ({DisplayText.Describe(step.How)})"
                     );
                 }
             }
@@ -172,13 +172,13 @@ public sealed class TextReport(
     {
         foreach (var target in _system.Targets.Where(t => t.Role == TargetRole.Development))
         {
-            var points = assessment.Findings.Count(f =>
+            var singlePointCount = assessment.Findings.Count(f =>
                 f.TargetId == target.Id
                 && IsSinglePoint(f)
                 && f is { IsAccepted: false, Level: > FindingLevel.None, Verdict: OutageCertainty.Certain }
             );
             output.WriteLine(
-                $"Development target {SafeText.MakeSafe(target.Id)}, not analyzed: {Phrases.FormatCount(points, "single point of failure", "single points of failure")}.   "
+                $"Development target {SafeText.MakeSafe(target.Id)}, not analyzed: {Phrases.FormatCount(singlePointCount, "single point of failure", "single points of failure")}.   "
                     + SafeText.MakeSafe(_commands.FormatScanCommand("--target", target.Id))
             );
             if (detail >= TextDetail.Detailed && DisplayText.GetUnreachedNames(target) is [_, ..] unreached)
@@ -233,12 +233,14 @@ public sealed class TextReport(
             output.WriteWrapped("unknown     ", DisplayText.Describe(unknown));
         }
 
-        foreach (var same in _system.Gaps.GroupBy(g => (g.Kind == GapKind.Note, g.Reason)))
+        foreach (var gaps in _system.Gaps.GroupBy(g => (g.Kind == GapKind.Note, g.Reason)))
         {
-            var places = same.Select(g => g.At.ToString()).ToArray();
-            var (isNote, reason) = same.Key;
+            var locations = gaps.Select(g => g.At.ToString()).ToArray();
+            var (isNote, reason) = gaps.Key;
             var text =
-                places.Length == 1 ? $"{places[0]}: {reason}" : $"{reason}, {places.Length} times: {string.Join(", ", places)}";
+                locations.Length == 1
+                    ? $"{locations[0]}: {reason}"
+                    : $"{reason}, {locations.Length} times: {string.Join(", ", locations)}";
             output.WriteWrapped(isNote ? "note        " : "not read    ", text);
         }
 

@@ -172,16 +172,16 @@ internal sealed class McpToolRunner(string path)
             ];
 
         using var response = new StringWriter { NewLine = "\n" };
-        var code = await CommandLine.RunAsync(BuildArguments(tool.Inputs), response, response, cancellationToken);
+        var exitCode = await CommandLine.RunAsync(BuildArguments(tool.Inputs), response, response, cancellationToken);
         var text = response.ToString();
         var cursorText = GetValues(McpToolDefinition.CursorParameter).FirstOrDefault();
         var hasCursor = int.TryParse(cursorText, NumberStyles.None, CultureInfo.InvariantCulture, out var cursor);
         var start = Math.Min(hasCursor ? cursor : 0, text.Length);
         var end = FindPageEnd(text, start);
         var page = text[start..end] + (end < text.Length ? $"The text continues. Call this tool again with cursor {end}." : "");
-        if (IsError(code) || start > 0)
+        if (IsError(exitCode) || start > 0)
         {
-            return (page, null, IsError(code));
+            return (page, null, IsError(exitCode));
         }
 
         using var json = new StringWriter();
@@ -209,6 +209,6 @@ internal sealed class McpToolRunner(string path)
         return lineBreak > start ? lineBreak + 1 : start + PageSize;
     }
 
-    private static bool IsError(int code) =>
-        (ExitCode)code is ExitCode.Failure or ExitCode.NothingToAnalyze or ExitCode.Cancelled;
+    private static bool IsError(int exitCode) =>
+        (ExitCode)exitCode is ExitCode.Failure or ExitCode.NothingToAnalyze or ExitCode.Cancelled;
 }

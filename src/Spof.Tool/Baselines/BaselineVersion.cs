@@ -14,12 +14,12 @@ internal sealed record BaselineVersion(Baseline Baseline, string? Commit = null,
     /// Compares the working tree with this version. If this version is a commit, it also finds the findings that an edit of
     /// <c>spof.yml</c> hides, and reports each new finding at the nearest edited line.
     /// </summary>
-    /// <param name="now">The result of <paramref name="request"/>.</param>
+    /// <param name="current">The result of <paramref name="request"/>.</param>
     /// <param name="request">The scan of the working tree.</param>
     /// <param name="cancellationToken">Cancels the additional scan.</param>
-    public async Task<Assessment> CompareAsync(Assessment now, ScanRequest request, CancellationToken cancellationToken)
+    public async Task<Assessment> CompareAsync(Assessment current, ScanRequest request, CancellationToken cancellationToken)
     {
-        var compared = Compare(now, request);
+        var compared = Compare(current, request);
         if (Settings is not null && Settings.Hash != request.Settings.Hash)
         {
             compared = await AddEffectsOfSettingsAsync(compared, request, Settings, cancellationToken);
@@ -31,31 +31,31 @@ internal sealed record BaselineVersion(Baseline Baseline, string? Commit = null,
         }
 
         var lines = new ChangedLines(request, Commit);
-        return lines.AddUnreadEdits(lines.MoveFindings(compared));
+        return lines.AddUnreadEdits(lines.MoveFindingsToChangedLines(compared));
     }
 
-    private static IEnumerable<string> DescribeRelaxedGateSettings(SpofSettings before, SpofSettings now)
+    private static IEnumerable<string> DescribeRelaxedGateSettings(SpofSettings before, SpofSettings current)
     {
         var earlierSeverity = before.FailOnSeverity ?? FindingLevel.Error;
-        var severity = now.FailOnSeverity ?? FindingLevel.Error;
+        var severity = current.FailOnSeverity ?? FindingLevel.Error;
         if (earlierSeverity != FindingLevel.None && (severity == FindingLevel.None || severity > earlierSeverity))
         {
             yield return $"gate.failOn from {earlierSeverity.ToString().ToLowerInvariant()} to {severity.ToString().ToLowerInvariant()}";
         }
 
-        if (now.MinimumCoverage < before.MinimumCoverage)
+        if (current.MinimumCoverage < before.MinimumCoverage)
         {
-            yield return $"gate.coverage from {before.MinimumCoverage:0.#} to {now.MinimumCoverage:0.#}";
+            yield return $"gate.coverage from {before.MinimumCoverage:0.#} to {current.MinimumCoverage:0.#}";
         }
 
-        if (before.IsAvailabilityGateEnabled && !now.IsAvailabilityGateEnabled)
+        if (before.IsAvailabilityGateEnabled && !current.IsAvailabilityGateEnabled)
         {
             yield return "gate.budget is turned off";
         }
     }
 
-    private Assessment Compare(Assessment now, ScanRequest request) =>
-        BaselineComparison.Compare(now, Baseline, added =>
+    private Assessment Compare(Assessment current, ScanRequest request) =>
+        BaselineComparison.Compare(current, Baseline, added =>
             SystemAnalyzer.ApplySettings(added, request.Settings, request.Risks, request.Today)
         );
 
@@ -70,9 +70,9 @@ internal sealed record BaselineVersion(Baseline Baseline, string? Commit = null,
         List<string> relaxed = [.. DescribeRelaxedGateSettings(earlier, request.Settings)];
         try
         {
-            var control = request with { Settings = earlier };
-            var scanned = await ScanPipeline.RunAsync(control, null, cancellationToken);
-            compared = BaselineComparison.AddFindingsHiddenBySettings(compared, Compare(scanned, control));
+            var requestWithEarlierSettings = request with { Settings = earlier };
+            var scanned = await ScanPipeline.RunAsync(requestWithEarlierSettings, null, cancellationToken);
+            compared = BaselineComparison.AddFindingsHiddenBySettings(compared, Compare(scanned, requestWithEarlierSettings));
             if (scanned.System.Gaps.Any(gap => gap.IsOverLimit))
             {
                 relaxed.Add("the scan with the earlier settings exceeds a limit, so its findings may be hidden");

@@ -24,7 +24,7 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
     private readonly Dictionary<string, (int First, int Last)[]> _hunks = new(StringComparer.Ordinal);
 
     /// <summary>Moves each new or worse error or warning to the changed line nearest to its evidence, if there is one.</summary>
-    public Assessment MoveFindings(Assessment compared)
+    public Assessment MoveFindingsToChangedLines(Assessment compared)
     {
         var calls = compared
             .System.AnalyzedTargets.SelectMany(t => t.Dependencies, (target, dependency) => (target.Id, dependency))
@@ -79,11 +79,11 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
     /// Returns the Git diff of two texts. It compares temporary copies outside the repository, so that Git does not run the
     /// filters or diff drivers that the repository configures.
     /// </summary>
-    private static string CompareTexts(string before, string now)
+    private static string CompareTexts(string before, string after)
     {
         using var folder = new ScratchFolder("spof-diff-");
         File.WriteAllText(Path.Join(folder.Path, "before"), before.ReplaceLineEndings("\n"));
-        File.WriteAllText(Path.Join(folder.Path, "now"), now.ReplaceLineEndings("\n"));
+        File.WriteAllText(Path.Join(folder.Path, "now"), after.ReplaceLineEndings("\n"));
         using var git = Git.Start(
             folder.Path,
             "diff",
@@ -103,15 +103,15 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
     {
         Evidence? nearest = null;
         var nearestDistance = MaxDistance + 1;
-        foreach (var hop in evidence.OfType<Evidence>())
+        foreach (var step in evidence.OfType<Evidence>())
         {
-            foreach (var hunk in GetHunks(hop.At.Path))
+            foreach (var hunk in GetHunks(step.At.Path))
             {
-                var line = Math.Clamp(hop.At.Line, hunk.First, hunk.Last);
-                var distance = Math.Abs(line - hop.At.Line);
+                var line = Math.Clamp(step.At.Line, hunk.First, hunk.Last);
+                var distance = Math.Abs(line - step.At.Line);
                 if (distance < nearestDistance)
                 {
-                    nearest = distance == 0 ? hop : new Evidence(hop.Layer, new SourcePosition(hop.At.Path, line), Text: "");
+                    nearest = distance == 0 ? step : new Evidence(step.Layer, new SourcePosition(step.At.Path, line), Text: "");
                     nearestDistance = distance;
                 }
             }
@@ -127,12 +127,13 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
             return hunks ?? [];
         }
 
-        if (request.ReadFile(path) is not { } now)
+        if (request.ReadFile(path) is not { } currentText)
         {
             return _hunks[path] = [];
         }
 
         var before = Git.Run(request.Folder, "cat-file", "blob", $"{commit}:./{path}") ?? "";
-        return _hunks[path] = before == now ? [] : [.. HunkHeader.Matches(CompareTexts(before, now)).Select(ParseHunk)];
+        return _hunks[path] =
+            before == currentText ? [] : [.. HunkHeader.Matches(CompareTexts(before, currentText)).Select(ParseHunk)];
     }
 }

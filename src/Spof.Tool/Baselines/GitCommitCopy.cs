@@ -75,7 +75,7 @@ internal sealed class GitCommitCopy : IDisposable
     public void Dispose() => _temporary.Dispose();
 
     /// <summary>Creates a folder unless the exit cleanup has run, so that the temporary folder is not recreated.</summary>
-    private static void CreateFolder(string path) => ExitCleanup.RunBeforeExit(() => Directory.CreateDirectory(path));
+    private static void CreateFolder(string path) => ExitCleanup.RunUnlessExiting(() => Directory.CreateDirectory(path));
 
     /// <summary>Reads an object from a <c>git cat-file --batch</c> process. Returns null if the object is missing.</summary>
     private static byte[]? ReadObject(Process git, string name)
@@ -126,8 +126,8 @@ internal sealed class GitCommitCopy : IDisposable
         foreach (var entry in splitEntries)
         {
             if (
-                entry is not [var head, var relative]
-                || head.Split(' ') is not [var mode, var type, var name]
+                entry is not [var metadata, var relative]
+                || metadata.Split(' ') is not [var mode, var type, var objectId]
                 || PrepareDestination(folder, relative) is not { } path
             )
             {
@@ -139,13 +139,13 @@ internal sealed class GitCommitCopy : IDisposable
                 // A submodule that is not checked out is missing from both the copy and the working tree.
                 if (Path.Exists(Path.Join(repository, relative, ".git")))
                 {
-                    CopyCommit(Path.Join(repository, relative), name, path);
+                    CopyCommit(Path.Join(repository, relative), objectId, path);
                 }
 
                 continue;
             }
 
-            var content = ReadObject(objects, name)
+            var content = ReadObject(objects, objectId)
                 ?? throw new UserError($"The clone does not contain '{relative}' of {commit}. Clone without a filter.");
             if (mode == SymbolicLinkMode)
             {
@@ -164,7 +164,7 @@ internal sealed class GitCommitCopy : IDisposable
     /// </summary>
     private void CopyIgnoredFiles(string root)
     {
-        var inside = new ScanRoot(root);
+        var scanRoot = new ScanRoot(root);
         var listed = Run(
             root,
             "ls-files",
@@ -186,7 +186,7 @@ internal sealed class GitCommitCopy : IDisposable
             var file = new FileInfo(Path.Join(root, relative));
             if (
                 file is not { Exists: true, LinkTarget: null, Length: > 0 and <= MaxIgnoredFileSize }
-                || !inside.Contains(file.FullName)
+                || !scanRoot.Contains(file.FullName)
             )
             {
                 continue;

@@ -29,7 +29,8 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
     }
 
     /// <summary>Returns the builder of follow-up commands for the same system.</summary>
-    public FollowUpCommands GetFollowUpCommands(ParseResult parsed) => Scan.CreateNextCommands(parsed, parsed.GetValue(_from));
+    public FollowUpCommands GetFollowUpCommands(ParseResult parsed) =>
+        Scan.CreateFollowUpCommands(parsed, parsed.GetValue(_from));
 
     /// <summary>Returns the scan request that the options describe, even if the assessment is read from a file.</summary>
     public ScanRequest CreateScanRequest(ParseResult parsed) => Scan.CreateRequest(parsed);

@@ -42,7 +42,7 @@ internal sealed class BaselineOptions(ScanOptions scan)
     /// <exception cref="UserError">The options conflict, or the baseline cannot be loaded.</exception>
     public async Task<BaselineVersion?> LoadAsync(ParseResult parsed, ScanRequest request, CancellationToken cancellationToken)
     {
-        var earlier = scan.CreateEarlierState(parsed, cancellationToken);
+        var baselineLoader = scan.CreateBaselineLoader(parsed, cancellationToken);
         if (parsed.GetValue(_ignore))
         {
             return null;
@@ -51,8 +51,8 @@ internal sealed class BaselineOptions(ScanOptions scan)
         return (parsed.GetValue(_baseline), parsed.GetValue(_since)) switch
         {
             (not null, not null) => throw new UserError("Use either --baseline or --since, not both."),
-            ({ } named, _) => await earlier.LoadFileOrCommitAsync(named),
-            (_, { } since) => await earlier.LoadCommitAsync(since, fromMergeBase: true),
+            ({ } named, _) => await baselineLoader.LoadFileOrCommitAsync(named),
+            (_, { } since) => await baselineLoader.LoadCommitAsync(since, fromMergeBase: true),
             _ => request.Settings.BaselinePath is not null || ShouldShowNewOnly(parsed, request.Settings)
                 ? new(BaselineLoader.LoadFile(request.BaselineFile))
                 : null,

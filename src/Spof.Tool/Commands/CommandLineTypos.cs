@@ -12,20 +12,20 @@ internal static class CommandLineTypos
         var command = parsed.CommandResult.Command;
 
         // The parser accepts an unknown option as an argument. Tokens after "--" really are arguments.
-        var escaped = parsed
+        var tokensAfterDoubleDash = parsed
             .Tokens.SkipWhile(t => t.Type != TokenType.DoubleDash)
             .Select(t => t.Value)
             .ToHashSet(StringComparer.Ordinal);
         var arguments = parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(a => a.Tokens).Select(t => t.Value);
         var option = arguments
             .Concat(parsed.UnmatchedTokens)
-            .FirstOrDefault(t => t.Length > 1 && t[0] == '-' && !escaped.Contains(t));
+            .FirstOrDefault(t => t.Length > 1 && t[0] == '-' && !tokensAfterDoubleDash.Contains(t));
         if (option is not null)
         {
-            var known = command
+            var optionNames = command
                 .Options.Concat(parsed.RootCommandResult.Command.Options)
                 .SelectMany(o => o.Aliases.Append(o.Name));
-            return $"'{option}' is not an option of '{GetFullCommandName(command)}'.{FormatSuggestion(option, known)}";
+            return $"'{option}' is not an option of '{GetFullCommandName(command)}'.{FormatSuggestion(option, optionNames)}";
         }
 
         if (command.Subcommands.Count == 0 || parsed.UnmatchedTokens is not [var word, ..])
@@ -42,13 +42,13 @@ internal static class CommandLineTypos
     public static string GetFullCommandName(Command command) =>
         command is RootCommand ? "spof" : $"{GetFullCommandName((Command)command.Parents.First())} {command.Name}";
 
-    private static string FormatSuggestion(string text, IEnumerable<string> known)
+    private static string FormatSuggestion(string text, IEnumerable<string> validNames)
     {
-        var near = known
+        var closest = validNames
             .Select(k => (Name: k, Distance: EditDistance.Compute(k, text)))
             .OrderBy(k => k.Distance)
             .ThenBy(k => k.Name, StringComparer.Ordinal)
             .First();
-        return near.Distance <= text.TrimStart('-').Length / 2 ? $" Did you mean '{near.Name}'?" : "";
+        return closest.Distance <= text.TrimStart('-').Length / 2 ? $" Did you mean '{closest.Name}'?" : "";
     }
 }

@@ -29,25 +29,25 @@ internal static class DiffCommand
         command.SetActionWithTimeout(options.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
             var request = options.CreateRequest(parsed);
-            var baselineLoader = options.CreateEarlierState(parsed, cancellationToken);
+            var baselineLoader = options.CreateBaselineLoader(parsed, cancellationToken);
             var version = parsed.GetValue(mergeBase)
                 ? await baselineLoader.LoadCommitAsync(parsed.GetValue(before)!, fromMergeBase: true)
                 : await baselineLoader.LoadFileOrCommitAsync(parsed.GetValue(before)!);
             var head = options.Input.GetNames(parsed) is [var name] ? name : null;
-            var now = head is null
+            var current = head is null
                 ? await ScanPipeline.RunAsync(request, null, cancellationToken)
                 : (await baselineLoader.LoadFileOrCommitAsync(head)).Baseline.Source
                     ?? throw new UserError(
                         $"'{head}' does not contain a system. Use a commit that does, or the result of a scan."
                     );
-            if (now.System.Inputs.IsEmpty && version.Baseline is { Findings.IsEmpty: true, Components.IsEmpty: true })
+            if (current.System.Inputs.IsEmpty && version.Baseline is { Findings.IsEmpty: true, Components.IsEmpty: true })
             {
                 throw new NothingToAnalyzeException("Nothing to analyze: neither side has a C# project or a manifest.");
             }
 
             var compared = head is null
-                ? await version.CompareAsync(now, request, cancellationToken)
-                : BaselineComparison.Compare(now, version.Baseline);
+                ? await version.CompareAsync(current, request, cancellationToken)
+                : BaselineComparison.Compare(current, version.Baseline);
             switch (options.Output.GetFormat(parsed))
             {
                 case FormatOptions.Json:

@@ -14,7 +14,7 @@ internal static class EnvironmentOptions
     /// <summary>Returns the arguments plus the options that only environment variables set.</summary>
     public static string[] AddToArguments(string[] args, ParseResult parsed)
     {
-        var end = Array.IndexOf(args, "--") is >= 0 and var escape ? escape : args.Length;
+        var insertionIndex = Array.IndexOf(args, "--") is >= 0 and var doubleDashIndex ? doubleDashIndex : args.Length;
         var added = new List<string>();
         foreach (var option in parsed.CommandResult.Command.Options)
         {
@@ -25,7 +25,7 @@ internal static class EnvironmentOptions
             }
         }
 
-        return [.. args[..end], .. added, .. args[end..]];
+        return [.. args[..insertionIndex], .. added, .. args[insertionIndex..]];
     }
 
     private static bool CanSetFromEnvironment(Option option, ParseResult parsed)

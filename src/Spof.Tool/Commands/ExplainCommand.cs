@@ -45,8 +45,8 @@ internal static class ExplainCommand
             }
 
             // A service's own findings would scroll off the screen if those of its dependencies followed in full.
-            Finding[] own = [.. findings.Where(f => f.NodeName == id)];
-            var detailed = own.Length > 0 ? own : findings;
+            Finding[] findingsAboutNode = [.. findings.Where(f => f.NodeName == id)];
+            var detailed = findingsAboutNode.Length > 0 ? findingsAboutNode : findings;
             foreach (var finding in detailed)
             {
                 new FindingReport(stdout, assessment, finding, source.Output.GetTerminalStyle(parsed)).Write();

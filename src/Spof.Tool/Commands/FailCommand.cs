@@ -43,7 +43,7 @@ internal static class FailCommand
             var system = LoadScaler.ScaleLoads(assessment.System, parsed.GetValue(source.Scan.LoadFactorOption));
             var targets = system.Targets.Where(t => targetName is null || t.Id == targetName || t.Name == targetName).ToArray();
             var fixIds = parsed.GetValue(fixes)!;
-            var found = false;
+            var anyTargetHasNodes = false;
             var results = new List<(DeploymentTarget Target, FailureSimulationResult Result)>();
             var problems = new List<(DeploymentTarget Target, string Text)>();
             foreach (var target in targets)
@@ -54,15 +54,15 @@ internal static class FailCommand
                     continue;
                 }
 
-                found = true;
+                anyTargetHasNodes = true;
                 if (fixIds.Length > 0 && !SupportsAllFixes(system, target, fixIds))
                 {
                     continue;
                 }
 
-                var changed = FailureSimulator.ApplyFixes(system, target, fixIds);
+                var fixedTarget = FailureSimulator.ApplyFixes(system, target, fixIds);
                 var validationError = failedNodes
-                    .Select(node => node.GetValidationError(changed))
+                    .Select(node => node.GetValidationError(fixedTarget))
                     .FirstOrDefault(error => error is not null);
                 if (validationError is not null)
                 {
@@ -73,7 +73,7 @@ internal static class FailCommand
                 var simulation = FailureSimulator.SimulateFailure(
                     system,
                     target.Id,
-                    [.. failedNodes.Select(node => node.ToLostNode())],
+                    [.. failedNodes.Select(node => node.ToFailedNode())],
                     fixIds
                 );
                 results.Add((target, simulation));
@@ -87,7 +87,7 @@ internal static class FailCommand
 
             if (results.Count == 0)
             {
-                throw found
+                throw anyTargetHasNodes
                     ? NodeSearch.CreateUnsupportedFixError(system, targets, nodeNames, fixIds)
                     : NodeSearch.CreateNotFoundError(targets, nodeNames);
             }

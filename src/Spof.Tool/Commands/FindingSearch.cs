@@ -36,7 +36,7 @@ internal static class FindingSearch
     private static Finding[] FindByName(Assessment assessment, string name, FollowUpCommands commands)
     {
         var targets = assessment.System.Targets;
-        var ids = targets
+        var matchingNodes = targets
             .SelectMany(t => FailureSimulator.FindNodeIds(t, name), (t, id) => (Target: (string?)t.Id, Id: id))
             .ToHashSet();
         var entryPoints = targets
@@ -57,7 +57,7 @@ internal static class FindingSearch
             throw new UserError($"No single point of failure was found for '{name}'.");
         }
 
-        if (ids.Count > 0)
+        if (matchingNodes.Count > 0)
         {
             throw new UserError(
                 $"There are no findings about '{name}'. To see its blast radius, run: {commands.FormatFailCommand(name)}"
@@ -71,7 +71,7 @@ internal static class FindingSearch
             || entryPoint.Routes.Prepend(entryPoint.Name).Any(route => route == name || IsEntryPointMatch(route, name));
 
         bool IsRelated(Finding finding) =>
-            ids.Contains((finding.TargetId, finding.NodeId))
+            matchingNodes.Contains((finding.TargetId, finding.NodeId))
             || finding.NodeName == name
             || finding.Services.Any(service => service.Name == name)
             || finding.Stops.Any(entryPointId => entryPoints.Contains((finding.TargetId, entryPointId)));

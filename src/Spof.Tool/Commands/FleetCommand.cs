@@ -62,7 +62,7 @@ internal static class FleetCommand
             jobs,
             resume,
             scan.EnvironmentOption,
-            scan.LimitFactor,
+            scan.ResourceLimitFactorOption,
             limit,
         };
         command.SetAction(
@@ -82,7 +82,7 @@ internal static class FleetCommand
                 var repositories = RepositoryList.Read(parsed.GetValue(list)!);
                 var workFolder = new FleetWorkFolder(parsed.GetValue(folder)!);
                 workFolder.WriteRepositoryNames(repositories.Select(r => r.Name));
-                var forwardedArguments = new[] { scan.EnvironmentOption, scan.LimitFactor }.SelectMany(option =>
+                var forwardedArguments = new[] { scan.EnvironmentOption, scan.ResourceLimitFactorOption }.SelectMany(option =>
                     parsed.GetValue(option) is { } value ? new[] { option.Name, value } : []
                 );
                 var worker = new FleetWorker(
@@ -95,9 +95,9 @@ internal static class FleetCommand
                 await Parallel.ForEachAsync(
                     currentShard.SelectRepositories(repositories),
                     new ParallelOptions { MaxDegreeOfParallelism = parallelism, CancellationToken = cancellationToken },
-                    async (repository, stop) =>
+                    async (repository, repositoryCancellation) =>
                     {
-                        var (outcome, detail) = await worker.RunAsync(repository, stop);
+                        var (outcome, detail) = await worker.RunAsync(repository, repositoryCancellation);
                         lock (outcomes)
                         {
                             outcomes.Add(outcome);
@@ -133,10 +133,10 @@ internal static class FleetCommand
             var names = workFolder.ReadRepositoryNames()
                 ?? throw new UserError($"'{parsed.GetValue(folder)}' is not a work folder of 'spof fleet scan'.");
             var all = names.Select(name => (Name: name, Status: workFolder.ReadStatus(name))).ToArray();
-            var done = all.Where(r => r.Status is { Error: null }).OrderByDescending(r => r.Status!.Seconds).ToArray();
-            var waiting = all.Count(r => r.Status is null);
+            var succeeded = all.Where(r => r.Status is { Error: null }).OrderByDescending(r => r.Status!.Seconds).ToArray();
+            var unscannedCount = all.Count(r => r.Status is null);
             stdout.WriteLine(
-                $"{done.Length} of {all.Length} done, {all.Length - done.Length - waiting} failed, {waiting} not scanned"
+                $"{succeeded.Length} of {all.Length} done, {all.Length - succeeded.Length - unscannedCount} failed, {unscannedCount} not scanned"
             );
             var failedOrUnscanned = all.Where(r => r.Status is not { Error: null });
             foreach (var (name, status) in failedOrUnscanned)
@@ -145,12 +145,12 @@ internal static class FleetCommand
                 stdout.WriteLine($"{state, -9}  {name}  {SafeText.MakeSafe(status?.Error ?? "")}".TrimEnd());
             }
 
-            foreach (var (name, status) in done.Take(SlowestRepositoriesShown))
+            foreach (var (name, status) in succeeded.Take(SlowestRepositoriesShown))
             {
                 stdout.WriteLine(string.Create(CultureInfo.InvariantCulture, $"slowest    {name}  {status!.Seconds:0.0} s"));
             }
 
-            return (int)(done.Length == all.Length ? ExitCode.Passed : ExitCode.GateFailed);
+            return (int)(succeeded.Length == all.Length ? ExitCode.Passed : ExitCode.GateFailed);
         });
         return command;
     }

@@ -44,5 +44,5 @@ internal sealed class FormatOptions
 
     /// <summary>Returns the width and color support of standard output or standard error.</summary>
     public TerminalStyle GetTerminalStyle(ParseResult parsed, TextWriter stream) =>
-        Terminal.DetectScreen(stream, parsed.GetValue(_color) ?? "auto");
+        Terminal.DetectStyle(stream, parsed.GetValue(_color) ?? "auto");
 }

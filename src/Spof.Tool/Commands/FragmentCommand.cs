@@ -41,7 +41,7 @@ internal static class FragmentCommand
                 }
 
                 var resultAffectingOptions = options
-                    .CreateNextCommands(parsed, null)
+                    .CreateFollowUpCommands(parsed, null)
                     .Options.Where(o => o.Name != options.RootOption.Name)
                     .SelectMany(o => new[] { o.Name, o.Value ?? "" });
                 StoredFragment fragment;
@@ -49,7 +49,8 @@ internal static class FragmentCommand
                 {
                     fragment = await TimeoutRunner.RunAsync(
                         parsed.GetValue(options.TimeoutOption),
-                        limited => FragmentScan.RunAsync(request, repository, resultAffectingOptions, progress, limited),
+                        timeoutToken =>
+                            FragmentScan.RunAsync(request, repository, resultAffectingOptions, progress, timeoutToken),
                         cancellationToken
                     );
                 }

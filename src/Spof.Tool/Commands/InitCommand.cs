@@ -36,10 +36,10 @@ internal static class InitCommand
             var request = options.CreateRequest(parsed);
             var settings = SettingsFile.Locate(parsed.GetValue(options.ConfigOption), request.Folder, request.Root)
                 ?? Path.Join(request.Folder, "spof.yml");
-            var isSetUp = File.Exists(settings) && !parsed.GetValue(force);
+            var keepsExistingSettings = File.Exists(settings) && !parsed.GetValue(force);
             using var progress = new ProgressLine(stderr, enabled: !options.IsSilent(parsed));
             var assessment = await ScanPipeline.RunAsync(
-                isSetUp ? request : request with { Settings = SpofSettings.Default },
+                keepsExistingSettings ? request : request with { Settings = SpofSettings.Default },
                 progress,
                 cancellationToken
             );
@@ -54,14 +54,18 @@ internal static class InitCommand
             SetupStep[] steps =
             [
                 setup.WriteSettings(settings, assessment),
-                setup.WriteBaseline(settings, assessment, isNamed: isSetUp && request.Settings.BaselinePath is not null),
+                setup.WriteBaseline(
+                    settings,
+                    assessment,
+                    hasConfiguredBaseline: keepsExistingSettings && request.Settings.BaselinePath is not null
+                ),
                 setup.AddToolManifest(),
                 setup.WritePipeline(parsed.GetValue(ci)),
                 setup.AddAgentInstructions(parsed.GetValue(agents)),
             ];
             var warning =
                 gate.Code == ExitCode.Incomplete
-                    ? $"The gate does not pass yet ({gate.Reason}). Run: {options.CreateNextCommands(parsed, null).FormatDoctorCommand()}"
+                    ? $"The gate does not pass yet ({gate.Reason}). Run: {options.CreateFollowUpCommands(parsed, null).FormatDoctorCommand()}"
                     : null;
             if (options.Output.IsJson(parsed))
             {

@@ -56,7 +56,7 @@ internal static class MergeCommand
                 strict,
                 scan.CurrentDateOption,
                 scan.TimeoutOption,
-                scan.LimitFactor,
+                scan.ResourceLimitFactorOption,
                 scan.VerbosityOption,
                 scan.QuietOption,
                 scan.NoLogoOption,
@@ -68,7 +68,7 @@ internal static class MergeCommand
             {
                 var targets = outputs.GetOutputTargets(parsed);
                 var budget = new ScanBudget(
-                    LimitFactorOption.GetFactor(parsed, scan.LimitFactor),
+                    LimitFactorOption.GetFactor(parsed, scan.ResourceLimitFactorOption),
                     CurrentProcess.MonitoredInstance
                 );
                 using var monitored = budget.StartMonitoring("merging fragments");
@@ -101,7 +101,7 @@ internal static class MergeCommand
                 var risks = RisksFile.LoadForMergedSystem(parsed.GetValue(config), scan.GetScanDate(parsed));
                 var (renderedReports, gate) = await TimeoutRunner.RunAsync(
                     parsed.GetValue(scan.TimeoutOption),
-                    limited => LargeStackThread.Start(() => MergeAndAnalyze(limited)),
+                    timeoutToken => LargeStackThread.Start(() => MergeAndAnalyze(timeoutToken)),
                     cancellationToken
                 );
                 monitored.Dispose();
@@ -115,12 +115,12 @@ internal static class MergeCommand
 
                 return (int)gate.Code;
 
-                (RenderedReports, GateResult) MergeAndAnalyze(CancellationToken limited)
+                (RenderedReports, GateResult) MergeAndAnalyze(CancellationToken timeoutToken)
                 {
                     var (affected, needed) =
                         replacing.Count == 0 ? default : FragmentMerge.FindAffectedRepositories(heads, replacing.Keys, settings);
                     // A repository that could not be read is always included, because it is unknown what it provides.
-                    RepositoryFragment[] opened =
+                    RepositoryFragment[] includedFragments =
                     [
                         .. fragments
                             .Values.Where(f => f.Head.Error is not null || needed?.Contains(f.Head.Repository) != false)
@@ -136,31 +136,33 @@ internal static class MergeCommand
                     fragments.Clear();
 
                     // Fixes cannot be ranked from only some of the entry points.
-                    var found = SystemAnalyzer.Analyze(
-                        InternalErrors.RunPhase("merging fragments", () => FragmentMerge.Merge(opened, settings, affected)),
+                    var analysis = SystemAnalyzer.Analyze(
+                        InternalErrors.RunPhase("merging fragments", () =>
+                            FragmentMerge.Merge(includedFragments, settings, affected)
+                        ),
                         new() { ShouldRecommendFixes = affected is null },
-                        limited
+                        timeoutToken
                     );
                     var assessment = SystemAnalyzer.ApplyRepositorySettings(
-                        found,
-                        opened,
+                        analysis,
+                        includedFragments,
                         risks with
                         {
                             IsPartialAnalysis = affected is not null,
                         },
                         scan.GetScanDate(parsed)
                     );
-                    var level = parsed.GetValue(failOn) is { } text
+                    var failOnSeverity = parsed.GetValue(failOn) is { } text
                         ? Enum.Parse<FindingLevel>(text, ignoreCase: true)
                         : FindingLevel.Error;
-                    var gateResult = QualityGate.Evaluate(assessment, level, parsed.GetValue(strict));
-                    var next = FollowUpCommands.Default with
+                    var gateResult = QualityGate.Evaluate(assessment, failOnSeverity, parsed.GetValue(strict));
+                    var followUpCommands = FollowUpCommands.Default with
                     {
-                        ResultFile = targets.FirstOrDefault(t => t.IsResultFile)?.Path,
+                        ResultFile = targets.FirstOrDefault(t => t.IsReadableJsonFile)?.Path,
                         MergeArguments = [.. GetMergeArguments(parsed)],
                     };
-                    var runContext = new RunContext(CommandLine.Version, (int)gateResult.Code, gateResult.Reason, level);
-                    var style = outputs.CreateReportStyle(parsed, scan.GetTextDetail(parsed), next);
+                    var runContext = new RunContext(CommandLine.Version, (int)gateResult.Code, gateResult.Reason, failOnSeverity);
+                    var style = outputs.CreateReportStyle(parsed, scan.GetTextDetail(parsed), followUpCommands);
                     var rendered = new RenderedReports(assessment, runContext, style, targets, t =>
                         outputs.GetScreen(parsed, t, stdout, stderr)
                     );

@@ -13,13 +13,13 @@ internal static class NodeSearch
         var nodes = ImmutableArray.CreateBuilder<RequestedFailure>();
         foreach (var text in names)
         {
-            if (Find(target, text) is { } whole)
+            if (FindUniqueNodeId(target, text) is { } nodeId)
             {
-                nodes.Add(new RequestedFailure(whole, text));
+                nodes.Add(new RequestedFailure(nodeId, text));
             }
-            else if (SplitInstanceCount(text) is var (name, instances) && Find(target, name) is { } part)
+            else if (SplitInstanceCount(text) is var (name, instances) && FindUniqueNodeId(target, name) is { } componentId)
             {
-                nodes.Add(new RequestedFailure(part, name, instances));
+                nodes.Add(new RequestedFailure(componentId, name, instances));
             }
             else
             {
@@ -58,11 +58,11 @@ internal static class NodeSearch
         IReadOnlyList<string> fixIds
     )
     {
-        var known = targets
+        var availableFixIds = targets
             .SelectMany(t => FailureSimulator.GetFixIds(system, t, FindAll(t, failedNodes).Select(n => n.Id)))
             .Distinct()
             .ToArray();
-        var availableFixes = known.Length == 0 ? "none" : string.Join(", ", known);
+        var availableFixes = availableFixIds.Length == 0 ? "none" : string.Join(", ", availableFixIds);
         return new UserError(
             $"No target supports all of the fixes {FormatQuotedList(fixIds)}. Fixes for the failed components: {availableFixes}."
         );
@@ -70,9 +70,9 @@ internal static class NodeSearch
 
     /// <summary>Splits a text such as <c>web=1</c> into name and instance count. Returns null if it has no count.</summary>
     private static (string Name, string Instances)? SplitInstanceCount(string text) =>
-        text.LastIndexOf('=') is > 0 and var at ? (text[..at], text[(at + 1)..]) : null;
+        text.LastIndexOf('=') is > 0 and var separatorIndex ? (text[..separatorIndex], text[(separatorIndex + 1)..]) : null;
 
-    private static string? Find(DeploymentTarget target, string text)
+    private static string? FindUniqueNodeId(DeploymentTarget target, string text)
     {
         var ids = FailureSimulator.FindNodeIds(target, text);
         return ids.Length <= 1

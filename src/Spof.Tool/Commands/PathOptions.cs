@@ -44,16 +44,16 @@ internal sealed class PathOptions(Argument? names = null)
             parsed.GetValue(_argument),
             parsed.GetValue(_option),
         ];
-        string[] given = [.. candidates.OfType<string>()];
-        if (given.Length > 1)
+        string[] paths = [.. candidates.OfType<string>()];
+        if (paths.Length > 1)
         {
             throw new UserError(
-                $"The path is given twice: '{given[0]}' and '{given[1]}'. Give it once, either as an argument or with {OptionName}."
+                $"The path is given twice: '{paths[0]}' and '{paths[1]}'. Give it once, either as an argument or with {OptionName}."
             );
         }
 
         var variable = Environment.GetEnvironmentVariable(EnvironmentOptions.GetVariableName(_option));
-        return given.FirstOrDefault() ?? (string.IsNullOrEmpty(variable) ? "." : variable);
+        return paths.FirstOrDefault() ?? (string.IsNullOrEmpty(variable) ? "." : variable);
     }
 
     /// <summary>Returns the values of the argument before the path, without the path.</summary>

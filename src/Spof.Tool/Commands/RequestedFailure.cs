@@ -50,7 +50,7 @@ internal sealed record RequestedFailure(string Id, string Name, string? Instance
     }
 
     /// <summary>Converts the request for the analysis. Call it only if <see cref="GetValidationError"/> returned null.</summary>
-    public FailedNode ToLostNode() => new(Id, InstanceCount);
+    public FailedNode ToFailedNode() => new(Id, InstanceCount);
 
     private int? InstanceCount =>
         int.TryParse(InstanceCountText, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
@@ -60,7 +60,7 @@ internal sealed record RequestedFailure(string Id, string Name, string? Instance
         {
             { IsUnknown: true } => "an unknown number of instances",
             { IsExact: true } => instances.Min == 1 ? "1 instance" : $"{instances} instances",
-            { Min: { } sure } => $"{instances} instances, of which {sure} always run",
+            { Min: { } guaranteedCount } => $"{instances} instances, of which {guaranteedCount} always run",
             _ => $"{instances} instances",
         };
 }

@@ -113,7 +113,7 @@ internal static class RiskCommand
                 );
             }
 
-            var added = isInline
+            var addedText = isInline
                 ? RiskEdits.FormatInlineComment(finding, acceptance)
                 : RiskEdits.FormatRisksFileEntry(finding, acceptance, scope);
             var searchRoot = isMerged ? request.Folder : request.Root;
@@ -131,8 +131,8 @@ internal static class RiskCommand
                     file,
                     text =>
                         isInline
-                            ? LineEdits.Insert(text, finding.PrimaryEvidence!.At.Line, added)
-                            : LineEdits.Append(text, added),
+                            ? LineEdits.Insert(text, finding.PrimaryEvidence!.At.Line, addedText)
+                            : LineEdits.Append(text, addedText),
                     async () => (await ReassessAsync()).Findings.Any(f => f.Fingerprint == finding.Fingerprint && f.IsAccepted),
                     failureReason
                 );
@@ -148,7 +148,7 @@ internal static class RiskCommand
                         ["fingerprint"] = finding.Fingerprint,
                         ["until"] = $"{expiryDate:O}",
                         ["file"] = displayPath,
-                        ["text"] = added,
+                        ["text"] = addedText,
                         ["isWritten"] = isWritten,
                     }
                 );
@@ -156,7 +156,7 @@ internal static class RiskCommand
             else
             {
                 var verb = isWritten ? "Added" : "Would add";
-                stdout.WriteLine($"{verb} to {displayPath}:\n{added.TrimEnd()}");
+                stdout.WriteLine($"{verb} to {displayPath}:\n{addedText.TrimEnd()}");
             }
 
             return (int)ExitCode.Passed;
@@ -175,10 +175,15 @@ internal static class RiskCommand
                 }
 
                 // Findings about a change exist only in the stored comparison, so a new scan would not report them.
-                var changed = source.CreateScanRequest(parsed);
+                var updatedRequest = source.CreateScanRequest(parsed);
                 return ChangeRuleIds.Contains(finding.RuleId)
-                    ? SystemAnalyzer.ApplySettings(assessment, changed.Settings, changed.Risks, changed.Today)
-                    : await ScanPipeline.RunAsync(changed, null, cancellationToken);
+                    ? SystemAnalyzer.ApplySettings(
+                        assessment,
+                        updatedRequest.Settings,
+                        updatedRequest.Risks,
+                        updatedRequest.Today
+                    )
+                    : await ScanPipeline.RunAsync(updatedRequest, null, cancellationToken);
             }
 
             string GetRequiredText(Option<string> option) =>
@@ -301,12 +306,12 @@ internal static class RiskCommand
             // Remove the entries from the bottom up, so that the line numbers of the remaining ones stay valid.
             SettingRemark[] stale = [.. assessment.System.Remarks.Where(r => r.IsStale).OrderByDescending(r => r.At)];
             var edits = new List<(string File, int Line, bool IsRemoved)>();
-            foreach (var at in stale.Select(remark => remark.At))
+            foreach (var position in stale.Select(remark => remark.At))
             {
-                var file = Path.GetFullPath(at.Path, request.Folder);
+                var file = Path.GetFullPath(position.Path, request.Folder);
                 var remainingText = RiskEdits.RemoveAcceptance(
                     RepositoryFile.Read(request.Root, file),
-                    at.Line,
+                    position.Line,
                     file == RisksFile.Locate(parsed.GetValue(source.Scan.ConfigOption), request.Folder, request.Root)
                 );
                 if (remainingText is not null)
@@ -314,7 +319,7 @@ internal static class RiskCommand
                     RepositoryFile.Write(request.Root, file, remainingText);
                 }
 
-                edits.Add((RepositoryFile.GetDisplayPath(file), at.Line, remainingText is not null));
+                edits.Add((RepositoryFile.GetDisplayPath(file), position.Line, remainingText is not null));
             }
 
             if (source.Output.IsJson(parsed))
@@ -403,9 +408,9 @@ internal static class RiskCommand
         var existed = File.Exists(file);
         var before = RepositoryFile.Read(root, file);
         var isKept = false;
-        var changed = edit(before);
+        var editedText = edit(before);
         using var undo = new ExitCleanup(Undo);
-        RepositoryFile.Write(root, file, changed);
+        RepositoryFile.Write(root, file, editedText);
         if (!await verifyAsync())
         {
             throw new UserError($"Nothing was written. {failureReason}");
@@ -416,7 +421,7 @@ internal static class RiskCommand
         // Does not restore a file that an editor has saved in the meantime.
         void Undo()
         {
-            if (isKept || RepositoryFile.Read(root, file) != changed)
+            if (isKept || RepositoryFile.Read(root, file) != editedText)
             {
                 return;
             }

@@ -8,20 +8,20 @@ internal static class RoutesCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
-        var program = new Argument<string?>("service")
+        var serviceArgument = new Argument<string?>("service")
         {
             Description = "Show only this service or program.",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        var source = new AssessmentSource(new FormatOptions(FormatOptions.Text, FormatOptions.Json, "csv"), program);
-        var command = new Command("routes", "List the dependencies of each route, consumer and job") { program };
+        var source = new AssessmentSource(new FormatOptions(FormatOptions.Text, FormatOptions.Json, "csv"), serviceArgument);
+        var command = new Command("routes", "List the dependencies of each route, consumer and job") { serviceArgument };
         source.AddTo(command);
         command.SetActionWithTimeout(source.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
             var system = (await source.LoadAsync(parsed, stderr, cancellationToken)).System;
             var projects = ConfiguredPrograms.GetAll(system);
-            var wanted = source.Scan.Input.GetNames(parsed).FirstOrDefault();
-            var report = new RoutesReport(system, EntryDependencyRow.FromProjects(projects), wanted);
+            var requestedName = source.Scan.Input.GetNames(parsed).FirstOrDefault();
+            var report = new RoutesReport(system, EntryDependencyRow.FromProjects(projects), requestedName);
             RoutesReport.WriteWarnings(stderr, system);
             if (report.IsEmpty)
             {
@@ -33,7 +33,7 @@ internal static class RoutesCommand
                 var problem =
                     availableNames.Length == 0
                         ? "No program with routes, consumers or jobs was found."
-                        : $"No service or program is named '{wanted}'. The names are {Phrases.FormatList(availableNames, maxShown: 20)}.";
+                        : $"No service or program is named '{requestedName}'. The names are {Phrases.FormatList(availableNames, maxShown: 20)}.";
                 throw new UserError(problem + PathOptions.SuggestFolder(source.Scan.Input.GetNames(parsed)));
             }
 

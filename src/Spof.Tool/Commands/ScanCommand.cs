@@ -117,7 +117,7 @@ internal static class ScanCommand
                     {
                         MaxCutSetOrder = parsed.GetValue(order) ?? AnalysisOptions.Default.MaxOrder,
                     };
-                    var level = parsed.GetValue(failOn) is { } text
+                    var failOnSeverity = parsed.GetValue(failOn) is { } text
                         ? Enum.Parse<FindingLevel>(text, ignoreCase: true)
                         : request.Settings.FailOnSeverity ?? FindingLevel.Error;
                     var baseline = await baselines.LoadAsync(parsed, request, timeoutToken);
@@ -129,25 +129,28 @@ internal static class ScanCommand
                     scanDuration = watch.Elapsed;
                     var gateResult = QualityGate.Evaluate(
                         assessment,
-                        level,
+                        failOnSeverity,
                         parsed.GetValue(strict),
                         request.Settings.IsAvailabilityGateEnabled,
                         Path.GetFileName(request.ProjectFile)
                     );
-                    var next = options.CreateNextCommands(parsed, targets.FirstOrDefault(t => t.IsResultFile)?.Path);
-                    var style = outputs.CreateReportStyle(parsed, detail, next) with
+                    var followUpCommands = options.CreateFollowUpCommands(
+                        parsed,
+                        targets.FirstOrDefault(t => t.IsReadableJsonFile)?.Path
+                    );
+                    var style = outputs.CreateReportStyle(parsed, detail, followUpCommands) with
                     {
                         IsNewOnly = baselines.ShouldShowNewOnly(parsed, request.Settings),
                         ReadFile = request.ReadFile,
                     };
-                    var run = new RunContext(
+                    var runContext = new RunContext(
                         CommandLine.Version,
                         (int)gateResult.Code,
                         gateResult.Reason,
-                        level,
+                        failOnSeverity,
                         request.FolderPathPrefix
                     );
-                    return (new RenderedReports(assessment, run, style, targets, GetScreen), gateResult);
+                    return (new RenderedReports(assessment, runContext, style, targets, GetScreen), gateResult);
                 }
 
                 // Output is cached only if it all goes to the console and the scan depends on no file outside the repository

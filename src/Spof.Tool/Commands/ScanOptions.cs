@@ -160,7 +160,7 @@ internal sealed class ScanOptions
 
     public Option<int?> TimeoutOption { get; } = TimeLimitOption.Create();
 
-    public Option<string?> LimitFactor { get; } = LimitFactorOption.Create();
+    public Option<string?> ResourceLimitFactorOption { get; } = LimitFactorOption.Create();
 
     /// <summary>Creates the options for one command.</summary>
     /// <param name="output">The output formats that the command supports; null for text and JSON.</param>
@@ -220,7 +220,7 @@ internal sealed class ScanOptions
             CurrentDateOption,
             LoadFactorOption,
             TimeoutOption,
-            LimitFactor,
+            ResourceLimitFactorOption,
             VerbosityOption,
             QuietOption,
             NoLogoOption,
@@ -257,7 +257,7 @@ internal sealed class ScanOptions
     /// <summary>Creates the follow-up commands that reports suggest, with the options that affect this scan's result.</summary>
     /// <param name="parsed">The command line.</param>
     /// <param name="resultFile">The spof.json that the scan writes; null for none.</param>
-    public FollowUpCommands CreateNextCommands(ParseResult parsed, string? resultFile)
+    public FollowUpCommands CreateFollowUpCommands(ParseResult parsed, string? resultFile)
     {
         var path = Input.GetPath(parsed);
         var singleValueOptions = new[]
@@ -268,7 +268,7 @@ internal sealed class ScanOptions
             TargetOption,
             BinaryLogOption,
             CurrentDateOption,
-            LimitFactor,
+            ResourceLimitFactorOption,
         }
             .Where(o => parsed.GetValue(o) is not null)
             .Select(o => (o.Name, parsed.GetValue(o)));
@@ -298,7 +298,7 @@ internal sealed class ScanOptions
     }
 
     /// <summary>Creates an object that scans an earlier revision of the repository with the same options.</summary>
-    public BaselineLoader CreateEarlierState(ParseResult parsed, CancellationToken cancellationToken) =>
+    public BaselineLoader CreateBaselineLoader(ParseResult parsed, CancellationToken cancellationToken) =>
         new(ResolvePaths(parsed).Root, copy => CreateRequest(parsed, copy), cancellationToken);
 
     /// <summary>Creates the scan request from the command line, the configuration file and the accepted risks.</summary>
@@ -313,16 +313,17 @@ internal sealed class ScanOptions
         var today = GetScanDate(parsed);
         var settings = noConfig ? SpofSettings.Default : ReadConfigurationFile(SettingsFile.Load);
         var effectiveSettings = ApplyDeploymentOptions(parsed, settings, folder);
-        var mappedProjectFile = projectFile is not null && File.Exists(MapToCopy(projectFile)) ? MapToCopy(projectFile) : null;
+        var mappedProjectFile =
+            projectFile is not null && File.Exists(MapToEarlierRevision(projectFile)) ? MapToEarlierRevision(projectFile) : null;
         return new ScanRequest
         {
-            Folder = MapToCopy(folder),
+            Folder = MapToEarlierRevision(folder),
             ProjectFile = mappedProjectFile,
-            Root = MapToCopy(root),
+            Root = MapToEarlierRevision(root),
             Settings = effectiveSettings,
             Risks = LoadRisks(),
             Today = today,
-            LimitFactor = LimitFactorOption.GetFactor(parsed, LimitFactor),
+            LimitFactor = LimitFactorOption.GetFactor(parsed, ResourceLimitFactorOption),
             Environment = parsed.GetValue(EnvironmentOption),
             Target = parsed.GetValue(TargetOption),
             LoadFactor = parsed.GetValue(LoadFactorOption),
@@ -333,7 +334,7 @@ internal sealed class ScanOptions
             BinaryLog = GetBinaryLog(),
         };
 
-        string MapToCopy(string original)
+        string MapToEarlierRevision(string original)
         {
             if (rootCopy is null || !ScanRoot.IsSameOrUnder(root, original))
             {
@@ -351,7 +352,7 @@ internal sealed class ScanOptions
                 return specified;
             }
 
-            var earlier = MapToCopy(Path.GetFullPath(specified));
+            var earlier = MapToEarlierRevision(Path.GetFullPath(specified));
             return File.Exists(earlier) ? earlier : specified;
         }
         string? GetBinaryLog() =>
@@ -377,7 +378,7 @@ internal sealed class ScanOptions
         {
             try
             {
-                return read(config, MapToCopy(folder), MapToCopy(root));
+                return read(config, MapToEarlierRevision(folder), MapToEarlierRevision(root));
             }
             catch (SettingsException) when (rootCopy is not null)
             {
@@ -439,22 +440,22 @@ internal sealed class ScanOptions
     public (string Folder, string? ProjectFile, string Root) ResolvePaths(ParseResult parsed)
     {
         var path = Input.GetPath(parsed);
-        var full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
-        var isFile = File.Exists(full);
-        if (!isFile && !Directory.Exists(full))
+        var fullPath = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
+        var isFile = File.Exists(fullPath);
+        if (!isFile && !Directory.Exists(fullPath))
         {
             throw new UserError($"The path '{path}' does not exist.");
         }
 
         // Projects in other languages are allowed: the files around them are read, and the C# reader reports what it skips.
-        if (isFile && !PathOptions.IsProjectFile(full))
+        if (isFile && !PathOptions.IsProjectFile(fullPath))
         {
             throw new UserError($"'{path}' is not a folder, a solution or a C# project.");
         }
 
-        var folder = isFile ? Path.GetDirectoryName(full)! : full;
-        var root = parsed.GetValue(RootOption) is { } named
-            ? Path.TrimEndingDirectorySeparator(Path.GetFullPath(named))
+        var folder = isFile ? Path.GetDirectoryName(fullPath)! : fullPath;
+        var root = parsed.GetValue(RootOption) is { } specifiedRoot
+            ? Path.TrimEndingDirectorySeparator(Path.GetFullPath(specifiedRoot))
             : FindRepositoryRoot(folder);
         if (!Directory.Exists(root) || !ScanRoot.IsSameOrUnder(root, folder))
         {
@@ -462,7 +463,7 @@ internal sealed class ScanOptions
         }
 
         CommandLinePath.Validate(path, root);
-        return (folder, isFile ? full : null, root);
+        return (folder, isFile ? fullPath : null, root);
     }
 
     /// <summary>
@@ -526,12 +527,12 @@ internal sealed class ScanOptions
 
     private static string FindRepositoryRoot(string folder)
     {
-        for (var at = folder; at is not null; at = Path.GetDirectoryName(at))
+        for (var candidate = folder; candidate is not null; candidate = Path.GetDirectoryName(candidate))
         {
-            var git = Path.Combine(at, ".git");
+            var git = Path.Combine(candidate, ".git");
             if (Directory.Exists(git) || File.Exists(git))
             {
-                return at;
+                return candidate;
             }
         }
 

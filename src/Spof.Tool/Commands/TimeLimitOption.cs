@@ -47,13 +47,13 @@ internal static class TimeLimitOption
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                using var text = new StringWriter { NewLine = stdout.NewLine };
+                using var bufferedOutput = new StringWriter { NewLine = stdout.NewLine };
                 var code = await TimeoutRunner.RunAsync(
                     parsed.GetValue(timeoutOption),
-                    limited => action(parsed, text, limited),
+                    timeoutToken => action(parsed, bufferedOutput, timeoutToken),
                     cancellationToken
                 );
-                stdout.Write(text.ToString());
+                stdout.Write(bufferedOutput.ToString());
                 return code;
             }
         );

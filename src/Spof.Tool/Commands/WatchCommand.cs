@@ -29,20 +29,20 @@ internal static class WatchCommand
                     new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
                 );
                 using var watcher = CreateWatcher(options.ResolvePaths(parsed).Root, () => saves.Writer.TryWrite(true));
-                var before = await ScanAsync();
+                var previous = await ScanAsync();
                 if (isJson)
                 {
                     using var json = new MemoryStream();
-                    SpofJson.Write(json, before);
+                    SpofJson.Write(json, previous);
                     await stdout.WriteAsync(Encoding.UTF8.GetString(json.ToArray()));
                 }
                 else
                 {
                     new TextReport(
                         stdout,
-                        before,
+                        previous,
                         options.GetTextDetail(parsed),
-                        options.CreateNextCommands(parsed, null),
+                        options.CreateFollowUpCommands(parsed, null),
                         screen
                     ).Write();
                 }
@@ -50,20 +50,20 @@ internal static class WatchCommand
                 await stderr.WriteLineAsync("spof: Watching for changes. Press Ctrl+C to exit.");
                 while (await saves.Reader.WaitToReadAsync(cancellationToken))
                 {
-                    var time = Stopwatch.StartNew();
+                    var stopwatch = Stopwatch.StartNew();
                     await Task.Delay(DebounceDelay, cancellationToken);
                     saves.Reader.TryRead(out _);
                     try
                     {
-                        var now = await ScanAsync();
-                        var compared = BaselineComparison.Compare(now, BaselineBuilder.Build(before));
+                        var current = await ScanAsync();
+                        var compared = BaselineComparison.Compare(current, BaselineBuilder.Build(previous));
                         if (compared.Changes!.Broken is [var broken, ..])
                         {
                             // A partly written file hides findings, which must not be reported as fixed.
                             throw new UserError($"{broken.At}: {broken.Reason}");
                         }
 
-                        before = now;
+                        previous = current;
                         if (!compared.Changes.HasNothingToReport && isJson)
                         {
                             await stdout.WriteLineAsync(ChangeReport.FormatJson(compared));
@@ -75,7 +75,7 @@ internal static class WatchCommand
                         }
 
                         var status = compared.Changes.HasNothingToReport ? "no change" : "scanned";
-                        await stderr.WriteLineAsync($"spof: {status} ({time.Elapsed.TotalSeconds:0.0} s)");
+                        await stderr.WriteLineAsync($"spof: {status} ({stopwatch.Elapsed.TotalSeconds:0.0} s)");
                     }
                     catch (Exception problem) when (problem is UserError or SettingsException or IOException)
                     {
@@ -86,7 +86,7 @@ internal static class WatchCommand
                 Task<Assessment> ScanAsync() =>
                     TimeoutRunner.RunAsync(
                         parsed.GetValue(options.TimeoutOption),
-                        limited => ScanPipeline.RunAsync(options.CreateRequest(parsed), null, limited),
+                        timeoutToken => ScanPipeline.RunAsync(options.CreateRequest(parsed), null, timeoutToken),
                         cancellationToken
                     );
             }

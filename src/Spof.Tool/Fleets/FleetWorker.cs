@@ -50,7 +50,7 @@ internal sealed class FleetWorker(FleetWorkFolder workFolder, string[] options, 
             using var fragment = new MemoryStream();
             try
             {
-                key = await ComputeKeyAsync(repository, log, cancellationToken);
+                key = await ComputeCacheKeyAsync(repository, log, cancellationToken);
                 if (shouldResume && workFolder.ReadStatus(repository.Name)?.Key == key)
                 {
                     return (RepositoryScanOutcome.Unchanged, "");
@@ -101,7 +101,11 @@ internal sealed class FleetWorker(FleetWorkFolder workFolder, string[] options, 
     /// Computes the cache key of a repository. A remote repository is identified by its commit, which is queried without a clone.
     /// A folder is identified by all its files, because they may not be committed.
     /// </summary>
-    private async Task<string> ComputeKeyAsync(ListedRepository repository, TextWriter log, CancellationToken cancellationToken)
+    private async Task<string> ComputeCacheKeyAsync(
+        ListedRepository repository,
+        TextWriter log,
+        CancellationToken cancellationToken
+    )
     {
         if (repository.IsRemote)
         {
@@ -111,11 +115,11 @@ internal sealed class FleetWorker(FleetWorkFolder workFolder, string[] options, 
                 log,
                 cancellationToken
             );
-            return RepositoryContent.ComputeKey(options, [head]);
+            return RepositoryContent.ComputeCacheKey(options, [head]);
         }
 
         return IsReadableNonEmptyFolder(repository.Source)
-            ? new RepositoryContent(repository.Source, cancellationToken).ComputeKey(options)
+            ? new RepositoryContent(repository.Source, cancellationToken).ComputeCacheKey(options)
             : throw new UserError("the source is not a readable folder");
     }
 
@@ -183,31 +187,31 @@ internal sealed class FleetWorker(FleetWorkFolder workFolder, string[] options, 
     /// <exception cref="UserError">The process fails or times out.</exception>
     private async Task<string> RunProcessAsync(
         string[] command,
-        string failure,
+        string failureMessage,
         TextWriter log,
         CancellationToken cancellationToken,
         ScratchFolder? temporary = null
     )
     {
-        using var limited = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limited.CancelAfter(TimeSpan.FromSeconds(timeoutSeconds));
+        using var timeoutSource = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        timeoutSource.CancelAfter(TimeSpan.FromSeconds(timeoutSeconds));
         using var process = StartProcess(command, temporary);
         using var child = ExitCleanup.CreateForChild(process);
         try
         {
             process.StandardInput.Close();
-            var standardError = process.StandardError.ReadToEndAsync(limited.Token);
-            var standardOutput = process.StandardOutput.ReadToEndAsync(limited.Token);
-            await process.WaitForExitAsync(limited.Token);
+            var standardError = process.StandardError.ReadToEndAsync(timeoutSource.Token);
+            var standardOutput = process.StandardOutput.ReadToEndAsync(timeoutSource.Token);
+            await process.WaitForExitAsync(timeoutSource.Token);
             await log.WriteAsync(await standardError);
             cancellationToken.ThrowIfCancellationRequested();
             return process.ExitCode == 0
                 ? await standardOutput
-                : throw new UserError($"{failure} (exit code {process.ExitCode}; see its log)");
+                : throw new UserError($"{failureMessage} (exit code {process.ExitCode}; see its log)");
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new UserError($"{failure} within {timeoutSeconds} s");
+            throw new UserError($"{failureMessage} within {timeoutSeconds} s");
         }
     }
 

@@ -11,7 +11,7 @@ internal static class FragmentLoader
     /// <exception cref="UserError">A path does not exist, or two fragments of one repository differ.</exception>
     public static Dictionary<string, StoredFragment> Read(IEnumerable<string> paths, ScanBudget budget)
     {
-        var all = new Dictionary<string, StoredFragment>(StringComparer.Ordinal);
+        var fragmentsByRepository = new Dictionary<string, StoredFragment>(StringComparer.Ordinal);
         var fragments = paths.SelectMany(path => ReadFileOrFolder(path, budget));
         var repositories = fragments.GroupBy(f => f.Head.Repository, StringComparer.Ordinal);
         foreach (var repositoryFragments in repositories)
@@ -20,7 +20,10 @@ internal static class FragmentLoader
             var successful = repositoryFragments.Where(f => f.Head.Error is null).ToArray();
             if (successful.Length == 0)
             {
-                all.Add(repositoryFragments.Key, repositoryFragments.MinBy(f => f.Head.Error, StringComparer.Ordinal)!);
+                fragmentsByRepository.Add(
+                    repositoryFragments.Key,
+                    repositoryFragments.MinBy(f => f.Head.Error, StringComparer.Ordinal)!
+                );
                 continue;
             }
 
@@ -32,10 +35,10 @@ internal static class FragmentLoader
                 );
             }
 
-            all.Add(repositoryFragments.Key, successful[0]);
+            fragmentsByRepository.Add(repositoryFragments.Key, successful[0]);
         }
 
-        return all;
+        return fragmentsByRepository;
     }
 
     /// <summary>Deserializes a fragment. If its body is corrupt, returns a fragment that records the failure.</summary>

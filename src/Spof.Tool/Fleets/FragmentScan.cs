@@ -29,16 +29,16 @@ internal static class FragmentScan
     )
     {
         var content = new RepositoryContent(request.Root, cancellationToken);
-        var head = new FragmentHeader(name, content.ComputeKey(options), CommandLine.Version)
+        var head = new FragmentHeader(name, content.ComputeCacheKey(options), CommandLine.Version)
         {
             FragmentVersion = FragmentHeader.CurrentFormatVersion,
             Commit = content.Commit,
         };
         var budget = request.CreateBudget();
-        var open = await ScanPipeline.ReadPartialSystemAsync(request, budget, progress, cancellationToken);
+        var partialSystem = await ScanPipeline.ReadPartialSystemAsync(request, budget, progress, cancellationToken);
         var rawAssessment = budget.Run("analyzing the system", () =>
             SystemAnalyzer.Analyze(
-                open.System,
+                partialSystem.System,
                 new AnalysisOptions { ShouldEstimateAvailability = false, ShouldRecommendFixes = false },
                 cancellationToken
             )
@@ -61,10 +61,10 @@ internal static class FragmentScan
             select BackstageCatalog.Read(path, SettingsFile.Read(file, request.Root))
         ).ToArray();
         var codeOwnersFile = CodeOwners
-            .SearchPaths.Select(place => Path.GetFullPath(place, request.Root))
+            .SearchPaths.Select(searchPath => Path.GetFullPath(searchPath, request.Root))
             .FirstOrDefault(ownerFiles.Contains);
         var owners = new CodeOwners(codeOwnersFile is null ? "" : SettingsFile.Read(codeOwnersFile, request.Root));
-        var fragment = open.ToFragment(
+        var fragment = partialSystem.ToFragment(
             head,
             rawAssessment.Findings,
             assessment.Findings,

@@ -46,9 +46,9 @@ internal sealed class RepositoryContent
     public string? Commit { get; }
 
     /// <summary>Computes a fragment's cache key: a hash of the tool's build, the relevant options and the content.</summary>
-    public static string ComputeKey(IEnumerable<string> options, IEnumerable<string?> content)
+    public static string ComputeCacheKey(IEnumerable<string> options, IEnumerable<string?> content)
     {
-        var tool = new[]
+        var assemblyVersionIds = new[]
         {
             typeof(RepositoryContent),
             typeof(Code.CodeReader),
@@ -58,15 +58,15 @@ internal sealed class RepositoryContent
         }.Select(type => type.Assembly.ManifestModule.ModuleVersionId.ToString());
 
         // The empty string separates the options from the content.
-        var keyText = string.Join('\0', [.. tool, .. options, "", .. content]);
+        var keyText = string.Join('\0', [.. assemblyVersionIds, .. options, "", .. content]);
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(keyText)));
     }
 
     /// <summary>Computes the cache key for these files. It does not depend on the root's location or on timestamps.</summary>
-    public string ComputeKey(IEnumerable<string> options)
+    public string ComputeCacheKey(IEnumerable<string> options)
     {
         var fileHashes = Files.Select(file => $"{Path.GetRelativePath(_root, file).Replace('\\', '/')} {ComputeFileHash(file)}");
-        return ComputeKey(options, fileHashes.Concat(_skippedPaths).Prepend(Commit));
+        return ComputeCacheKey(options, fileHashes.Concat(_skippedPaths).Prepend(Commit));
     }
 
     /// <summary>Returns the SHA-256 hash of a file, or an empty string if the file cannot be opened.</summary>

@@ -48,7 +48,7 @@ internal static class RepositoryList
             var source = ListedRepository.IsGitUrl(cells[0])
                 ? cells[0]
                 : Path.TrimEndingDirectorySeparator(Path.GetFullPath(cells[0], Path.GetDirectoryName(Path.GetFullPath(path))!));
-            var name = cells is [_, { Length: > 0 } given, ..] ? given : GetRepositoryName(source);
+            var name = cells is [_, { Length: > 0 } configuredName, ..] ? configuredName : GetRepositoryName(source);
             var size = 1L;
             var hasInvalidSize =
                 cells is [_, _, { Length: > 0 } sizeText]

@@ -16,11 +16,11 @@ internal static class OutputFile
     {
         path = CommandLinePath.Validate(path);
         var target = SymbolicLinkResolver.Resolve(path) ?? throw new IOException($"The links in '{path}' cannot be resolved.");
-        if (TryOpenDeviceOrPipe(path) is { } direct)
+        if (TryOpenDeviceOrPipe(path) is { } deviceOrPipe)
         {
-            using (direct)
+            using (deviceOrPipe)
             {
-                write(direct);
+                write(deviceOrPipe);
             }
 
             return;

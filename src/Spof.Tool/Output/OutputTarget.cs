@@ -45,7 +45,7 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
     public static string FormatNames => string.Join(", ", Enum.GetNames<OutputFormat>()).ToLowerInvariant();
 
     /// <summary>Whether this is a JSON file that later commands can read. A device cannot be read back.</summary>
-    public bool IsResultFile =>
+    public bool IsReadableJsonFile =>
         Format == OutputFormat.Json
         && Path is not (Stdout or Stderr)
         && !System.IO.Path.GetFullPath(Path).StartsWith("/dev/", StringComparison.Ordinal);
@@ -103,8 +103,8 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
     public static IReadOnlyList<OutputTarget> ParseAll(IEnumerable<string> outputs, OutputFormat? format)
     {
         var targets = outputs.Select(Parse).ToList();
-        var onStdout = targets.Count(t => t.Path == Stdout);
-        if (onStdout + (format is null ? 0 : 1) > 1)
+        var stdoutTargetCount = targets.Count(t => t.Path == Stdout);
+        if (stdoutTargetCount + (format is null ? 0 : 1) > 1)
         {
             throw new UserError("Only one output can go to stdout. Write the others to files.");
         }
@@ -114,7 +114,7 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
             return targets;
         }
 
-        targets.Add(new(format ?? OutputFormat.Text, onStdout > 0 ? Stderr : Stdout));
+        targets.Add(new(format ?? OutputFormat.Text, stdoutTargetCount > 0 ? Stderr : Stdout));
         return targets;
     }
 

@@ -11,7 +11,7 @@ internal static class Terminal
     /// <summary>Returns the width and color support of an output.</summary>
     /// <param name="output">Standard output, standard error, or a writer that a test supplies.</param>
     /// <param name="colorMode">"always", "never", or "auto" to decide from the terminal and the environment variables.</param>
-    public static TerminalStyle DetectScreen(TextWriter output, string colorMode)
+    public static TerminalStyle DetectStyle(TextWriter output, string colorMode)
     {
         var isTerminal =
             (ReferenceEquals(output, Console.Out) && !Console.IsOutputRedirected)

@@ -71,8 +71,8 @@ internal static partial class RiskEdits
     /// <exception cref="UserError">The current expiry date is not found at the location of the acceptance.</exception>
     public static string ReplaceExpiryDate(string text, Acceptance acceptance, DateOnly until)
     {
-        var start = text.Split('\n').Take(acceptance.At.Line - 1).Sum(line => line.Length + 1);
-        var date = GetExpiryDateRegex().Match(text, Math.Min(start, text.Length)).Groups["day"];
+        var lineOffset = text.Split('\n').Take(acceptance.At.Line - 1).Sum(line => line.Length + 1);
+        var date = GetExpiryDateRegex().Match(text, Math.Min(lineOffset, text.Length)).Groups["day"];
         if (date.Value != $"{acceptance.Until:O}")
         {
             throw new UserError($"The expiry date was not found at {acceptance.At}. Change it by hand.");
@@ -90,19 +90,22 @@ internal static partial class RiskEdits
     public static string? RemoveAcceptance(string text, int line, bool isRisksFile)
     {
         var lines = text.Split('\n').ToList();
-        var first = lines[line - 1].TrimStart();
-        var indent = lines[line - 1].Length - first.Length;
-        var count = 1;
-        if (isRisksFile && first.StartsWith("- ", StringComparison.Ordinal))
+        var firstLine = lines[line - 1].TrimStart();
+        var indent = lines[line - 1].Length - firstLine.Length;
+        var removedLineCount = 1;
+        if (isRisksFile && firstLine.StartsWith("- ", StringComparison.Ordinal))
         {
-            count += lines.Skip(line).TakeWhile(l => l.Length - l.TrimStart().Length > indent || l.Trim().Length == 0).Count();
+            removedLineCount += lines
+                .Skip(line)
+                .TakeWhile(l => l.Length - l.TrimStart().Length > indent || l.Trim().Length == 0)
+                .Count();
         }
-        else if (!first.StartsWith('#') && !first.StartsWith("//", StringComparison.Ordinal))
+        else if (!firstLine.StartsWith('#') && !firstLine.StartsWith("//", StringComparison.Ordinal))
         {
             return null;
         }
 
-        lines.RemoveRange(line - 1, count);
+        lines.RemoveRange(line - 1, removedLineCount);
         var removedLastLine = lines.Count > 0 && lines.Count < line;
         return string.Join('\n', lines) + (removedLastLine ? "\n" : "");
     }

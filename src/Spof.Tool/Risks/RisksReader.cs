@@ -50,8 +50,8 @@ internal static class RisksReader
             Location = node.At,
         };
         if (
-            entry.FingerprintPrefix is { } finding
-            && (finding.Length < MinFingerprintLength || !finding.All(char.IsAsciiHexDigit))
+            entry.FingerprintPrefix is { } fingerprint
+            && (fingerprint.Length < MinFingerprintLength || !fingerprint.All(char.IsAsciiHexDigit))
         )
         {
             throw new SettingsException(

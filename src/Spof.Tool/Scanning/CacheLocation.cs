@@ -16,20 +16,20 @@ internal static class CacheLocation
         if (
             FindFolder() is not { } folder
             || ScanRoot.IsSameOrUnder(root, folder)
-            || SymbolicLinkResolver.Resolve(folder) is not { } real
+            || SymbolicLinkResolver.Resolve(folder) is not { } resolvedFolder
         )
         {
             return null;
         }
 
-        return ScanRoot.IsSameOrUnder(SymbolicLinkResolver.Resolve(root) ?? root, real) ? null : folder;
+        return ScanRoot.IsSameOrUnder(SymbolicLinkResolver.Resolve(root) ?? root, resolvedFolder) ? null : folder;
     }
 
     private static string? FindFolder()
     {
-        if (Environment.GetEnvironmentVariable(EnvironmentVariableName) is { Length: > 0 } named)
+        if (Environment.GetEnvironmentVariable(EnvironmentVariableName) is { Length: > 0 } configuredFolder)
         {
-            return named == "off" ? null : Path.GetFullPath(named);
+            return configuredFolder == "off" ? null : Path.GetFullPath(configuredFolder);
         }
 
         return GetUserCacheFolder() is { Length: > 0 } cache ? Path.Join(cache, "spof") : null;

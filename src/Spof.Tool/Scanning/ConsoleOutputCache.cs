@@ -43,15 +43,15 @@ internal sealed class ConsoleOutputCache
     /// <returns>The cached exit code, or null on a cache miss, in which case nothing is written.</returns>
     public int? TryReplay(TextWriter stdout, TextWriter stderr)
     {
-        if (_cache.Find(_cancellationToken) is not { } kept)
+        if (_cache.Find(_cancellationToken) is not { } cachedBytes)
         {
             return null;
         }
 
-        using var answer = new BinaryReader(new MemoryStream(kept), Encoding.UTF8);
-        var exitCode = answer.ReadInt32();
-        stdout.Write(answer.ReadString());
-        stderr.Write(answer.ReadString());
+        using var reader = new BinaryReader(new MemoryStream(cachedBytes), Encoding.UTF8);
+        var exitCode = reader.ReadInt32();
+        stdout.Write(reader.ReadString());
+        stderr.Write(reader.ReadString());
         return exitCode;
     }
 
@@ -72,15 +72,15 @@ internal sealed class ConsoleOutputCache
 
     private void Store(int exitCode, string output, string error)
     {
-        using var answer = new MemoryStream();
-        using (var writer = new BinaryWriter(answer, Encoding.UTF8, leaveOpen: true))
+        using var buffer = new MemoryStream();
+        using (var writer = new BinaryWriter(buffer, Encoding.UTF8, leaveOpen: true))
         {
             writer.Write(exitCode);
             writer.Write(output);
             writer.Write(error);
         }
 
-        _cache.Store(answer.GetBuffer().AsSpan(0, (int)answer.Length), _cancellationToken);
+        _cache.Store(buffer.GetBuffer().AsSpan(0, (int)buffer.Length), _cancellationToken);
     }
 
     /// <summary>Returns the module version IDs of the assemblies that affect the output.</summary>

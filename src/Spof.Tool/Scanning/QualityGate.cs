@@ -49,9 +49,9 @@ internal static class QualityGate
         if (NothingToAnalyzeException.FindReason(assessment.System, analyzedTargets, requestedProject) is { } reason)
         {
             // If all deployment files are in an unsupported format, there is something to analyze but no result is possible.
-            var isUnread =
+            var hasOnlyUnreadDeploymentFiles =
                 requestedProject is null && assessment.System.Targets.IsEmpty && assessment.Basis == AssessmentBasis.TooLittle;
-            if (!isUnread)
+            if (!hasOnlyUnreadDeploymentFiles)
             {
                 return new GateResult(ExitCode.NothingToAnalyze, reason);
             }
@@ -83,21 +83,25 @@ internal static class QualityGate
             return new GateResult(ExitCode.Incomplete, $"{subject} not apply (--strict)");
         }
 
-        Finding[] open = [.. assessment.UnacceptedFindings.Where(f => !f.IsInBaseline)];
-        var isCompared = assessment.Changes is not null;
-        string[] reasons = [.. DescribeFailures(open, failOn, enforceSlos, isCompared)];
+        Finding[] activeFindings = [.. assessment.UnacceptedFindings.Where(f => !f.IsInBaseline)];
+        var hasBaseline = assessment.Changes is not null;
+        string[] reasons = [.. DescribeFailures(activeFindings, failOn, enforceSlos, hasBaseline)];
         var codeOnlySuffix = assessment.Basis == AssessmentBasis.CodeAlone ? ", code only: no deployment files were found" : "";
         var failure = new GateResult(ExitCode.GateFailed, string.Join("; ", reasons) + codeOnlySuffix);
 
         // An outage or lost redundancy that the change causes is certain, so it fails the gate even if the scan is inconclusive.
-        if (Array.Exists(open, f => f.RuleId is ChangeRuleIds.Outage or ChangeRuleIds.LostRedundancy && f.Level >= failOn))
+        if (
+            Array.Exists(activeFindings, f =>
+                f.RuleId is ChangeRuleIds.Outage or ChangeRuleIds.LostRedundancy && f.Level >= failOn
+            )
+        )
         {
             return failure;
         }
 
-        if (FindReasonToDistrustFindings(assessment, enforceSlos) is { } missing)
+        if (FindReasonToDistrustFindings(assessment, enforceSlos) is { } distrustReason)
         {
-            return new GateResult(ExitCode.Incomplete, missing);
+            return new GateResult(ExitCode.Incomplete, distrustReason);
         }
 
         if (reasons.Length > 0)
@@ -105,26 +109,31 @@ internal static class QualityGate
             return failure;
         }
 
-        if (FindInconclusiveReason(assessment, open) is { } doubt)
+        if (FindInconclusiveReason(assessment, activeFindings) is { } inconclusiveReason)
         {
-            return new GateResult(ExitCode.Incomplete, $"inconclusive: {doubt}");
+            return new GateResult(ExitCode.Incomplete, $"inconclusive: {inconclusiveReason}");
         }
 
-        var baseline = isCompared ? " compared with the baseline" : "";
-        return new GateResult(ExitCode.Passed, $"passed (fail-on {FormatSeverity(failOn)}){baseline}{codeOnlySuffix}");
+        var baselineSuffix = hasBaseline ? " compared with the baseline" : "";
+        return new GateResult(ExitCode.Passed, $"passed (fail-on {FormatSeverity(failOn)}){baselineSuffix}{codeOnlySuffix}");
     }
 
     private static string FormatSeverity(FindingLevel level) => level.ToString().ToLowerInvariant();
 
-    private static IEnumerable<string> DescribeFailures(Finding[] open, FindingLevel failOn, bool enforceSlos, bool isCompared)
+    private static IEnumerable<string> DescribeFailures(
+        Finding[] activeFindings,
+        FindingLevel failOn,
+        bool enforceSlos,
+        bool hasBaseline
+    )
     {
-        var prefix = isCompared ? "new " : "";
-        var failingFindings = open.Where(f => f.Level >= failOn && f.RuleId != ChangeRuleIds.NewUnknown);
-        var severityGroups = failingFindings.GroupBy(f => f.Level).OrderByDescending(same => same.Key);
+        var prefix = hasBaseline ? "new " : "";
+        var failingFindings = activeFindings.Where(f => f.Level >= failOn && f.RuleId != ChangeRuleIds.NewUnknown);
+        var severityGroups = failingFindings.GroupBy(f => f.Level).OrderByDescending(group => group.Key);
         string[] counts =
         [
-            .. severityGroups.Select(same =>
-                Phrases.FormatCount(same.Count(), prefix + FormatSeverity(same.Key), $"{prefix}{FormatSeverity(same.Key)}s")
+            .. severityGroups.Select(group =>
+                Phrases.FormatCount(group.Count(), prefix + FormatSeverity(group.Key), $"{prefix}{FormatSeverity(group.Key)}s")
             ),
         ];
         if (counts.Length > 0)
@@ -132,7 +141,7 @@ internal static class QualityGate
             yield return $"{string.Join(" and ", counts)} (fail-on {FormatSeverity(failOn)})";
         }
 
-        var missed = open.Count(f => f.RuleId == MissedSloRuleId);
+        var missed = activeFindings.Count(f => f.RuleId == MissedSloRuleId);
         if (enforceSlos && missed > 0)
         {
             yield return $"{Phrases.FormatCount(missed, "entry point misses its SLO", "entry points miss their SLOs")} (gate.budget)";
@@ -150,9 +159,9 @@ internal static class QualityGate
             return $"inconclusive: {fallbackTarget.StandsInFor} was not read (use --target to treat the {form} as production)";
         }
 
-        if (assessment.System.FindDependencyOnUnreadRepository() is { } need)
+        if (assessment.System.FindDependencyOnUnreadRepository() is { } dependency)
         {
-            return $"inconclusive: a repository that was not read may provide '{SafeText.MakeSafe(need)}'";
+            return $"inconclusive: a repository that was not read may provide '{SafeText.MakeSafe(dependency)}'";
         }
 
         if (assessment.Basis == AssessmentBasis.TooLittle)
@@ -166,17 +175,18 @@ internal static class QualityGate
             return $"inconclusive: {SafeText.MakeSafe(broken.At.ToString())} can no longer be read";
         }
 
-        return enforceSlos && FindEntryPointWithoutEstimate(assessment) is { } unknown
-            ? $"the availability of '{unknown.Name}' could not be estimated (gate.budget)"
+        return enforceSlos && FindEntryPointWithoutEstimate(assessment) is { } entryPoint
+            ? $"the availability of '{entryPoint.Name}' could not be estimated (gate.budget)"
             : null;
     }
 
     /// <summary>Returns why a scan without failing findings is still inconclusive; null if it passes.</summary>
-    private static string? FindInconclusiveReason(Assessment assessment, Finding[] open)
+    private static string? FindInconclusiveReason(Assessment assessment, Finding[] activeFindings)
     {
         string[] names =
         [
-            .. open.Where(f => f is { RuleId: ChangeRuleIds.NewUnknown, Level: >= FindingLevel.Warning })
+            .. activeFindings
+                .Where(f => f is { RuleId: ChangeRuleIds.NewUnknown, Level: >= FindingLevel.Warning })
                 .Select(f => $"'{f.NodeName}'")
                 .Distinct(),
         ];

@@ -71,8 +71,8 @@ internal static class ScanPipeline
         {
             // Catalogs that NuGet packages ship are found only by reading the code. They are rare, so the manifests are first
             // read without them, and are read a second time here only if there are any.
-            var catalogues = manifestOptions.Catalogs.AddRange(code.PackageCatalogues);
-            manifestModel = ManifestReader.Read(manifestOptions with { Catalogs = catalogues }, cancellationToken);
+            var catalogs = manifestOptions.Catalogs.AddRange(code.PackageCatalogues);
+            manifestModel = ManifestReader.Read(manifestOptions with { Catalogs = catalogs }, cancellationToken);
         }
 
         if (manifestModel.UnusedArguments is [var unused, ..])
@@ -104,11 +104,11 @@ internal static class ScanPipeline
     private static void ThrowIfEnvironmentIsUnknown(ScanRequest request, CodeModel code, ManifestModel manifests)
     {
         var requested = request.Environment ?? request.Settings.Environment;
-        if (requested is null || EnvironmentNames.GetRank(requested) >= 0)
+        if (requested is null || EnvironmentNames.GetDistanceFromProduction(requested) >= 0)
         {
             return;
         }
-        string[] found =
+        string[] manifestEnvironments =
         [
             .. manifests
                 .Targets.Select(t => t.Variant ?? t.OtherEnvironment)
@@ -118,17 +118,17 @@ internal static class ScanPipeline
         ];
         var hasConfiguredDeployments =
             request.Settings.Deployments is not { Releases: [], Overlays: [], ValuesFiles: [], Modules: [], VariableFiles: [] };
-        if (found.Length == 0 || hasConfiguredDeployments)
+        if (manifestEnvironments.Length == 0 || hasConfiguredDeployments)
         {
             return;
         }
 
         var codeEnvironments = code.Projects.SelectMany(p => p.Configuration).Select(file => file.Environment ?? "");
-        var names = manifests.Inputs.Select(input => input.Path).Concat(found).Concat(codeEnvironments);
+        var names = manifests.Inputs.Select(input => input.Path).Concat(manifestEnvironments).Concat(codeEnvironments);
         if (!names.Any(name => EnvironmentNames.ContainsWholeWords(name, requested)))
         {
             throw new UserError(
-                $"The environment '{requested}' does not appear in the scanned files. Found: {string.Join(", ", found)}"
+                $"The environment '{requested}' does not appear in the scanned files. Found: {string.Join(", ", manifestEnvironments)}"
             );
         }
     }

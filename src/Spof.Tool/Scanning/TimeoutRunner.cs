@@ -8,35 +8,35 @@ internal static class TimeoutRunner
 
     /// <summary>Runs an operation on the thread pool and cancels it when the timeout expires.</summary>
     /// <param name="seconds">The timeout in seconds; null for none.</param>
-    /// <param name="work">The operation. It must not write output that would be corrupt if the process is terminated.</param>
+    /// <param name="operation">The operation. It must not write output that would be corrupt if the process is terminated.</param>
     /// <param name="cancellationToken">The token that is canceled when the user interrupts the command.</param>
-    /// <param name="end">Called if the operation does not stop within the grace period; null to terminate the process.</param>
-    /// <param name="grace">The time that the operation has to stop after the timeout; null for two seconds.</param>
+    /// <param name="onUnresponsive">Called if the operation does not stop within the grace period; null to terminate the process.</param>
+    /// <param name="gracePeriod">The time that the operation has to stop after the timeout; null for two seconds.</param>
     /// <exception cref="CommandTimeoutException">The operation timed out.</exception>
     /// <exception cref="OperationCanceledException">The user canceled the operation.</exception>
     public static async Task<T> RunAsync<T>(
         int? seconds,
-        Func<CancellationToken, Task<T>> work,
+        Func<CancellationToken, Task<T>> operation,
         CancellationToken cancellationToken,
-        Action<CommandTimeoutException>? end = null,
-        TimeSpan? grace = null
+        Action<CommandTimeoutException>? onUnresponsive = null,
+        TimeSpan? gracePeriod = null
     )
     {
         // The operation runs on the thread pool, so that Ctrl+C is handled while it computes.
         if (seconds is not { } limit)
         {
-            return await Task.Run(() => work(cancellationToken), cancellationToken);
+            return await Task.Run(() => operation(cancellationToken), cancellationToken);
         }
 
-        using var limited = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limited.CancelAfter(TimeSpan.FromSeconds(limit));
+        using var timeoutSource = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        timeoutSource.CancelAfter(TimeSpan.FromSeconds(limit));
         var isDone = new ManualResetEventSlim();
-        var watchdogTimeout = TimeSpan.FromSeconds(limit) + (grace ?? DefaultGracePeriod);
-        var terminate = end ?? TerminateProcess;
+        var watchdogTimeout = TimeSpan.FromSeconds(limit) + (gracePeriod ?? DefaultGracePeriod);
+        var terminate = onUnresponsive ?? TerminateProcess;
         StartWatchdog(isDone, watchdogTimeout, () => terminate(new CommandTimeoutException(limit)));
         try
         {
-            return await Task.Run(() => work(limited.Token), limited.Token);
+            return await Task.Run(() => operation(timeoutSource.Token), timeoutSource.Token);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -51,18 +51,18 @@ internal static class TimeoutRunner
     /// <summary>Starts a dedicated watchdog thread, because the operation may occupy all thread pool threads.</summary>
     private static void StartWatchdog(ManualResetEventSlim isDone, TimeSpan timeout, Action onTimeout)
     {
-        var watch = new Thread(() =>
+        var watchdog = new Thread(() =>
         {
             if (!isDone.Wait(timeout))
             {
                 onTimeout();
             }
         });
-        watch.IsBackground = true;
-        watch.Name = "time limit";
-        watch.Start();
+        watchdog.IsBackground = true;
+        watchdog.Name = "time limit";
+        watchdog.Start();
     }
 
-    private static void TerminateProcess(CommandTimeoutException reached) =>
-        CurrentProcess.Exit(ExitCode.Cancelled, reached.Message);
+    private static void TerminateProcess(CommandTimeoutException timeout) =>
+        CurrentProcess.Exit(ExitCode.Cancelled, timeout.Message);
 }

@@ -57,12 +57,12 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
         CreateFile(file, SettingsTemplate.Generate(assessment), "Mark your critical entry points here.");
 
     /// <summary>Writes the current findings as a baseline, and names it in the configuration file.</summary>
-    /// <param name="settings">Full path of the configuration file.</param>
+    /// <param name="settingsPath">Full path of the configuration file.</param>
     /// <param name="assessment">The current findings.</param>
-    /// <param name="isNamed">True if the configuration file already names a baseline, which is then not replaced.</param>
-    public SetupStep WriteBaseline(string settings, Assessment assessment, bool isNamed)
+    /// <param name="hasConfiguredBaseline">True if the configuration file already names a baseline, which is then not replaced.</param>
+    public SetupStep WriteBaseline(string settingsPath, Assessment assessment, bool hasConfiguredBaseline)
     {
-        if (isNamed)
+        if (hasConfiguredBaseline)
         {
             var action = File.Exists(request.BaselineFile) ? SetupAction.Kept : SetupAction.Skipped;
             return new(
@@ -72,7 +72,7 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
             );
         }
 
-        var file = Path.Join(Path.GetDirectoryName(settings), BaselineLoader.DefaultBaselineFile);
+        var file = Path.Join(Path.GetDirectoryName(settingsPath), BaselineLoader.DefaultBaselineFile);
         if (!assessment.UnacceptedFindings.Any(f => f.Level >= FindingLevel.Warning))
         {
             return new(SetupAction.Skipped, RepositoryFile.GetDisplayPath(file), "There are no errors or warnings to record.");
@@ -80,8 +80,8 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
 
         // The baseline comes first, so spof.yml never names a file that could not be written.
         BaselineCommand.Write(RepositoryFile.RequireInsideRoot(request.Root, file), BaselineBuilder.Build(assessment));
-        var updatedSettings = SettingsTemplate.AddBaselineSetting(RepositoryFile.Read(request.Root, settings));
-        RepositoryFile.Write(request.Root, settings, updatedSettings);
+        var updatedSettings = SettingsTemplate.AddBaselineSetting(RepositoryFile.Read(request.Root, settingsPath));
+        RepositoryFile.Write(request.Root, settingsPath, updatedSettings);
         return new(
             SetupAction.Wrote,
             RepositoryFile.GetDisplayPath(file),
@@ -92,9 +92,9 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
     /// <summary>Adds this version of the tool to the local tool manifest, which is created if needed.</summary>
     public SetupStep AddToolManifest()
     {
-        var usual = Path.Join(".config", "dotnet-tools.json");
-        var file = SettingsFile.FindInFolderOrParents(["dotnet-tools.json", usual], request.Root, request.Root)
-            ?? Path.Join(request.Root, usual);
+        var defaultManifestPath = Path.Join(".config", "dotnet-tools.json");
+        var file = SettingsFile.FindInFolderOrParents(["dotnet-tools.json", defaultManifestPath], request.Root, request.Root)
+            ?? Path.Join(request.Root, defaultManifestPath);
         return AddToFileOnce(file, PackageId, AddToolToManifestJson, "Run 'dotnet tool restore' to install this version.");
     }
 
@@ -111,12 +111,12 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
             return new(SetupAction.Skipped, "CI pipeline", reason);
         }
 
-        var scanned = Path.GetRelativePath(request.Root, request.ProjectFile ?? request.Folder).Replace('\\', '/');
+        var scannedPath = Path.GetRelativePath(request.Root, request.ProjectFile ?? request.Folder).Replace('\\', '/');
 
         // The template scans ".", which is replaced with the folder or project of this scan.
         var text = Templates
             .Read($"{pipeline.Name}/spof.yml")
-            .Replace(": \".\"", $": \"{JsonEncodedText.Encode(scanned)}\"", StringComparison.Ordinal);
+            .Replace(": \".\"", $": \"{JsonEncodedText.Encode(scannedPath)}\"", StringComparison.Ordinal);
         return CreateFile(Path.Join(request.Root, pipeline.TemplatePath), text, pipeline.NextStep);
     }
 

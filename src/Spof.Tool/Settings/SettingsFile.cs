@@ -48,9 +48,9 @@ internal static class SettingsFile
     /// </summary>
     public static string? FindInFolderOrParents(IReadOnlyCollection<string> names, string folder, string root)
     {
-        for (var at = folder; at is not null; at = at == root ? null : Path.GetDirectoryName(at))
+        for (var current = folder; current is not null; current = current == root ? null : Path.GetDirectoryName(current))
         {
-            var found = names.Select(name => Path.Combine(at, name)).FirstOrDefault(File.Exists);
+            var found = names.Select(name => Path.Combine(current, name)).FirstOrDefault(File.Exists);
             if (found is not null)
             {
                 return found;

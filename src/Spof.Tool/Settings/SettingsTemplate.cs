@@ -11,7 +11,7 @@ internal static class SettingsTemplate
 
     public static string Generate(Assessment assessment)
     {
-        var entryPoints = assessment
+        var entryPointRows = assessment
             .System.AnalyzedTargets.SelectMany(t => t.EntryPoints)
             .DistinctBy(e => e.Id)
             .OrderBy(e => e.Tier)
@@ -19,7 +19,7 @@ internal static class SettingsTemplate
             .Select(e =>
                 $"#   - {{ name: {QuoteYamlString(e.Name)}, match: {{ node: {QuoteYamlString(e.Id)} }}, tier: {e.Tier} }}\n"
             );
-        var unlinked = assessment
+        var unresolvedAddressRows = assessment
             .System.AnalyzedTargets.SelectMany(t => t.Unlinked)
             .Where(u => !u.IsProject)
             .DistinctBy(u => (u.From, u.Text))
@@ -31,9 +31,13 @@ internal static class SettingsTemplate
             + FormatCommentedSection(
                 "Entry points found by the scan. Tier 0 is critical. Tiers 2 and 3 never cause errors.",
                 "entryPoints",
-                entryPoints
+                entryPointRows
             )
-            + FormatCommentedSection("Unresolved addresses. Check each 'to' before you uncomment it.", "links", unlinked)
+            + FormatCommentedSection(
+                "Unresolved addresses. Check each 'to' before you uncomment it.",
+                "links",
+                unresolvedAddressRows
+            )
             + "\ngate:\n  failOn: error\n";
     }
 

@@ -7,7 +7,7 @@ namespace SpofAnalyzers.Clients;
 internal sealed class CallFailureAnalysis(FactContext context, CancellationToken cancellationToken)
 {
     private readonly Dictionary<IOperation, IReadOnlyList<CallFailureContext>> _contextsByCall = [];
-    private readonly Dictionary<(IOperation Call, CallFailureMode Failure), CallFailureContext> _localContexts = [];
+    private readonly Dictionary<(IOperation Call, CallFailureMode Failure), CallFailureContext> _contextsWithinFunction = [];
     private readonly Dictionary<(SyntaxTree Tree, int Start), List<(Location Call, ISymbol? Receiver)>> _callsByTryStatement = [];
 
     public void AddCall(IOperation call, ClientCallSite site)
@@ -20,9 +20,9 @@ internal sealed class CallFailureAnalysis(FactContext context, CancellationToken
         var contexts = GetCallerPathContexts(call, site.Failure);
         _contextsByCall.Add(call, contexts);
         var tryStatements = contexts.SelectMany(c => c.EnclosingTryBlocks).Distinct();
-        foreach (var use in tryStatements)
+        foreach (var tryStatement in tryStatements)
         {
-            _callsByTryStatement.GetOrAddNew((use.Tree, use.Start)).Add((site.Location, use.Receiver));
+            _callsByTryStatement.GetOrAddNew((tryStatement.Tree, tryStatement.Start)).Add((site.Location, tryStatement.Receiver));
         }
     }
 
@@ -94,16 +94,16 @@ internal sealed class CallFailureAnalysis(FactContext context, CancellationToken
     /// </summary>
     private IReadOnlyList<Location>? FindPrimaryCalls(CallFailureContext callContext, Location callLocation)
     {
-        foreach (var use in callContext.EnclosingCatchBlocks)
+        foreach (var tryStatement in callContext.EnclosingCatchBlocks)
         {
-            if (_callsByTryStatement.TryGetValue((use.Tree, use.Start), out var tried))
+            if (_callsByTryStatement.TryGetValue((tryStatement.Tree, tryStatement.Start), out var callsInTryBlock))
             {
                 // A call through an interface is traced to every implementation, so a call can appear to be its own fallback.
                 // Such a match is dropped if the try block and the catch block use different receivers, such as two fields.
-                var primaryCalls = tried.Where(t =>
+                var primaryCalls = callsInTryBlock.Where(t =>
                     t.Call != callLocation
                     || t.Receiver is null
-                    || CrossCompilationSymbolComparer.Instance.Equals(t.Receiver, use.Receiver)
+                    || CrossCompilationSymbolComparer.Instance.Equals(t.Receiver, tryStatement.Receiver)
                 );
                 return [.. primaryCalls.Select(t => t.Call)];
             }
@@ -113,21 +113,21 @@ internal sealed class CallFailureAnalysis(FactContext context, CancellationToken
     }
 
     private IReadOnlyList<CallFailureContext> GetCallerPathContexts(IOperation call, CallFailureMode failure) =>
-        [.. CallerChain.FindAll(call, context, cancellationToken).Select(path => GetContext(path, failure))];
+        [.. CallerChain.FindAll(call, context, cancellationToken).Select(path => CombineContextsAlongPath(path, failure))];
 
     /// <summary>Combines the contexts along a path, from the outermost call inward.</summary>
     /// <remarks>If the path is truncated, the outcome is unknown, because a caller that was not analyzed may handle it.</remarks>
-    private CallFailureContext GetContext(CallerChain path, CallFailureMode failure)
+    private CallFailureContext CombineContextsAlongPath(CallerChain path, CallFailureMode failure)
     {
         var outer = path.IsCutShort ? new CallFailureContext(CallOutcome.Unknown, IsInResiliencePipeline: false, [], []) : null;
         IOperation? caller = null;
         foreach (var call in path.Calls.Reverse())
         {
-            var own = _localContexts.GetOrAdd((call, failure), _ =>
+            var inner = _contextsWithinFunction.GetOrAdd((call, failure), _ =>
                 CallFailureContext.Create(call, failure, context, cancellationToken)
             );
-            own = caller is null ? own : own.ApplyReturnToCaller(caller, context, cancellationToken);
-            outer = outer is null ? own : own.CombineWithCaller(outer);
+            inner = caller is null ? inner : inner.ApplyReturnToCaller(caller, context, cancellationToken);
+            outer = outer is null ? inner : inner.CombineWithCaller(outer);
             caller = call;
         }
 
@@ -141,9 +141,9 @@ internal sealed class CallFailureAnalysis(FactContext context, CancellationToken
     public IEnumerable<EnclosingTryStatement> FindBypassedTryStatements(IOperation call, CallFailureMode failure) =>
         GetCallerPathContexts(call, CallFailureMode.HttpClientErrors)
             .Zip(GetCallerPathContexts(call, failure), (usual, other) =>
-                usual is { Outcome: CallOutcome.Substitutes, EnclosingTryBlocks: [.., var attempt] }
+                usual is { Outcome: CallOutcome.Substitutes, EnclosingTryBlocks: [.., var tryStatement] }
                 && other.Outcome is CallOutcome.Propagates or CallOutcome.Rethrows
-                    ? attempt
+                    ? tryStatement
                     : null
             )
             .OfType<EnclosingTryStatement>();

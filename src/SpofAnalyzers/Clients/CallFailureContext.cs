@@ -37,8 +37,8 @@ internal sealed record CallFailureContext(
         return new CallFailureContext(
             protection.Outcome,
             protection.HasRetryOrPipeline,
-            CreateTryUses(protection.EnclosingTryStatements),
-            CreateTryUses(protection.FailedTryStatements)
+            DescribeTryStatements(protection.EnclosingTryStatements),
+            DescribeTryStatements(protection.FailedTryStatements)
         )
         {
             OuterResilience = protection.IsRetried
@@ -48,7 +48,7 @@ internal sealed record CallFailureContext(
             ReturnValueOnFailure = protection.FailureResult,
         };
 
-        IReadOnlyList<EnclosingTryStatement> CreateTryUses(IReadOnlyList<ITryOperation> tries) =>
+        IReadOnlyList<EnclosingTryStatement> DescribeTryStatements(IReadOnlyList<ITryOperation> tries) =>
             [
                 .. tries.Select(t => new EnclosingTryStatement(
                     t.Syntax.SyntaxTree,

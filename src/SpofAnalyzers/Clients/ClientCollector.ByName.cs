@@ -13,20 +13,20 @@ internal sealed partial class ClientCollector
     private readonly UnboundNameMatcher? _nameMatcher;
     private int _matchedByNameCount;
 
-    private bool TryAddUnboundRegistration(ExpressionSyntax expression, UnboundNameMatcher match)
+    private bool TryAddUnboundRegistration(ExpressionSyntax expression, UnboundNameMatcher matcher)
     {
         if (expression is not InvocationExpressionSyntax call || SyntaxNameIndex.GetSimpleName(call) is not { } method)
         {
             return false;
         }
 
-        if (!IsRegistration(call, method, match) || match.GetOperation(call) is not { } operation)
+        if (!IsRegistration(call, method, matcher) || matcher.GetOperation(call) is not { } operation)
         {
             return false;
         }
 
         var types = GetTypeArguments(call);
-        var nameArgument = method == "AddHttpClient" ? FindUnboundNameArgument(call, match) : null;
+        var nameArgument = method == "AddHttpClient" ? FindUnboundNameArgument(call, matcher) : null;
         if (nameArgument is null && types is [])
         {
             return method == "AddHttpClient"; // This overload registers only the factory, not a client.
@@ -55,30 +55,30 @@ internal sealed partial class ClientCollector
         }
 
         var resolvedTypes = types
-            .Select(match.GetExpressionType)
+            .Select(matcher.GetExpressionType)
             .OfType<INamedTypeSymbol>()
             .Where(t => t.TypeKind != TypeKind.Error);
         builder.Types.AddRange(resolvedTypes.Select(t => t.OriginalDefinition));
 
         var addressProperty = builder.IsGrpc ? "Address" : "BaseAddress";
-        foreach (var link in GetBuilderChain(call))
+        foreach (var chainedCall in GetBuilderChain(call))
         {
-            var address = SyntacticAssignments.FindAssignedValue(link.ArgumentList, addressProperty);
-            AddAddress(builder, address, match);
+            var address = SyntacticAssignments.FindAssignedValue(chainedCall.ArgumentList, addressProperty);
+            AddAddress(builder, address, matcher);
         }
 
         return true;
     }
 
-    private static IOperation? FindUnboundNameArgument(InvocationExpressionSyntax call, UnboundNameMatcher match)
+    private static IOperation? FindUnboundNameArgument(InvocationExpressionSyntax call, UnboundNameMatcher matcher)
     {
         var argument = UnboundNameMatcher.FindNamedOrFirstArgument(call.ArgumentList, "name");
-        if (argument is null || !match.MayBeStringOrUri(argument))
+        if (argument is null || !matcher.MayBeStringOrUri(argument))
         {
             return null;
         }
 
-        return match.GetOperation(argument);
+        return matcher.GetOperation(argument);
     }
 
     /// <summary>
@@ -87,7 +87,7 @@ internal sealed partial class ClientCollector
     private static bool IsKnownToLackResilience(InvocationExpressionSyntax registration)
     {
         var chainedCalls = GetBuilderChain(registration).ToList();
-        var names = chainedCalls.SelectMany(link => link.ArgumentList.DescendantNodes()).OfType<SimpleNameSyntax>();
+        var names = chainedCalls.SelectMany(chainedCall => chainedCall.ArgumentList.DescendantNodes()).OfType<SimpleNameSyntax>();
         var isWholeStatement = chainedCalls[chainedCalls.Count - 1].Parent is ExpressionStatementSyntax;
         var builderMethods = chainedCalls.Skip(1).Select(SyntaxNameIndex.GetSimpleName);
         return isWholeStatement
@@ -104,34 +104,38 @@ internal sealed partial class ClientCollector
             );
     }
 
-    private bool IsRegistration(InvocationExpressionSyntax call, string method, UnboundNameMatcher match) =>
+    private bool IsRegistration(InvocationExpressionSyntax call, string method, UnboundNameMatcher matcher) =>
         method switch
         {
-            "AddHttpClient" => match.MayCallMethod(call, ["IServiceCollection"], m =>
+            "AddHttpClient" => matcher.MayCallMethod(call, ["IServiceCollection"], m =>
                 m.ContainingType.Name == "HttpClientFactoryServiceCollectionExtensions"
             )
                 && (
-                    match.IsLibraryReferenced(["Microsoft.Extensions.Http"], [], call)
+                    matcher.IsLibraryReferenced(["Microsoft.Extensions.Http"], [], call)
                     || (
                         _context.GetTypeByMetadataName(FactoryExtensionsTypeName) is not null
-                        && match.IsAnyImported([DependencyInjectionNamespace], call)
+                        && matcher.IsAnyImported([DependencyInjectionNamespace], call)
                     )
                 ),
             "AddGrpcClient" => GetTypeArguments(call) is not []
-                && match.MayCallMethod(call, ["IServiceCollection"], m => m.ContainingType.Name == "GrpcClientServiceExtensions")
-                && match.IsLibraryReferenced(["Grpc"], ["Grpc.Net"], call),
+                && matcher.MayCallMethod(call, ["IServiceCollection"], m =>
+                    m.ContainingType.Name == "GrpcClientServiceExtensions"
+                )
+                && matcher.IsLibraryReferenced(["Grpc"], ["Grpc.Net"], call),
             _ => GetTypeArguments(call) is not []
-                && match.MayCallMethod(call, ["IServiceCollection"], m => m.ContainingType.Name == "HttpClientFactoryExtensions")
-                && match.IsLibraryReferenced(["Refit"], ["Refit"], call),
+                && matcher.MayCallMethod(call, ["IServiceCollection"], m =>
+                    m.ContainingType.Name == "HttpClientFactoryExtensions"
+                )
+                && matcher.IsLibraryReferenced(["Refit"], ["Refit"], call),
         };
 
-    private bool TryAddUnboundConstruction(ExpressionSyntax expression, UnboundNameMatcher match)
+    private bool TryAddUnboundConstruction(ExpressionSyntax expression, UnboundNameMatcher matcher)
     {
         if (expression is BaseObjectCreationExpressionSyntax creation)
         {
-            return IsHttpClientCreation(creation, match)
-                && match.GetOperation(creation) is { } creationOperation
-                && AddUnboundHttpClientCreation(creation, creationOperation, match);
+            return IsHttpClientCreation(creation, matcher)
+                && matcher.GetOperation(creation) is { } creationOperation
+                && AddUnboundHttpClientCreation(creation, creationOperation, matcher);
         }
 
         if (expression is not InvocationExpressionSyntax call || UnboundNameMatcher.GetReceiverExpression(call) is not { } type)
@@ -139,19 +143,19 @@ internal sealed partial class ClientCollector
             return false;
         }
 
-        if (match.GetOperation(call) is not { } operation)
+        if (matcher.GetOperation(call) is not { } operation)
         {
             return false;
         }
 
         var method = SyntaxNameIndex.GetSimpleName(call);
-        if (method == "ForAddress" && HasSimpleName(type, "GrpcChannel") && match.IsTypeInNamespaces(type, ["Grpc.Net.Client"]))
+        if (method == "ForAddress" && HasSimpleName(type, "GrpcChannel") && matcher.IsTypeInNamespaces(type, ["Grpc.Net.Client"]))
         {
             var channel = new ClientFactBuilder(operation.GetContainingTypeName(), ClientKind.AdHoc, operation.GetNameLocation())
             {
                 IsGrpc = true,
             };
-            return TryAddUnboundClientWithAddress(channel, call, operation, match);
+            return TryAddUnboundClientWithAddress(channel, call, operation, matcher);
         }
 
         if (method != "For" || !HasSimpleName(type, "RestService"))
@@ -159,25 +163,25 @@ internal sealed partial class ClientCollector
             return false;
         }
 
-        if (GetTypeArguments(call) is not [var contract, ..] || !match.IsTypeInNamespaces(type, ["Refit"]))
+        if (GetTypeArguments(call) is not [var contract, ..] || !matcher.IsTypeInNamespaces(type, ["Refit"]))
         {
             return false;
         }
 
         var contractName = SyntaxNameIndex.GetSimpleName(contract) ?? contract.ToString();
         var refitClient = new ClientFactBuilder(contractName, ClientKind.Refit, operation.GetNameLocation());
-        return TryAddUnboundClientWithAddress(refitClient, call, operation, match);
+        return TryAddUnboundClientWithAddress(refitClient, call, operation, matcher);
     }
 
-    private static bool IsHttpClientCreation(BaseObjectCreationExpressionSyntax creation, UnboundNameMatcher match) =>
+    private static bool IsHttpClientCreation(BaseObjectCreationExpressionSyntax creation, UnboundNameMatcher matcher) =>
         SyntaxNameIndex.GetCreatedTypeSyntax(creation) is { } createdType
         && SyntaxNameIndex.GetSimpleName(createdType) == "HttpClient"
-        && match.IsTypeInNamespaces(createdType, ["System.Net.Http"]);
+        && matcher.IsTypeInNamespaces(createdType, ["System.Net.Http"]);
 
     private bool AddUnboundHttpClientCreation(
         BaseObjectCreationExpressionSyntax creation,
         IOperation operation,
-        UnboundNameMatcher match
+        UnboundNameMatcher matcher
     )
     {
         var builder = AddClient(
@@ -186,7 +190,7 @@ internal sealed partial class ClientCollector
         );
         builder.Resilience = ResilienceCombination.CreateUnknown(builder.Location);
         _buildersByCreation[new(creation.SyntaxTree, creation.SpanStart)] = builder;
-        AddAddress(builder, SyntacticAssignments.FindAssignedValue(creation, "BaseAddress"), match);
+        AddAddress(builder, SyntacticAssignments.FindAssignedValue(creation, "BaseAddress"), matcher);
         return true;
     }
 
@@ -194,12 +198,12 @@ internal sealed partial class ClientCollector
         ClientFactBuilder builder,
         InvocationExpressionSyntax call,
         IOperation operation,
-        UnboundNameMatcher match
+        UnboundNameMatcher matcher
     )
     {
         if (
             UnboundNameMatcher.FindNamedOrFirstArgument(call.ArgumentList, "address") is not { } address
-            || !match.MayBeStringOrUri(address)
+            || !matcher.MayBeStringOrUri(address)
         )
         {
             return false;
@@ -207,14 +211,14 @@ internal sealed partial class ClientCollector
 
         builder.IsMatchedByName = true;
         builder.Resilience = ResilienceCombination.CreateUnknown(builder.Location);
-        AddAddress(AddClient(builder, operation), address, match);
+        AddAddress(AddClient(builder, operation), address, matcher);
         return true;
     }
 
     /// <summary>
     /// Adds an unbound call on an already collected client. Typically an argument's type is generated or missing.
     /// </summary>
-    private bool TryAddUnboundCallOfKnownClient(ExpressionSyntax expression, UnboundNameMatcher match)
+    private bool TryAddUnboundCallOfKnownClient(ExpressionSyntax expression, UnboundNameMatcher matcher)
     {
         if (
             expression is not InvocationExpressionSyntax call
@@ -224,19 +228,19 @@ internal sealed partial class ClientCollector
             return false;
         }
 
-        var isHttpClient = _context.IsType(match.GetExpressionType(receiver), HttpClientMethods.HttpClientTypeName);
-        if (!isHttpClient || match.GetOperation(call) is not { } operation)
+        var isHttpClient = _context.IsType(matcher.GetExpressionType(receiver), HttpClientMethods.HttpClientTypeName);
+        if (!isHttpClient || matcher.GetOperation(call) is not { } operation)
         {
             return false;
         }
 
-        if (FindClientsForReceiver(match.GetOperation(receiver)) is not [_, ..] builders)
+        if (FindClientsForReceiver(matcher.GetOperation(receiver)) is not [_, ..] builders)
         {
             return false;
         }
 
         var uri = UnboundNameMatcher.FindNamedOrFirstArgument(call.ArgumentList, "requestUri");
-        var address = uri is null ? null : UnboundAddressResolver.Resolve(uri, match, _context, _cancellationToken);
+        var address = uri is null ? null : UnboundAddressResolver.Resolve(uri, matcher, _context, _cancellationToken);
         var isAbsolute =
             address?.Key is not null || address?.Text?.StartsWith("http", StringComparison.OrdinalIgnoreCase) == true;
         var method = SyntaxNameIndex.GetSimpleName(call)!;
@@ -255,7 +259,7 @@ internal sealed partial class ClientCollector
     /// <summary>
     /// Adds an unbound call whose client was not found. The call must have an absolute HTTP URL, to rule out unrelated methods.
     /// </summary>
-    private bool TryAddUnboundCallOfUnknownClient(ExpressionSyntax expression, UnboundNameMatcher match)
+    private bool TryAddUnboundCallOfUnknownClient(ExpressionSyntax expression, UnboundNameMatcher matcher)
     {
         if (expression is not InvocationExpressionSyntax call)
         {
@@ -263,23 +267,23 @@ internal sealed partial class ClientCollector
         }
 
         var uri = UnboundNameMatcher.FindNamedOrFirstArgument(call.ArgumentList, "requestUri");
-        if (uri is null || !MayCallHttpClient(call, match) || !match.MayBeStringOrUri(uri))
+        if (uri is null || !MayCallHttpClient(call, matcher) || !matcher.MayBeStringOrUri(uri))
         {
             return false;
         }
 
-        if (match.GetOperation(call) is not { } operation)
+        if (matcher.GetOperation(call) is not { } operation)
         {
             return false;
         }
 
-        var address = UnboundAddressResolver.Resolve(uri, match, _context, _cancellationToken);
+        var address = UnboundAddressResolver.Resolve(uri, matcher, _context, _cancellationToken);
         if (!IsAbsoluteHttpUrl(address.Text))
         {
             return false;
         }
 
-        var builder = GetOrAddUnknownClient(operation);
+        var builder = GetOrAddNameMatchedClient(operation);
         var method = SyntaxNameIndex.GetSimpleName(call)!;
         var site = new ClientCallSite(
             method,
@@ -293,16 +297,16 @@ internal sealed partial class ClientCollector
         return true;
     }
 
-    private static bool MayCallHttpClient(InvocationExpressionSyntax call, UnboundNameMatcher match) =>
-        match.IsAnyImported(["System.Net.Http"], call)
-        && match.MayCallMethod(call, ["HttpClient"], m => m.ContainingType.Name is "HttpClient" or "HttpClientJsonExtensions");
+    private static bool MayCallHttpClient(InvocationExpressionSyntax call, UnboundNameMatcher matcher) =>
+        matcher.IsAnyImported(["System.Net.Http"], call)
+        && matcher.MayCallMethod(call, ["HttpClient"], m => m.ContainingType.Name is "HttpClient" or "HttpClientJsonExtensions");
 
     private static bool IsAbsoluteHttpUrl(string? text) =>
         text is not null
         && text.StartsWith("http", StringComparison.OrdinalIgnoreCase)
         && UriEndpointParser.Parse(text) is { Endpoints.Count: > 0 };
 
-    private ClientFactBuilder GetOrAddUnknownClient(IOperation call)
+    private ClientFactBuilder GetOrAddNameMatchedClient(IOperation call)
     {
         var name = call.GetContainingTypeName();
         var isDevelopmentOnly = DevelopmentOnlyCode.IsDevelopmentOnly(call);
@@ -324,11 +328,11 @@ internal sealed partial class ClientCollector
         return AddClient(builder, call);
     }
 
-    private void AddAddress(ClientFactBuilder builder, ExpressionSyntax? address, UnboundNameMatcher match)
+    private void AddAddress(ClientFactBuilder builder, ExpressionSyntax? address, UnboundNameMatcher matcher)
     {
         if (address is not null)
         {
-            builder.Addresses.Add(UnboundAddressResolver.Resolve(address, match, _context, _cancellationToken));
+            builder.Addresses.Add(UnboundAddressResolver.Resolve(address, matcher, _context, _cancellationToken));
         }
     }
 

@@ -30,15 +30,15 @@ internal sealed partial class ClientCollector
         }
 
         var site = HttpCallReader.Read(call, _context, _cancellationToken);
-        var drafts = FindClientsForReceiver(call.GetReceiver());
-        if (drafts.Count == 0 && site.Address is not null)
+        var builders = FindClientsForReceiver(call.GetReceiver());
+        if (builders.Count == 0 && site.Address is not null)
         {
-            drafts = [GetOrAddClientOfUnknownOrigin(call)];
+            builders = [GetOrAddClientOfUnknownOrigin(call)];
         }
 
-        foreach (var draft in drafts)
+        foreach (var builder in builders)
         {
-            AddCall(draft, site, call);
+            AddCall(builder, site, call);
         }
     }
 
@@ -76,9 +76,9 @@ internal sealed partial class ClientCollector
     {
         var name = call.GetContainingTypeName();
         var isDevelopmentOnly = DevelopmentOnlyCode.IsDevelopmentOnly(call);
-        if (_clientsOfUnknownOrigin.Find(d => d.Name == name && d.IsDevelopmentOnly == isDevelopmentOnly) is { } known)
+        if (_clientsOfUnknownOrigin.Find(d => d.Name == name && d.IsDevelopmentOnly == isDevelopmentOnly) is { } existing)
         {
-            return known;
+            return existing;
         }
 
         var builder = AddClient(
@@ -140,7 +140,7 @@ internal sealed partial class ClientCollector
                     .Where(a => a.IsInNamespace("Refit"))
                     .Select(a => a!.Name)
                     .ToList();
-                var isUnsafe = !attributes.Exists(a => a is "GetAttribute" or "HeadAttribute" or "OptionsAttribute");
+                var isUnsafeHttpMethod = !attributes.Exists(a => a is "GetAttribute" or "HeadAttribute" or "OptionsAttribute");
                 var failure = CallFailureMode.GetForRefit(_context, _cancellationToken);
                 foreach (var call in Callers.Get(_context).FindInvocations(method, _cancellationToken))
                 {
@@ -150,7 +150,7 @@ internal sealed partial class ClientCollector
                             : CallOutcome.Propagates;
                     var site = new ClientCallSite(
                         method.Name,
-                        isUnsafe,
+                        isUnsafeHttpMethod,
                         outcome,
                         IsInResiliencePipeline: false,
                         Address: null,
@@ -178,7 +178,7 @@ internal sealed partial class ClientCollector
                 select call;
             foreach (var call in calls)
             {
-                if (_bodies.GetOperation(call, _cancellationToken) is { } operation)
+                if (_sourceOperations.GetOperation(call, _cancellationToken) is { } operation)
                 {
                     var site = new ClientCallSite(
                         SyntaxNameIndex.GetSimpleName(call)!,
@@ -209,12 +209,12 @@ internal sealed partial class ClientCollector
             analysis.AddCall(call, builder.Calls[index]);
         }
 
-        var unused = new UnusedClassFinder(_context, _trees, _cancellationToken);
+        var unusedClassFinder = new UnusedClassFinder(_context, _trees, _cancellationToken);
         foreach (var (builder, index, call) in reportedCalls)
         {
             builder.Calls[index] = analysis.AnalyzeCallSite(builder.Calls[index], call) with
             {
-                UnusedContainingTypeName = unused.FindUnusedContainingClass(call.Syntax),
+                UnusedContainingTypeName = unusedClassFinder.FindUnusedContainingClass(call.Syntax),
             };
         }
     }

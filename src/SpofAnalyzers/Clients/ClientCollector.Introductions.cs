@@ -41,7 +41,7 @@ internal sealed partial class ClientCollector
             builder.CanTrackUsage &=
                 clientType is not ITypeParameterSymbol
                 && (name is null || ClientNames.GetConstantName(name, context, _cancellationToken) is not null);
-            setup.AddTypes(builder, call);
+            setup.AddTypedClientTypes(builder, call);
             setup.Read(builder, call);
         }
         else if (method.Name == "AddGrpcClient" && clientType is not null && _context.IsType(type, GrpcExtensionsTypeName))
@@ -59,7 +59,7 @@ internal sealed partial class ClientCollector
         )
         {
             var builder = GetOrAddRegisteredClient(contract.Name, ClientKind.Refit, registration);
-            setup.AddTypes(builder, call);
+            setup.AddTypedClientTypes(builder, call);
             setup.Read(builder, call);
         }
     }
@@ -114,10 +114,10 @@ internal sealed partial class ClientCollector
                 when _context.IsType(method.ContainingType, GrpcChannelTypeName):
                 AddGrpcChannelCreation(channel);
                 break;
-            case IInvocationOperation { TargetMethod: { Name: "For" } method } rest
+            case IInvocationOperation { TargetMethod: { Name: "For" } method } refitCall
                 when _context.IsType(method.ContainingType, RestServiceTypeName)
                     && method.TypeArguments.FirstOrDefault() is INamedTypeSymbol contract:
-                AddRefitCreation(rest, contract);
+                AddRefitCreation(refitCall, contract);
                 break;
         }
     }
@@ -161,11 +161,11 @@ internal sealed partial class ClientCollector
         // In `new OrdersApi(new HttpClient())`, the calls that OrdersApi makes belong to this client.
         if (
             creation.GetParentSkippingConversions()
-                is IArgumentOperation { Parent: IObjectCreationOperation { Type: INamedTypeSymbol user } }
-            && !user.DeclaringSyntaxReferences.IsEmpty
+                is IArgumentOperation { Parent: IObjectCreationOperation { Type: INamedTypeSymbol receivingType } }
+            && !receivingType.DeclaringSyntaxReferences.IsEmpty
         )
         {
-            builder.Types.Add(user.OriginalDefinition);
+            builder.Types.Add(receivingType.OriginalDefinition);
         }
 
         if (creation.Arguments.FindArgument("handler") is { } handler)
@@ -203,15 +203,15 @@ internal sealed partial class ClientCollector
         }
     }
 
-    private void AddRefitCreation(IInvocationOperation rest, INamedTypeSymbol contract)
+    private void AddRefitCreation(IInvocationOperation refitCall, INamedTypeSymbol contract)
     {
         ClientFactBuilder? builder;
-        if (rest.Arguments.FindArgument("hostUrl") is { } host)
+        if (refitCall.Arguments.FindArgument("hostUrl") is { } host)
         {
-            builder = AddClient(new ClientFactBuilder(contract.Name, ClientKind.Refit, rest.GetNameLocation()), rest);
+            builder = AddClient(new ClientFactBuilder(contract.Name, ClientKind.Refit, refitCall.GetNameLocation()), refitCall);
             builder.Addresses.Add(ValueFlow.ResolveAddress(host, _context, _cancellationToken));
             if (
-                rest.Arguments.FindArgument("settings") is { } settings
+                refitCall.Arguments.FindArgument("settings") is { } settings
                 && settings.FindPropertyAssignments("HttpMessageHandlerFactory").Any()
             )
             {
@@ -220,10 +220,10 @@ internal sealed partial class ClientCollector
         }
         else
         {
-            builder = rest.Arguments.FindArgument("client") is { } client ? FindClients(client).FirstOrDefault() : null;
+            builder = refitCall.Arguments.FindArgument("client") is { } client ? FindClients(client).FirstOrDefault() : null;
             builder ??= AddClient(
-                new ClientFactBuilder(contract.Name, ClientKind.Refit, rest.GetNameLocation()) { IsRegistered = false },
-                rest
+                new ClientFactBuilder(contract.Name, ClientKind.Refit, refitCall.GetNameLocation()) { IsRegistered = false },
+                refitCall
             );
         }
 

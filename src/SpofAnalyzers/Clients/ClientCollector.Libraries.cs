@@ -10,7 +10,7 @@ internal sealed partial class ClientCollector
         );
         foreach (var (node, path) in registrations)
         {
-            if (_bodies.GetOperation(node, _cancellationToken) is IInvocationOperation call)
+            if (_sourceOperations.GetOperation(node, _cancellationToken) is IInvocationOperation call)
             {
                 VisitRegistration(new ClientRegistration(call, _context.WithArguments(path.Arguments), path));
             }
@@ -49,7 +49,7 @@ internal sealed partial class ClientCollector
         var assignments = GetCandidateExpressions<AssignmentExpressionSyntax>(tree, m => m.Settings).OfType<SyntaxNode>();
         foreach (var assignment in assignments)
         {
-            if (_bodies.GetOperation(assignment, _cancellationToken) is ISimpleAssignmentOperation operation)
+            if (_sourceOperations.GetOperation(assignment, _cancellationToken) is ISimpleAssignmentOperation operation)
             {
                 VisitPropertyAssignment(operation);
             }
@@ -58,7 +58,7 @@ internal sealed partial class ClientCollector
         var invocations = GetCandidateExpressions<InvocationExpressionSyntax>(tree, m => m.Calls).OfType<SyntaxNode>();
         foreach (var invocation in invocations)
         {
-            if (_bodies.GetOperation(invocation, _cancellationToken) is IInvocationOperation operation)
+            if (_sourceOperations.GetOperation(invocation, _cancellationToken) is IInvocationOperation operation)
             {
                 VisitHttpCall(operation);
             }
@@ -85,7 +85,7 @@ internal sealed partial class ClientCollector
             return false;
         }
 
-        if (_bodies.GetOperation(call, _cancellationToken) is not IInvocationOperation create)
+        if (_sourceOperations.GetOperation(call, _cancellationToken) is not IInvocationOperation create)
         {
             return false;
         }
@@ -101,9 +101,9 @@ internal sealed partial class ClientCollector
 
     private static IEnumerable<INamedTypeSymbol> GetTypeAndBaseTypes(INamedTypeSymbol type)
     {
-        for (var at = type; at is not null; at = at.BaseType)
+        for (var current = type; current is not null; current = current.BaseType)
         {
-            yield return at;
+            yield return current;
         }
     }
 }

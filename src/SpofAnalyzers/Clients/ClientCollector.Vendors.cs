@@ -91,7 +91,7 @@ internal sealed partial class ClientCollector
             return null;
         }
 
-        var operation = _bodies.GetOperation(invocation, _cancellationToken);
+        var operation = _sourceOperations.GetOperation(invocation, _cancellationToken);
         if (operation is IInvocationOperation bound)
         {
             if (!vendor.IsRemoteCall(bound.TargetMethod, library))
@@ -119,25 +119,25 @@ internal sealed partial class ClientCollector
         Library library,
         Vendor vendor,
         InvocationExpressionSyntax call,
-        UnboundNameMatcher match
+        UnboundNameMatcher matcher
     )
     {
-        var start = call.Expression;
-        while (start is MemberAccessExpressionSyntax { Expression: not ThisExpressionSyntax } or InvocationExpressionSyntax)
+        var chainRoot = call.Expression;
+        while (chainRoot is MemberAccessExpressionSyntax { Expression: not ThisExpressionSyntax } or InvocationExpressionSyntax)
         {
-            start = start is MemberAccessExpressionSyntax access
+            chainRoot = chainRoot is MemberAccessExpressionSyntax access
                 ? access.Expression
-                : ((InvocationExpressionSyntax)start).Expression;
+                : ((InvocationExpressionSyntax)chainRoot).Expression;
         }
 
-        var type = GetUnresolvedTypeName(start, match);
-        return start != call.Expression
+        var type = GetUnresolvedTypeName(chainRoot, matcher);
+        return chainRoot != call.Expression
             && type is not null
             && vendor.IsClientType(type)
-            && match.IsLibraryReferenced([], library.Namespaces, call);
+            && matcher.IsLibraryReferenced([], library.Namespaces, call);
     }
 
-    private static string? GetUnresolvedTypeName(ExpressionSyntax expression, UnboundNameMatcher match)
+    private static string? GetUnresolvedTypeName(ExpressionSyntax expression, UnboundNameMatcher matcher)
     {
         if (
             expression is BaseObjectCreationExpressionSyntax creation
@@ -147,7 +147,7 @@ internal sealed partial class ClientCollector
             return SyntaxNameIndex.GetSimpleName(created);
         }
 
-        if (match.GetExpressionType(expression) is { Name: not "" } type)
+        if (matcher.GetExpressionType(expression) is { Name: not "" } type)
         {
             return type is IErrorTypeSymbol ? type.Name : null;
         }

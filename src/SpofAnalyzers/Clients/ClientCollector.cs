@@ -9,7 +9,7 @@ internal sealed partial class ClientCollector
     private readonly FactContext _context;
     private readonly IReadOnlyList<SyntaxTree> _trees;
     private readonly CancellationToken _cancellationToken;
-    private readonly SourceOperations _bodies;
+    private readonly SourceOperations _sourceOperations;
     private readonly SetupPaths _setupPaths;
     private readonly List<ClientFactBuilder> _builders = [];
     private readonly Dictionary<string, ClientFactBuilder> _buildersByName = new(StringComparer.Ordinal);
@@ -27,7 +27,7 @@ internal sealed partial class ClientCollector
         _context = context;
         _trees = trees;
         _cancellationToken = cancellationToken;
-        _bodies = SourceOperations.Get(context);
+        _sourceOperations = SourceOperations.Get(context);
         _setupPaths = new SetupPaths(context, cancellationToken);
         _nameMatcher = UnboundNameMatcher.CreateIfEnabled(context, cancellationToken);
     }
@@ -111,7 +111,7 @@ internal sealed partial class ClientCollector
                 }
 
                 if (
-                    _bodies.GetOperation(expression, _cancellationToken) is TOperation operation
+                    _sourceOperations.GetOperation(expression, _cancellationToken) is TOperation operation
                     && operation is not IInvalidOperation
                 )
                 {

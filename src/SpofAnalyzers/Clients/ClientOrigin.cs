@@ -92,5 +92,5 @@ internal static class ClientNames
 
     /// <summary>Traces a client name through locals, fields and parameters to a constant; null if it is computed.</summary>
     public static string? GetConstantName(IOperation name, FactContext context, CancellationToken cancellationToken) =>
-        ValueFlow.GetText(name.UnwrapConversionsAndAwaits(), context, cancellationToken);
+        ValueFlow.GetConstantText(name.UnwrapConversionsAndAwaits(), context, cancellationToken);
 }

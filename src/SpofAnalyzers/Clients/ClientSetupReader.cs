@@ -7,45 +7,45 @@ internal sealed class ClientSetupReader(FactContext context, CancellationToken c
 {
     private const string GrpcOptionsTypeName = "Grpc.Net.ClientFactory.GrpcClientFactoryOptions";
 
-    private readonly SourceOperations _bodies = SourceOperations.Get(context);
+    private readonly SourceOperations _sourceOperations = SourceOperations.Get(context);
 
     /// <summary>Reads the delegates of a registration and every call that is made on the builder it returns.</summary>
     public void Read(ClientFactBuilder builder, IInvocationOperation registration)
     {
         ReadDelegates(builder, registration);
-        foreach (var member in BuilderChain.FindCalls(registration, context, cancellationToken))
+        foreach (var builderCall in BuilderChain.FindCalls(registration, context, cancellationToken))
         {
-            if (!builder.IsDevelopmentOnly && DevelopmentOnlyCode.IsDevelopmentOnly(member.Call))
+            if (!builder.IsDevelopmentOnly && DevelopmentOnlyCode.IsDevelopmentOnly(builderCall.Call))
             {
                 continue;
             }
 
-            var effect = ChainResilience.Read(member, context, cancellationToken);
-            HandlerStep.ApplyBuilderCall(member, effect, builder.Handlers, context);
+            var effect = ChainResilience.Read(builderCall, context, cancellationToken);
+            HandlerStep.ApplyBuilderCall(builderCall, effect, builder.Handlers, context);
             if (effect.RemovesAllHandlers)
             {
                 builder.IsDefaultResilienceRemoved = true;
                 builder.HedgingRoutes = null;
                 builder.Resilience = ResilienceFact.None;
             }
-            else if (effect.AddedResilience is { } adds)
+            else if (effect.AddedResilience is { } addedResilience)
             {
-                builder.Resilience = builder.Resilience.CombineNested(adds);
-                builder.HedgingRoutes = HedgingRoutes.Read(member.Call, context, cancellationToken) ?? builder.HedgingRoutes;
+                builder.Resilience = builder.Resilience.CombineNested(addedResilience);
+                builder.HedgingRoutes = HedgingRoutes.Read(builderCall.Call, context, cancellationToken) ?? builder.HedgingRoutes;
             }
 
-            switch (member.Call.TargetMethod.Name)
+            switch (builderCall.Call.TargetMethod.Name)
             {
                 case "ConfigureHttpClient":
-                    ReadDelegates(builder, member.Call);
+                    ReadDelegates(builder, builderCall.Call);
                     break;
-                case "ConfigureChannel" when member.Call.Arguments.FindArgument("configureChannel") is { } configure:
+                case "ConfigureChannel" when builderCall.Call.Arguments.FindArgument("configureChannel") is { } configure:
                     builder.Resilience = builder.Resilience.CombineNested(
                         GrpcRetries.Read(configure, context, cancellationToken)
                     );
                     break;
                 case "AddTypedClient":
-                    AddTypes(builder, member.Call);
+                    AddTypedClientTypes(builder, builderCall.Call);
                     break;
                 case "AddAsKeyed":
                     builder.CanTrackUsage = false;
@@ -54,7 +54,7 @@ internal sealed class ClientSetupReader(FactContext context, CancellationToken c
         }
     }
 
-    public void AddTypes(ClientFactBuilder builder, IInvocationOperation registration)
+    public void AddTypedClientTypes(ClientFactBuilder builder, IInvocationOperation registration)
     {
         var typeArguments = registration.TargetMethod.TypeArguments.Select(context.Arguments.SubstituteTypeParameter);
         foreach (var type in typeArguments.OfType<INamedTypeSymbol>())
@@ -72,7 +72,7 @@ internal sealed class ClientSetupReader(FactContext context, CancellationToken c
                 continue;
             }
 
-            if (_bodies.GetDelegateBody(argument.Value, cancellationToken) is { } body)
+            if (_sourceOperations.GetDelegateBody(argument.Value, cancellationToken) is { } body)
             {
                 ReadBody(builder, body);
             }

@@ -57,9 +57,9 @@ internal sealed class ClientUsageClassifier(
 
     private static bool IsInternal(INamedTypeSymbol type)
     {
-        for (var at = type; at is not null; at = at.ContainingType)
+        for (var current = type; current is not null; current = current.ContainingType)
         {
-            if (at.DeclaredAccessibility is Accessibility.Internal or Accessibility.Private)
+            if (current.DeclaredAccessibility is Accessibility.Internal or Accessibility.Private)
             {
                 return true;
             }

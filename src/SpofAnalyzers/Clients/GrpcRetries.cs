@@ -58,15 +58,15 @@ internal static class GrpcRetries
         CancellationToken cancellationToken
     )
     {
-        var parts = ValueFlow.SearchSubexpressions(assignment.Value, context, cancellationToken);
-        var creations = parts.GetNodes().OfType<IObjectCreationOperation>();
+        var subexpressions = ValueFlow.SearchSubexpressions(assignment.Value, context, cancellationToken);
+        var creations = subexpressions.GetNodes().OfType<IObjectCreationOperation>();
         var policy = creations.FirstOrDefault(c => c.Type?.Name is "RetryPolicy" or "HedgingPolicy");
         if (policy is not null)
         {
             return ReadPolicy(policy);
         }
 
-        return assignment.Value.UnwrapConversionsAndAwaits() is IObjectCreationOperation && !parts.IsCutShort
+        return assignment.Value.UnwrapConversionsAndAwaits() is IObjectCreationOperation && !subexpressions.IsCutShort
             ? ResilienceFact.None
             : ResilienceCombination.CreateUnknown(assignment.Syntax.GetLocation());
     }

@@ -14,15 +14,15 @@ internal static class HttpFacts
         CancellationToken cancellationToken
     )
     {
-        var index = new ClientCollector(context, trees, cancellationToken);
-        var clients = index.CollectClients(includeVendorSdks: true);
+        var collector = new ClientCollector(context, trees, cancellationToken);
+        var clients = collector.CollectClients(includeVendorSdks: true);
         var cache = context.GetOrCreate(_ => new ClientSetCache());
         lock (cache)
         {
             cache.Clients = CreateClientSet(clients, context, trees);
         }
 
-        return (clients, index.RequestedNames);
+        return (clients, collector.RequestedNames);
     }
 
     /// <summary>Returns the clients that a registration or construction creates.</summary>

@@ -27,18 +27,18 @@ internal static class ProxyClusters
     /// </summary>
     private static string? GetClusterKey(string key)
     {
-        var parts = key.Split(':');
-        var at = parts.Length - 5;
-        if (at < 0)
+        var segments = key.Split(':');
+        var clustersIndex = segments.Length - 5;
+        if (clustersIndex < 0)
         {
             return null;
         }
 
         var isDestinationAddress =
-            EqualsIgnoreCase(parts[at], "Clusters")
-            && EqualsIgnoreCase(parts[at + 2], "Destinations")
-            && EqualsIgnoreCase(parts[at + 4], "Address");
-        return isDestinationAddress ? string.Join(":", parts, 0, at + 2) : null;
+            EqualsIgnoreCase(segments[clustersIndex], "Clusters")
+            && EqualsIgnoreCase(segments[clustersIndex + 2], "Destinations")
+            && EqualsIgnoreCase(segments[clustersIndex + 4], "Address");
+        return isDestinationAddress ? string.Join(":", segments, 0, clustersIndex + 2) : null;
 
         static bool EqualsIgnoreCase(string part, string name) => part.Equals(name, StringComparison.OrdinalIgnoreCase);
     }

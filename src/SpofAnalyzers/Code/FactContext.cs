@@ -20,14 +20,14 @@ internal sealed class FactContext
     /// <param name="compilation">The compilation to analyze.</param>
     /// <param name="configuration">The values of the project's configuration files.</param>
     /// <param name="options">The user's analyzer settings.</param>
-    /// <param name="users">
+    /// <param name="sameProcessCompilations">
     /// For a library, the compilations that may run in its process; see <see cref="RelatedCompilations"/>.
     /// </param>
     public FactContext(
         Compilation compilation,
         ConfigurationView configuration,
         FactOptions options,
-        IReadOnlyCollection<Compilation>? users = null
+        IReadOnlyCollection<Compilation>? sameProcessCompilations = null
     )
     {
         Compilation = compilation;
@@ -36,7 +36,7 @@ internal sealed class FactContext
         _referencedAssemblies = new(() =>
             new(compilation.ReferencedAssemblyNames.Select(a => a.Name), StringComparer.OrdinalIgnoreCase)
         );
-        Sources = new RelatedCompilations(compilation, users ?? []);
+        Sources = new RelatedCompilations(compilation, sameProcessCompilations ?? []);
         _root = this;
     }
 
@@ -88,8 +88,8 @@ internal sealed class FactContext
 
     /// <summary>Returns false for a generated file, from which no facts are extracted.</summary>
     public bool IsNonGenerated(SyntaxTree tree) =>
-        _root.NonGeneratedTrees is { } written && Compilation.ContainsSyntaxTree(tree)
-            ? written.Contains(tree)
+        _root.NonGeneratedTrees is { } nonGeneratedTrees && Compilation.ContainsSyntaxTree(tree)
+            ? nonGeneratedTrees.Contains(tree)
             : !Array.Exists(GeneratedSuffixes, suffix => tree.FilePath.EndsWith(suffix, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Returns the major version of a library at run time.</summary>
@@ -109,8 +109,8 @@ internal sealed class FactContext
 
     /// <summary>Returns the type with a metadata name, or null if it is missing or ambiguous.</summary>
     public INamedTypeSymbol? GetTypeByMetadataName(string metadataName) =>
-        _types.TryGetValue(metadataName, out var known)
-            ? known
+        _types.TryGetValue(metadataName, out var cached)
+            ? cached
             : _types.GetOrAdd(metadataName, Compilation.GetTypeByMetadataName(metadataName));
 
     /// <summary>Returns true if the original definition of a type has the specified metadata name.</summary>
@@ -125,8 +125,8 @@ internal sealed class FactContext
         }
 
         if (
-            GetTypeByMetadataName(metadataName) is { } known
-            && SymbolEqualityComparer.Default.Equals(type.OriginalDefinition, known)
+            GetTypeByMetadataName(metadataName) is { } expectedType
+            && SymbolEqualityComparer.Default.Equals(type.OriginalDefinition, expectedType)
         )
         {
             return true;
@@ -139,11 +139,11 @@ internal sealed class FactContext
     /// <remarks>Nothing is cached if the creation is canceled.</remarks>
     public T GetOrCreate<T>(Func<FactContext, T> create)
         where T : class =>
-        (T)(_caches.TryGetValue(typeof(T), out var known) ? known : _caches.GetOrAdd(typeof(T), create(_root)));
+        (T)(_caches.TryGetValue(typeof(T), out var cached) ? cached : _caches.GetOrAdd(typeof(T), create(_root)));
 
     /// <summary>Returns the cached semantic model of a file in this compilation or a related one.</summary>
     public SemanticModel GetSemanticModel(SyntaxTree tree) =>
-        _models.TryGetValue(tree, out var known) ? known : _models.GetOrAdd(tree, Sources.GetSemanticModel(tree));
+        _models.TryGetValue(tree, out var cached) ? cached : _models.GetOrAdd(tree, Sources.GetSemanticModel(tree));
 
     /// <summary>Returns a context that shares these caches and binds parameters to the arguments of a call path.</summary>
     public FactContext WithArguments(ArgumentBindings arguments) => new(this, arguments);

@@ -23,14 +23,18 @@ internal sealed class RelatedCompilations
 
     /// <summary>Creates the set of compilations that are related to one compilation.</summary>
     /// <param name="compilation">The analyzed compilation.</param>
-    /// <param name="users">
+    /// <param name="sameProcessCompilations">
     /// All source compilations that may run in one process with a library; empty for an executable, or if they are unknown.
     /// </param>
-    public RelatedCompilations(Compilation compilation, IReadOnlyCollection<Compilation> users)
+    public RelatedCompilations(Compilation compilation, IReadOnlyCollection<Compilation> sameProcessCompilations)
     {
         _compilation = compilation;
-        _others = new(() => [.. users.Concat(GetReferencedCompilations(compilation)).Where(c => c != compilation).Distinct()]);
-        _referencing = new(() => [.. users.Where(c => c != compilation && GetReferencedCompilations(c).Contains(compilation))]);
+        _others = new(() =>
+            [.. sameProcessCompilations.Concat(GetReferencedCompilations(compilation)).Where(c => c != compilation).Distinct()]
+        );
+        _referencing = new(() =>
+            [.. sameProcessCompilations.Where(c => c != compilation && GetReferencedCompilations(c).Contains(compilation))]
+        );
     }
 
     /// <summary>All related compilations except the analyzed one.</summary>
@@ -103,7 +107,7 @@ internal sealed class RelatedCompilations
         }
 
         var models = SemanticModelCache.GetOrCreateValue(owner);
-        return models.TryGetValue(tree, out var known) ? known : models.GetOrAdd(tree, owner.GetSemanticModel(tree));
+        return models.TryGetValue(tree, out var cached) ? cached : models.GetOrAdd(tree, owner.GetSemanticModel(tree));
     }
 
     private static HashSet<Compilation> GetReferencedCompilations(Compilation compilation) =>

@@ -59,29 +59,29 @@ internal sealed class ClientAddressResolver(ClientApi api, FactContext context, 
             AddressFact.CreateUnknown("the value passes through too many assignments to trace", value.Syntax.GetLocation())
         );
 
-    private AddressFact? ResolveUnwrappedValue(IOperation core)
+    private AddressFact? ResolveUnwrappedValue(IOperation value)
     {
-        if (CollectionLiterals.IsStringOrAddressType(core.Type))
+        if (CollectionLiterals.IsStringOrAddressType(value.Type))
         {
-            return ValueFlow.ResolveAddress(core, context, cancellationToken);
+            return ValueFlow.ResolveAddress(value, context, cancellationToken);
         }
 
-        if (ConfigurationApi.IsConfiguration(core.Type))
+        if (ConfigurationApi.IsConfiguration(value.Type))
         {
-            return ValueFlow.GetSection(core, context, cancellationToken) is { Length: > 0 } section
+            return ValueFlow.GetSection(value, context, cancellationToken) is { Length: > 0 } section
                 ? new()
                 {
                     Source = AddressSource.ConfigurationKey,
                     Key = section,
-                    Location = core.Syntax.GetLocation(),
+                    Location = value.Syntax.GetLocation(),
                 }
                 : null;
         }
 
-        if (core.Type?.Name == "RegionEndpoint")
+        if (value.Type?.Name == "RegionEndpoint")
         {
             if (
-                CloudRegion.Resolve(core, context, cancellationToken) is not { } region
+                CloudRegion.Resolve(value, context, cancellationToken) is not { } region
                 || AwsServiceEndpoints.GetRegionalHost(api.Server, region.Name) is not { } host
             )
             {
@@ -96,7 +96,7 @@ internal sealed class ClientAddressResolver(ClientApi api, FactContext context, 
             };
         }
 
-        if (ObjectPropertyValues.GetLambda(core) is { } lambda)
+        if (ObjectPropertyValues.GetLambda(value) is { } lambda)
         {
             return lambda
                 .Body.Descendants()
@@ -105,7 +105,7 @@ internal sealed class ClientAddressResolver(ClientApi api, FactContext context, 
                 .FirstOrDefault(a => a is not null);
         }
 
-        return ResolveFromHostList(core) ?? ResolveFromObject(core);
+        return ResolveFromHostList(value) ?? ResolveFromObject(value);
     }
 
     private AddressFact? ResolveFromObject(IOperation value)
@@ -208,7 +208,7 @@ internal sealed class ClientAddressResolver(ClientApi api, FactContext context, 
     {
         var section = ValueFlow.GetSection(bindCall.Arguments[0].Value.UnwrapConversionsAndAwaits(), context, cancellationToken);
         var subsection = bindCall.Arguments.FindArgument("key") is { } key
-            ? ValueFlow.GetText(key, context, cancellationToken)
+            ? ValueFlow.GetConstantText(key, context, cancellationToken)
             : "";
         if (section is null || subsection is null)
         {
@@ -222,21 +222,21 @@ internal sealed class ClientAddressResolver(ClientApi api, FactContext context, 
     /// <summary>Resolves the address from a collection of the library's host objects.</summary>
     private AddressFact? ResolveFromHostList(IOperation value)
     {
-        var facts = CollectionLiterals
+        var addresses = CollectionLiterals
             .GetElements(ObjectPropertyValues.FromExpression(value).Origin ?? value)
             ?.Select(e => ResolveValue(e))
             .ToList();
-        if (facts is null or { Count: 0 })
+        if (addresses is null or { Count: 0 })
         {
             return null;
         }
 
-        if (facts.TrueForAll(f => f is { Text: not null, Key: null }))
+        if (addresses.TrueForAll(f => f is { Text: not null, Key: null }))
         {
-            return facts[0]! with { Text = string.Join(",", facts.Select(f => f!.Text)) };
+            return addresses[0]! with { Text = string.Join(",", addresses.Select(f => f!.Text)) };
         }
 
-        return facts.Find(f => f?.Key is not null) ?? facts[0];
+        return addresses.Find(f => f?.Key is not null) ?? addresses[0];
     }
 
     /// <summary>Returns the value assigned to the property in <c>settings with { Property = … }</c>, or null.</summary>

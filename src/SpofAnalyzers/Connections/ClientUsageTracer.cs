@@ -110,7 +110,7 @@ internal sealed class ClientUsageTracer(FactContext context, CancellationToken c
     {
         if (SourceOperations.Get(context).GetEnclosingMethod(value, cancellationToken) is { } method)
         {
-            return Callers.Get(context).FindAll(method, cancellationToken)?.Any(IsValueUsed) ?? true;
+            return Callers.Get(context).FindAllCallsIfComplete(method, cancellationToken)?.Any(IsValueUsed) ?? true;
         }
 
         var lambda = value.Parent;

@@ -38,7 +38,8 @@ internal sealed record CloudRegion(string Name, Location Location)
             region switch
             {
                 { Type.SpecialType: SpecialType.System_String } => [],
-                IFieldReferenceOperation known when context.IsType(known.Field.ContainingType, AmazonRegionTypeName) => [],
+                IFieldReferenceOperation reference when context.IsType(reference.Field.ContainingType, AmazonRegionTypeName) =>
+                [],
                 IInvocationOperation { TargetMethod: { Name: "GetBySystemName" } method, Arguments: [var name] }
                     when context.IsType(method.ContainingType, AmazonRegionTypeName) => [name.Value.UnwrapConversionsAndAwaits()],
                 _ => ValueFlow.GetOnlySource(region, context, cancellationToken) is { } source ? [source] : [],

@@ -109,7 +109,7 @@ internal static class ConfigurationFileHosts
 
     private static bool IsExcludedKey(string key) =>
         ConfigurationKey.IsNonEndpointKey(key)
-        || ConfigurationKey.IsTelemetry(key)
+        || ConfigurationKey.IsTelemetryKey(key)
         || HealthCheckAddresses.IsHealthCheckKey(key)
         || NameTokenizer.SplitIntoWords(ConfigurationKey.GetLeafName(key)).Any(OwnAddressKeyWords.Contains)
         || NameTokenizer.SplitIntoWords(key).Any(InboundKeyWords.Contains);
@@ -121,7 +121,7 @@ internal static class ConfigurationFileHosts
     private static bool HasAlternative(string key, IReadOnlyList<(string Key, ConfigurationValue Value)> values)
     {
         var parent = GetParentPrefix(key);
-        var shape = RemoveDigitsAndLowercase(key);
+        var keyWithoutDigits = RemoveDigitsAndLowercase(key);
         return values
             .Select(v => v.Key)
             .Where(IsInSameSection)
@@ -136,7 +136,7 @@ internal static class ConfigurationFileHosts
             return words.Any(word => Array.IndexOf(AlternativeHostKeyWords, word) >= 0);
         }
 
-        bool DiffersOnlyInNumber(string other) => other != key && RemoveDigitsAndLowercase(other) == shape;
+        bool DiffersOnlyInNumber(string other) => other != key && RemoveDigitsAndLowercase(other) == keyWithoutDigits;
     }
 
     private static bool IsFailoverOption(string option) =>

@@ -14,66 +14,72 @@ internal static class ConnectionExtractor
     )
     {
         var facts = new List<ConnectionFact>();
-        var paths = new SetupPaths(context, cancellationToken);
-        var candidates = 0;
-        var bound = 0;
-        var matched = 0;
-        var uses = new ConnectionUsageAnalysis(context, trees, cancellationToken);
-        var byName = UnboundNameMatcher.CreateIfEnabled(context, cancellationToken) is { } match
-            ? new UnboundConnectionMatcher(match, uses, context, cancellationToken)
+        var setupPaths = new SetupPaths(context, cancellationToken);
+        var candidateCount = 0;
+        var boundCount = 0;
+        var matchedByNameCount = 0;
+        var usageAnalysis = new ConnectionUsageAnalysis(context, trees, cancellationToken);
+        var unboundMatcher = UnboundNameMatcher.CreateIfEnabled(context, cancellationToken) is { } nameMatcher
+            ? new UnboundConnectionMatcher(nameMatcher, usageAnalysis, context, cancellationToken)
             : null;
         foreach (var node in trees.SelectMany(t => FindCandidates(t, context.Options.Models, cancellationToken)))
         {
             cancellationToken.ThrowIfCancellationRequested();
             var operation = context.GetSemanticModel(node.SyntaxTree).GetOperation(node, cancellationToken);
             var isBound = operation is IInvocationOperation or IObjectCreationOperation;
-            var made = isBound ? FindConnection(operation!, context, cancellationToken) : null;
-            var isTakenOver = made is not null && paths.BelongsToCallingProjects(node);
+            var connection = isBound ? FindConnection(operation!, context, cancellationToken) : null;
+            var isReportedByCallingProject = connection is not null && setupPaths.BelongsToCallingProjects(node);
             ConnectionFact? fact = null;
             if (!isBound)
             {
-                fact = byName?.TryCreateFact(node);
+                fact = unboundMatcher?.TryCreateFact(node);
             }
-            else if (made is not null && !isTakenOver)
+            else if (connection is not null && !isReportedByCallingProject)
             {
-                fact = CreateFact(made, path: null, uses, context, cancellationToken);
+                fact = CreateFact(connection, path: null, usageAnalysis, context, cancellationToken);
             }
 
             if (fact is not null)
             {
-                facts.AddRange(made is null ? [fact] : SplitByCallerAddress(made, fact, uses, context, cancellationToken));
+                facts.AddRange(
+                    connection is null
+                        ? [fact]
+                        : SplitByCallerAddress(connection, fact, usageAnalysis, context, cancellationToken)
+                );
             }
 
             // A target-typed "new(…)" was not selected by name, so it counts as a candidate only if it is a connection.
-            var isConnection = fact is not null || isTakenOver;
+            var isConnection = fact is not null || isReportedByCallingProject;
             if (node is ImplicitObjectCreationExpressionSyntax && !isConnection)
             {
                 continue;
             }
 
-            candidates++;
+            candidateCount++;
             if (isBound)
             {
-                bound++;
+                boundCount++;
             }
-            else if (fact is not null || byName?.IsRecognized(node) == true)
+            else if (fact is not null || unboundMatcher?.IsRecognized(node) == true)
             {
-                matched++;
+                matchedByNameCount++;
             }
         }
 
-        facts.AddRange(ExtractFromReferencedProjects(paths, uses, context, cancellationToken));
-        return new FactExtractionResult<ConnectionFact>(facts, candidates, bound, matched);
+        facts.AddRange(ExtractFromReferencedProjects(setupPaths, usageAnalysis, context, cancellationToken));
+        return new FactExtractionResult<ConnectionFact>(facts, candidateCount, boundCount, matchedByNameCount);
     }
 
     private static IEnumerable<ConnectionFact> ExtractFromReferencedProjects(
-        SetupPaths paths,
-        ConnectionUsageAnalysis uses,
+        SetupPaths setupPaths,
+        ConnectionUsageAnalysis usageAnalysis,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        var candidates = paths.FindInReferencedProjects(tree => FindCandidates(tree, context.Options.Models, cancellationToken));
+        var candidates = setupPaths.FindInReferencedProjects(tree =>
+            FindCandidates(tree, context.Options.Models, cancellationToken)
+        );
         foreach (var (node, path) in candidates)
         {
             var callerContext = context.WithArguments(path.Arguments);
@@ -83,9 +89,9 @@ internal static class ConnectionExtractor
             }
 
             var connection = FindConnection(operation, callerContext, cancellationToken);
-            if (connection is not null && !paths.BelongsToCallingProjects(path.Call.Syntax))
+            if (connection is not null && !setupPaths.BelongsToCallingProjects(path.Call.Syntax))
             {
-                yield return CreateFact(connection, path, uses, callerContext, cancellationToken);
+                yield return CreateFact(connection, path, usageAnalysis, callerContext, cancellationToken);
             }
         }
     }
@@ -95,36 +101,36 @@ internal static class ConnectionExtractor
     /// passes a known address.
     /// </summary>
     private static IReadOnlyList<ConnectionFact> SplitByCallerAddress(
-        ConnectionCreation made,
+        ConnectionCreation creation,
         ConnectionFact fact,
-        ConnectionUsageAnalysis uses,
+        ConnectionUsageAnalysis usageAnalysis,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        if (made.Address.ParameterWithMultipleValues is not { ContainingSymbol: IMethodSymbol method })
+        if (creation.Address.ParameterWithMultipleValues is not { ContainingSymbol: IMethodSymbol method })
         {
             return [fact];
         }
 
-        var calls = Callers.Get(context).FindAll(method, cancellationToken) ?? [];
-        var known = new List<ConnectionFact>();
+        var calls = Callers.Get(context).FindAllCallsIfComplete(method, cancellationToken) ?? [];
+        var resolvedFacts = new List<ConnectionFact>();
         foreach (var call in calls)
         {
             var callerContext = context.WithArguments(context.Arguments.WithCall(call));
-            var connection = FindConnection(made.Operation, callerContext, cancellationToken);
+            var connection = FindConnection(creation.Operation, callerContext, cancellationToken);
             if (connection is { Address.Source: not AddressSource.Unknown })
             {
-                known.Add(CreateFact(connection, path: null, uses, callerContext, cancellationToken));
+                resolvedFacts.Add(CreateFact(connection, path: null, usageAnalysis, callerContext, cancellationToken));
             }
         }
 
-        if (known.Count == 0)
+        if (resolvedFacts.Count == 0)
         {
             return [fact];
         }
 
-        return known.GroupBy(f => (f.Address.Key, f.Address.Text)).Select(g => g.First()).ToList();
+        return resolvedFacts.GroupBy(f => (f.Address.Key, f.Address.Text)).Select(g => g.First()).ToList();
     }
 
     /// <summary>Returns the calls and object creations whose names suggest a connection, in source order.</summary>
@@ -191,8 +197,8 @@ internal static class ConnectionExtractor
     /// the request phase and leaves usage, failure handling and limits unknown.
     /// </summary>
     public static ConnectionFact? TryCreateFact(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        FindConnection(operation, context, cancellationToken) is { } made
-            ? CreateFact(made, path: null, uses: null, context, cancellationToken)
+        FindConnection(operation, context, cancellationToken) is { } connection
+            ? CreateFact(connection, path: null, usageAnalysis: null, context, cancellationToken)
             : null;
 
     private static ConnectionCreation? FindConnection(
@@ -284,7 +290,7 @@ internal static class ConnectionExtractor
             return null;
         }
 
-        var name = ValueFlow.GetText(argument.Value, context, cancellationToken);
+        var name = ValueFlow.GetConstantText(argument.Value, context, cancellationToken);
         var location = argument.Value.Syntax.GetLocation();
         var address = name is null
             ? AddressFact.CreateUnknown("the connection name is computed at run time", location)
@@ -309,34 +315,34 @@ internal static class ConnectionExtractor
             };
 
     /// <summary>Creates the fact for a connection by analyzing the code around the operation that creates it.</summary>
-    /// <param name="made">The operation that creates the connection, with its address.</param>
+    /// <param name="creation">The operation that creates the connection, with its address.</param>
     /// <param name="path">The call path that leads to the connection from another project, or null.</param>
-    /// <param name="uses">The usage analysis, or null to skip the analysis of phase, failure handling and limits.</param>
+    /// <param name="usageAnalysis">The usage analysis, or null to skip the analysis of phase, failure handling and limits.</param>
     /// <param name="context">The compilation context.</param>
     /// <param name="cancellationToken">The cancellation token.</param>
     private static ConnectionFact CreateFact(
-        ConnectionCreation made,
+        ConnectionCreation creation,
         SetupPath? path,
-        ConnectionUsageAnalysis? uses,
+        ConnectionUsageAnalysis? usageAnalysis,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        var (api, address, addressOptions, operation) = made;
+        var (api, address, addressOptions, operation) = creation;
         var contextType = ConnectionNames.FindDbContextType(operation, context)
             ?? (path is null ? null : ConnectionNames.FindDbContextType(path.Call, context));
         var setup = new ClientSetupCalls(api, operation.Syntax, contextType?.Name, context.Options.Models, cancellationToken);
         string[] options = [.. setup.Options, .. addressOptions, .. FailoverOptionReader.ReadFromOperation(operation, context)];
-        var phase = uses is not null
+        var phase = usageAnalysis is not null
             ? ConnectionPhase.GetUsePhase(operation, contextType, options, context, cancellationToken)
             : UsePhase.Request;
         phase |= api.Library.IsRequiredAtStartup ? UsePhase.Startup : 0;
         var name = contextType?.Name ?? ConnectionNames.GetDisplayName(operation, api.Server, address);
         var failsStartup = phase.HasFlag(UsePhase.Startup) && !MayHandleOpeningFailure(operation, context, cancellationToken);
-        var failsCaller = uses is not null
+        var failsCaller = usageAnalysis is not null
             ? ConnectionOutageAnalysis.IsCallerFailedByOutage(operation, api, contextType, context, cancellationToken)
             : null;
-        var limits = uses is not null
+        var limits = usageAnalysis is not null
             ? ConnectionLimits.Read(operation, api, options, context, cancellationToken)
             : ConnectionLimits.None;
         var fact = new ConnectionFact
@@ -357,7 +363,7 @@ internal static class ConnectionExtractor
             IsDevelopmentOnly = path?.IsDevelopmentOnly == true || DevelopmentOnlyCode.IsDevelopmentOnly(operation),
             IsUsedOnlyWhenUnconfigured = DefaultAddressGuards.RunsOnlyIfUnset(operation),
         };
-        return uses?.AddUsage(fact, operation, contextType) ?? fact;
+        return usageAnalysis?.AddUsage(fact, operation, contextType) ?? fact;
     }
 
     private static bool MayHandleOpeningFailure(IOperation creation, FactContext context, CancellationToken cancellationToken) =>

@@ -36,7 +36,7 @@ internal sealed record ConnectionLimits(int? Retries, double? CommandTimeoutSeco
             retries = server.Driver?.UnretriedConnectionErrorNumber is null ? DefaultRetries : 0;
         }
 
-        double? seconds = null;
+        double? commandTimeoutSeconds = null;
         var locations = new List<Location>();
         var optionCalls = (operation as IInvocationOperation)
             ?.Arguments.SelectMany(a =>
@@ -52,13 +52,13 @@ internal sealed record ConnectionLimits(int? Retries, double? CommandTimeoutSeco
                     locations.Add(call.GetNameLocation());
                     break;
                 case "CommandTimeout":
-                    seconds = call.Arguments.FindArgument("commandTimeout").GetConstantInt32();
+                    commandTimeoutSeconds = call.Arguments.FindArgument("commandTimeout").GetConstantInt32();
                     locations.Add(call.GetNameLocation());
                     break;
             }
         }
 
-        return new(retries, seconds, locations)
+        return new(retries, commandTimeoutSeconds, locations)
         {
             LibraryDefaults =
                 api.Library.Defaults is { } defaults && defaults.AreInEffect(context, cancellationToken) ? defaults : null,

@@ -6,14 +6,17 @@ internal static class ConnectionNames
     /// <summary>Returns the <c>DbContext</c> type that the call configures, or null.</summary>
     public static INamedTypeSymbol? FindDbContextType(IOperation operation, FactContext context)
     {
-        if (operation is IInvocationOperation call && GetDbContextTypeArgument(call, context) is { } own)
+        if (operation is IInvocationOperation call && GetDbContextTypeArgument(call, context) is { } typeArgument)
         {
-            return own;
+            return typeArgument;
         }
 
-        for (var at = operation.Parent; at is not null; at = at.Parent)
+        for (var ancestor = operation.Parent; ancestor is not null; ancestor = ancestor.Parent)
         {
-            if (at is not IInvocationOperation outer || !outer.TargetMethod.Name.StartsWith("Add", StringComparison.Ordinal))
+            if (
+                ancestor is not IInvocationOperation outer
+                || !outer.TargetMethod.Name.StartsWith("Add", StringComparison.Ordinal)
+            )
             {
                 continue;
             }
@@ -89,9 +92,9 @@ internal static class ConnectionNames
 
     private static bool IsDbContext(INamedTypeSymbol type)
     {
-        for (var at = type; at is not null; at = at.BaseType)
+        for (var current = type; current is not null; current = current.BaseType)
         {
-            if (at.Name is "DbContext")
+            if (current.Name is "DbContext")
             {
                 return true;
             }

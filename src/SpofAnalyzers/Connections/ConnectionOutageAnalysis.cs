@@ -29,26 +29,26 @@ internal sealed class ConnectionOutageAnalysis
         }
 
         var opening = ConnectionPhase.FindOpeningOperation(operation);
-        var onOpening = opening is null
+        var openingOutcome = opening is null
             ? CallOutcome.Unknown
             : CallProtection.GetOutcomeOfServerCall(opening, context, cancellationToken);
-        if (api.Library.DegradesOnOutage || onOpening == CallOutcome.Substitutes)
+        if (api.Library.DegradesOnOutage || openingOutcome == CallOutcome.Substitutes)
         {
             return false;
         }
 
         if (api.Library.RemoteCalls is { } calls)
         {
-            var fails = HasUnhandledServerCall(calls, context, cancellationToken);
+            var hasUnhandledCall = HasUnhandledServerCall(calls, context, cancellationToken);
             var hasOnlyOptionalCalls =
-                fails is null
-                && calls.DegradingCalls is { } spared
-                && HasUnhandledServerCall(spared, context, cancellationToken) is not null;
-            return hasOnlyOptionalCalls ? false : fails;
+                hasUnhandledCall is null
+                && calls.DegradingCalls is { } degradingCalls
+                && HasUnhandledServerCall(degradingCalls, context, cancellationToken) is not null;
+            return hasOnlyOptionalCalls ? false : hasUnhandledCall;
         }
 
         // The code that runs a lambda may handle its exception.
-        return onOpening == CallOutcome.Unknown || opening!.GetAncestors().Any(a => a is IAnonymousFunctionOperation)
+        return openingOutcome == CallOutcome.Unknown || opening!.GetAncestors().Any(a => a is IAnonymousFunctionOperation)
             ? null
             : true;
     }
@@ -67,9 +67,9 @@ internal sealed class ConnectionOutageAnalysis
 
     private bool? AnalyzeCalls(ServerCalls calls, CancellationToken cancellationToken)
     {
-        var analyzedUses = 0;
-        var isUndecided = false;
-        var candidates = 0;
+        var analyzedUseCount = 0;
+        var hasUnknownOutcome = false;
+        var candidateCount = 0;
         foreach (var tree in GetTreesInSearchOrder(calls.ReceiverTypeNames, cancellationToken))
         {
             var namedCalls = calls.MethodNames.SelectMany(n => SyntaxNameIndex.Get(tree, cancellationToken).GetCalls(n));
@@ -83,7 +83,7 @@ internal sealed class ConnectionOutageAnalysis
                     continue;
                 }
 
-                if (++candidates > MaxUses)
+                if (++candidateCount > MaxUses)
                 {
                     return null;
                 }
@@ -104,13 +104,13 @@ internal sealed class ConnectionOutageAnalysis
                         return true;
                     }
 
-                    isUndecided |= outcome == CallOutcome.Unknown;
-                    analyzedUses++;
+                    hasUnknownOutcome |= outcome == CallOutcome.Unknown;
+                    analyzedUseCount++;
                 }
             }
         }
 
-        return analyzedUses > 0 && !isUndecided ? false : null;
+        return analyzedUseCount > 0 && !hasUnknownOutcome ? false : null;
     }
 
     /// <summary>Returns true if the syntax alone shows that a receiver is not one of the client types.</summary>
@@ -155,29 +155,29 @@ internal sealed class ConnectionOutageAnalysis
     /// Returns true if the call chain starts from or passes through a client type (<c>db.Orders.Where(…).ToList()</c>). If the
     /// call does not bind because its library is missing, the type name in the source is used.
     /// </summary>
-    private bool IsCallOnClientType(IOperation use, ExpressionSyntax target, ServerCalls calls, string name)
+    private bool IsCallOnClientType(IOperation use, ExpressionSyntax target, ServerCalls calls, string methodName)
     {
         if (use is not IInvocationOperation bound)
         {
             return target.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().FirstOrDefault() is { } first
                 && _context.GetSemanticModel(first.SyntaxTree).GetTypeInfo(first).Type is IErrorTypeSymbol missing
-                && calls.Contains(missing.Name, name);
+                && calls.Contains(missing.Name, methodName);
         }
 
         if (bound.TargetMethod is { IsStatic: true, IsExtensionMethod: false, ContainingType.Name: var owner })
         {
-            return calls.Contains(owner, name);
+            return calls.Contains(owner, methodName);
         }
 
-        var at = bound.GetReceiver();
-        while (at is not null)
+        var receiver = bound.GetReceiver();
+        while (receiver is not null)
         {
-            if (at.Type?.Name is { } type && calls.Contains(type, name))
+            if (receiver.Type?.Name is { } type && calls.Contains(type, methodName))
             {
                 return true;
             }
 
-            at = at switch
+            receiver = receiver switch
             {
                 IConversionOperation conversion => conversion.Operand,
                 IPropertyReferenceOperation property => property.Instance,

@@ -56,9 +56,9 @@ internal sealed class ConnectionUsageAnalysis(
     }
 
     /// <summary>Fills in the usage of an unbound call from the services that a method of that name registers.</summary>
-    public ConnectionFact AddUsage(ConnectionFact fact, SyntaxNode made)
+    public ConnectionFact AddUsage(ConnectionFact fact, SyntaxNode creation)
     {
-        if (made is not InvocationExpressionSyntax call)
+        if (creation is not InvocationExpressionSyntax call)
         {
             return fact;
         }
@@ -158,8 +158,8 @@ internal sealed class ConnectionUsageAnalysis(
 
     private IReadOnlyCollection<string>? TraceExposedTypeNames(IOperation operation)
     {
-        var holders = new ClientUsageTracer(context, cancellationToken);
-        return holders.IsUsed(operation) ? null : AddIndirectConsumers(holders.ExposedTypeNames);
+        var tracer = new ClientUsageTracer(context, cancellationToken);
+        return tracer.IsUsed(operation) ? null : AddIndirectConsumers(tracer.ExposedTypeNames);
     }
 
     /// <summary>Adds the types that use one of the services internally, according to the library models.</summary>

@@ -167,9 +167,9 @@ internal static class EndpointSinks
         CancellationToken cancellationToken
     )
     {
-        if (SinkCache.TryGetValue(operation, out var known))
+        if (SinkCache.TryGetValue(operation, out var cached))
         {
-            return known;
+            return cached;
         }
 
         var sink = new EndpointSink(

@@ -25,18 +25,21 @@ internal sealed class ExecutionStrategyScopes
 
     private ExecutionStrategyScopes(FactContext context, CancellationToken cancellationToken)
     {
-        var runs = new FlowSearch<IInvocationOperation>(
+        var strategyCalls = new FlowSearch<IInvocationOperation>(
             FindCalls(ExecuteMethodNames, context, cancellationToken).Where(IsExecutionStrategyCall),
-            run => FindWrapperCalls(run, context, cancellationToken)
+            call => FindWrapperCalls(call, context, cancellationToken)
         );
-        var named = runs.GetNodes()
-            .SelectMany(run => ((InvocationExpressionSyntax)run.Syntax).ArgumentList.DescendantNodes().OfType<SimpleNameSyntax>())
+        var mentionedNames = strategyCalls
+            .GetNodes()
+            .SelectMany(call =>
+                ((InvocationExpressionSyntax)call.Syntax).ArgumentList.DescendantNodes().OfType<SimpleNameSyntax>()
+            )
             .Select(n => n.Identifier.ValueText)
             .ToList();
-        _canRunUnknownCode |= runs.IsCutShort;
-        if (!_canRunUnknownCode && named.Count > 0)
+        _canRunUnknownCode |= strategyCalls.IsCutShort;
+        if (!_canRunUnknownCode && mentionedNames.Count > 0)
         {
-            var reached = Callees.Get(context).SearchNames(named, cancellationToken);
+            var reached = Callees.Get(context).SearchCalledMethodNames(mentionedNames, cancellationToken);
             _reachedMethodNames.UnionWith(reached.GetNodes());
             _canRunUnknownCode = reached.IsCutShort;
         }
@@ -96,14 +99,14 @@ internal sealed class ExecutionStrategyScopes
     /// </summary>
     private static IEnumerable<IOperation> FindIndirectDelegates(IOperation argument)
     {
-        var given = argument.UnwrapConversionsAndAwaits();
+        var value = argument.UnwrapConversionsAndAwaits();
         var isIndirectDelegate =
-            given.Type?.TypeKind == TypeKind.Delegate
-            && given is not IDelegateCreationOperation { Target: IMethodReferenceOperation or IAnonymousFunctionOperation }
-            && given.ConstantValue is not { HasValue: true, Value: null };
+            value.Type?.TypeKind == TypeKind.Delegate
+            && value is not IDelegateCreationOperation { Target: IMethodReferenceOperation or IAnonymousFunctionOperation }
+            && value.ConstantValue is not { HasValue: true, Value: null };
         if (isIndirectDelegate)
         {
-            return [given];
+            return [value];
         }
 
         return argument
@@ -138,12 +141,12 @@ internal sealed class ExecutionStrategyScopes
     /// returns the calls to it.
     /// </summary>
     private List<IInvocationOperation> FindWrapperCalls(
-        IInvocationOperation run,
+        IInvocationOperation strategyCall,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        var indirectDelegates = run.Arguments.SelectMany(a => FindIndirectDelegates(a.Value)).ToArray();
+        var indirectDelegates = strategyCall.Arguments.SelectMany(a => FindIndirectDelegates(a.Value)).ToArray();
         if (FindWrapperMethodName(indirectDelegates) is not { } wrapper)
         {
             _canRunUnknownCode |= indirectDelegates.Length > 0;

@@ -131,10 +131,12 @@ internal static class FailoverOptionReader
     /// </summary>
     private static bool IsRoleInConnectionStringUnsupported(IOperation operation, FactContext context)
     {
-        var made = operation is IInvocationOperation call ? call.TargetMethod : ((IObjectCreationOperation)operation).Constructor;
-        return made is { ContainingAssembly: { Name: "Npgsql" or "Npgsql.DependencyInjection" } library }
+        var method = operation is IInvocationOperation call
+            ? call.TargetMethod
+            : ((IObjectCreationOperation)operation).Constructor;
+        return method is { ContainingAssembly: { Name: "Npgsql" or "Npgsql.DependencyInjection" } library }
             && context.GetMajorVersion(library) < 10
-            && made.ContainingType.Name != "NpgsqlConnection";
+            && method.ContainingType.Name != "NpgsqlConnection";
     }
 
     private static bool IsMultiHostDataSource(IOperation operation) =>

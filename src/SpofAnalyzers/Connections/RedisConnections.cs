@@ -129,31 +129,31 @@ internal static class RedisConnections
         CancellationToken cancellationToken
     )
     {
-        var adds = settings
+        var addCalls = settings
             .Calls.Where(c =>
                 c.TargetMethod.Name == "Add"
                 && c.Arguments.Length > 0
                 && c.TargetMethod.ContainingType.Name is "EndPointCollection"
             )
             .ToList();
-        if (adds.Count == 0)
+        if (addCalls.Count == 0)
         {
             return null;
         }
 
-        if (adds.Count > 1)
+        if (addCalls.Count > 1)
         {
             options.Add(ClientOptions.HostList);
         }
 
-        var facts = adds.Select(a => ValueFlow.ResolveAddress(a.Arguments[0].Value, context, cancellationToken)).ToList();
-        if (facts.All(f => f is { Source: AddressSource.Literal, Text: not null }))
+        var addresses = addCalls.Select(a => ValueFlow.ResolveAddress(a.Arguments[0].Value, context, cancellationToken)).ToList();
+        if (addresses.All(f => f is { Source: AddressSource.Literal, Text: not null }))
         {
-            var endpoints = facts.Select((f, i) => f.Text + FormatPortSuffix(adds[i]));
-            return facts[0] with { Text = string.Join(",", endpoints) };
+            var endpoints = addresses.Select((f, i) => f.Text + FormatPortSuffix(addCalls[i]));
+            return addresses[0] with { Text = string.Join(",", endpoints) };
         }
 
-        return facts.FirstOrDefault(f => f.Key is not null) ?? facts[0];
+        return addresses.FirstOrDefault(f => f.Key is not null) ?? addresses[0];
     }
 
     private static string FormatPortSuffix(IInvocationOperation add) =>

@@ -40,7 +40,7 @@ internal sealed class RetryingDbContexts
 
     /// <summary>Returns the locations of the calls that enable retries for the type.</summary>
     public ImmutableArray<Location> GetRetryLocations(INamedTypeSymbol type) =>
-        _retryLocations.TryGetValue(type, out var places) ? places : ImmutableArray<Location>.Empty;
+        _retryLocations.TryGetValue(type, out var locations) ? locations : ImmutableArray<Location>.Empty;
 
     /// <summary>Returns the enclosing provider call, or the call itself if the provider retries by default.</summary>
     private static IInvocationOperation? FindProviderCall(IInvocationOperation operation, LibraryModels models) =>
@@ -90,7 +90,7 @@ internal sealed class RetryingDbContexts
             return;
         }
 
-        var locations = _retryLocations.TryGetValue(type, out var known) ? known : ImmutableArray<Location>.Empty;
+        var locations = _retryLocations.TryGetValue(type, out var existing) ? existing : ImmutableArray<Location>.Empty;
         _retryLocations[type] = locations.Add(location);
         if (!UnconditionalCode.AlwaysRuns(call, context, cancellationToken))
         {

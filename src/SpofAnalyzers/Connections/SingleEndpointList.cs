@@ -24,18 +24,18 @@ internal sealed record SingleEndpointList(
         CancellationToken cancellationToken
     )
     {
-        var core = value.UnwrapConversionsAndAwaits();
-        if (core is ILocalReferenceOperation local && LocalWrites.GetSingleValue(local) is { } written)
+        var unwrapped = value.UnwrapConversionsAndAwaits();
+        if (unwrapped is ILocalReferenceOperation local && LocalWrites.GetSingleValue(local) is { } assignedValue)
         {
-            core = written.UnwrapConversionsAndAwaits();
+            unwrapped = assignedValue.UnwrapConversionsAndAwaits();
         }
 
-        if (CollectionLiterals.GetElements(core)?.ToList() is { } elements)
+        if (CollectionLiterals.GetElements(unwrapped)?.ToList() is { } elements)
         {
             return elements is [var only] ? ReadFromString(only, provider, context, cancellationToken) : null;
         }
 
-        return core.Type is IArrayTypeSymbol ? null : ReadFromString(value, provider, context, cancellationToken);
+        return unwrapped.Type is IArrayTypeSymbol ? null : ReadFromString(value, provider, context, cancellationToken);
     }
 
     /// <summary>

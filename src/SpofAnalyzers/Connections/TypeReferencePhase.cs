@@ -28,19 +28,21 @@ internal static class TypeReferencePhase
             return null;
         }
 
-        var elsewhere = context.Compilation.References.OfType<CompilationReference>().SelectMany(r => r.Compilation.SyntaxTrees);
-        if (elsewhere.SelectMany(t => FindTypeReferences(names, t, cancellationToken)).Any())
+        var referencedProjectTrees = context
+            .Compilation.References.OfType<CompilationReference>()
+            .SelectMany(r => r.Compilation.SyntaxTrees);
+        if (referencedProjectTrees.SelectMany(t => FindTypeReferences(names, t, cancellationToken)).Any())
         {
             return null;
         }
 
-        var isUsed = false;
+        var isUsedByHostedService = false;
         var mentions = context.Compilation.SyntaxTrees.SelectMany(t => FindTypeReferences(names, t, cancellationToken));
         foreach (var mention in mentions)
         {
             if (IsInHostedService(mention, context, cancellationToken))
             {
-                isUsed = true;
+                isUsedByHostedService = true;
             }
             else if (!IsResolvedAtStartup(mention, context, cancellationToken))
             {
@@ -48,7 +50,7 @@ internal static class TypeReferencePhase
             }
         }
 
-        return isUsed ? UsePhase.Background : null;
+        return isUsedByHostedService ? UsePhase.Background : null;
     }
 
     /// <summary>Returns the references to the types, except in their own declarations and in registrations.</summary>

@@ -4,7 +4,7 @@ namespace SpofAnalyzers.Connections;
 /// Resolves the address of a client that <see cref="LibraryModels"/> describes, from a call that Roslyn cannot bind.
 /// </summary>
 internal sealed class UnboundClientAddressResolver(
-    UnboundNameMatcher match,
+    UnboundNameMatcher matcher,
     FactContext context,
     CancellationToken cancellationToken
 )
@@ -21,9 +21,9 @@ internal sealed class UnboundClientAddressResolver(
         }
 
         var properties = api.Address.Properties;
-        if (SyntacticAssignments.FindAssignedValue(creation, properties) is { } set)
+        if (SyntacticAssignments.FindAssignedValue(creation, properties) is { } assignedAddress)
         {
-            return Resolve(set);
+            return Resolve(assignedAddress);
         }
 
         if (api.Address.IsInPropertiesOnly)
@@ -33,20 +33,20 @@ internal sealed class UnboundClientAddressResolver(
 
         if (
             !HasSeparateSettingsObject(api, creation)
-            && creation.ArgumentList is { } passed
-            && SyntacticAssignments.FindAssignedValue((SyntaxNode)passed, properties) is { } inside
+            && creation.ArgumentList is { } arguments
+            && SyntacticAssignments.FindAssignedValue((SyntaxNode)arguments, properties) is { } nestedAddress
         )
         {
-            return Resolve(inside);
+            return Resolve(nestedAddress);
         }
 
-        var given = FindAddressArgument(creation.ArgumentList, api);
-        if (given is null && creation.ArgumentList?.Arguments.Count > 0 && HasSeparateSettingsObject(api, creation))
+        var addressArgument = FindAddressArgument(creation.ArgumentList, api);
+        if (addressArgument is null && creation.ArgumentList?.Arguments.Count > 0 && HasSeparateSettingsObject(api, creation))
         {
             return null;
         }
 
-        var address = given is null ? null : Resolve(given);
+        var address = addressArgument is null ? null : Resolve(addressArgument);
         if (address is { Source: not AddressSource.Unknown })
         {
             return address;
@@ -71,12 +71,12 @@ internal sealed class UnboundClientAddressResolver(
 
         if (
             call.ArgumentList.Arguments is [{ Expression: var first }, ..]
-            && match.GetExpressionType(first) is { } known
-            && ConfigurationApi.IsConfiguration(known)
+            && matcher.GetExpressionType(first) is { } firstType
+            && ConfigurationApi.IsConfiguration(firstType)
         )
         {
             if (
-                match.GetOperation(first) is not { } operation
+                matcher.GetOperation(first) is not { } operation
                 || ValueFlow.GetSection(operation, context, cancellationToken) is not { Length: > 0 } section
             )
             {
@@ -91,15 +91,18 @@ internal sealed class UnboundClientAddressResolver(
             };
         }
 
-        var given = FindAddressArgument(call.ArgumentList, api);
-        if (given is BaseObjectCreationExpressionSyntax settings && match.GetExpressionType(settings) is null or IErrorTypeSymbol)
+        var addressArgument = FindAddressArgument(call.ArgumentList, api);
+        if (
+            addressArgument is BaseObjectCreationExpressionSyntax settings
+            && matcher.GetExpressionType(settings) is null or IErrorTypeSymbol
+        )
         {
-            given = SyntacticAssignments.FindAssignedValue(settings, api.Address.Properties)
+            addressArgument = SyntacticAssignments.FindAssignedValue(settings, api.Address.Properties)
                 ?? FindAddressArgument(settings.ArgumentList, api)
-                ?? given;
+                ?? addressArgument;
         }
 
-        return given is null ? null : Resolve(given);
+        return addressArgument is null ? null : Resolve(addressArgument);
     }
 
     /// <summary>Returns the argument named after an address parameter, or else the first one if it may be a string.</summary>
@@ -114,7 +117,7 @@ internal sealed class UnboundClientAddressResolver(
         }
 
         return
-            arguments?.Arguments.FirstOrDefault() is { NameColon: null, Expression: var first } && match.MayBeStringOrUri(first)
+            arguments?.Arguments.FirstOrDefault() is { NameColon: null, Expression: var first } && matcher.MayBeStringOrUri(first)
             ? first
             : null;
     }
@@ -136,5 +139,5 @@ internal sealed class UnboundClientAddressResolver(
     }
 
     private AddressFact Resolve(ExpressionSyntax value) =>
-        UnboundAddressResolver.Resolve(value, match, context, cancellationToken);
+        UnboundAddressResolver.Resolve(value, matcher, context, cancellationToken);
 }

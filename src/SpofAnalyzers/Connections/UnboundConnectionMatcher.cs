@@ -5,20 +5,20 @@ namespace SpofAnalyzers.Connections;
 /// location and an address, but no analyzed phase, which requires bound code.
 /// </summary>
 internal sealed class UnboundConnectionMatcher(
-    UnboundNameMatcher match,
-    ConnectionUsageAnalysis uses,
+    UnboundNameMatcher matcher,
+    ConnectionUsageAnalysis usageAnalysis,
     FactContext context,
     CancellationToken cancellationToken
 )
 {
     private const string RabbitMqConfiguratorTypeName = "IRabbitMqBusFactoryConfigurator";
 
-    private readonly UnboundClientAddressResolver _clientAddresses = new(match, context, cancellationToken);
+    private readonly UnboundClientAddressResolver _clientAddresses = new(matcher, context, cancellationToken);
 
     /// <summary>Returns the connection, or null if the names, using directives and arguments do not indicate one.</summary>
     public ConnectionFact? TryCreateFact(SyntaxNode node)
     {
-        if (match.GetOperation(node) is not { } operation || MatchConnection(node) is not var (api, address))
+        if (matcher.GetOperation(node) is not { } operation || MatchConnection(node) is not var (api, address))
         {
             return null;
         }
@@ -46,7 +46,7 @@ internal sealed class UnboundConnectionMatcher(
             IsDevelopmentOnly = DevelopmentOnlyCode.IsDevelopmentOnly(operation),
             IsMatchedByName = true,
         };
-        return contextType is null ? uses.AddUsage(fact, node) : fact;
+        return contextType is null ? usageAnalysis.AddUsage(fact, node) : fact;
     }
 
     /// <summary>
@@ -61,7 +61,7 @@ internal sealed class UnboundConnectionMatcher(
             return models.Libraries.Any(l =>
                 l.RemoteCalls is { } calls
                 && calls.MethodNames.Contains(SyntaxNameIndex.GetSimpleName((InvocationExpressionSyntax)node))
-                && match.IsLibraryReferenced(l.Packages, l.Namespaces, node)
+                && matcher.IsLibraryReferenced(l.Packages, l.Namespaces, node)
             );
         }
 
@@ -78,7 +78,7 @@ internal sealed class UnboundConnectionMatcher(
         return models
             .ConnectingMethods.SelectMany(models.GetMethodModels)
             .Where(api => api.ReceiverTypeNames.Contains(name))
-            .Any(api => match.IsLibraryReferenced(api.Library.Packages, api.Library.Namespaces, node));
+            .Any(api => matcher.IsLibraryReferenced(api.Library.Packages, api.Library.Namespaces, node));
     }
 
     private bool? IsCallerFailedByOutage(ClientApi api)
@@ -117,7 +117,7 @@ internal sealed class UnboundConnectionMatcher(
 
         foreach (var api in context.Options.Models.GetConstructorModels(name))
         {
-            if (api.CreatesConnection && match.IsTypeInNamespaces(type, api.Owners))
+            if (api.CreatesConnection && matcher.IsTypeInNamespaces(type, api.Owners))
             {
                 return api;
             }
@@ -142,7 +142,7 @@ internal sealed class UnboundConnectionMatcher(
 
         var text =
             UnboundNameMatcher.FindNamedOrFirstArgument(creation.ArgumentList, "connectionString") is { } argument
-            && match.MayBeStringOrUri(argument)
+            && matcher.MayBeStringOrUri(argument)
                 ? argument
                 : SyntacticAssignments.FindAssignedValue(creation, "ConnectionString");
         return text is null ? null : Resolve(text);
@@ -163,7 +163,7 @@ internal sealed class UnboundConnectionMatcher(
 
     private bool IsCallToApi(InvocationExpressionSyntax call, ClientApi api)
     {
-        var receiver = api.ReceiverTypeNames[0];
+        var receiverTypeName = api.ReceiverTypeNames[0];
         if (api.Form == ApiMemberKind.StaticMethod)
         {
             if (UnboundNameMatcher.GetReceiverExpression(call) is not { } type)
@@ -172,19 +172,19 @@ internal sealed class UnboundConnectionMatcher(
             }
 
             var typeName = (type as MemberAccessExpressionSyntax)?.Name ?? type;
-            if (typeName.ToString() != receiver)
+            if (typeName.ToString() != receiverTypeName)
             {
                 return false;
             }
 
             // The owner of a static method is the full name of its type, "{namespace}.{type name}".
-            var namespaceName = api.Owners[0].Substring(0, api.Owners[0].Length - receiver.Length - 1);
-            return match.IsTypeInNamespaces(type, [namespaceName]);
+            var namespaceName = api.Owners[0].Substring(0, api.Owners[0].Length - receiverTypeName.Length - 1);
+            return matcher.IsTypeInNamespaces(type, [namespaceName]);
         }
 
-        return match.MayCallMethod(call, api.ReceiverTypeNames, api.Matches)
-            && match.IsLibraryReferenced(api.Library.Packages, api.Library.Namespaces, call)
-            && (receiver != RabbitMqConfiguratorTypeName || IsRabbitMqTransportCall(call));
+        return matcher.MayCallMethod(call, api.ReceiverTypeNames, api.Matches)
+            && matcher.IsLibraryReferenced(api.Library.Packages, api.Library.Namespaces, call)
+            && (receiverTypeName != RabbitMqConfiguratorTypeName || IsRabbitMqTransportCall(call));
     }
 
     /// <summary>
@@ -194,7 +194,7 @@ internal sealed class UnboundConnectionMatcher(
     private bool IsRabbitMqTransportCall(InvocationExpressionSyntax call) =>
         UnboundNameMatcher.GetReceiverExpression(call) is { } receiver
         && (
-            match.GetExpressionType(receiver)?.Name == RabbitMqConfiguratorTypeName
+            matcher.GetExpressionType(receiver)?.Name == RabbitMqConfiguratorTypeName
             || call.Ancestors()
                 .OfType<InvocationExpressionSyntax>()
                 .Any(c => SyntaxNameIndex.GetSimpleName(c) is "UsingRabbitMq" or "CreateUsingRabbitMq")
@@ -209,7 +209,7 @@ internal sealed class UnboundConnectionMatcher(
 
         var parameterName = api.TakesConnectionOrServiceName ? api.Address.Parameters[0] : "connectionString";
         var first = UnboundNameMatcher.FindNamedOrFirstArgument(call.ArgumentList, parameterName);
-        if (first is null || !match.MayBeStringOrUri(first))
+        if (first is null || !matcher.MayBeStringOrUri(first))
         {
             return api.Server == Server.Redis ? ResolveRedisConfiguration(call) : null;
         }
@@ -237,7 +237,10 @@ internal sealed class UnboundConnectionMatcher(
         }
 
         // Some keyed overloads take the service key before the connection name.
-        if (call.ArgumentList.Arguments is not [_, { NameColon: null } second, ..] || !match.MayBeStringOrUri(second.Expression))
+        if (
+            call.ArgumentList.Arguments is not [_, { NameColon: null } second, ..]
+            || !matcher.MayBeStringOrUri(second.Expression)
+        )
         {
             return null;
         }
@@ -267,12 +270,12 @@ internal sealed class UnboundConnectionMatcher(
 
     private AddressFact? ResolveConnectionName(ExpressionSyntax name, ClientApi api)
     {
-        if (match.GetOperation(name) is not { } operation)
+        if (matcher.GetOperation(name) is not { } operation)
         {
             return null;
         }
 
-        if (ValueFlow.GetText(operation, context, cancellationToken) is not { Length: > 0 } text)
+        if (ValueFlow.GetConstantText(operation, context, cancellationToken) is not { Length: > 0 } text)
         {
             return null;
         }
@@ -282,7 +285,7 @@ internal sealed class UnboundConnectionMatcher(
     }
 
     private AddressFact Resolve(ExpressionSyntax value) =>
-        UnboundAddressResolver.Resolve(value, match, context, cancellationToken);
+        UnboundAddressResolver.Resolve(value, matcher, context, cancellationToken);
 
     /// <summary>
     /// Returns the name of the configured <c>DbContext</c> from its symbol or from an enclosing <c>AddDbContext&lt;T&gt;</c>

@@ -28,18 +28,18 @@ internal static class DeclaredDependencies
     {
         var location = connection.ExternalRegistrationLocation ?? connection.Location;
         var token = location.SourceTree?.GetRoot().FindToken(location.SourceSpan.Start) ?? default;
-        var member = token.IsKind(SyntaxKind.NewKeyword) ? token.GetNextToken().ValueText : token.ValueText;
-        var isContext =
-            member.EndsWith("DbContext", StringComparison.Ordinal)
+        var memberName = token.IsKind(SyntaxKind.NewKeyword) ? token.GetNextToken().ValueText : token.ValueText;
+        var isDbContext =
+            memberName.EndsWith("DbContext", StringComparison.Ordinal)
             || connection
-                .Models.GetMethodModels(member)
+                .Models.GetMethodModels(memberName)
                 .Any(api => api.Server == connection.Server && api.ReceiverTypeNames.Contains(DbContextOptionsBuilderName));
         return new(id, connection.Server, location)
         {
-            TypeNames = isContext ? [connection.Name] : connection.Models.GetClientTypeNames(connection.Server, member),
+            TypeNames = isDbContext ? [connection.Name] : connection.Models.GetClientTypeNames(connection.Server, memberName),
             Library = connection.Library,
-            IsDbContext = isContext,
-            HasLibraryTypes = !isContext,
+            IsDbContext = isDbContext,
+            HasLibraryTypes = !isDbContext,
             IsConnectedLazily = connection.Options.Contains(ClientOptions.ConnectsLater),
             IsAspireIntegration = connection.Options.Contains(ClientOptions.Aspire),
         };

@@ -17,13 +17,15 @@ internal static class EntryDependencyCollector
     /// </summary>
     public static EntryPointAnalysisResult? Collect(ProgramEntryPoint entry, ExceptionFlow flow)
     {
-        var host = entry.Scope.Graph.HostCondition;
-        var found = new List<DependencyCandidate>();
+        var hostCondition = entry.Scope.Graph.HostCondition;
+        var candidates = new List<DependencyCandidate>();
         var unresolved = new List<(string, SyntaxNode)>();
         var outages = flow.GetOutages(entry.Scope.Node);
         foreach (var pair in outages)
         {
-            var condition = pair.Value.Condition.Assume(host).Substitute(variable => RequestMatching.Evaluate(variable, entry));
+            var condition = pair
+                .Value.Condition.Assume(hostCondition)
+                .Substitute(variable => RequestMatching.Evaluate(variable, entry));
             if (condition.IsFalse || (entry.Category == EntryCategory.Startup && pair.Key.Effect == Outage.Abandoned))
             {
                 continue;
@@ -31,7 +33,7 @@ internal static class EntryDependencyCollector
 
             if (pair.Key.Dependency is not null)
             {
-                found.Add(ClassifyOutage(entry, pair.Key, pair.Value with { Condition = condition }));
+                candidates.Add(ClassifyOutage(entry, pair.Key, pair.Value with { Condition = condition }));
             }
             else if (pair.Key.MaxStrength == CallDependencyStrength.Unknown && pair.Key.IsFailure)
             {
@@ -39,14 +41,18 @@ internal static class EntryDependencyCollector
             }
         }
 
-        var leavesWork = outages.Keys.Any(outage => outage.Effect == Outage.Abandoned || outage.Dependency is { IsBroker: true });
-        if ((entry.IsHostedServiceStart && !leavesWork) || (entry.Category == EntryCategory.Other && found.Count == 0))
+        var leavesWorkRunning = outages.Keys.Any(outage =>
+            outage.Effect == Outage.Abandoned || outage.Dependency is { IsBroker: true }
+        );
+        if (
+            (entry.IsHostedServiceStart && !leavesWorkRunning) || (entry.Category == EntryCategory.Other && candidates.Count == 0)
+        )
         {
             return null;
         }
 
-        var dependencies = found
-            .GroupBy(finding => (finding.Dependency, finding.Route))
+        var dependencies = candidates
+            .GroupBy(candidate => (candidate.Dependency, candidate.Route))
             .SelectMany(group => MergeCandidates(entry, [.. group]))
             .ToList();
         if (entry.AspireHealthChecks is { } checks)
@@ -90,13 +96,13 @@ internal static class EntryDependencyCollector
 
     private static DependencyCandidate ClassifyOutage(ProgramEntryPoint entry, Outage outage, OutageDetails details)
     {
-        var (need, reason) = GetStrength(entry, outage);
-        if (outage.MaxStrength <= need && outage.MaxStrength != CallDependencyStrength.Hard)
+        var (strength, reason) = GetStrength(entry, outage);
+        if (outage.MaxStrength <= strength && outage.MaxStrength != CallDependencyStrength.Hard)
         {
             return new(outage.Dependency!, outage.Route, outage.MaxStrength, details);
         }
 
-        return new(outage.Dependency!, outage.Route, need, details with { Reason = reason });
+        return new(outage.Dependency!, outage.Route, strength, details with { Reason = reason });
     }
 
     private static (CallDependencyStrength Strength, string? Reason) GetStrength(ProgramEntryPoint entry, Outage outage)
@@ -123,29 +129,32 @@ internal static class EntryDependencyCollector
     /// Merges the candidates for one dependency, strongest first. A candidate is omitted if stronger ones already apply under
     /// every combination of settings under which it applies.
     /// </summary>
-    private static IEnumerable<EntryDependency> MergeCandidates(ProgramEntryPoint entry, List<DependencyCandidate> findings)
+    private static IEnumerable<EntryDependency> MergeCandidates(
+        ProgramEntryPoint entry,
+        List<DependencyCandidate> unmergedCandidates
+    )
     {
         // Join the conditions of equal strength first: together they may cover every case, which makes the dependency certain.
-        var candidates = new List<DependencyCandidate>();
-        foreach (var group in findings.GroupBy(finding => finding.Strength))
+        var mergedCandidates = new List<DependencyCandidate>();
+        foreach (var group in unmergedCandidates.GroupBy(current => current.Strength))
         {
-            var condition = group.Aggregate(Condition.False, (any, finding) => any.Or(finding.Details.Condition));
-            var best = group.OrderByDescending(finding => finding.Details.Condition.IsTrue).First();
+            var condition = group.Aggregate(Condition.False, (combined, current) => combined.Or(current.Details.Condition));
+            var best = group.OrderByDescending(current => current.Details.Condition.IsTrue).First();
             var reason = condition.GetVariables().FirstOrDefault(variable => variable.Kind != VariableKind.Setting)?.Reason
                 ?? ExceptionFlow.FallbackCallReason;
-            candidates.Add(best.WithCondition(condition.GetCertainSettings()));
+            mergedCandidates.Add(best.WithCondition(condition.GetCertainSettings()));
             var possible = best.WithCondition(condition.GetPossibleSettings());
-            candidates.Add(group.Key == CallDependencyStrength.Hard ? possible.WithUnknownStrength(reason) : possible);
+            mergedCandidates.Add(group.Key == CallDependencyStrength.Hard ? possible.WithUnknownStrength(reason) : possible);
         }
 
         var covered = Condition.False;
-        foreach (var finding in candidates.OrderByDescending(candidate => candidate.Strength))
+        foreach (var current in mergedCandidates.OrderByDescending(candidate => candidate.Strength))
         {
-            var uncovered = finding.Details.Condition.And(covered.Not());
+            var uncovered = current.Details.Condition.And(covered.Not());
             if (!uncovered.IsFalse)
             {
-                covered = covered.Or(finding.Details.Condition);
-                foreach (var dependency in ExpandByCondition(entry, finding))
+                covered = covered.Or(current.Details.Condition);
+                foreach (var dependency in ExpandByCondition(entry, current))
                 {
                     yield return dependency;
                 }
@@ -154,15 +163,15 @@ internal static class EntryDependencyCollector
     }
 
     /// <summary>Returns one dependency for each combination of settings under which the candidate applies.</summary>
-    private static IEnumerable<EntryDependency> ExpandByCondition(ProgramEntryPoint entry, DependencyCandidate finding)
+    private static IEnumerable<EntryDependency> ExpandByCondition(ProgramEntryPoint entry, DependencyCandidate candidate)
     {
-        var conjunctions = finding.Details.Condition.GetConjunctions().Take(MaxConjunctions + 1).ToList();
+        var conjunctions = candidate.Details.Condition.GetConjunctions().Take(MaxConjunctions + 1).ToList();
         if (conjunctions.Count > MaxConjunctions)
         {
-            finding =
-                finding.Strength == CallDependencyStrength.Hard
-                    ? finding.WithUnknownStrength("it depends on many settings")
-                    : finding;
+            candidate =
+                candidate.Strength == CallDependencyStrength.Hard
+                    ? candidate.WithUnknownStrength("it depends on many settings")
+                    : candidate;
 
             // One empty conjunction: the dependency is reported once, without required settings.
             conjunctions =
@@ -171,16 +180,16 @@ internal static class EntryDependencyCollector
             ];
         }
 
-        IReadOnlyList<SyntaxNode> path = [entry.Location, .. finding.Details.Path!.Locations];
+        IReadOnlyList<SyntaxNode> path = [entry.Location, .. candidate.Details.Path!.Locations];
         return conjunctions.Select(terms => new EntryDependency(
-            finding.Dependency,
-            finding.Strength,
-            finding.Details.Reason,
+            candidate.Dependency,
+            candidate.Strength,
+            candidate.Details.Reason,
             path
         )
         {
             RequiredSettings = terms,
-            Route = finding.Route,
+            Route = candidate.Route,
         });
     }
 

@@ -16,15 +16,15 @@ internal static class HandlerInvoker
     /// <summary>Returns the attributes of a method, of the methods that it overrides and of its parameters.</summary>
     public static IEnumerable<AttributeData> GetAllAttributes(this IMethodSymbol method) =>
         GetOverrideChain(method)
-            .SelectMany(link => link.GetAttributes())
+            .SelectMany(overridden => overridden.GetAttributes())
             .Concat(method.Parameters.SelectMany(p => p.GetAttributes()))
             .Where(IsInSource);
 
     public static IEnumerable<IMethodSymbol> GetOverrideChain(IMethodSymbol method)
     {
-        for (var link = method; link is not null; link = link.OverriddenMethod)
+        for (var current = method; current is not null; current = current.OverriddenMethod)
         {
-            yield return link;
+            yield return current;
         }
     }
 
@@ -93,10 +93,15 @@ internal static class HandlerInvoker
         });
 
     /// <summary>Evaluates a step that many entry points share, such as middleware, in a separate call-graph node.</summary>
-    public static CallNode CreateSharedStep(CallGraph graph, SyntaxNode location, Action<CallScope> run, bool isFilter = true)
+    public static CallNode CreateSharedStep(
+        CallGraph graph,
+        SyntaxNode location,
+        Action<CallScope> evaluateStep,
+        bool isFilter = true
+    )
     {
         var scope = graph.CreateScope(location) with { IsFilter = isFilter };
-        run(scope);
+        evaluateStep(scope);
         return scope.Node;
     }
 
@@ -104,7 +109,7 @@ internal static class HandlerInvoker
 
     private static Value ResolveParameter(IParameterSymbol parameter, ClosedType? type, CallScope scope)
     {
-        if (type is null or { IsScalar: true } or { IsParameter: true })
+        if (type is null or { IsScalar: true } or { IsTypeParameter: true })
         {
             return Value.Unknown;
         }

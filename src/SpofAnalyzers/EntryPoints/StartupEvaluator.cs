@@ -150,21 +150,21 @@ internal sealed class StartupEvaluator : IIntrinsic
             && !method.IsOverride
         )
         {
-            var isOwn = SymbolEqualityComparer.Default.Equals(
+            var isInMainAssembly = SymbolEqualityComparer.Default.Equals(
                 type.Symbol.ContainingAssembly,
                 graph.Program.Compilations[0].Assembly
             );
-            return isOwn
+            return isInMainAssembly
                 && StartupMethodNames.Contains(method.Name)
                 && graph.Log.Find("UseStartup").Count == 0
                 && !(hasHost && method.IsStatic);
         }
 
-        var implements = type
+        var mayImplementInterface = type
             .Supertypes.Skip(1)
             .Any(contract => contract.IsMissing || (contract.IsInterface && !contract.Symbol.GetMembers(method.Name).IsEmpty));
         return method.IsOverride
             || method.MethodKind == MethodKind.ExplicitInterfaceImplementation
-            || (method.DeclaredAccessibility == Accessibility.Public && implements);
+            || (method.DeclaredAccessibility == Accessibility.Public && mayImplementInterface);
     }
 }

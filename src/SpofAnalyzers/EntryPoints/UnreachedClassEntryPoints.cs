@@ -29,25 +29,26 @@ internal static class UnreachedClassEntryPoints
 
     public static List<ProgramEntryPoint> Find(CallGraph graph)
     {
-        var named = graph
+        var typesNamedInSetupCalls = graph
             .Log.StartupCalls.Where(IsFrameworkSetupCall)
             .SelectMany(call => call.TypeArguments)
             .Select(type => type.Definition)
             .ToImmutableHashSet();
-        var handlers = graph
+        var mediatorHandlerNames = graph
             .Dependencies.Models.Mediators.SelectMany(mediator =>
                 mediator.Handlers.Concat(mediator.NotificationHandlers).Concat(mediator.Behaviors)
             )
             .ToList();
         var candidates = graph
             .Types.SourceTypes.Where(type => type.IsConcrete && !graph.ReachedTypes.Contains(type.Definition))
-            .Where(type => named.Contains(type.Definition) || IsDiscoverable(type, graph))
+            .Where(type => typesNamedInSetupCalls.Contains(type.Definition) || IsDiscoverable(type, graph))
             .Where(type => !type.Supertypes.Any(IsExcludedSupertype) && CanUseServices(type, graph))
             .ToList();
         return [.. candidates.Select(type => CreateEntryPoint(type, graph))];
 
         bool IsExcludedSupertype(ClosedType supertype) =>
-            !supertype.IsSource && (ExcludedBaseTypeNames.Contains(supertype.Name) || handlers.Exists(supertype.HasName));
+            !supertype.IsSource
+            && (ExcludedBaseTypeNames.Contains(supertype.Name) || mediatorHandlerNames.Exists(supertype.HasName));
     }
 
     private static bool IsFrameworkSetupCall(EvaluatedCall call) =>

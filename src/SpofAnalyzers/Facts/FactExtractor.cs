@@ -22,13 +22,13 @@ internal static class FactExtractor
     )
     {
         cancellationToken.ThrowIfCancellationRequested();
-        var (clients, namesAsked) = HttpFacts.Extract(context, trees, cancellationToken);
+        var (clients, requestedClientNames) = HttpFacts.Extract(context, trees, cancellationToken);
         var connections = ConnectionExtractor.Extract(context, trees, cancellationToken);
         var state = StateFactExtractor.Extract(context, trees, cancellationToken);
         return new CompilationFacts
         {
             Clients = clients.Facts,
-            RequestedClientNames = namesAsked,
+            RequestedClientNames = requestedClientNames,
             Connections = connections.Facts,
             State = state,
             Sinks = EndpointSinks.Extract(context, trees, cancellationToken),

@@ -12,10 +12,10 @@ internal sealed class AbstractHeap(CallGraph graph)
     private readonly HashSet<SyntaxNode> _startupWrites = [];
 
     /// <summary>Returns a parameter of a primary constructor, which the class captures like a field.</summary>
-    public static Value ReadPrimaryParameter(Value receiver, IParameterSymbol parameter) =>
+    public static Value ReadPrimaryConstructorParameter(Value receiver, IParameterSymbol parameter) =>
         (receiver as Instance)?.FindMember(GetMemberKey(parameter)) ?? Value.Unknown;
 
-    public static void WritePrimaryParameter(Instance instance, IParameterSymbol parameter, Value value) =>
+    public static void WritePrimaryConstructorParameter(Instance instance, IParameterSymbol parameter, Value value) =>
         instance.Members[GetMemberKey(parameter)] = value;
 
     /// <summary>Binds a configuration section to an object. Values that the object already has become defaults.</summary>
@@ -57,7 +57,9 @@ internal sealed class AbstractHeap(CallGraph graph)
 
         var stored = instance.FindMember(GetMemberKey(member)) ?? Value.Unassigned;
         var value = stored.Map(option => option == Value.Unassigned ? ReadInitialValue(instance, member, owner, scope) : option);
-        var holdsSettingOrClient = value.GetOptions().Any(option => option.Value is Setting or Instance { Connection: not null });
+        var holdsSettingOrClient = value
+            .GetAlternatives()
+            .Any(option => option.Value is Setting or Instance { Connection: not null });
         if (value.IsUnknown || holdsSettingOrClient)
         {
             return value;
@@ -186,8 +188,8 @@ internal sealed class AbstractHeap(CallGraph graph)
 
     private bool IsAssignedAnywhere(ISymbol member) =>
         member is not (IFieldSymbol { IsReadOnly: true } or IPropertySymbol { SetMethod: null })
-        || member.ContainingType.Locations.Any(part =>
-            part.SourceTree is { } tree
+        || member.ContainingType.Locations.Any(location =>
+            location.SourceTree is { } tree
             && SyntaxNameIndex.Get(tree, graph.Program.CancellationToken).GetAssignments(member.Name).Count > 0
         );
 

@@ -112,7 +112,7 @@ internal sealed class CallDispatcher(CallGraph graph)
         {
             receiver = Value.Unknown;
         }
-        if (call.ReceiverType is not { IsScalar: false, IsParameter: false } type)
+        if (call.ReceiverType is not { IsScalar: false, IsTypeParameter: false } type)
         {
             return receiver;
         }
@@ -263,9 +263,9 @@ internal sealed class CallDispatcher(CallGraph graph)
             CallKind.Set => "set_" + call.Name,
             _ => call.Name,
         };
-        var named = MemberLookup.FindByName(type, name).ToList();
-        var selected = Overloads.FindApplicable(named.Select(candidate => candidate.Method), call, graph.Types);
-        return selected.Select(overload => named.Find(candidate => ReferenceEquals(candidate.Method, overload)));
+        var methodsWithName = MemberLookup.FindByName(type, name).ToList();
+        var selected = Overloads.FindApplicable(methodsWithName.Select(candidate => candidate.Method), call, graph.Types);
+        return selected.Select(overload => methodsWithName.Find(candidate => ReferenceEquals(candidate.Method, overload)));
     }
 
     private Value AccessMember(EvaluatedCall call, Instance instance, ISymbol member, ClosedType owner, CallScope scope)
@@ -315,7 +315,7 @@ internal sealed class CallDispatcher(CallGraph graph)
             var arguments = BindArguments(call, constructor);
             foreach (var parameter in constructor.Parameters)
             {
-                AbstractHeap.WritePrimaryParameter(instance, parameter, arguments[parameter.Ordinal]);
+                AbstractHeap.WritePrimaryConstructorParameter(instance, parameter, arguments[parameter.Ordinal]);
             }
         }
 

@@ -68,7 +68,7 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
 
         // A null alternative is skipped: either the code checks for null first, or it fails for a reason other than an outage.
         var results = new List<GuardedValue>();
-        foreach (var option in union.Options.Where(option => option.Value != Value.Null))
+        foreach (var option in union.Alternatives.Where(option => option.Value != Value.Null))
         {
             if (WithCondition(option.Condition) is { Condition.IsFalse: false } scope)
             {

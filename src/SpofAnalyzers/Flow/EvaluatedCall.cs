@@ -105,7 +105,7 @@ internal sealed record EvaluatedCall(CallKind Kind, string Name, SyntaxNode Synt
         Arguments.FirstOrDefault(argument => argument.Position == position)?.Value ?? Value.Unknown;
 
     public static bool IsFunction(Value value) =>
-        value is Function || (value is Union union && union.Options.Any(o => o.Value is Function));
+        value is Function || (value is Union union && union.Alternatives.Any(o => o.Value is Function));
 
     public static EvaluatedArgument[] CreateArguments(IEnumerable<Value> values) =>
         [.. values.Select((value, position) => new EvaluatedArgument(value, position))];

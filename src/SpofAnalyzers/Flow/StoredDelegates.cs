@@ -8,7 +8,7 @@ internal sealed class StoredDelegates(CallGraph graph)
 {
     private readonly Dictionary<string, HashSet<Function>> _functions = new(StringComparer.Ordinal);
     private readonly Dictionary<string, (CallScope Scope, HashSet<Function> Invoked)> _invocations = new(StringComparer.Ordinal);
-    private readonly Dictionary<Function, CallNode> _invoked = [];
+    private readonly Dictionary<Function, CallNode> _nodesByInvokedFunction = [];
     private ILookup<string, ClosedMethod>? _methods;
 
     /// <summary>Returns the key under which delegates in the collections of the current class are recorded.</summary>
@@ -20,7 +20,7 @@ internal sealed class StoredDelegates(CallGraph graph)
     /// <summary>Records the functions among the alternatives of a stored value.</summary>
     public void Add(string name, Value value)
     {
-        foreach (var function in value.GetOptions().Select(option => option.Value).OfType<Function>())
+        foreach (var function in value.GetAlternatives().Select(option => option.Value).OfType<Function>())
         {
             _functions.GetOrAddNew(name).Add(function);
         }
@@ -56,10 +56,10 @@ internal sealed class StoredDelegates(CallGraph graph)
     /// <summary>Adds an edge to a function that is invoked with unknown arguments. All callers share one evaluation.</summary>
     public void AddInvocation(Function function, CallScope scope)
     {
-        if (!_invoked.TryGetValue(function, out var node))
+        if (!_nodesByInvokedFunction.TryGetValue(function, out var node))
         {
             var inner = graph.CreateScope(scope.Location);
-            _invoked.Add(function, node = inner.Node);
+            _nodesByInvokedFunction.Add(function, node = inner.Node);
             graph.Defer(() => inner.Invoke(ContextWidening.ReduceCapturesToTypes(function, inner)));
         }
 

@@ -33,9 +33,9 @@ internal static class CustomHealthEndpoints
         var mayContainHealthPath = HealthPath.MayContainHealthPath(FileWordFilter.Get(tree, cancellationToken));
         foreach (var name in names.CallNames)
         {
-            var isListed = context.Options.HealthMethods.Contains(name);
+            var isConfiguredHealthMethod = context.Options.HealthMethods.Contains(name);
             var isCandidate =
-                isListed
+                isConfiguredHealthMethod
                 || (!HealthMappings.MethodNames.Contains(name) && MethodNameVerbs.StartsWithWord(name, RoutingMethodPrefixes));
             if (!isCandidate)
             {
@@ -48,7 +48,9 @@ internal static class CustomHealthEndpoints
             foreach (var call in names.GetCalls(name))
             {
                 var mayMapHealthEndpoint =
-                    isListed || isNamedHealth || (mayContainHealthPath && HasHealthPath(call, context, cancellationToken));
+                    isConfiguredHealthMethod
+                    || isNamedHealth
+                    || (mayContainHealthPath && HasHealthPath(call, context, cancellationToken));
                 if (!mayMapHealthEndpoint)
                 {
                     continue;
@@ -59,7 +61,7 @@ internal static class CustomHealthEndpoints
                     continue;
                 }
 
-                if (!isListed && isNamedHealth && IsDeclaredInThisProject(operation.TargetMethod, context))
+                if (!isConfiguredHealthMethod && isNamedHealth && IsDeclaredInThisProject(operation.TargetMethod, context))
                 {
                     continue;
                 }

@@ -4,7 +4,7 @@ namespace SpofAnalyzers.Health;
 internal static class DependencyHealthChecks
 {
     /// <summary>The methods of health check packages that inspect only the local process, or only display results.</summary>
-    private static readonly string[] LocalHealthCheckMethods =
+    private static readonly string[] InProcessHealthCheckMethods =
     [
         "AddPrivateMemoryHealthCheck",
         "AddWorkingSetHealthCheck",
@@ -29,8 +29,8 @@ internal static class DependencyHealthChecks
         foreach (var tree in context.Compilation.SyntaxTrees)
         {
             // Checks are chained to AddHealthChecks, or added to a builder parameter whose type is named in the file.
-            var summary = FileWordFilter.Get(tree, cancellationToken);
-            if (!summary.MayMention("AddHealthChecks") && !summary.MayMention("IHealthChecksBuilder"))
+            var wordFilter = FileWordFilter.Get(tree, cancellationToken);
+            if (!wordFilter.MayMention("AddHealthChecks") && !wordFilter.MayMention("IHealthChecksBuilder"))
             {
                 continue;
             }
@@ -42,7 +42,7 @@ internal static class DependencyHealthChecks
             {
                 if (
                     context.GetSemanticModel(tree).GetOperation(call, cancellationToken) is IInvocationOperation operation
-                    && IsFailingDependencyCheck(operation)
+                    && IsDependencyCheckThatReportsUnhealthy(operation)
                     && !DevelopmentOnlyCode.IsDevelopmentOnly(operation)
                 )
                 {
@@ -54,7 +54,7 @@ internal static class DependencyHealthChecks
         return null;
     }
 
-    private static bool IsFailingDependencyCheck(IInvocationOperation call)
+    private static bool IsDependencyCheckThatReportsUnhealthy(IInvocationOperation call)
     {
         var method = call.TargetMethod;
         if (!method.IsExtensionOn("IHealthChecksBuilder") || !ChecksDependency(method))
@@ -73,7 +73,7 @@ internal static class DependencyHealthChecks
         }
 
         var isInHealthChecksPackage = method.ContainingAssembly.Name.StartsWith("HealthChecks.", StringComparison.Ordinal);
-        return isInHealthChecksPackage && !LocalHealthCheckMethods.Contains(method.Name);
+        return isInHealthChecksPackage && !InProcessHealthCheckMethods.Contains(method.Name);
     }
 
     /// <summary>Returns true unless the failure status is omitted, null or <c>Unhealthy</c>.</summary>

@@ -122,19 +122,21 @@ internal sealed record ClientApi(Library Library, ApiMemberKind Form, string[] O
             && (TypeArgument is null || ((IMethodSymbol)member).TypeArguments.Any(argument => argument.Name == TypeArgument));
     }
 
-    private bool IsReceiver(ITypeSymbol type, IAssemblySymbol declaring)
+    private bool IsReceiver(ITypeSymbol type, IAssemblySymbol declaringAssembly)
     {
-        for (var at = type; at is not null; at = at.BaseType)
+        for (var current = type; current is not null; current = current.BaseType)
         {
             for (var i = 0; i < Owners.Length; i++)
             {
-                if (at.Name != ReceiverTypeNames[i])
+                if (current.Name != ReceiverTypeNames[i])
                 {
                     continue;
                 }
 
-                var isOwnerUnqualified = Owners[i].Length == at.Name.Length;
-                var isMatch = isOwnerUnqualified ? Library.MatchesPackage(declaring.Name) : at.HasFullName(Owners[i]);
+                var isOwnerUnqualified = Owners[i].Length == current.Name.Length;
+                var isMatch = isOwnerUnqualified
+                    ? Library.MatchesPackage(declaringAssembly.Name)
+                    : current.HasFullName(Owners[i]);
                 if (isMatch)
                 {
                     return true;

@@ -13,12 +13,14 @@ internal static class ClientApiReader
     public static List<ClientApi> Read(JsonFields fields, Library library)
     {
         var apis = new List<ClientApi>();
-        foreach (var members in fields.GetObjects("clients", client => ReadMembers(client, library, isConnection: true)))
+        foreach (var members in fields.GetObjects("clients", client => ReadMembers(client, library, createsConnection: true)))
         {
             apis.AddRange(members);
         }
 
-        foreach (var members in fields.GetObjects("addressSetters", setter => ReadMembers(setter, library, isConnection: false)))
+        foreach (
+            var members in fields.GetObjects("addressSetters", setter => ReadMembers(setter, library, createsConnection: false))
+        )
         {
             apis.AddRange(members);
         }
@@ -26,42 +28,42 @@ internal static class ClientApiReader
         return apis;
     }
 
-    private static List<ClientApi> ReadMembers(JsonFields fields, Library library, bool isConnection)
+    private static List<ClientApi> ReadMembers(JsonFields fields, Library library, bool createsConnection)
     {
-        var form = ReadForm(fields);
-        var address = fields.GetObject("address", value => ReadAddress(value, form)) ?? NoAddress;
+        var memberKind = ReadMemberKind(fields);
+        var address = fields.GetObject("address", value => ReadAddress(value, memberKind)) ?? NoAddress;
         var options = ReadOptions(fields, address);
         var typeArgument = fields.GetString("typeArgument");
         var section = fields.GetString("settingsSection");
         var isAddressOptional = fields.GetBoolean("addressOptional");
-        if (form != ApiMemberKind.Property)
+        if (memberKind != ApiMemberKind.Property)
         {
             fields.Require("address");
         }
-        else if (isConnection)
+        else if (createsConnection)
         {
             fields.ReportError("a property cannot create a client. List it under 'addressSetters'", fields.Get("property"));
         }
 
-        if (typeArgument is not null && form != ApiMemberKind.InstanceMethod)
+        if (typeArgument is not null && memberKind != ApiMemberKind.InstanceMethod)
         {
             fields.ReportError("'typeArgument' requires 'method'", fields.Get("typeArgument"));
         }
 
         var apis = new List<ClientApi>();
-        foreach (var group in ReadGroups(fields, form))
+        foreach (var group in ReadGroups(fields, memberKind))
         {
             foreach (var name in group.Names)
             {
                 apis.Add(
-                    new ClientApi(library, form, group.Types, name)
+                    new ClientApi(library, memberKind, group.Types, name)
                     {
                         Address = address,
                         Options = options,
                         TypeArgument = typeArgument,
                         SettingsSection = section,
                         IsAddressOptional = isAddressOptional,
-                        CreatesConnection = isConnection,
+                        CreatesConnection = createsConnection,
                     }
                 );
             }
@@ -70,15 +72,15 @@ internal static class ClientApiReader
         return apis;
     }
 
-    private static ApiMemberKind ReadForm(JsonFields fields)
+    private static ApiMemberKind ReadMemberKind(JsonFields fields)
     {
-        var given = Array.FindAll(MemberProperties, name => fields.Get(name) is not null);
-        if (given.Length != 1)
+        var presentProperties = Array.FindAll(MemberProperties, name => fields.Get(name) is not null);
+        if (presentProperties.Length != 1)
         {
             fields.ReportError("exactly one of 'constructor', 'method', 'staticMethod' and 'property' is required");
         }
 
-        return given.FirstOrDefault() switch
+        return presentProperties.FirstOrDefault() switch
         {
             "constructor" => ApiMemberKind.Constructor,
             "staticMethod" => ApiMemberKind.StaticMethod,
@@ -90,8 +92,8 @@ internal static class ClientApiReader
     /// <summary>
     /// Reads the listed members. Only a method can have several owners. The owner of a constructor is its namespace.
     /// </summary>
-    private static IEnumerable<MemberGroup> ReadGroups(JsonFields fields, ApiMemberKind form) =>
-        form switch
+    private static IEnumerable<MemberGroup> ReadGroups(JsonFields fields, ApiMemberKind memberKind) =>
+        memberKind switch
         {
             ApiMemberKind.Constructor => ReadConstructors(fields),
             ApiMemberKind.StaticMethod => SplitByType(fields, "staticMethod"),
@@ -144,7 +146,14 @@ internal static class ClientApiReader
 
     private static AddressModel ReadAddress(JsonFields fields, ApiMemberKind member)
     {
-        var form = fields.GetChoice("form", "value", "connectionName", "serviceName", "redisConfiguration", "rabbitMqFactory");
+        var form = fields.GetChoiceIndex(
+            "form",
+            "value",
+            "connectionName",
+            "serviceName",
+            "redisConfiguration",
+            "rabbitMqFactory"
+        );
         var address = new AddressModel(
             (AddressKind)(form ?? 0),
             LibraryReader.ReadNames(fields, "parameter"),

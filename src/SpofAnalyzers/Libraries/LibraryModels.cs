@@ -130,7 +130,7 @@ internal sealed class LibraryModels
     /// <summary>
     /// Returns these models with additional ones that take precedence. A definition that is already present is skipped.
     /// </summary>
-    public LibraryModels With(IEnumerable<Library> libraries)
+    public LibraryModels WithAdditionalLibraries(IEnumerable<Library> libraries)
     {
         var definitions = new HashSet<string>(Custom.Select(library => library.Definition), StringComparer.Ordinal);
         Library[] added = [.. libraries.Where(library => definitions.Add(library.Definition))];
@@ -177,14 +177,16 @@ internal sealed class LibraryModels
             apis.Length > 0
                 ? [.. apis.Select(api => api.Library).Distinct()]
                 : [.. Libraries.Where(library => library.Server == server)];
-        var used = libraries.SelectMany(library => library.Services.Concat(library.RemoteCalls?.ReceiverTypeNames ?? []));
+        var serviceAndReceiverTypes = libraries.SelectMany(library =>
+            library.Services.Concat(library.RemoteCalls?.ReceiverTypeNames ?? [])
+        );
         var constructed = libraries
             .SelectMany(library => library.Apis)
             .Where(api => api is { Form: ApiMemberKind.Constructor, CreatesConnection: true })
             .Select(api => api.Name);
         var factories = apis.Where(api => api.Form == ApiMemberKind.StaticMethod).Select(api => api.ReceiverTypeNames[0]);
         var derived = libraries.SelectMany(library => library.DerivedClients);
-        return [.. used.Concat(constructed).Concat(factories).Concat(derived).Distinct()];
+        return [.. serviceAndReceiverTypes.Concat(constructed).Concat(factories).Concat(derived).Distinct()];
     }
 
     /// <summary>Returns true if a model specifies that a package makes no remote call on which a request depends.</summary>
@@ -201,9 +203,9 @@ internal sealed class LibraryModels
     /// </summary>
     public bool ReturnsFailure(string type, string method) => ContainsCall(_errorResultCalls, type, method);
 
-    private static bool ContainsCall(ServerCalls[] all, string type, string method)
+    private static bool ContainsCall(ServerCalls[] callSets, string type, string method)
     {
-        foreach (var calls in all)
+        foreach (var calls in callSets)
         {
             if (calls.Contains(type, method))
             {

@@ -49,7 +49,7 @@ internal static class LibraryReader
     {
         foreach (var item in fields.GetItems(name))
         {
-            if (item is { Kind: JsonKind.String, Text.Length: > 0 } && !IsName(item.Text))
+            if (item is { Kind: JsonKind.String, Text.Length: > 0 } && !IsDottedIdentifier(item.Text))
             {
                 fields.ReportError($"a value of '{name}' must be a C# name without type arguments or parameters", item);
             }
@@ -58,9 +58,9 @@ internal static class LibraryReader
         return fields.GetStrings(name);
     }
 
-    private static bool IsQualifiedName(string text) => text.IndexOf('.') > 0 && IsName(text);
+    private static bool IsQualifiedName(string text) => text.IndexOf('.') > 0 && IsDottedIdentifier(text);
 
-    private static bool IsName(string text)
+    private static bool IsDottedIdentifier(string text)
     {
         var previous = '.';
         foreach (var character in text)
@@ -153,7 +153,7 @@ internal static class LibraryReader
     {
         if (fields.Get("server") is { Kind: JsonKind.Object })
         {
-            return fields.GetObject("server", ReadNewServer);
+            return fields.GetObject("server", ReadCustomServer);
         }
 
         if (fields.GetString("server") is not { } name)
@@ -173,7 +173,7 @@ internal static class LibraryReader
         return server;
     }
 
-    private static Server ReadNewServer(JsonFields fields)
+    private static Server ReadCustomServer(JsonFields fields)
     {
         var name = fields.GetRequiredString("name");
         if (Server.FindByName(name) is { } builtIn)
@@ -186,7 +186,7 @@ internal static class LibraryReader
         }
 
         fields.Require("kind");
-        var kind = fields.GetChoice("kind", "service", "database", "cache", "broker", "searchEngine", "objectStore");
+        var kind = fields.GetChoiceIndex("kind", "service", "database", "cache", "broker", "searchEngine", "objectStore");
         return new Server(name, name, (ServerKind)(kind ?? 0));
     }
 
@@ -216,7 +216,7 @@ internal static class LibraryReader
         fields.Require("direction");
         return new MessageCall(
             fields.GetRequiredString("method"),
-            IsSent: fields.GetChoice("direction", "send", "receive") == 0,
+            IsSent: fields.GetChoiceIndex("direction", "send", "receive") == 0,
             ReadNames(fields, "destinationParameters")
         );
     }
@@ -231,9 +231,13 @@ internal static class LibraryReader
     {
         fields.Require("retries");
         var isUnlimited = fields.Get("attemptSeconds") is { Kind: JsonKind.String, Text: "unlimited" };
-        return new(fields.GetRequiredString("source"), fields.GetCount("retries") ?? 0, ReadNames(fields, "overriddenBy"))
+        return new(
+            fields.GetRequiredString("source"),
+            fields.GetNonNegativeInteger("retries") ?? 0,
+            ReadNames(fields, "overriddenBy")
+        )
         {
-            AttemptSeconds = isUnlimited ? double.PositiveInfinity : fields.GetCount("attemptSeconds"),
+            AttemptSeconds = isUnlimited ? double.PositiveInfinity : fields.GetNonNegativeInteger("attemptSeconds"),
         };
     }
 
@@ -263,7 +267,7 @@ internal static class LibraryReader
 
         var methods = baseTypes.Length > 0 ? ReadRequiredNames(fields, "methods") : ReadNames(fields, "methods");
         fields.Require("kind");
-        var kind = fields.GetChoice("kind", "consumer", "job", "background");
+        var kind = fields.GetChoiceIndex("kind", "consumer", "job", "background");
         return new(baseTypes.FirstOrDefault(), attributes.FirstOrDefault(), methods, (EntryPointKind)(kind ?? 0))
         {
             Library = library,

@@ -61,7 +61,7 @@ internal sealed record Vendor(string Name, string Host, params string[] ClientTy
     }
 
     public bool IsClientType(string type) =>
-        Array.Exists(ClientTypeSuffixes, end => type.EndsWith(end, StringComparison.Ordinal));
+        Array.Exists(ClientTypeSuffixes, suffix => type.EndsWith(suffix, StringComparison.Ordinal));
 
     /// <summary>
     /// Returns true if a method with this name may make a network call. This cheap check avoids binding other calls.
@@ -69,8 +69,8 @@ internal sealed record Vendor(string Name, string Host, params string[] ClientTy
     public static bool MayBeRemoteCall(string method) =>
         method.EndsWith("Async", StringComparison.Ordinal)
         || !MayChangeState(method)
-        || Array.Exists(MutatingMethodPrefixes, start => method.StartsWith(start, StringComparison.Ordinal));
+        || Array.Exists(MutatingMethodPrefixes, prefix => method.StartsWith(prefix, StringComparison.Ordinal));
 
     public static bool MayChangeState(string method) =>
-        !Array.Exists(ReadOnlyMethodPrefixes, start => method.StartsWith(start, StringComparison.Ordinal));
+        !Array.Exists(ReadOnlyMethodPrefixes, prefix => method.StartsWith(prefix, StringComparison.Ordinal));
 }

@@ -17,7 +17,7 @@ internal sealed class BuilderChain
     /// While the builder is followed into helper methods that take it as an argument, the call of the outermost helper;
     /// otherwise, null.
     /// </summary>
-    private IInvocationOperation? _wrapper;
+    private IInvocationOperation? _outermostWrapperCall;
 
     /// <summary>The calls of the methods that returned the builder, innermost first.</summary>
     private ImmutableArray<IInvocationOperation> _returningCalls = ImmutableArray<IInvocationOperation>.Empty;
@@ -63,11 +63,11 @@ internal sealed class BuilderChain
 
         switch (builder.GetParentSkippingConversions())
         {
-            case IArgumentOperation { Parent: IInvocationOperation member } argument:
-                VisitReceivingCall(member, argument.Parameter);
+            case IArgumentOperation { Parent: IInvocationOperation call } argument:
+                VisitReceivingCall(call, argument.Parameter);
                 break;
-            case IInvocationOperation member:
-                VisitReceivingCall(member, member.TargetMethod.GetReceiverParameter());
+            case IInvocationOperation call:
+                VisitReceivingCall(call, call.TargetMethod.GetReceiverParameter());
                 break;
             case IVariableInitializerOperation { Parent: IVariableDeclaratorOperation variable }:
                 FollowLocal(variable.Symbol, builder);
@@ -89,13 +89,13 @@ internal sealed class BuilderChain
         }
 
         var body = _sources.GetMethodBody(call.TargetMethod, _cancellationToken);
-        _calls.Add(new(call, body is not null, _wrapper ?? call, _returningCalls));
+        _calls.Add(new(call, body is not null, _outermostWrapperCall ?? call, _returningCalls));
         if (body is not null && parameter is not null)
         {
-            var outer = _wrapper;
-            _wrapper ??= call;
+            var previousWrapperCall = _outermostWrapperCall;
+            _outermostWrapperCall ??= call;
             FollowAcrossCall(call, () => FollowParameter(parameter.OriginalDefinition, body));
-            _wrapper = outer;
+            _outermostWrapperCall = previousWrapperCall;
         }
 
         if (IsBuilder(call.Type))
@@ -137,7 +137,7 @@ internal sealed class BuilderChain
         );
         if (!isFollowed)
         {
-            _calls.Add(new(call, HasSourceBody: false, _wrapper ?? call, _returningCalls) { IsCutShort = true });
+            _calls.Add(new(call, HasSourceBody: false, _outermostWrapperCall ?? call, _returningCalls) { IsCutShort = true });
         }
     }
 
@@ -145,7 +145,7 @@ internal sealed class BuilderChain
     {
         // The result of a wrapper belongs only to the call that was followed into it, not to the calls for other clients.
         if (
-            _wrapper is not null
+            _outermostWrapperCall is not null
             || _sources.GetEnclosingMethod(builder, _cancellationToken) is not { } method
             || !IsBuilder(method.ReturnType)
         )
@@ -155,10 +155,10 @@ internal sealed class BuilderChain
 
         foreach (var call in Callers.Get(_context).FindInvocations(method, _cancellationToken))
         {
-            var inner = _returningCalls;
-            _returningCalls = inner.Add(call);
+            var previousReturningCalls = _returningCalls;
+            _returningCalls = previousReturningCalls.Add(call);
             FollowAcrossCall(call, () => Follow(call));
-            _returningCalls = inner;
+            _returningCalls = previousReturningCalls;
         }
     }
 

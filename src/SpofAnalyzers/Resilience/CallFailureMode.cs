@@ -54,10 +54,13 @@ internal sealed class CallFailureMode
     {
         var assembly = Callees.GetTargets(call).FirstOrDefault()?.ContainingAssembly?.Name ?? "";
         var libraries = context.Options.Models.Libraries.Where(library => library.Exceptions.Length > 0).ToList();
-        var owners = libraries.FindAll(library => library.MatchesPackage(assembly));
+        var declaringLibraries = libraries.FindAll(library => library.MatchesPackage(assembly));
 
         // Entity Framework Core, ADO.NET and methods in source pass on the exception of any provider.
-        var exceptions = (owners.Count > 0 ? owners : libraries).SelectMany(library => library.Exceptions).Distinct().ToList();
+        var exceptions = (declaringLibraries.Count > 0 ? declaringLibraries : libraries)
+            .SelectMany(library => library.Exceptions)
+            .Distinct()
+            .ToList();
         var referenced = exceptions.FindAll(name => context.GetTypeByMetadataName(name) is not null);
         return new([.. referenced.Count > 0 ? referenced : exceptions]);
     }

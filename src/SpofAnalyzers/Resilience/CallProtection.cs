@@ -68,9 +68,9 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         var outcome = IsFireAndForget(call) ? CallOutcome.Substitutes : CallOutcome.Propagates;
         var isRetried = false;
         bool isRepeated;
-        var attempts = new List<ITryOperation>();
-        var failed = new List<ITryOperation>();
-        Value? answer = null;
+        var enclosingTryStatements = new List<ITryOperation>();
+        var failedTryStatements = new List<ITryOperation>();
+        Value? fallbackResult = null;
         ResilienceFact? pipeline = null;
 
         ApplyHandlers(call);
@@ -78,13 +78,13 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         {
             switch (parent)
             {
-                case ICatchClauseOperation { Parent: ITryOperation first }:
-                    failed.Add(first);
+                case ICatchClauseOperation { Parent: ITryOperation failedTry }:
+                    failedTryStatements.Add(failedTry);
                     break;
                 case ILoopOperation loop when isRepeated && !VisitsEveryItem(loop):
                     isRetried = true;
                     break;
-                case IForLoopOperation { Condition: not null } counted when counted.HasDelay():
+                case IForLoopOperation { Condition: not null } countedLoop when countedLoop.HasDelay():
                     isRetried = true;
                     break;
                 case IAnonymousFunctionOperation function:
@@ -93,19 +93,19 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
                         return CreateResult();
                     }
 
-                    var added = ReadExecutor(executor, failure, context, walk, cancellationToken);
-                    if (added is not null)
+                    var addedResilience = ReadExecutor(executor, failure, context, walk, cancellationToken);
+                    if (addedResilience is not null)
                     {
-                        pipeline = pipeline is null ? added : added.CombineNested(pipeline);
-                        outcome = added.HasFallback == true ? CallOutcome.Substitutes : outcome;
+                        pipeline = pipeline is null ? addedResilience : addedResilience.CombineNested(pipeline);
+                        outcome = addedResilience.HasFallback == true ? CallOutcome.Substitutes : outcome;
                     }
 
-                    if (IsFireAndForget(executor) && (added is not null || StartsTask(executor.TargetMethod)))
+                    if (IsFireAndForget(executor) && (addedResilience is not null || StartsTask(executor.TargetMethod)))
                     {
                         outcome = CallOutcome.Substitutes;
                     }
 
-                    if (added is null && !RunsLambdaInline(executor))
+                    if (addedResilience is null && !RunsLambdaInline(executor))
                     {
                         return CreateResult();
                     }
@@ -130,19 +130,19 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
 
             var result = LocalExceptionFlow.Get(context).AnalyzeException(site, failure.Exceptions, cancellationToken);
             var statements = LocalExceptionFlow.GetTryStatements(site).ToList();
-            var isSettled = result is { Outcome: CallOutcome.Substitutes, Handlers: [_, ..] };
-            var reachedCount = isSettled
+            var isHandledWithFallback = result is { Outcome: CallOutcome.Substitutes, Handlers: [_, ..] };
+            var reachedCount = isHandledWithFallback
                 ? statements.IndexOf((ITryOperation)result.Handlers.Last().Parent!) + 1
                 : statements.Count;
-            attempts.AddRange(statements.Take(reachedCount));
-            if (isSettled && DequeuedWork.IsSkipped(site, result.Handlers.Last()))
+            enclosingTryStatements.AddRange(statements.Take(reachedCount));
+            if (isHandledWithFallback && DequeuedWork.IsDroppedOnFailure(site, result.Handlers.Last()))
             {
                 outcome = CallOutcome.Unknown;
                 return;
             }
 
             isRepeated = result.IsRepeated;
-            answer = result.FallbackResult;
+            fallbackResult = result.FallbackResult;
             if (
                 result.Outcome == CallOutcome.Substitutes
                 || (result.Outcome != CallOutcome.Propagates && outcome != CallOutcome.Unknown)
@@ -155,9 +155,9 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         CallProtection CreateResult() =>
             new(outcome, isRetried, pipeline)
             {
-                EnclosingTryStatements = attempts,
-                FailedTryStatements = failed,
-                FailureResult = answer,
+                EnclosingTryStatements = enclosingTryStatements,
+                FailedTryStatements = failedTryStatements,
+                FailureResult = fallbackResult,
             };
     }
 
@@ -187,9 +187,13 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
             return true;
         }
 
-        for (IOperation? user = call.GetParentSkippingConversions(); user is not null; user = user.GetParentSkippingConversions())
+        for (
+            IOperation? consumer = call.GetParentSkippingConversions();
+            consumer is not null;
+            consumer = consumer.GetParentSkippingConversions()
+        )
         {
-            switch (user)
+            switch (consumer)
             {
                 case IAwaitOperation:
                 case IPropertyReferenceOperation { Property.Name: "Result" }:
@@ -310,36 +314,36 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
             var forwardsDelegate = call.Arguments.Any(a =>
                 a.Value.UnwrapConversionsAndAwaits() is IParameterReferenceOperation { Type.TypeKind: TypeKind.Delegate }
             );
-            CallProtection around;
+            CallProtection protection;
             if (runsDelegate)
             {
-                around = Analyze(call, failure, context, walk, cancellationToken);
+                protection = Analyze(call, failure, context, walk, cancellationToken);
             }
             else if (forwardsDelegate && ReadExecutor(call, failure, context, walk, cancellationToken) is { } executed)
             {
-                around = new CallProtection(CallOutcome.Propagates, IsRetried: false, executed);
+                protection = new CallProtection(CallOutcome.Propagates, IsRetried: false, executed);
             }
             else
             {
                 continue;
             }
 
-            var sum = around.Pipeline;
-            if (around.IsRetried)
+            var combined = protection.Pipeline;
+            if (protection.IsRetried)
             {
                 var retry = ResilienceCombination.OtherStrategy with { HasRetry = true };
-                sum = (sum ?? ResilienceFact.None).CombineNested(retry.WithLocation(call.Syntax.GetLocation()));
+                combined = (combined ?? ResilienceFact.None).CombineNested(retry.WithLocation(call.Syntax.GetLocation()));
             }
 
-            if (around.Outcome == CallOutcome.Substitutes)
+            if (protection.Outcome == CallOutcome.Substitutes)
             {
                 var fallback = ResilienceCombination.OtherStrategy with { HasFallback = true };
-                sum = (sum ?? ResilienceFact.None).CombineNested(fallback.WithLocation(call.Syntax.GetLocation()));
+                combined = (combined ?? ResilienceFact.None).CombineNested(fallback.WithLocation(call.Syntax.GetLocation()));
             }
 
-            if (sum is not null)
+            if (combined is not null)
             {
-                return sum;
+                return combined;
             }
         }
 

@@ -12,65 +12,65 @@ internal readonly record struct ChainResilience(ResilienceFact? AddedResilience,
     private const string BuilderExtensions = "Microsoft.Extensions.DependencyInjection.HttpClientBuilderExtensions";
 
     /// <summary>Returns the effect of a call in a builder chain.</summary>
-    /// <param name="member">A call that receives the builder.</param>
-    /// <param name="isReadable">True if the caller analyzes the body of the called method separately.</param>
+    /// <param name="call">A call that receives the builder.</param>
+    /// <param name="isBodyAnalyzed">True if the caller analyzes the body of the called method separately.</param>
     /// <param name="context">The compilation.</param>
     /// <param name="cancellationToken">Cancels the analysis.</param>
     public static ChainResilience Read(
-        IInvocationOperation member,
-        bool isReadable,
+        IInvocationOperation call,
+        bool isBodyAnalyzed,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        var method = member.TargetMethod;
+        var method = call.TargetMethod;
         var type = method.ContainingType;
         if (context.IsType(type, ResilienceExtensions))
         {
-            return ReadResilienceExtensionCall(member, context, cancellationToken);
+            return ReadResilienceExtensionCall(call, context, cancellationToken);
         }
 
         if (context.IsType(type, PollyExtensions))
         {
-            return new(ReadPollyExtensionCall(member, context, cancellationToken), RemovesAllHandlers: false);
+            return new(ReadPollyExtensionCall(call, context, cancellationToken), RemovesAllHandlers: false);
         }
 
         if (context.IsType(type, BuilderExtensions))
         {
-            return new(ReadMessageHandlerCall(member, context, cancellationToken), RemovesAllHandlers: false);
+            return new(ReadMessageHandlerCall(call, context, cancellationToken), RemovesAllHandlers: false);
         }
 
         // Calls that are chained to a standard handler only configure that handler.
-        var configures =
+        var configuresExistingHandler =
             type.IsInNamespace("Microsoft")
-            && member.GetReceiver()?.Type is { Name: var builder }
+            && call.GetReceiver()?.Type is { Name: var builder }
             && builder != "IHttpClientBuilder";
-        var isNamed =
+        var mayAddResilience =
             context.Options.ResilienceMethods.Contains(method.Name)
-            || (!isReadable && !configures && ResilienceNames.SuggestsResilience(method.Name));
-        return isNamed
-            ? new(ResilienceCombination.CreateUnknown(member.Syntax.GetLocation()), RemovesAllHandlers: false)
+            || (!isBodyAnalyzed && !configuresExistingHandler && ResilienceNames.SuggestsResilience(method.Name));
+        return mayAddResilience
+            ? new(ResilienceCombination.CreateUnknown(call.Syntax.GetLocation()), RemovesAllHandlers: false)
             : default;
     }
 
     /// <summary>Returns the effect of a call in a builder chain. The effect is unknown if the chain was cut short.</summary>
-    public static ChainResilience Read(BuilderCall member, FactContext context, CancellationToken cancellationToken) =>
-        member.IsCutShort
-            ? new(ResilienceCombination.CreateUnknown(member.Call.Syntax.GetLocation()), RemovesAllHandlers: false)
-            : Read(member.Call, member.HasSourceBody, context, cancellationToken);
+    public static ChainResilience Read(BuilderCall call, FactContext context, CancellationToken cancellationToken) =>
+        call.IsCutShort
+            ? new(ResilienceCombination.CreateUnknown(call.Call.Syntax.GetLocation()), RemovesAllHandlers: false)
+            : Read(call.Call, call.HasSourceBody, context, cancellationToken);
 
     private static ChainResilience ReadResilienceExtensionCall(
-        IInvocationOperation member,
+        IInvocationOperation call,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        var location = member.Syntax.GetLocation();
-        return member.TargetMethod.Name switch
+        var location = call.Syntax.GetLocation();
+        return call.TargetMethod.Name switch
         {
             "AddStandardResilienceHandler" => AddStandardHandler(ResilienceCombination.StandardHandler),
             "AddStandardHedgingHandler" => AddStandardHandler(ResilienceCombination.StandardHedgingHandler),
-            "AddResilienceHandler" when member.Arguments.FindArgument("configure") is { } configure => new(
+            "AddResilienceHandler" when call.Arguments.FindArgument("configure") is { } configure => new(
                 PipelineReader.ReadDelegate(configure, context, cancellationToken),
                 RemovesAllHandlers: false
             ),
@@ -80,7 +80,7 @@ internal readonly record struct ChainResilience(ResilienceFact? AddedResilience,
 
         ChainResilience AddStandardHandler(ResilienceFact defaults)
         {
-            var configured = ApplyConfiguration(defaults, member, context, cancellationToken);
+            var configured = ApplyHandlerOptions(defaults, call, context, cancellationToken);
             return new(configured.WithLocation(location), RemovesAllHandlers: false);
         }
     }
@@ -88,18 +88,18 @@ internal readonly record struct ChainResilience(ResilienceFact? AddedResilience,
     /// <summary>
     /// Returns the defaults of a standard handler, overridden by its configuration section and options delegates.
     /// </summary>
-    private static ResilienceFact ApplyConfiguration(
+    private static ResilienceFact ApplyHandlerOptions(
         ResilienceFact standard,
-        IInvocationOperation member,
+        IInvocationOperation addHandlerCall,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
         var result = standard;
-        IOperation? link = member;
+        IOperation? chainedCall = addHandlerCall;
         while (
-            link is IInvocationOperation invocation
-            && (link == member || invocation.TargetMethod.Name is "Configure" or RetryBudgets.EnablingMethodName)
+            chainedCall is IInvocationOperation invocation
+            && (chainedCall == addHandlerCall || invocation.TargetMethod.Name is "Configure" or RetryBudgets.EnablingMethodName)
         )
         {
             if (invocation.TargetMethod.Name == RetryBudgets.EnablingMethodName)
@@ -125,9 +125,9 @@ internal readonly record struct ChainResilience(ResilienceFact? AddedResilience,
                 result = ApplyOptionsDelegate(result, body);
             }
 
-            link = link.GetParentSkippingConversions() is IArgumentOperation { Parent: IInvocationOperation next }
+            chainedCall = chainedCall.GetParentSkippingConversions() is IArgumentOperation { Parent: IInvocationOperation next }
                 ? next
-                : link.GetParentSkippingConversions();
+                : chainedCall.GetParentSkippingConversions();
         }
 
         return result.RetryRatio == 0
@@ -152,7 +152,7 @@ internal readonly record struct ChainResilience(ResilienceFact? AddedResilience,
             result = result with { Retries = retries.Value.GetConstantInt32() };
         }
 
-        var total = standard.TotalTimeoutSeconds;
+        var totalTimeoutSeconds = standard.TotalTimeoutSeconds;
         foreach (var timeout in options.FindPropertyAssignments("Timeout"))
         {
             if (timeout.Target is not IPropertyReferenceOperation { Instance: IPropertyReferenceOperation strategy })
@@ -166,21 +166,21 @@ internal readonly record struct ChainResilience(ResilienceFact? AddedResilience,
                     result = result with { TimeoutSeconds = timeout.Value.GetConstantSeconds() };
                     break;
                 case "TotalRequestTimeout":
-                    total = timeout.Value.GetConstantSeconds();
+                    totalTimeoutSeconds = timeout.Value.GetConstantSeconds();
                     break;
             }
         }
 
         // The total time of a hedging handler is unknown, because the options can also change the hedging delay.
         var timeOfAllAttempts = (result.Retries + 1) * result.TimeoutSeconds;
-        if (result.HasHedging == true || total is null || timeOfAllAttempts is null)
+        if (result.HasHedging == true || totalTimeoutSeconds is null || timeOfAllAttempts is null)
         {
             return result with { TotalTimeoutSeconds = null };
         }
 
         return result with
         {
-            TotalTimeoutSeconds = Math.Min(total.Value, timeOfAllAttempts.Value),
+            TotalTimeoutSeconds = Math.Min(totalTimeoutSeconds.Value, timeOfAllAttempts.Value),
         };
     }
 
@@ -188,31 +188,31 @@ internal readonly record struct ChainResilience(ResilienceFact? AddedResilience,
         options.Descendants().OfType<IInvocationOperation>().Any(i => i.TargetMethod.Name == "DisableForUnsafeHttpMethods");
 
     private static ResilienceFact? ReadPollyExtensionCall(
-        IInvocationOperation member,
+        IInvocationOperation call,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        switch (member.TargetMethod.Name)
+        switch (call.TargetMethod.Name)
         {
             case "AddPolicyHandler":
             case "AddTransientHttpErrorPolicy":
-                var policy = member.Arguments.FirstOrDefault(a => a.Parameter is { Ordinal: > 0 })?.Value;
+                var policy = call.Arguments.FirstOrDefault(a => a.Parameter is { Ordinal: > 0 })?.Value;
                 return policy is null ? null : PolicyReader.ReadReturned(policy, context, cancellationToken);
             case "AddPolicyHandlerFromRegistry":
-                return ResilienceCombination.CreateUnknown(member.Syntax.GetLocation());
+                return ResilienceCombination.CreateUnknown(call.Syntax.GetLocation());
             default:
                 return null;
         }
     }
 
     private static ResilienceFact? ReadMessageHandlerCall(
-        IInvocationOperation member,
+        IInvocationOperation call,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        var method = member.TargetMethod;
+        var method = call.TargetMethod;
         if (
             method.Name
             is not ("AddHttpMessageHandler" or "ConfigurePrimaryHttpMessageHandler" or "ConfigureAdditionalHttpMessageHandlers")
@@ -223,10 +223,10 @@ internal readonly record struct ChainResilience(ResilienceFact? AddedResilience,
 
         if (method.TypeArguments.Length == 1)
         {
-            return HandlerReader.Read(method.TypeArguments[0], member.Syntax.GetLocation(), context, cancellationToken);
+            return HandlerReader.Read(method.TypeArguments[0], call.Syntax.GetLocation(), context, cancellationToken);
         }
 
-        var function = member.Arguments.FirstOrDefault(a => a.Parameter is { Ordinal: > 0 })?.Value;
+        var function = call.Arguments.FirstOrDefault(a => a.Parameter is { Ordinal: > 0 })?.Value;
         if (function is null)
         {
             return null;

@@ -31,7 +31,7 @@ internal static class CustomDeadlines
     /// <summary>Returns true if some gRPC calls may have a deadline.</summary>
     public static bool MayExistForGrpcIn(IEnumerable<SyntaxTree> trees, CancellationToken cancellationToken) =>
         trees.Any(t =>
-            FileWordFilter.Get(t, cancellationToken) is var summary && Array.Exists(GrpcDeadlineNames, summary.MayMention)
+            FileWordFilter.Get(t, cancellationToken) is var wordFilter && Array.Exists(GrpcDeadlineNames, wordFilter.MayMention)
         );
 
     private static bool MayExistIn(SyntaxTree tree, CancellationToken cancellationToken)

@@ -14,11 +14,11 @@ internal static class DequeuedWork
     /// Returns true if the catch clause drops the current work item when the call fails. Whether losing the item matters cannot
     /// be determined from the code.
     /// </summary>
-    public static bool IsSkipped(IOperation call, ICatchClauseOperation handler) =>
-        handler.Parent is ITryOperation attempt
+    public static bool IsDroppedOnFailure(IOperation call, ICatchClauseOperation handler) =>
+        handler.Parent is ITryOperation tryStatement
         && !handler.Handler.HasAwait()
-        && !ProducesResult(attempt.Body)
-        && IsLastStepOfWork(attempt, call);
+        && !ProducesResult(tryStatement.Body)
+        && IsLastStepOfWork(tryStatement, call);
 
     /// <summary>
     /// Returns true if the body returns a value or assigns outside its own locals. After a failure, an older value or one from
@@ -39,13 +39,14 @@ internal static class DequeuedWork
         target.UnwrapConversionsAndAwaits() is ILocalReferenceOperation { Local: var local }
         && local.DeclaringSyntaxReferences.Any(declaration => body.Syntax.Span.Contains(declaration.Span));
 
-    private static bool IsLastStepOfWork(IOperation attempt, IOperation call)
+    private static bool IsLastStepOfWork(IOperation tryStatement, IOperation call)
     {
-        for (IOperation at = attempt; at.Parent is { } parent; at = parent)
+        for (IOperation current = tryStatement; current.Parent is { } parent; current = parent)
         {
             switch (parent)
             {
-                case IBlockOperation block when block.Operations.Skip(block.Operations.IndexOf(at) + 1).Any(ContinuesProcessing):
+                case IBlockOperation block
+                    when block.Operations.Skip(block.Operations.IndexOf(current) + 1).Any(ContinuesProcessing):
                     return false;
                 case ILoopOperation loop when loop.GetOperationsInSameFunction().Any(o => IsDequeueCall(o) && o != call):
                     return true;
@@ -54,7 +55,7 @@ internal static class DequeuedWork
             }
         }
 
-        var containingType = attempt.GetEnclosingSymbol()?.ContainingType;
+        var containingType = tryStatement.GetEnclosingSymbol()?.ContainingType;
         return containingType?.AllInterfaces.Any(contract => Array.IndexOf(MessageHandlerInterfaces, contract.Name) >= 0) == true;
 
         // Task.Delay and Task.Yield only wait for the next iteration and do not process the item.

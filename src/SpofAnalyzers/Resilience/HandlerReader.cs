@@ -21,14 +21,15 @@ internal static class HandlerReader
         var methods = GetSendOverridesInSource(handler, context).ToList();
         if (methods.Count > 0)
         {
-            return methods.Aggregate(ResilienceFact.None, (sum, send) =>
-                sum.CombineNested(ReadSendMethod(send, context, cancellationToken))
+            return methods.Aggregate(ResilienceFact.None, (combined, send) =>
+                combined.CombineNested(ReadSendMethod(send, context, cancellationToken))
             );
         }
 
-        var isPlain = handler.IsInNamespace("System") || handler.IsInNamespace("Microsoft") || IsInSource(handler);
-        var isUnnamed = context.IsType(handler, DelegatingHandler) || handler.Name == "HttpMessageHandler";
-        if (!isPlain || isUnnamed || ResilienceNames.SuggestsResilience(handler.Name))
+        var isFrameworkOrSourceType =
+            handler.IsInNamespace("System") || handler.IsInNamespace("Microsoft") || IsInSource(handler);
+        var isAbstractHandlerType = context.IsType(handler, DelegatingHandler) || handler.Name == "HttpMessageHandler";
+        if (!isFrameworkOrSourceType || isAbstractHandlerType || ResilienceNames.SuggestsResilience(handler.Name))
         {
             return ResilienceCombination.CreateUnknown(use);
         }
@@ -86,11 +87,13 @@ internal static class HandlerReader
         CancellationToken cancellationToken
     )
     {
-        var here = creation.Syntax.GetLocation();
-        ResilienceFact own;
+        var location = creation.Syntax.GetLocation();
+        ResilienceFact outerResilience;
         if ((context.IsType(type, ResilienceHandler) || context.IsType(type, PolicyHandler)) && creation.Arguments.Length > 0)
         {
-            own = PolicyReader.ReadReturned(creation.Arguments[0].Value, context, cancellationToken).WithLocation(here);
+            outerResilience = PolicyReader
+                .ReadReturned(creation.Arguments[0].Value, context, cancellationToken)
+                .WithLocation(location);
         }
         else if (context.IsType(type, "Refit.HttpRetryHandler"))
         {
@@ -101,11 +104,11 @@ internal static class HandlerReader
                 retry = retry with { Retries = 3, SkipsUnsafeMethods = true };
             }
 
-            own = retry.WithLocation(here);
+            outerResilience = retry.WithLocation(location);
         }
         else
         {
-            own = Read(type, here, context, cancellationToken);
+            outerResilience = Read(type, location, context, cancellationToken);
         }
 
         var assignedHandlers = creation.FindPropertyAssignments("InnerHandler").Select(assignment => assignment.Value);
@@ -114,7 +117,7 @@ internal static class HandlerReader
             .Where(value => context.IsOrInherits(value.UnwrapConversionsAndAwaits().Type, "System.Net.Http.HttpMessageHandler"));
         return assignedHandlers
             .Concat(passedHandlers)
-            .Aggregate(own, (combined, handler) =>
+            .Aggregate(outerResilience, (combined, handler) =>
                 combined.CombineNested(ReadAlternatives([handler], handler, context, walk, cancellationToken))
             );
     }
@@ -142,7 +145,7 @@ internal static class HandlerReader
             return ResilienceCombination.CreateUnknown(send.Locations[0]);
         }
 
-        var sum = ResilienceFact.None;
+        var combined = ResilienceFact.None;
         foreach (var call in body.Descendants().OfType<IInvocationOperation>())
         {
             if (
@@ -154,23 +157,27 @@ internal static class HandlerReader
             }
 
             var protection = CallProtection.Analyze(call, context, cancellationToken);
-            var here = call.Syntax.GetLocation();
+            var location = call.Syntax.GetLocation();
             if (protection.Pipeline is { } pipeline)
             {
-                sum = sum.CombineNested(pipeline);
+                combined = combined.CombineNested(pipeline);
             }
 
             if (protection.IsRetried || call.IsInLoop())
             {
-                sum = sum.CombineNested((ResilienceCombination.OtherStrategy with { HasRetry = true }).WithLocation(here));
+                combined = combined.CombineNested(
+                    (ResilienceCombination.OtherStrategy with { HasRetry = true }).WithLocation(location)
+                );
             }
 
             if (protection.Outcome == CallOutcome.Substitutes)
             {
-                sum = sum.CombineNested((ResilienceCombination.OtherStrategy with { HasFallback = true }).WithLocation(here));
+                combined = combined.CombineNested(
+                    (ResilienceCombination.OtherStrategy with { HasFallback = true }).WithLocation(location)
+                );
             }
         }
 
-        return sum;
+        return combined;
     }
 }

@@ -84,7 +84,7 @@ internal sealed record HandlerStep(
 
     /// <summary>Applies a builder call to a list of handlers: adds its handler, or removes the handlers that it clears.</summary>
     public static void ApplyBuilderCall(
-        BuilderCall member,
+        BuilderCall builderCall,
         ChainResilience effect,
         List<HandlerStep> handlers,
         FactContext context
@@ -96,15 +96,15 @@ internal sealed record HandlerStep(
             return;
         }
 
-        var method = member.Call.TargetMethod;
+        var method = builderCall.Call.TargetMethod;
         var isDiscovery = method.Name == "AddServiceDiscovery" && context.IsType(method.ContainingType, DiscoveryExtensions);
         if (isDiscovery || effect.AddedResilience is not null)
         {
             handlers.Add(
                 new(
-                    member.Call,
-                    member.SetupCall,
-                    member.ReturningCalls,
+                    builderCall.Call,
+                    builderCall.SetupCall,
+                    builderCall.ReturningCalls,
                     effect.AddedResilience ?? ResilienceFact.None,
                     isDiscovery
                 )

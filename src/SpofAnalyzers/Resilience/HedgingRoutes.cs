@@ -10,11 +10,11 @@ internal sealed record HedgingRoutes(IReadOnlyList<AddressFact> Hosts, string? U
     /// <summary>
     /// Returns the routes that a builder call configures, or null if it configures none and all attempts go to one host.
     /// </summary>
-    public static HedgingRoutes? Read(IInvocationOperation member, FactContext context, CancellationToken cancellationToken)
+    public static HedgingRoutes? Read(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         if (
-            member.TargetMethod.Name != "AddStandardHedgingHandler"
-            || member.Arguments.FindArgument("configure") is not { } configure
+            call.TargetMethod.Name != "AddStandardHedgingHandler"
+            || call.Arguments.FindArgument("configure") is not { } configure
         )
         {
             return null;

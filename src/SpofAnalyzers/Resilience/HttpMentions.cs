@@ -33,16 +33,16 @@ internal sealed class HttpMentions
         IReadOnlyList<int> constructions,
         IReadOnlyList<int> calls,
         IReadOnlyList<int> settings,
-        IReadOnlyList<int> wrappers,
-        int? handlerHook
+        IReadOnlyList<int> defaultsCalls,
+        int? handlerFilterPosition
     )
     {
         Registrations = registrations;
         Constructions = constructions;
         Calls = calls;
         Settings = settings;
-        DefaultsCalls = wrappers;
-        HandlerFilterPosition = handlerHook;
+        DefaultsCalls = defaultsCalls;
+        HandlerFilterPosition = handlerFilterPosition;
     }
 
     private static HttpMentions None { get; } = new([], [], [], [], [], null);
@@ -77,9 +77,9 @@ internal sealed class HttpMentions
 
     public static HttpMentions Get(SyntaxTree tree, CancellationToken cancellationToken)
     {
-        if (Cache.TryGetValue(tree, out var known))
+        if (Cache.TryGetValue(tree, out var cached))
         {
-            return known;
+            return cached;
         }
 
         var read = Read(tree, null, cancellationToken);
@@ -89,15 +89,15 @@ internal sealed class HttpMentions
     /// <summary>
     /// Returns the mentions in a file, including aliases of <c>HttpClient</c>. With aliases, the result is not cached.
     /// </summary>
-    public static HttpMentions Get(SyntaxTree tree, HttpClientAliases names, CancellationToken cancellationToken) =>
-        names.HasAliasOrSubclass ? Read(tree, names, cancellationToken) : Get(tree, cancellationToken);
+    public static HttpMentions Get(SyntaxTree tree, HttpClientAliases aliases, CancellationToken cancellationToken) =>
+        aliases.HasAliasOrSubclass ? Read(tree, aliases, cancellationToken) : Get(tree, cancellationToken);
 
-    private static HttpMentions Read(SyntaxTree tree, HttpClientAliases? names, CancellationToken cancellationToken)
+    private static HttpMentions Read(SyntaxTree tree, HttpClientAliases? aliases, CancellationToken cancellationToken)
     {
         var text = tree.GetText(cancellationToken).ToString();
         var mentionsResilience = ResilienceNames.SuggestsResilience(text);
         if (
-            names is null
+            aliases is null
             && !mentionsResilience
             && !Array.Exists(PrefilterSubstrings, n => text.IndexOf(n, StringComparison.Ordinal) >= 0)
         )
@@ -106,29 +106,29 @@ internal sealed class HttpMentions
         }
 
         var mentionsClient =
-            names is not null
+            aliases is not null
             || text.IndexOf("HttpClient", StringComparison.Ordinal) >= 0
             || text.IndexOf("CreateClient", StringComparison.Ordinal) >= 0;
-        var scan = new HttpTokenScanner(mentionsResilience, names, mentionsClient);
+        var scanner = new HttpTokenScanner(mentionsResilience, aliases, mentionsClient);
         foreach (var token in tree.GetRoot(cancellationToken).DescendantTokens())
         {
             cancellationToken.ThrowIfCancellationRequested();
-            scan.Visit(token);
+            scanner.Visit(token);
         }
 
-        return scan.ToMentions();
+        return scanner.ToMentions();
     }
 
     /// <summary>Classifies the tokens of one file and collects their positions.</summary>
-    private sealed class HttpTokenScanner(bool mentionsResilience, HttpClientAliases? names, bool mentionsClient)
+    private sealed class HttpTokenScanner(bool mentionsResilience, HttpClientAliases? aliases, bool mentionsClient)
     {
         private readonly List<int> _registrations = [];
         private readonly List<int> _constructions = [];
         private readonly List<int> _calls = [];
         private readonly List<int> _settings = [];
-        private readonly List<int> _wrappers = [];
-        private int? _handlerHook;
-        private string? _alias;
+        private readonly List<int> _defaultsCalls = [];
+        private int? _handlerFilterPosition;
+        private string? _fileLocalAlias;
 
         public void Visit(SyntaxToken token)
         {
@@ -145,7 +145,8 @@ internal sealed class HttpMentions
             }
         }
 
-        public HttpMentions ToMentions() => new(_registrations, _constructions, _calls, _settings, _wrappers, _handlerHook);
+        public HttpMentions ToMentions() =>
+            new(_registrations, _constructions, _calls, _settings, _defaultsCalls, _handlerFilterPosition);
 
         private void Visit(SyntaxToken token, SimpleNameSyntax name)
         {
@@ -155,7 +156,7 @@ internal sealed class HttpMentions
                 && SyntaxNameIndex.GetSimpleName(target) == "HttpClient"
             )
             {
-                _alias = text;
+                _fileLocalAlias = text;
                 return;
             }
 
@@ -172,7 +173,7 @@ internal sealed class HttpMentions
 
             if (mentionsResilience && text is ("IHttpMessageHandlerBuilderFilter" or "HttpMessageHandlerBuilderActions"))
             {
-                _handlerHook = token.SpanStart;
+                _handlerFilterPosition = token.SpanStart;
                 return;
             }
 
@@ -202,7 +203,7 @@ internal sealed class HttpMentions
                 || ResilienceNames.SuggestsResilience(text)
             )
             {
-                _wrappers.Add(token.SpanStart);
+                _defaultsCalls.Add(token.SpanStart);
             }
         }
 
@@ -228,6 +229,6 @@ internal sealed class HttpMentions
 
         private bool IsHttpClientType(TypeSyntax type) =>
             SyntaxNameIndex.GetSimpleName(type) is { } name
-            && (name == "HttpClient" || name == _alias || names?.IsAlias(name) == true);
+            && (name == "HttpClient" || name == _fileLocalAlias || aliases?.IsAlias(name) == true);
     }
 }

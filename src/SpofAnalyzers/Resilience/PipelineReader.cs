@@ -21,12 +21,12 @@ internal static class PipelineReader
         CancellationToken cancellationToken
     )
     {
-        var sum = ResilienceFact.None;
+        var combined = ResilienceFact.None;
         var current = builder.UnwrapConversionsAndAwaits();
         while (current is IInvocationOperation link)
         {
             // The strategy that is added last is the innermost.
-            sum = ReadStrategy(link, context, walk, cancellationToken).CombineNested(sum);
+            combined = ReadStrategy(link, context, walk, cancellationToken).CombineNested(combined);
             if (link.GetReceiver() is not { } receiver)
             {
                 break;
@@ -37,10 +37,10 @@ internal static class PipelineReader
 
         return current switch
         {
-            IObjectCreationOperation => sum,
+            IObjectCreationOperation => combined,
             ILocalReferenceOperation local => ReadStrategiesAddedToLocal(local, context, walk, cancellationToken)
-                .CombineNested(sum),
-            _ => ResilienceCombination.CreateUnknown(current.Syntax.GetLocation()).CombineNested(sum),
+                .CombineNested(combined),
+            _ => ResilienceCombination.CreateUnknown(current.Syntax.GetLocation()).CombineNested(combined),
         };
     }
 
@@ -51,12 +51,12 @@ internal static class PipelineReader
         CancellationToken cancellationToken
     )
     {
-        var sum = ResilienceFact.None;
+        var combined = ResilienceFact.None;
         var initializer = SourceOperations.Get(context).GetInitializer(local.Local, cancellationToken);
         if (initializer is not null && initializer.UnwrapConversionsAndAwaits() is not IObjectCreationOperation)
         {
             var unknown = ResilienceCombination.CreateUnknown(initializer.Syntax.GetLocation());
-            sum = walk.Follow(() => ReadBuilder(initializer, context, walk, cancellationToken), unknown);
+            combined = walk.Follow(() => ReadBuilder(initializer, context, walk, cancellationToken), unknown);
         }
 
         foreach (var link in GetCallsInExecutionOrder(local.GetRootOperation().Descendants()))
@@ -71,11 +71,11 @@ internal static class PipelineReader
                 && SymbolEqualityComparer.Default.Equals(head.Local, local.Local)
             )
             {
-                sum = sum.CombineNested(ReadStrategy(link, context, walk, cancellationToken));
+                combined = combined.CombineNested(ReadStrategy(link, context, walk, cancellationToken));
             }
         }
 
-        return sum;
+        return combined;
     }
 
     private static IOperation GetChainRoot(IInvocationOperation link)
@@ -96,18 +96,18 @@ internal static class PipelineReader
         CancellationToken cancellationToken
     )
     {
-        var sum = ResilienceFact.None;
+        var combined = ResilienceFact.None;
         foreach (var invocation in GetCallsInExecutionOrder(body.GetOperationsInSameFunction()))
         {
             var takesBuilder =
                 IsBuilder(invocation.GetReceiver()?.Type) || invocation.Arguments.Any(a => IsBuilder(a.Value.Type));
             if (takesBuilder)
             {
-                sum = sum.CombineNested(ReadStrategy(invocation, context, walk, cancellationToken));
+                combined = combined.CombineNested(ReadStrategy(invocation, context, walk, cancellationToken));
             }
         }
 
-        return sum;
+        return combined;
     }
 
     /// <summary>
@@ -153,7 +153,7 @@ internal static class PipelineReader
     )
     {
         var method = invocation.TargetMethod;
-        var here = invocation.Syntax.GetLocation();
+        var location = invocation.Syntax.GetLocation();
         var strategy = method.Name switch
         {
             _ when method.Name.StartsWith("AddChaos", StringComparison.Ordinal) => ResilienceFact.None,
@@ -174,11 +174,11 @@ internal static class PipelineReader
         };
         if (strategy is not null)
         {
-            return strategy.WithLocation(here);
+            return strategy.WithLocation(location);
         }
 
         // A wrapper in source is analyzed. A wrapper in another assembly can add any strategy.
-        var unreadable = ResilienceCombination.CreateUnknown(here);
+        var unreadable = ResilienceCombination.CreateUnknown(location);
         return SourceOperations.Get(context).GetMethodBody(method, cancellationToken) is { } body
             ? walk.Follow(() => ReadBody(body, context, walk, cancellationToken), unreadable)
             : unreadable;

@@ -147,7 +147,7 @@ internal static class PolicyReader
         return retry.Arguments.FindArgument("retryCount").GetConstantInt32()
             ?? retry.Arguments.FindArgument("sleepDurations")?.UnwrapConversionsAndAwaits() switch
             {
-                IArrayCreationOperation { Initializer.ElementValues.Length: var pauses } => pauses,
+                IArrayCreationOperation { Initializer.ElementValues.Length: var delayCount } => delayCount,
                 IInvocationOperation backoff => backoff.Arguments.FindArgument("retryCount").GetConstantInt32(),
                 _ => null,
             };
@@ -160,17 +160,19 @@ internal static class PolicyReader
         CancellationToken cancellationToken
     )
     {
-        var sum = invocation.Instance is { } outer ? Read(outer, context, walk, cancellationToken) : ResilienceFact.None;
+        var combined = invocation.Instance is { } outer ? Read(outer, context, walk, cancellationToken) : ResilienceFact.None;
         foreach (var argument in invocation.Arguments)
         {
-            IEnumerable<IOperation> parts = argument.Value.UnwrapConversionsAndAwaits()
+            IEnumerable<IOperation> policies = argument.Value.UnwrapConversionsAndAwaits()
                 is IArrayCreationOperation { Initializer.ElementValues: var elements }
                 ? elements.AsEnumerable()
                 : new[] { argument.Value };
-            sum = parts.Aggregate(sum, (known, part) => known.CombineNested(Read(part, context, walk, cancellationToken)));
+            combined = policies.Aggregate(combined, (accumulated, policy) =>
+                accumulated.CombineNested(Read(policy, context, walk, cancellationToken))
+            );
         }
 
-        return sum;
+        return combined;
     }
 
     private static bool HasPrefix(string name, string prefix) => name.StartsWith(prefix, StringComparison.Ordinal);

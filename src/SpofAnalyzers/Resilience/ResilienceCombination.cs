@@ -90,13 +90,13 @@ internal static class ResilienceCombination
     /// <summary>Combines alternatives that are chosen at run time. The result is unknown if there are none.</summary>
     public static ResilienceFact CombineAlternatives(this IEnumerable<ResilienceFact> choices, IOperation use)
     {
-        ResilienceFact? sum = null;
+        ResilienceFact? combined = null;
         foreach (var choice in choices)
         {
-            sum = sum?.CombineAlternative(choice) ?? choice;
+            combined = combined?.CombineAlternative(choice) ?? choice;
         }
 
-        return sum ?? CreateUnknown(use.Syntax.GetLocation());
+        return combined ?? CreateUnknown(use.Syntax.GetLocation());
     }
 
     /// <summary>
@@ -160,8 +160,8 @@ internal static class ResilienceCombination
             true => outer.Retries + 1,
             null => null,
         };
-        return outer.TotalTimeoutSeconds is { } limit && attempts * inner.TotalTimeoutSeconds is { } repeated
-            ? Math.Min(limit, repeated)
+        return outer.TotalTimeoutSeconds is { } outerTimeout && attempts * inner.TotalTimeoutSeconds is { } timeOfAllAttempts
+            ? Math.Min(outerTimeout, timeOfAllAttempts)
             : null;
     }
 

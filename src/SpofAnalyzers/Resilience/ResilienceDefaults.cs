@@ -26,13 +26,13 @@ internal static class ResilienceDefaults
     )
     {
         var sources = SourceOperations.Get(context);
-        var found = new ClientDefaultsAccumulator();
+        var defaults = new ClientDefaultsAccumulator();
         foreach (var tree in trees)
         {
-            if (HttpMentions.Get(tree, cancellationToken).HandlerFilterPosition is { } hook)
+            if (HttpMentions.Get(tree, cancellationToken).HandlerFilterPosition is { } filterPosition)
             {
-                var filterToken = tree.GetRoot(cancellationToken).FindToken(hook);
-                found.AddFact(ResilienceCombination.CreateUnknown(Location.Create(tree, filterToken.Span)));
+                var filterToken = tree.GetRoot(cancellationToken).FindToken(filterPosition);
+                defaults.AddFact(ResilienceCombination.CreateUnknown(Location.Create(tree, filterToken.Span)));
             }
 
             foreach (var invocation in FindCandidateCalls(tree, context, cancellationToken))
@@ -45,21 +45,21 @@ internal static class ResilienceDefaults
 
                 if (operation is IInvocationOperation call)
                 {
-                    AddDefaultsFromCall(call, found, context, cancellationToken);
+                    AddDefaultsFromCall(call, defaults, context, cancellationToken);
                 }
                 else if (MayConfigureAllClients(invocation, context.GetSemanticModel(tree), context, cancellationToken))
                 {
-                    found.AddFact(ResilienceCombination.CreateUnknown(invocation.GetLocation()));
+                    defaults.AddFact(ResilienceCombination.CreateUnknown(invocation.GetLocation()));
                 }
             }
         }
 
-        AddDefaultsFromReferencedProjects(found, context, paths, cancellationToken);
-        return new(found.Resilience, found.Handlers, found.ExternalSetupCall);
+        AddDefaultsFromReferencedProjects(defaults, context, paths, cancellationToken);
+        return new(defaults.Resilience, defaults.Handlers, defaults.ExternalSetupCall);
     }
 
     private static void AddDefaultsFromReferencedProjects(
-        ClientDefaultsAccumulator found,
+        ClientDefaultsAccumulator defaults,
         FactContext context,
         SetupPaths paths,
         CancellationToken cancellationToken
@@ -78,11 +78,11 @@ internal static class ResilienceDefaults
 
             if (operation is IInvocationOperation call)
             {
-                AddDefaultsFromCall(call, found, context.WithArguments(path.Arguments), cancellationToken);
+                AddDefaultsFromCall(call, defaults, context.WithArguments(path.Arguments), cancellationToken);
             }
             else if (IsConfigureDefaultsCall(node))
             {
-                found.AddFact(ResilienceCombination.CreateUnknown(node.GetLocation()));
+                defaults.AddFact(ResilienceCombination.CreateUnknown(node.GetLocation()));
             }
         }
 
@@ -94,7 +94,7 @@ internal static class ResilienceDefaults
         {
             if (paths.RunsIndependentlyOfOtherProjects(node))
             {
-                found.AddFact(ResilienceCombination.CreateUnknown(node.GetLocation()));
+                defaults.AddFact(ResilienceCombination.CreateUnknown(node.GetLocation()));
             }
         }
     }
@@ -130,7 +130,7 @@ internal static class ResilienceDefaults
 
     private static void AddDefaultsFromCall(
         IInvocationOperation call,
-        ClientDefaultsAccumulator found,
+        ClientDefaultsAccumulator defaults,
         FactContext context,
         CancellationToken cancellationToken
     )
@@ -140,7 +140,7 @@ internal static class ResilienceDefaults
         {
             if (call.Arguments.FindArgument("configure") is { } configure)
             {
-                found.AddFact(ReadConfigureDelegate(configure, found.Handlers, context, cancellationToken));
+                defaults.AddFact(ReadConfigureDelegate(configure, defaults.Handlers, context, cancellationToken));
             }
 
             return;
@@ -153,14 +153,14 @@ internal static class ResilienceDefaults
 
         var mayConfigure =
             ResilienceNames.IsServiceDefaults(method.Name)
-            || (ResilienceNames.SuggestsResilience(method.Name) && !IsKnownLibrary(method));
+            || (ResilienceNames.SuggestsResilience(method.Name) && !IsMicrosoftOrPollyMethod(method));
         if (
             context.Options.ResilienceMethods.Contains(method.Name)
             || (mayConfigure && SourceOperations.Get(context).GetMethodBody(method, cancellationToken) is null)
         )
         {
-            found.AddFact(ResilienceCombination.CreateUnknown(call.Syntax.GetLocation()));
-            found.ExternalSetupCall ??= call;
+            defaults.AddFact(ResilienceCombination.CreateUnknown(call.Syntax.GetLocation()));
+            defaults.ExternalSetupCall ??= call;
         }
     }
 
@@ -195,7 +195,7 @@ internal static class ResilienceDefaults
     /// Returns true for Microsoft and Polly assemblies. Their setup methods, such as <c>AddResiliencePipeline</c>, do not affect
     /// clients.
     /// </summary>
-    private static bool IsKnownLibrary(IMethodSymbol method)
+    private static bool IsMicrosoftOrPollyMethod(IMethodSymbol method)
     {
         var assembly = method.ContainingAssembly?.Name ?? "";
         return assembly.StartsWith("Microsoft.", StringComparison.Ordinal)
@@ -221,22 +221,22 @@ internal static class ResilienceDefaults
             return ResilienceCombination.CreateUnknown(configure.Syntax.GetLocation());
         }
 
-        var sum = ResilienceFact.None;
-        foreach (var member in BuilderChain.FindCalls(parameter, body, context, cancellationToken))
+        var combined = ResilienceFact.None;
+        foreach (var builderCall in BuilderChain.FindCalls(parameter, body, context, cancellationToken))
         {
-            var effect = ChainResilience.Read(member, context, cancellationToken);
-            HandlerStep.ApplyBuilderCall(member, effect, handlers, context);
+            var effect = ChainResilience.Read(builderCall, context, cancellationToken);
+            HandlerStep.ApplyBuilderCall(builderCall, effect, handlers, context);
             if (effect.RemovesAllHandlers)
             {
-                sum = ResilienceFact.None;
+                combined = ResilienceFact.None;
             }
             else if (effect.AddedResilience is { } added)
             {
-                sum = sum.CombineNested(added);
+                combined = combined.CombineNested(added);
             }
         }
 
-        return sum;
+        return combined;
     }
 
     private static bool IsUnboundResilienceCall(IOperation operation) =>
@@ -262,6 +262,6 @@ internal static class ResilienceDefaults
 
         public IInvocationOperation? ExternalSetupCall { get; set; }
 
-        public void AddFact(ResilienceFact more) => Resilience = Resilience.CombineNested(more);
+        public void AddFact(ResilienceFact added) => Resilience = Resilience.CombineNested(added);
     }
 }

@@ -14,11 +14,12 @@ internal static class ArgumentStorageDetector
             return false;
         }
 
-        var names = new HashSet<string>(
+        var dataParameterNames = new HashSet<string>(
             method.Parameters.Where(p => DomainTypeClassifier.CanCarryCallerData(p.Type)).Select(p => p.Name),
             StringComparer.Ordinal
         );
-        return names.Count > 0 && method.DeclaringSyntaxReferences.Any(r => StoresAnyParameter(r.GetSyntax(), names));
+        return dataParameterNames.Count > 0
+            && method.DeclaringSyntaxReferences.Any(r => StoresAnyParameter(r.GetSyntax(), dataParameterNames));
     }
 
     private static bool StoresAnyParameter(SyntaxNode method, HashSet<string> parameters)
@@ -28,7 +29,7 @@ internal static class ArgumentStorageDetector
             switch (node)
             {
                 case AssignmentExpressionSyntax assignment
-                    when GetIdentifierName(assignment.Left) is not { } target || !IsLocal(method, target):
+                    when GetIdentifierName(assignment.Left) is not { } target || !DeclaresLocal(method, target):
                     if (MentionsAnyName(assignment.Right, parameters))
                     {
                         return true;
@@ -55,7 +56,7 @@ internal static class ArgumentStorageDetector
     private static string? GetIdentifierName(ExpressionSyntax target) =>
         target is IdentifierNameSyntax name ? name.Identifier.ValueText : null;
 
-    private static bool IsLocal(SyntaxNode method, string name) =>
+    private static bool DeclaresLocal(SyntaxNode method, string name) =>
         method.DescendantNodes().Any(n => n is VariableDeclaratorSyntax local && local.Identifier.ValueText == name);
 
     private static bool MentionsAnyName(ExpressionSyntax expression, HashSet<string> names) =>

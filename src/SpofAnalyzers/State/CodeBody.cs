@@ -10,23 +10,23 @@ internal sealed record CodeBody(ISymbol Owner, ImmutableArray<IOperation> Operat
     /// </summary>
     public static SyntaxNode? FindEnclosingRoot(SyntaxNode node)
     {
-        for (var n = node; n is not null; n = n.Parent)
+        for (var current = node; current is not null; current = current.Parent)
         {
-            switch (n)
+            switch (current)
             {
                 case BaseMethodDeclarationSyntax or AccessorDeclarationSyntax:
-                    return n;
+                    return current;
                 case ArrowExpressionClauseSyntax { Parent: BasePropertyDeclarationSyntax }:
-                    return n;
+                    return current;
                 case EqualsValueClauseSyntax
                 {
                     Parent: PropertyDeclarationSyntax or VariableDeclaratorSyntax { Parent.Parent: BaseFieldDeclarationSyntax }
                 }:
-                    return n;
+                    return current;
                 case PrimaryConstructorBaseTypeSyntax:
-                    return n;
+                    return current;
                 case GlobalStatementSyntax:
-                    return n.Parent;
+                    return current.Parent;
                 case BaseTypeDeclarationSyntax:
                     return null;
             }

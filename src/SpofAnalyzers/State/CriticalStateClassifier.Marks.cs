@@ -38,7 +38,7 @@ internal sealed partial class CriticalStateClassifier
             return null;
         }
 
-        if (container.KeyType is not null && !IsIdentifierType(container.KeyType))
+        if (container.KeyType is not null && !CanBeEntityIdType(container.KeyType))
         {
             return null;
         }

@@ -22,7 +22,7 @@ internal sealed partial class CriticalStateClassifier
 
     private bool MayBeConnectionRegistry(StateMember member)
     {
-        if (member.Container is not { KeyType: { } key, ElementType: var element } || !IsIdentifierType(key))
+        if (member.Container is not { KeyType: { } key, ElementType: var element } || !CanBeEntityIdType(key))
         {
             return false;
         }
@@ -33,7 +33,7 @@ internal sealed partial class CriticalStateClassifier
             || (hasRegistryName && (IsTokenLikeType(item) || index.DomainTypes.IsApplicationType(item)));
     }
 
-    private StateFact? FindConnectionRegistryState(StateMember member, IReadOnlyList<StateUse> uses)
+    private StateFact? AnalyzeAsConnectionRegistry(StateMember member, IReadOnlyList<StateUse> uses)
     {
         if (!MayBeConnectionRegistry(member))
         {
@@ -41,15 +41,17 @@ internal sealed partial class CriticalStateClassifier
         }
 
         var insertion = uses.FirstOrDefault(use => RegistersConnection(use, member, uses));
-        var others = uses.Where(use => use.Scope != insertion?.Scope && !use.IsInShutdown && !IsInConstructorOrInitializer(use))
+        var otherUses = uses.Where(use =>
+                use.Scope != insertion?.Scope && !use.IsInShutdown && !IsInConstructorOrInitializer(use)
+            )
             .ToList();
-        var removal = others.Find(use => use.Kind == ContainerOperation.Remove);
+        var removal = otherUses.Find(use => use.Kind == ContainerOperation.Remove);
         if (insertion is null || removal is null)
         {
             return null;
         }
 
-        var isUsedElsewhere = others.Exists(use => use.Scope != removal.Scope);
+        var isUsedElsewhere = otherUses.Exists(use => use.Scope != removal.Scope);
         if (!isUsedElsewhere || IsBackedByPersistentStore(insertion))
         {
             return null;

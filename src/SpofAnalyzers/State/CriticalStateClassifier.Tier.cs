@@ -102,7 +102,7 @@ internal sealed partial class CriticalStateClassifier
             return StateTier.A;
         }
 
-        if (MayBeCopy(member, insertions))
+        if (MayBeCopyOrAuxiliaryData(member, insertions))
         {
             return StateTier.B;
         }
@@ -111,7 +111,7 @@ internal sealed partial class CriticalStateClassifier
         {
             StateShape.Counter => true,
             StateShape.Queue => !IsRingBuffer(insertions.Select(i => i.Use), removals),
-            StateShape.Map => IsIdentifierType(member.Container!.KeyType!)
+            StateShape.Map => CanBeEntityIdType(member.Container!.KeyType!)
                 && (
                     removals.Any(r => r.Kind == ContainerOperation.Remove)
                     || insertions.Any(i => i.Use.IsReadModifyWrite || UsesPreviousValue(i.Use, uses))
@@ -121,7 +121,10 @@ internal sealed partial class CriticalStateClassifier
         return isTierA ? StateTier.A : StateTier.B;
     }
 
-    private bool MayBeCopy(StateMember member, IReadOnlyList<(StateUse Use, InsertedDataKind Content)> insertions) =>
+    private bool MayBeCopyOrAuxiliaryData(
+        StateMember member,
+        IReadOnlyList<(StateUse Use, InsertedDataKind Content)> insertions
+    ) =>
         insertions.All(i => i.Content == InsertedDataKind.Accumulated || IsGetOrAddWithFactory(i.Use))
         || HoldsAuxiliaryData(member)
         || insertions.All(i => IsInUncalledSetupMethod(i.Use));
@@ -148,7 +151,7 @@ internal sealed partial class CriticalStateClassifier
         && use.Values.Any(InsertionClassifier.IsDelegateValue)
         && !InsertionClassifier.ReturnsBlankEntry(use);
 
-    private static bool IsIdentifierType(ITypeSymbol keyType)
+    private static bool CanBeEntityIdType(ITypeSymbol keyType)
     {
         keyType = DomainTypeClassifier.UnwrapNullable(keyType);
         var isInteger = keyType.SpecialType is >= SpecialType.System_SByte and <= SpecialType.System_UInt64;
@@ -187,15 +190,15 @@ internal sealed partial class CriticalStateClassifier
     private static bool ContainsWord(string name, string word)
     {
         for (
-            var at = name.IndexOf(word, StringComparison.OrdinalIgnoreCase);
-            at >= 0;
-            at = name.IndexOf(word, at + 1, StringComparison.OrdinalIgnoreCase)
+            var start = name.IndexOf(word, StringComparison.OrdinalIgnoreCase);
+            start >= 0;
+            start = name.IndexOf(word, start + 1, StringComparison.OrdinalIgnoreCase)
         )
         {
-            var end = at + word.Length;
+            var end = start + word.Length;
             var hasPluralSuffix = end < name.Length && name[end] == 's';
             end += hasPluralSuffix ? 1 : 0;
-            var startsWord = at == 0 || name[at - 1] == '_' || char.IsUpper(name[at]);
+            var startsWord = start == 0 || name[start - 1] == '_' || char.IsUpper(name[start]);
             var endsWord = end == name.Length || !char.IsLower(name[end]);
             if (startsWord && endsWord)
             {

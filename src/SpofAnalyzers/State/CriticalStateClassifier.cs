@@ -23,7 +23,7 @@ internal sealed partial class CriticalStateClassifier(
         "AddModule",
     ];
 
-    private readonly Dictionary<CodeBody, (LocalDataFlow Flow, ValueOriginTracer Origins)> _flows = [];
+    private readonly Dictionary<CodeBody, (LocalDataFlow Flow, ValueOriginTracer Origins)> _flowAnalysesByBody = [];
     private readonly bool _isOwnerConfiguredAsCritical = IsTypeInList(owner, index.Context.Options.CriticalStateTypes);
 
     /// <summary>Returns true if the member can be critical state, based on its types and names without its uses.</summary>
@@ -77,20 +77,20 @@ internal sealed partial class CriticalStateClassifier(
             uses.AddRange(StateUseFinder.FindUses(body, member, GetFlowAnalysis(body).Flow));
         }
 
-        var data = FindDataState(member, uses);
-        return data is { Tier: StateTier.A } ? data : FindConnectionRegistryState(member, uses) ?? data;
+        var dataState = AnalyzeAsDataStore(member, uses);
+        return dataState is { Tier: StateTier.A } ? dataState : AnalyzeAsConnectionRegistry(member, uses) ?? dataState;
     }
 
-    private StateFact? FindDataState(StateMember member, List<StateUse> uses)
+    private StateFact? AnalyzeAsDataStore(StateMember member, List<StateUse> uses)
     {
-        var holdsData = MayHoldDomainData(member);
-        if (!holdsData && !MayPassDataBetweenRequests(member))
+        var mayHoldDomainData = MayHoldDomainData(member);
+        if (!mayHoldDomainData && !MayPassDataBetweenRequests(member))
         {
             return null;
         }
 
-        var description = holdsData ? DescribeByName(member) : DescribeDataPassedBetweenRequests(member, uses);
-        if ((!holdsData && description is null) || IsMemoizationCache(member, uses))
+        var description = mayHoldDomainData ? DescribeByName(member) : DescribeDataPassedBetweenRequests(member, uses);
+        if ((!mayHoldDomainData && description is null) || IsMemoizationCache(member, uses))
         {
             return null;
         }
@@ -109,14 +109,14 @@ internal sealed partial class CriticalStateClassifier(
                 continue;
             }
 
-            var classifiesByValue = description is null || (!holdsData && IsKeyGenerated(use));
+            var classifiesByValue = description is null || (!mayHoldDomainData && IsKeyGenerated(use));
             var origins = GetFlowAnalysis(use.Body).Origins;
-            var content = classifiesByValue
+            var dataKind = classifiesByValue
                 ? InsertionClassifier.ClassifyInsertion(use, shape, origins, uses)
                 : ClassifyKeyInsertion(use, origins);
-            if (content is InsertedDataKind.Original or InsertedDataKind.Accumulated && !IsKeyedByConnectionId(use))
+            if (dataKind is InsertedDataKind.Original or InsertedDataKind.Accumulated && !IsKeyedByConnectionId(use))
             {
-                insertions.Add((use, content));
+                insertions.Add((use, dataKind));
             }
         }
 
@@ -145,7 +145,7 @@ internal sealed partial class CriticalStateClassifier(
             : GetTierForDescription(description);
         var isSourceOfTruth =
             shape != StateShape.Scalar
-            && !MayBeCopy(member, runtimeInsertions)
+            && !MayBeCopyOrAuxiliaryData(member, runtimeInsertions)
             && !IsRingBuffer(runtimeInsertions.Select(i => i.Use), removals);
         return new StateFact
         {
@@ -278,7 +278,8 @@ internal sealed partial class CriticalStateClassifier(
 
         // An insertion in a private helper is also backed by a store if every caller of the helper writes to one.
         var calls = Callers.Get(index.Context).FindKnownCalls(method, cancellationToken);
-        return calls.Count > 0 && calls.All(c => WriteThroughDetector.ContainsPersistenceCall(Callbacks.GetScope(c)));
+        return calls.Count > 0
+            && calls.All(c => WriteThroughDetector.ContainsPersistenceCall(Callbacks.GetEnclosingExecutionUnit(c)));
     }
 
     /// <summary>Returns true if the owner is a hosted service that collects items and forwards them in batches.</summary>
@@ -289,8 +290,9 @@ internal sealed partial class CriticalStateClassifier(
     {
         foreach (var use in uses)
         {
-            var isExit = use.Kind == ContainerOperation.Remove || (use.Kind == ContainerOperation.None && ExposesReader(use));
-            if (!isExit)
+            var handsOutItems =
+                use.Kind == ContainerOperation.Remove || (use.Kind == ContainerOperation.None && IsReturnedToCaller(use));
+            if (!handsOutItems)
             {
                 continue;
             }
@@ -311,7 +313,7 @@ internal sealed partial class CriticalStateClassifier(
             .FindReferences(member, cancellationToken)
             .Any(r => CodePhase.IsHostedService(r.GetContainingType(cancellationToken)));
 
-    private static bool ExposesReader(StateUse use) =>
+    private static bool IsReturnedToCaller(StateUse use) =>
         use
             .Site.GetAncestors()
             .TakeWhile(a => a is IPropertyReferenceOperation or IConversionOperation or IReturnOperation)
@@ -347,10 +349,10 @@ internal sealed partial class CriticalStateClassifier(
 
     private (LocalDataFlow Flow, ValueOriginTracer Origins) GetFlowAnalysis(CodeBody body)
     {
-        if (!_flows.TryGetValue(body, out var flow))
+        if (!_flowAnalysesByBody.TryGetValue(body, out var flow))
         {
             var dataFlow = new LocalDataFlow(body);
-            _flows.Add(body, flow = (dataFlow, new ValueOriginTracer(dataFlow)));
+            _flowAnalysesByBody.Add(body, flow = (dataFlow, new ValueOriginTracer(dataFlow)));
         }
 
         return flow;

@@ -149,13 +149,13 @@ internal sealed class DomainTypeClassifier(FactContext context)
     private static bool ContainsFolder(string path, string name)
     {
         for (
-            var at = path.IndexOf(name, StringComparison.OrdinalIgnoreCase);
-            at > 0;
-            at = path.IndexOf(name, at + 1, StringComparison.OrdinalIgnoreCase)
+            var start = path.IndexOf(name, StringComparison.OrdinalIgnoreCase);
+            start > 0;
+            start = path.IndexOf(name, start + 1, StringComparison.OrdinalIgnoreCase)
         )
         {
-            var end = at + name.Length;
-            if (path[at - 1] is '/' or '\\' && end < path.Length && path[end] is '/' or '\\')
+            var end = start + name.Length;
+            if (path[start - 1] is '/' or '\\' && end < path.Length && path[end] is '/' or '\\')
             {
                 return true;
             }
@@ -197,9 +197,13 @@ internal sealed class DomainTypeClassifier(FactContext context)
             return false;
         }
 
-        for (ITypeSymbol? t = type; t is { SpecialType: SpecialType.None }; t = t.BaseType)
+        for (
+            ITypeSymbol? currentType = type;
+            currentType is { SpecialType: SpecialType.None };
+            currentType = currentType.BaseType
+        )
         {
-            foreach (var member in t.GetMembers())
+            foreach (var member in currentType.GetMembers())
             {
                 if (
                     member is IFieldSymbol { IsStatic: false, AssociatedSymbol: not IEventSymbol } field
@@ -211,8 +215,8 @@ internal sealed class DomainTypeClassifier(FactContext context)
             }
 
             // The private fields of a metadata type may not be visible, so check its properties instead.
-            var isMetadataType = !t.Locations.Any(l => l.IsInSource);
-            if (isMetadataType && HasInfrastructureProperty(t))
+            var isMetadataType = !currentType.Locations.Any(l => l.IsInSource);
+            if (isMetadataType && HasInfrastructureProperty(currentType))
             {
                 return false;
             }
@@ -233,15 +237,15 @@ internal sealed class DomainTypeClassifier(FactContext context)
 
     private static bool InheritsFromInfrastructureType(ITypeSymbol type)
     {
-        for (var t = type; t is { SpecialType: SpecialType.None }; t = t.BaseType)
+        for (var currentType = type; currentType is { SpecialType: SpecialType.None }; currentType = currentType.BaseType)
         {
-            if (InfrastructureTypeNames.Contains(t.Name) && !t.Locations.Any(l => l.IsInSource))
+            if (InfrastructureTypeNames.Contains(currentType.Name) && !currentType.Locations.Any(l => l.IsInSource))
             {
                 return true;
             }
 
             // Types that derive from these base classes represent behavior rather than data.
-            if (t.Name is "DbContext" or "Exception" or "Attribute" or "ControllerBase" or "BackgroundService")
+            if (currentType.Name is "DbContext" or "Exception" or "Attribute" or "ControllerBase" or "BackgroundService")
             {
                 return true;
             }

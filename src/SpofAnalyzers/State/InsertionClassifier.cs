@@ -29,19 +29,19 @@ internal static class InsertionClassifier
         IReadOnlyList<StateUse> uses
     )
     {
-        var key = origins.TraceOrigin(use.Key);
+        var keyOrigin = origins.TraceOrigin(use.Key);
         if (shape == StateShape.Counter)
         {
-            return key.HasExternalInput ? InsertedDataKind.Original : InsertedDataKind.None;
+            return keyOrigin.HasExternalInput ? InsertedDataKind.Original : InsertedDataKind.None;
         }
 
-        var value = origins.TraceOrigin([.. use.Values]);
+        var valueOrigin = origins.TraceOrigin([.. use.Values]);
         if (use.IsItemMutation)
         {
-            return value.DirectInputs.Count > 0 ? InsertedDataKind.Original : InsertedDataKind.None;
+            return valueOrigin.DirectInputs.Count > 0 ? InsertedDataKind.Original : InsertedDataKind.None;
         }
 
-        if (key.HasExternalInput && ReturnsBlankEntry(use))
+        if (keyOrigin.HasExternalInput && ReturnsBlankEntry(use))
         {
             return InsertedDataKind.Original;
         }
@@ -50,30 +50,30 @@ internal static class InsertionClassifier
         {
             // A factory that calls a method is memoization. A factory that only wraps the caller's input stores original data.
             var wrapsCallerInput =
-                value.DirectInputs.Any(v => !key.ContainsInput(v)) && !use.Values.Any(ContainsNonFrameworkCall);
+                valueOrigin.DirectInputs.Any(v => !keyOrigin.ContainsInput(v)) && !use.Values.Any(ContainsNonFrameworkCall);
             return wrapsCallerInput ? InsertedDataKind.Original : InsertedDataKind.Memoized;
         }
 
-        if (value.IsReadFromStore && value.DirectInputs.Count == 0)
+        if (valueOrigin.IsReadFromStore && valueOrigin.DirectInputs.Count == 0)
         {
             return shape == StateShape.Map || IsPartOfReload(use, uses) ? InsertedDataKind.Copy : InsertedDataKind.Accumulated;
         }
 
-        var isComputedMapEntry = shape == StateShape.Map && value.IsComputed;
+        var isComputedMapEntry = shape == StateShape.Map && valueOrigin.IsComputed;
         var mayBeMemoized = isComputedMapEntry && !IsKeyMemberOfValue(use) && !use.Values.All(IsTimestampedRecord);
-        if (mayBeMemoized && IsComputedFromKey(use, value, key, uses))
+        if (mayBeMemoized && IsComputedFromKey(use, valueOrigin, keyOrigin, uses))
         {
             return InsertedDataKind.Memoized;
         }
 
         // A value that is stored under a random ID cannot be recreated under the same ID.
-        var hasGeneratedKey = isComputedMapEntry && key.IsRandom;
-        if (value.HasExternalInput || hasGeneratedKey)
+        var hasGeneratedKey = isComputedMapEntry && keyOrigin.IsRandom;
+        if (valueOrigin.HasExternalInput || hasGeneratedKey)
         {
             return InsertedDataKind.Original;
         }
 
-        var isGeneratedForCaller = key.HasExternalInput && (value.IsRandom || value.IsActionResult);
+        var isGeneratedForCaller = keyOrigin.HasExternalInput && (valueOrigin.IsRandom || valueOrigin.IsActionResult);
         return isGeneratedForCaller ? InsertedDataKind.Original : InsertedDataKind.None;
     }
 
@@ -130,16 +130,23 @@ internal static class InsertionClassifier
             .Descendants()
             .Any(o => o is IPropertyReferenceOperation { Property: { Name: "UtcNow" or "Now", IsStatic: true } });
 
-    private static bool IsComputedFromKey(StateUse use, ValueOrigin value, ValueOrigin key, IReadOnlyList<StateUse> uses)
+    private static bool IsComputedFromKey(
+        StateUse use,
+        ValueOrigin valueOrigin,
+        ValueOrigin keyOrigin,
+        IReadOnlyList<StateUse> uses
+    )
     {
-        var isGuarded = uses.Any(u => u.IsLookup && u.Scope == use.Scope);
-        if (value.IsCoveredBy(key))
+        var isGuardedByLookup = uses.Any(u => u.IsLookup && u.Scope == use.Scope);
+        if (valueOrigin.IsCoveredBy(keyOrigin))
         {
-            return !value.IsRandom && (!value.IsActionResult || isGuarded);
+            return !valueOrigin.IsRandom && (!valueOrigin.IsActionResult || isGuardedByLookup);
         }
 
         // In the "TryGetValue, else compute" pattern, inputs other than the key may only be arguments of the computation.
-        return isGuarded && value.DirectInputs.All(key.ContainsInput) && value.IndirectInputs.Any(key.ContainsInput);
+        return isGuardedByLookup
+            && valueOrigin.DirectInputs.All(keyOrigin.ContainsInput)
+            && valueOrigin.IndirectInputs.Any(keyOrigin.ContainsInput);
     }
 
     /// <summary>Returns true if the same function clears or replaces the collection, which indicates a refresh.</summary>

@@ -144,9 +144,9 @@ internal sealed class LocalDataFlow
 
     private static IOperation? FindMatchedValue(IOperation pattern)
     {
-        for (var p = pattern.Parent; p is not null; p = p.Parent)
+        for (var ancestor = pattern.Parent; ancestor is not null; ancestor = ancestor.Parent)
         {
-            switch (p)
+            switch (ancestor)
             {
                 case IIsPatternOperation test:
                     return test.Value;

@@ -22,16 +22,16 @@ internal static class StateFactExtractor
         }
 
         var index = StateIndex.GetOrCreate(context);
-        var seen = new HashSet<INamedTypeSymbol>(SymbolEqualityComparer.Default);
+        var seenTypes = new HashSet<INamedTypeSymbol>(SymbolEqualityComparer.Default);
         var facts = new List<StateFact>();
-        var wanted = new HashSet<SyntaxTree>(trees);
+        var requestedTrees = new HashSet<SyntaxTree>(trees);
         foreach (var tree in trees)
         {
             foreach (var declaration in StateMemberFinder.FindCandidateTypeDeclarations(tree.GetRoot(cancellationToken)))
             {
                 if (
                     context.GetSemanticModel(tree).GetDeclaredSymbol(declaration, cancellationToken) is { } type
-                    && seen.Add(type)
+                    && seenTypes.Add(type)
                 )
                 {
                     facts.AddRange(ExtractFromType(type, index, cancellationToken));
@@ -42,7 +42,7 @@ internal static class StateFactExtractor
         return
         [
             .. facts
-                .Where(f => f.Location.SourceTree is { } tree && wanted.Contains(tree))
+                .Where(f => f.Location.SourceTree is { } tree && requestedTrees.Contains(tree))
                 .OrderBy(f => f.Location.SourceTree!.FilePath, StringComparer.Ordinal)
                 .ThenBy(f => f.Location.SourceSpan),
         ];
@@ -178,9 +178,9 @@ internal static class StateFactExtractor
     /// <summary>Returns true for an Orleans grain. Orleans handles the placement and persistence of grains.</summary>
     private static bool IsGrain(INamedTypeSymbol type)
     {
-        for (var t = type.BaseType; t is not null; t = t.BaseType)
+        for (var baseType = type.BaseType; baseType is not null; baseType = baseType.BaseType)
         {
-            if (t.Name == "Grain" && t.ContainingNamespace?.Name == "Orleans")
+            if (baseType.Name == "Grain" && baseType.ContainingNamespace?.Name == "Orleans")
             {
                 return true;
             }

@@ -10,7 +10,7 @@ namespace SpofAnalyzers.State;
 internal sealed class StateIndex
 {
     private readonly object _gate = new();
-    private readonly Dictionary<Compilation, Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>>> _singletons = [];
+    private readonly Dictionary<Compilation, Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>>> _singletonsByCompilation = [];
 
     private StateIndex(FactContext context)
     {
@@ -73,13 +73,13 @@ internal sealed class StateIndex
         CancellationToken cancellationToken
     )
     {
-        var inserted = new HashSet<string>(StringComparer.Ordinal);
+        var targetNames = new HashSet<string>(StringComparer.Ordinal);
         foreach (var reference in type.DeclaringSyntaxReferences)
         {
             AddInsertionTargets(reference.SyntaxTree, reference.Span, names);
         }
 
-        if (nonPrivateNames.Any(n => !inserted.Contains(n)))
+        if (nonPrivateNames.Any(n => !targetNames.Contains(n)))
         {
             foreach (var tree in FindTreesThatMayMention(type, nonPrivateNames, cancellationToken))
             {
@@ -87,10 +87,12 @@ internal sealed class StateIndex
             }
         }
 
-        return inserted;
+        return targetNames;
 
         void AddInsertionTargets(SyntaxTree tree, TextSpan span, ISet<string> wanted) =>
-            inserted.UnionWith(InsertionTargets.GetOrCreate(tree, cancellationToken).GetNamesInSpan(span).Where(wanted.Contains));
+            targetNames.UnionWith(
+                InsertionTargets.GetOrCreate(tree, cancellationToken).GetNamesInSpan(span).Where(wanted.Contains)
+            );
     }
 
     /// <summary>Returns the code bodies inside the type that mention one of the names.</summary>
@@ -134,8 +136,8 @@ internal sealed class StateIndex
     {
         foreach (var tree in Context.Compilation.SyntaxTrees)
         {
-            var summary = FileWordFilter.Get(tree, cancellationToken);
-            if (names.Any(summary.MayMention) && summary.MayMentionTypeOrBase(type))
+            var fileWords = FileWordFilter.Get(tree, cancellationToken);
+            if (names.Any(fileWords.MayMention) && fileWords.MayMentionTypeOrBase(type))
             {
                 yield return tree;
             }
@@ -178,9 +180,9 @@ internal sealed class StateIndex
         // Lazy<T> would cache the exception if the first caller is canceled, so a lock is used instead.
         lock (_gate)
         {
-            return _singletons.TryGetValue(compilation, out var known)
-                ? known
-                : _singletons[compilation] = FindSingletons(compilation, cancellationToken);
+            return _singletonsByCompilation.TryGetValue(compilation, out var singletons)
+                ? singletons
+                : _singletonsByCompilation[compilation] = FindSingletons(compilation, cancellationToken);
         }
     }
 
@@ -190,7 +192,7 @@ internal sealed class StateIndex
     )
     {
         var registrations = ServiceRegistrations.FindAll(compilation, Context, cancellationToken).ToList();
-        var alternatives = registrations
+        var implementationsByService = registrations
             .Where(r => r.Service is not null)
             .ToLookup(
                 r => r.Service!,
@@ -204,16 +206,17 @@ internal sealed class StateIndex
             var mayBeReplaced =
                 registration is { Service: { } service }
                 && (registration.IsConditional || registration.IsTryAdd)
-                && alternatives[service].Any(other => !SymbolEqualityComparer.Default.Equals(other, registration.Implementation));
+                && implementationsByService[service]
+                    .Any(other => !SymbolEqualityComparer.Default.Equals(other, registration.Implementation));
             if (registration.IsSingleton && !mayBeReplaced)
             {
                 foreach (var type in GetBaseTypes(registration.Implementation).Prepend(registration.Implementation))
                 {
-                    var forms = singletons.GetOrAddNew(type.OriginalDefinition);
-                    var form = type.IsUnboundGenericType ? type.OriginalDefinition : type;
-                    if (!forms.Contains(form, SymbolEqualityComparer.Default))
+                    var constructedTypes = singletons.GetOrAddNew(type.OriginalDefinition);
+                    var constructedType = type.IsUnboundGenericType ? type.OriginalDefinition : type;
+                    if (!constructedTypes.Contains(constructedType, SymbolEqualityComparer.Default))
                     {
-                        forms.Add(form);
+                        constructedTypes.Add(constructedType);
                     }
                 }
             }
@@ -225,9 +228,9 @@ internal sealed class StateIndex
     private static IEnumerable<INamedTypeSymbol> GetBaseTypes(INamedTypeSymbol type)
     {
         var start = type.IsUnboundGenericType ? type.OriginalDefinition : type;
-        for (var t = start.BaseType; t is { SpecialType: SpecialType.None }; t = t.BaseType)
+        for (var baseType = start.BaseType; baseType is { SpecialType: SpecialType.None }; baseType = baseType.BaseType)
         {
-            yield return t;
+            yield return baseType;
         }
     }
 

@@ -23,13 +23,16 @@ internal static class StateMemberFinder
         {
             foreach (var member in type.Members)
             {
-                var declared = member switch
+                var memberType = member switch
                 {
                     FieldDeclarationSyntax field when !field.Modifiers.Any(SyntaxKind.ConstKeyword) => field.Declaration.Type,
                     PropertyDeclarationSyntax { ExpressionBody: null } property => property.Type,
                     _ => null,
                 };
-                if (declared is not null && (IsContainer(declared, aliases) || IsStaticScalar(member, declared)))
+                if (
+                    memberType is not null
+                    && (IsContainer(memberType, aliases) || IsMutableStaticOfNamedType(member, memberType))
+                )
                 {
                     yield return type;
                     break;
@@ -43,11 +46,11 @@ internal static class StateMemberFinder
     /// </summary>
     /// <param name="type">The type definition.</param>
     /// <param name="singletons">The constructed forms of the type that are singletons. Empty if it is not a singleton.</param>
-    /// <param name="content">Distinguishes domain types from other types.</param>
+    /// <param name="domainTypes">Distinguishes domain types from other types.</param>
     public static IEnumerable<StateMember> GetCandidateMembers(
         INamedTypeSymbol type,
         IReadOnlyList<INamedTypeSymbol> singletons,
-        DomainTypeClassifier content
+        DomainTypeClassifier domainTypes
     )
     {
         foreach (var member in type.GetMembers())
@@ -65,11 +68,11 @@ internal static class StateMemberFinder
             {
                 foreach (var singletonType in singletons)
                 {
-                    var constructed = singletonType.GetMembers(field.Name).OfType<IFieldSymbol>().FirstOrDefault()?.Type
+                    var constructedFieldType = singletonType.GetMembers(field.Name).OfType<IFieldSymbol>().FirstOrDefault()?.Type
                         ?? field.Type;
-                    if (StateContainer.FromType(constructed) is { } container)
+                    if (StateContainer.FromType(constructedFieldType) is { } container)
                     {
-                        yield return new StateMember(symbol, constructed, container);
+                        yield return new StateMember(symbol, constructedFieldType, container);
                     }
                 }
             }
@@ -78,7 +81,8 @@ internal static class StateMemberFinder
                 yield return new StateMember(symbol, field.Type, container);
             }
             else if (
-                IsMutableStaticField(field) && content.FindDomainType(DomainTypeClassifier.UnwrapNullable(field.Type)) is not null
+                IsMutableStaticField(field)
+                && domainTypes.FindDomainType(DomainTypeClassifier.UnwrapNullable(field.Type)) is not null
             )
             {
                 yield return new StateMember(symbol, field.Type, Container: null);
@@ -117,7 +121,7 @@ internal static class StateMemberFinder
     private static bool IsThreadStatic(IFieldSymbol field) =>
         field.IsStatic && field.GetAttributes().Any(a => a.AttributeClass?.Name == "ThreadStaticAttribute");
 
-    private static bool IsStaticScalar(MemberDeclarationSyntax member, TypeSyntax type)
+    private static bool IsMutableStaticOfNamedType(MemberDeclarationSyntax member, TypeSyntax type)
     {
         if (!member.Modifiers.Any(SyntaxKind.StaticKeyword) || member.Modifiers.Any(SyntaxKind.ReadOnlyKeyword))
         {

@@ -37,7 +37,7 @@ internal sealed record StateUse(ContainerOperation Kind, IOperation Site, CodeBo
     public Location Location => Site.Syntax.GetLocation();
 
     /// <summary>The innermost enclosing lambda that runs as a separate callback, or the whole body if there is none.</summary>
-    public IOperation Scope { get; } = Callbacks.GetScope(Site);
+    public IOperation Scope { get; } = Callbacks.GetEnclosingExecutionUnit(Site);
 }
 
 /// <summary>Finds and classifies the uses of a state member in a code body.</summary>
@@ -62,12 +62,12 @@ internal static class StateUseFinder
 
     private static bool IsReferenceTo(IMemberReferenceOperation reference, ISymbol member)
     {
-        var used = reference.Member.OriginalDefinition;
-        var wanted = member.OriginalDefinition;
-        return SymbolEqualityComparer.Default.Equals(used, wanted)
+        var referencedMember = reference.Member.OriginalDefinition;
+        var expectedMember = member.OriginalDefinition;
+        return SymbolEqualityComparer.Default.Equals(referencedMember, expectedMember)
             || (
-                used is IFieldSymbol { AssociatedSymbol: { } property }
-                && SymbolEqualityComparer.Default.Equals(property.OriginalDefinition, wanted)
+                referencedMember is IFieldSymbol { AssociatedSymbol: { } property }
+                && SymbolEqualityComparer.Default.Equals(property.OriginalDefinition, expectedMember)
             );
     }
 
@@ -237,9 +237,14 @@ internal static class StateUseFinder
     /// <summary>
     /// Returns the modifications of an item that was retrieved from the container, directly or through a local.
     /// </summary>
-    private static IEnumerable<StateUse> FindItemMutations(IOperation fetch, IOperation? key, CodeBody body, LocalDataFlow flow)
+    private static IEnumerable<StateUse> FindItemMutations(
+        IOperation retrieval,
+        IOperation? key,
+        CodeBody body,
+        LocalDataFlow flow
+    )
     {
-        var locals = new HashSet<ILocalSymbol>(GetReceivingLocals(fetch), SymbolEqualityComparer.Default);
+        var locals = new HashSet<ILocalSymbol>(GetReceivingLocals(retrieval), SymbolEqualityComparer.Default);
         foreach (var operation in body.Operations.SelectMany(o => o.DescendantsAndSelf()))
         {
             if (LocalDataFlow.GetMutation(operation) is not { } mutation)
@@ -249,7 +254,7 @@ internal static class StateUseFinder
 
             var targetsRetrievedItem = LocalDataFlow.FindRootLocal(mutation.Target) is { } local
                 ? locals.Contains(local)
-                : IsMemberChainRootedAt(mutation.Target, fetch);
+                : IsMemberChainRootedAt(mutation.Target, retrieval);
             if (targetsRetrievedItem && mutation.Values.ToArray() is { Length: > 0 } values)
             {
                 yield return new StateUse(ContainerOperation.Update, operation, body)
@@ -263,12 +268,12 @@ internal static class StateUseFinder
         }
     }
 
-    private static bool IsMemberChainRootedAt(IOperation target, IOperation fetch)
+    private static bool IsMemberChainRootedAt(IOperation target, IOperation retrieval)
     {
         while (true)
         {
             target = target.UnwrapConversions();
-            if (target == fetch)
+            if (target == retrieval)
             {
                 return true;
             }
@@ -283,9 +288,9 @@ internal static class StateUseFinder
     }
 
     /// <summary>Returns the locals that receive the retrieved value through an out argument, initializer or assignment.</summary>
-    private static IEnumerable<ILocalSymbol> GetReceivingLocals(IOperation fetch)
+    private static IEnumerable<ILocalSymbol> GetReceivingLocals(IOperation retrieval)
     {
-        if (fetch is IInvocationOperation call)
+        if (retrieval is IInvocationOperation call)
         {
             foreach (var argument in call.Arguments)
             {
@@ -299,7 +304,7 @@ internal static class StateUseFinder
             }
         }
 
-        switch (GetOutermostEquivalentExpression(fetch).Parent)
+        switch (GetOutermostEquivalentExpression(retrieval).Parent)
         {
             case IVariableInitializerOperation { Parent: IVariableDeclaratorOperation declarator }:
                 yield return declarator.Symbol;

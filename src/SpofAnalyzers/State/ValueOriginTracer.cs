@@ -142,8 +142,8 @@ internal sealed class ValueOriginTracer(LocalDataFlow flow)
             return;
         }
 
-        var isTransparent = IsPassThroughMethod(method);
-        if (!isTransparent)
+        var isPassThrough = IsPassThroughMethod(method);
+        if (!isPassThrough)
         {
             origin.IsComputed = true;
             origin.IsReadFromStore |=
@@ -155,7 +155,7 @@ internal sealed class ValueOriginTracer(LocalDataFlow flow)
 
         if (
             call.Instance is { } instance
-            && (isTransparent || instance.Type is { } type && !DomainTypeClassifier.IsInfrastructureType(type))
+            && (isPassThrough || instance.Type is { } type && !DomainTypeClassifier.IsInfrastructureType(type))
         )
         {
             Walk(instance, "", isIndirect, origin);
@@ -255,9 +255,9 @@ internal sealed class ValueOriginTracer(LocalDataFlow flow)
 
     private static bool IsDbContextOrDbSet(ITypeSymbol type)
     {
-        for (var t = type; t is not null; t = t.BaseType)
+        for (var currentType = type; currentType is not null; currentType = currentType.BaseType)
         {
-            if (t.Name is "DbContext" or "DbSet")
+            if (currentType.Name is "DbContext" or "DbSet")
             {
                 return true;
             }
@@ -281,9 +281,9 @@ internal sealed class ValueOriginTracer(LocalDataFlow flow)
 
     private static bool IsAwaited(IOperation call)
     {
-        for (var p = call.Parent; p is not null; p = p.Parent)
+        for (var ancestor = call.Parent; ancestor is not null; ancestor = ancestor.Parent)
         {
-            switch (p)
+            switch (ancestor)
             {
                 case IAwaitOperation:
                 case IForEachLoopOperation { IsAsynchronous: true }:

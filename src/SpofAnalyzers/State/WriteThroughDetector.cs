@@ -153,9 +153,9 @@ internal static class WriteThroughDetector
 
     private static bool IsStore(ITypeSymbol type)
     {
-        for (var t = type; t is not null; t = t.BaseType)
+        for (var currentType = type; currentType is not null; currentType = currentType.BaseType)
         {
-            if (StoreTypeSuffixes.Any(s => t.Name.EndsWith(s, StringComparison.Ordinal)))
+            if (StoreTypeSuffixes.Any(s => currentType.Name.EndsWith(s, StringComparison.Ordinal)))
             {
                 return true;
             }

@@ -15,7 +15,7 @@ internal static class CatalogFormat
     /// <summary>The section with models of remote Terraform modules.</summary>
     public const string TerraformModulesSection = "terraformModules";
 
-    private static readonly string[] KnownSections =
+    private static readonly string[] AllowedSections =
     [
         "$schema",
         "thirdPartyHosts",
@@ -38,7 +38,7 @@ internal static class CatalogFormat
             return null;
         }
 
-        foreach (var member in root.Members.Where(member => !KnownSections.Contains(member.Name)))
+        foreach (var member in root.Members.Where(member => !AllowedSections.Contains(member.Name)))
         {
             errors.Add(new JsonError($"'{member.Name}' is not a known property", member.Position));
         }

@@ -41,12 +41,12 @@ internal static class CodeSecretScanner
     private static readonly string[] AuthorizationSchemes = ["Bearer ", "Basic ", "Token ", "ApiKey ", "Digest ", "Negotiate "];
 
     /// <summary>
-    /// Returns the range of the argument list that opens at <paramref name="parenthesis"/> if the called name suggests
+    /// Returns the range of the argument list that opens at <paramref name="parenthesisIndex"/> if the called name suggests
     /// credentials, as in <c>new NetworkCredential("joe", "x")</c>. Otherwise, returns null.
     /// </summary>
-    public static (int Start, int End)? FindCredentialArguments(string text, int parenthesis) =>
-        text[parenthesis] == '(' && IsCredentialName(GetCalledName(text, parenthesis))
-            ? (parenthesis + 1, FindClosingParenthesis(text, parenthesis))
+    public static (int Start, int End)? FindCredentialArguments(string text, int parenthesisIndex) =>
+        text[parenthesisIndex] == '(' && IsCredentialName(GetCalledName(text, parenthesisIndex))
+            ? (parenthesisIndex + 1, FindClosingParenthesis(text, parenthesisIndex))
             : null;
 
     /// <summary>Returns true if the name of a method or type suggests that it takes credentials.</summary>
@@ -118,24 +118,24 @@ internal static class CodeSecretScanner
         var canShowBrokerNames =
             !hasSecretUrlOrAccessKey && !SecretPairScanner.ContainsSecretPair(line.Replace("cancellationToken:", "cancel:"));
         var result = new System.Text.StringBuilder(line.Length);
-        var calls = new Stack<string>();
+        var enclosingCallNames = new Stack<string>();
         for (var i = 0; i < line.Length; )
         {
             if (line[i] == '(')
             {
-                calls.Push(GetCalledName(line, i));
+                enclosingCallNames.Push(GetCalledName(line, i));
             }
-            else if (line[i] == ')' && calls.Count > 0)
+            else if (line[i] == ')' && enclosingCallNames.Count > 0)
             {
-                calls.Pop();
+                enclosingCallNames.Pop();
             }
 
             var end = line[i] == '"' ? FindLiteralEnd(line, i) : i + 1;
             var isStandalone = IsStandaloneLiteral(line, i, end);
             var isBrokerName =
                 canShowBrokerNames
-                && calls.Count > 0
-                && BrokerTopologyMethodNames.Any(name => calls.Peek().StartsWith(name, StringComparison.Ordinal));
+                && enclosingCallNames.Count > 0
+                && BrokerTopologyMethodNames.Any(name => enclosingCallNames.Peek().StartsWith(name, StringComparison.Ordinal));
             result.Append(isStandalone && !isBrokerName ? "\"" + Redaction.Mask + "\"" : line.Substring(i, end - i));
             i = end;
         }
@@ -162,15 +162,15 @@ internal static class CodeSecretScanner
     }
 
     /// <summary>Returns the method or type name before an opening parenthesis, or an empty string if there is none.</summary>
-    private static string GetCalledName(string text, int parenthesis)
+    private static string GetCalledName(string text, int parenthesisIndex)
     {
-        var start = parenthesis;
+        var start = parenthesisIndex;
         while (start > 0 && (char.IsLetterOrDigit(text[start - 1]) || text[start - 1] == '_'))
         {
             start--;
         }
 
-        return text.Substring(start, parenthesis - start);
+        return text.Substring(start, parenthesisIndex - start);
     }
 
     /// <summary>Returns true if the line contains an AWS access key ID, which usually appears next to the secret key.</summary>
@@ -180,18 +180,18 @@ internal static class CodeSecretScanner
     private static bool ContainsSecretUrl(string line)
     {
         for (
-            var at = line.IndexOf("://", StringComparison.Ordinal);
-            at >= 0;
-            at = line.IndexOf("://", at + 3, StringComparison.Ordinal)
+            var separatorIndex = line.IndexOf("://", StringComparison.Ordinal);
+            separatorIndex >= 0;
+            separatorIndex = line.IndexOf("://", separatorIndex + 3, StringComparison.Ordinal)
         )
         {
-            var end = at + 3;
+            var end = separatorIndex + 3;
             while (end < line.Length && (char.IsLetterOrDigit(line[end]) || line[end] is '.' or '-'))
             {
                 end++;
             }
 
-            if (UrlPathRedactor.HasSecretUrls(line.Substring(at + 3, end - at - 3).ToLowerInvariant()))
+            if (UrlPathRedactor.HasSecretUrls(line.Substring(separatorIndex + 3, end - separatorIndex - 3).ToLowerInvariant()))
             {
                 return true;
             }
@@ -200,10 +200,10 @@ internal static class CodeSecretScanner
         return false;
     }
 
-    private static int FindClosingParenthesis(string text, int parenthesis)
+    private static int FindClosingParenthesis(string text, int parenthesisIndex)
     {
         var depth = 0;
-        for (var i = parenthesis; i < text.Length; i++)
+        for (var i = parenthesisIndex; i < text.Length; i++)
         {
             if (text[i] == '"')
             {

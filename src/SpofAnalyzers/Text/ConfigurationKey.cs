@@ -151,12 +151,12 @@ internal static class ConfigurationKey
     public static bool IsNonEndpointKey(string key)
     {
         var normalized = Normalize(key);
-        var compact = NameTokenizer.ToLowerAlphanumeric(GetLeafName(normalized));
+        var compactLeafName = NameTokenizer.ToLowerAlphanumeric(GetLeafName(normalized));
         if (
-            NonEndpointKeyNames.Contains(compact)
-            || compact.IndexOf("redirecturi", StringComparison.Ordinal) >= 0
-            || compact.IndexOf("alloworigin", StringComparison.Ordinal) >= 0
-            || compact.IndexOf("allowedorigin", StringComparison.Ordinal) >= 0
+            NonEndpointKeyNames.Contains(compactLeafName)
+            || compactLeafName.IndexOf("redirecturi", StringComparison.Ordinal) >= 0
+            || compactLeafName.IndexOf("alloworigin", StringComparison.Ordinal) >= 0
+            || compactLeafName.IndexOf("allowedorigin", StringComparison.Ordinal) >= 0
         )
         {
             return true;
@@ -167,16 +167,16 @@ internal static class ConfigurationKey
             || HasSegment(normalized, "CorsOptions:")
             || HasSegment(normalized, "Contact:")
             || HasSegment(normalized, "License:")
-            || (compact == "endpoint" && normalized.IndexOf("Rules:", StringComparison.OrdinalIgnoreCase) >= 0);
+            || (compactLeafName == "endpoint" && normalized.IndexOf("Rules:", StringComparison.OrdinalIgnoreCase) >= 0);
     }
 
     /// <summary>Returns true for the key of a telemetry collector's address. A collector's failure causes no outage.</summary>
-    public static bool IsTelemetry(string key)
+    public static bool IsTelemetryKey(string key)
     {
-        var compact = NameTokenizer.ToLowerAlphanumeric(key);
-        return compact.IndexOf("otlp", StringComparison.Ordinal) >= 0
-            || compact.IndexOf("otelexporter", StringComparison.Ordinal) >= 0
-            || compact.IndexOf("applicationinsights", StringComparison.Ordinal) >= 0
+        var compactKey = NameTokenizer.ToLowerAlphanumeric(key);
+        return compactKey.IndexOf("otlp", StringComparison.Ordinal) >= 0
+            || compactKey.IndexOf("otelexporter", StringComparison.Ordinal) >= 0
+            || compactKey.IndexOf("applicationinsights", StringComparison.Ordinal) >= 0
             || NameTokenizer
                 .SplitIntoWords(key)
                 .Any(word => word is "zipkin" or "jaeger" or "instana" or "datadog" or "dynatrace" or "statsd");
@@ -184,7 +184,7 @@ internal static class ConfigurationKey
 
     private static bool HasSegment(string key, string segment)
     {
-        var at = key.IndexOf(segment, StringComparison.OrdinalIgnoreCase);
-        return at == 0 || (at > 0 && key[at - 1] == ':');
+        var index = key.IndexOf(segment, StringComparison.OrdinalIgnoreCase);
+        return index == 0 || (index > 0 && key[index - 1] == ':');
     }
 }

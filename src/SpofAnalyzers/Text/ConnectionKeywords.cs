@@ -59,14 +59,14 @@ internal sealed class ConnectionKeywords
     /// </summary>
     public static ConnectionKeywords? Parse(string text)
     {
-        ConnectionKeywords? found = null;
-        var at = 0;
-        while (at < text.Length)
+        ConnectionKeywords? keywords = null;
+        var position = 0;
+        while (position < text.Length)
         {
-            var pair = ReadNextPair(text, ref at);
+            var pair = ReadNextPair(text, ref position);
             if (pair is not var (key, value))
             {
-                if (found is null && at < text.Length)
+                if (keywords is null && position < text.Length)
                 {
                     return null;
                 }
@@ -74,27 +74,27 @@ internal sealed class ConnectionKeywords
                 continue;
             }
 
-            found ??= new ConnectionKeywords();
-            found.AddKeyword(NameTokenizer.ToLowerAlphanumeric(key), key, value);
+            keywords ??= new ConnectionKeywords();
+            keywords.AddKeyword(NameTokenizer.ToLowerAlphanumeric(key), key, value);
         }
 
-        return found;
+        return keywords;
     }
 
-    private void AddKeyword(string compact, string key, string value)
+    private void AddKeyword(string compactName, string key, string value)
     {
-        if (compact == "accountname")
+        if (compactName == "accountname")
         {
             StorageAccount = value;
         }
 
-        if (UserKeys.Contains(compact) || Redaction.IsSecretKey(key))
+        if (UserKeys.Contains(compactName) || Redaction.IsSecretKey(key))
         {
-            _redactedKeywords.Add(compact);
+            _redactedKeywords.Add(compactName);
         }
         else
         {
-            _values[compact] = value;
+            _values[compactName] = value;
         }
     }
 
@@ -110,7 +110,7 @@ internal sealed class ConnectionKeywords
         }
 
         var key = text.Substring(start, position - start).Trim();
-        if (position >= text.Length || text[position] == ';' || !IsKey(key))
+        if (position >= text.Length || text[position] == ';' || !IsValidKeyword(key))
         {
             position = FindNextPairStart(text, position);
             return null;
@@ -135,17 +135,17 @@ internal sealed class ConnectionKeywords
         return (key, value);
     }
 
-    private static int FindNextPairStart(string text, int at)
+    private static int FindNextPairStart(string text, int position)
     {
-        var end = text.IndexOf(';', Math.Min(at, text.Length));
+        var end = text.IndexOf(';', Math.Min(position, text.Length));
         return end < 0 ? text.Length : end + 1;
     }
 
-    private static string? ReadQuotedValue(string text, ref int at)
+    private static string? ReadQuotedValue(string text, ref int position)
     {
-        var quote = text[at];
+        var quote = text[position];
         var value = new StringBuilder();
-        for (var i = at + 1; i < text.Length; i++)
+        for (var i = position + 1; i < text.Length; i++)
         {
             if (text[i] != quote)
             {
@@ -157,7 +157,7 @@ internal sealed class ConnectionKeywords
             }
             else
             {
-                at = i + 1;
+                position = i + 1;
                 return value.ToString();
             }
         }
@@ -165,7 +165,7 @@ internal sealed class ConnectionKeywords
         return null;
     }
 
-    private static bool IsKey(string key) =>
+    private static bool IsValidKeyword(string key) =>
         key.Length is > 0 and <= 64
         && char.IsLetter(key[0])
         && key.All(c => char.IsLetterOrDigit(c) || c is ' ' or '_' or '-' or '.');

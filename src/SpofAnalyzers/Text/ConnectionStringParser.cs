@@ -168,13 +168,13 @@ internal static class ConnectionStringParser
             return ConnectionProvider.RabbitMq;
         }
 
-        var isMySql = port == "3306" || keywords.HasAny("uid", "pwd") || keywords.HasAny(MySqlKeywords);
+        var hasMySqlHint = port == "3306" || keywords.HasAny("uid", "pwd") || keywords.HasAny(MySqlKeywords);
         if (keywords.HasAny("host", "hosts"))
         {
             // SqlClient rejects "Host". "SslMode" does not identify the provider, because Npgsql and MySqlConnector both accept
             // it.
             var hasPostgresHint = keywords.Has("username") || port == "5432";
-            var prefersMySql = port == "3306" || (isMySql && !hasPostgresHint);
+            var prefersMySql = port == "3306" || (hasMySqlHint && !hasPostgresHint);
             return prefersMySql ? ConnectionProvider.MySql : ConnectionProvider.PostgreSql;
         }
 
@@ -188,7 +188,7 @@ internal static class ConnectionStringParser
             return ConnectionProvider.SqlServer;
         }
 
-        if (isMySql)
+        if (hasMySqlHint)
         {
             return ConnectionProvider.MySql;
         }
@@ -245,8 +245,8 @@ internal static class ConnectionStringParser
         var comma = text.LastIndexOf(',');
         var port = comma < 0 ? null : HostPortParser.ParsePort(text.Substring(comma + 1).Trim());
         text = comma < 0 ? text : text.Substring(0, comma);
-        var instance = text.IndexOf('\\');
-        text = instance < 0 ? text : text.Substring(0, instance);
+        var backslash = text.IndexOf('\\');
+        text = backslash < 0 ? text : text.Substring(0, backslash);
         if (HostPortParser.ParseHostAndPort(text) is var (host, colonPort))
         {
             endpoints.Add(new ParsedEndpoint(host, port ?? colonPort, Database: database));
@@ -310,8 +310,8 @@ internal static class ConnectionStringParser
         }
     }
 
-    private static bool IsEndpointKey(string compact) =>
-        compact.EndsWith("endpoint", StringComparison.Ordinal) || compact is "url" or "uri" or "baseurl" or "serviceurl";
+    private static bool IsEndpointKey(string compactName) =>
+        compactName.EndsWith("endpoint", StringComparison.Ordinal) || compactName is "url" or "uri" or "baseurl" or "serviceurl";
 
     /// <summary>Returns true if the data source is a database file or an in-memory database.</summary>
     public static bool IsFileDataSource(string source) =>

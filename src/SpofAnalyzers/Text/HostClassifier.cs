@@ -40,9 +40,9 @@ internal static class HostClassifier
 
     /// <summary>Classifies a host name or IP address.</summary>
     /// <param name="host">The host of a URI or connection string. Brackets, a trailing dot and case are ignored.</param>
-    /// <param name="context">The configured domains and third-party hosts.</param>
+    /// <param name="options">The configured domains and third-party hosts.</param>
     /// <param name="path">The URI path, if any. It identifies services that share their host with a website.</param>
-    public static HostClassification Classify(string host, HostClassifierOptions context, string? path = null)
+    public static HostClassification Classify(string host, HostClassifierOptions options, string? path = null)
     {
         var name = Normalize(host);
         if (name.Length == 0)
@@ -60,7 +60,7 @@ internal static class HostClassifier
             return new(IpAddressClassifier.Classify(address), null);
         }
 
-        return ClassifyName(name, context, path);
+        return ClassifyName(name, options, path);
     }
 
     /// <summary>
@@ -117,7 +117,7 @@ internal static class HostClassifier
         return name.ToLowerInvariant();
     }
 
-    private static HostClassification ClassifyName(string name, HostClassifierOptions context, string? path)
+    private static HostClassification ClassifyName(string name, HostClassifierOptions options, string? path)
     {
         if (
             LoopbackNames.Contains(name)
@@ -133,7 +133,7 @@ internal static class HostClassifier
             return new(HostClass.Documentation, null);
         }
 
-        if (FindConfiguredClassification(name, context) is { } configured)
+        if (FindConfiguredClassification(name, options) is { } configured)
         {
             return configured;
         }
@@ -163,7 +163,7 @@ internal static class HostClassifier
             return new(HostClass.PrivateName, null);
         }
 
-        if (IsInOwnDomain(name, context.OwnDomains))
+        if (IsInOwnDomain(name, options.OwnDomains))
         {
             return new(HostClass.Own, null);
         }
@@ -179,9 +179,9 @@ internal static class HostClassifier
     /// <summary>
     /// Returns the classification that the options configure for the name, or null. It overrides the heuristics.
     /// </summary>
-    private static HostClassification? FindConfiguredClassification(string name, HostClassifierOptions context)
+    private static HostClassification? FindConfiguredClassification(string name, HostClassifierOptions options)
     {
-        foreach (var thirdParty in context.ThirdPartyHosts)
+        foreach (var thirdParty in options.ThirdPartyHosts)
         {
             if (IsDomainOrSubdomain(name, thirdParty.Key.TrimStart('*', '.').ToLowerInvariant()))
             {
@@ -189,7 +189,7 @@ internal static class HostClassifier
             }
         }
 
-        return context.ManagedSuffixes.Any(s => IsDomainOrSubdomain(name, s.TrimStart('*', '.').ToLowerInvariant()))
+        return options.ManagedSuffixes.Any(s => IsDomainOrSubdomain(name, s.TrimStart('*', '.').ToLowerInvariant()))
             ? new(HostClass.CloudManaged, null)
             : null;
     }
@@ -246,7 +246,7 @@ internal static class HostClassifier
 
     private static bool IsInOwnDomain(string name, IReadOnlyList<string> domains)
     {
-        string? registrable = null;
+        string? registrableLabel = null;
         foreach (var domain in domains)
         {
             var ownDomain = domain.TrimStart('*', '.').ToLowerInvariant();
@@ -265,8 +265,8 @@ internal static class HostClassifier
                 continue;
             }
 
-            registrable ??= GetRegistrableLabel(name);
-            if (registrable == ownDomain)
+            registrableLabel ??= GetRegistrableLabel(name);
+            if (registrableLabel == ownDomain)
             {
                 return true;
             }

@@ -58,19 +58,19 @@ internal static class InstanceHostNames
 
     /// <summary>Returns true for a private or own-domain host whose first label ends with an instance number.</summary>
     /// <param name="host">The normalized host.</param>
-    /// <param name="context">The host classification options.</param>
-    public static bool IsInstanceName(string host, HostClassifierOptions context) =>
-        HostClassifier.Classify(host, context).Class
+    /// <param name="options">The host classification options.</param>
+    public static bool IsInstanceName(string host, HostClassifierOptions options) =>
+        HostClassifier.Classify(host, options).Class
             is HostClass.SingleLabel
                 or HostClass.KubernetesService
                 or HostClass.Consul
                 or HostClass.Internal
                 or HostClass.PrivateName
                 or HostClass.Own
-        && EndsWithNumber(host)
+        && FirstLabelEndsWithInstanceNumber(host)
         && HostClassifier.HasInstanceNumber(host);
 
-    private static bool EndsWithNumber(string host)
+    private static bool FirstLabelEndsWithInstanceNumber(string host)
     {
         var dot = host.IndexOf('.');
         var end = dot < 0 ? host.Length : dot;

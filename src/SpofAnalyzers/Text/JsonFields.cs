@@ -119,7 +119,7 @@ internal sealed class JsonFields
     /// <summary>
     /// Returns the index of the property's value in <paramref name="choices"/>, or null if the property is absent.
     /// </summary>
-    public int? GetChoice(string name, params string[] choices)
+    public int? GetChoiceIndex(string name, params string[] choices)
     {
         if (GetString(name) is not { } text)
         {
@@ -149,7 +149,7 @@ internal sealed class JsonFields
     }
 
     /// <summary>Returns an integer that is zero or greater, or null if the property is absent.</summary>
-    public int? GetCount(string name)
+    public int? GetNonNegativeInteger(string name)
     {
         if (Get(name) is not { } value)
         {
@@ -202,7 +202,8 @@ internal sealed class JsonFields
     }
 
     /// <summary>Records an error at a value, or at the start of this object.</summary>
-    public void ReportError(string reason, JsonValue? at = null) => _errors.Add(new JsonError(reason, (at ?? Value).Position));
+    public void ReportError(string reason, JsonValue? invalidValue = null) =>
+        _errors.Add(new JsonError(reason, (invalidValue ?? Value).Position));
 
     private string? ReadString(JsonValue value, string name)
     {

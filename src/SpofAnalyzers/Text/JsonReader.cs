@@ -152,7 +152,7 @@ internal sealed class JsonReader
     /// <summary>
     /// Consumes a comma, or stops before the closing bracket. Records an error and returns false for anything else.
     /// </summary>
-    private bool TryReadSeparator(char close)
+    private bool TryReadSeparator(char closingBracket)
     {
         SkipWhitespaceAndComments();
         if (IsAt(','))
@@ -161,12 +161,12 @@ internal sealed class JsonReader
             return true;
         }
 
-        if (IsAt(close))
+        if (IsAt(closingBracket))
         {
             return true;
         }
 
-        RecordError("',' or '" + close + "' is expected");
+        RecordError("',' or '" + closingBracket + "' is expected");
         return false;
     }
 

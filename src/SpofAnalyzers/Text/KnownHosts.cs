@@ -70,7 +70,7 @@ internal static class KnownHosts
         ("otlp.", "", TelemetryCategory),
     ];
 
-    private static readonly HashSet<string> ManagedSuffixes = new(
+    private static readonly HashSet<string> ManagedServiceSuffixes = new(
         """
         database.windows.net database.usgovcloudapi.net database.chinacloudapi.cn database.cloudapi.de database.fabric.microsoft.com
         postgres.database.azure.com mysql.database.azure.com mariadb.database.azure.com
@@ -136,7 +136,7 @@ internal static class KnownHosts
     {
         for (var start = HostClassifier.FindNextLabel(name, 0); start >= 0; start = HostClassifier.FindNextLabel(name, start))
         {
-            if (ManagedSuffixes.Contains(name.Substring(start)))
+            if (ManagedServiceSuffixes.Contains(name.Substring(start)))
             {
                 return !IsEc2InstanceName(name);
             }

@@ -75,12 +75,12 @@ internal static class LiteralRedactor
     /// user information whose <c>@</c> comes later.
     /// </summary>
     /// <param name="text">The constant text at the start of the string.</param>
-    /// <param name="isWhole">True if the text is the entire string, so that nothing follows it.</param>
+    /// <param name="isEntireString">True if the text is the entire string, so that nothing follows it.</param>
     /// <param name="isName">True if the surrounding code shows that the string is a name, such as that of a queue.</param>
-    public static string RedactLeadingText(string text, bool isWhole, bool isName)
+    public static string RedactLeadingText(string text, bool isEntireString, bool isName)
     {
-        var scheme = UriEndpointParser.GetSchemePrefixLength(text, 0);
-        if (isWhole || scheme == 0)
+        var schemeLength = UriEndpointParser.GetSchemePrefixLength(text, 0);
+        if (isEntireString || schemeLength == 0)
         {
             if (text.IndexOf('=') <= 0)
             {
@@ -92,7 +92,9 @@ internal static class LiteralRedactor
             return RedactConnectionString(text, separator);
         }
 
-        return MayEndInUserInfo(text, scheme) ? text.Substring(0, scheme) + Redaction.Mask : Redaction.RedactText(text);
+        return MayEndInUserInfo(text, schemeLength)
+            ? text.Substring(0, schemeLength) + Redaction.Mask
+            : Redaction.RedactText(text);
     }
 
     private static bool MayEndInUserInfo(string text, int authorityStart)
@@ -111,39 +113,39 @@ internal static class LiteralRedactor
     /// <summary>Redacts an MSBuild expression. Keeps names, functions and versions, and masks password-like words.</summary>
     public static string RedactMSBuildExpression(string text)
     {
-        var shown = new StringBuilder(text.Length);
-        for (var at = 0; at < text.Length; )
+        var redacted = new StringBuilder(text.Length);
+        for (var position = 0; position < text.Length; )
         {
-            var end = at;
+            var end = position;
             while (end < text.Length && IsMSBuildWordCharacter(text[end]))
             {
                 end++;
             }
 
-            var word = text.Substring(at, Math.Max(end, at + 1) - at);
-            var isSeparator = end == at;
+            var word = text.Substring(position, Math.Max(end, position + 1) - position);
+            var isSeparator = end == position;
             var canShow =
                 isSeparator || UrlPathRedactor.IsReadableName(word) || word.StartsWith("net", StringComparison.OrdinalIgnoreCase);
-            shown.Append(canShow ? word : Redaction.Mask);
-            at += word.Length;
+            redacted.Append(canShow ? word : Redaction.Mask);
+            position += word.Length;
         }
 
-        return Redaction.RedactText(shown.ToString());
+        return Redaction.RedactText(redacted.ToString());
     }
 
     private static bool IsMSBuildWordCharacter(char c) => char.IsLetterOrDigit(c) || c is '!' or '#' or '&' or '~' or '_' or '-';
 
     private static string RedactConnectionString(string text, char separator)
     {
-        var shown = new StringBuilder(text.Length);
+        var redacted = new StringBuilder(text.Length);
         foreach (var piece in SplitPairs(text, separator))
         {
-            shown.Append(shown.Length == 0 ? "" : separator.ToString());
+            redacted.Append(redacted.Length == 0 ? "" : separator.ToString());
             var equals = piece.IndexOf('=');
             var value = piece.Substring(equals + 1).Trim();
             if (equals < 0)
             {
-                shown.Append(value.Length == 0 || IsHostOrDatabaseName(value) ? piece : Redaction.Mask);
+                redacted.Append(value.Length == 0 || IsHostOrDatabaseName(value) ? piece : Redaction.Mask);
             }
             else
             {
@@ -152,11 +154,11 @@ internal static class LiteralRedactor
                     value.Length == 0
                     || IsBooleanOrSmallNumber(value)
                     || (LocationKeywords.Contains(keyword) && IsHostOrDatabaseName(value));
-                shown.Append(piece, 0, equals + 1).Append(isSafeToShow ? Redaction.RedactText(value) : Redaction.Mask);
+                redacted.Append(piece, 0, equals + 1).Append(isSafeToShow ? Redaction.RedactText(value) : Redaction.Mask);
             }
         }
 
-        return shown.ToString();
+        return redacted.ToString();
     }
 
     /// <summary>Splits a connection string into its pairs. A value in quotes or braces can contain the separator.</summary>

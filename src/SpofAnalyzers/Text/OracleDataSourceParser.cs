@@ -32,11 +32,18 @@ internal static class OracleDataSourceParser
     private static void ParseConnectDescriptor(string source, List<ParsedEndpoint> endpoints, List<string> options)
     {
         var service = GetParameterValue(source, "SERVICE_NAME", 0) ?? GetParameterValue(source, "SID", 0);
-        for (var at = FindParameter(source, "ADDRESS", 0); at >= 0; at = FindParameter(source, "ADDRESS", at + 1))
+        for (
+            var addressIndex = FindParameter(source, "ADDRESS", 0);
+            addressIndex >= 0;
+            addressIndex = FindParameter(source, "ADDRESS", addressIndex + 1)
+        )
         {
-            if (GetParameterValue(source, "HOST", at) is { } text && HostPortParser.ParseHostAndPort(text) is var (host, _))
+            if (
+                GetParameterValue(source, "HOST", addressIndex) is { } text
+                && HostPortParser.ParseHostAndPort(text) is var (host, _)
+            )
             {
-                var port = HostPortParser.ParsePort(GetParameterValue(source, "PORT", at) ?? "");
+                var port = HostPortParser.ParsePort(GetParameterValue(source, "PORT", addressIndex) ?? "");
                 endpoints.Add(new ParsedEndpoint(host, port, Database: service));
             }
         }
@@ -56,16 +63,16 @@ internal static class OracleDataSourceParser
     private static int FindParameter(string source, string name, int start)
     {
         for (
-            var at = source.IndexOf(name, start, StringComparison.OrdinalIgnoreCase);
-            at >= 0;
-            at = source.IndexOf(name, at + 1, StringComparison.OrdinalIgnoreCase)
+            var index = source.IndexOf(name, start, StringComparison.OrdinalIgnoreCase);
+            index >= 0;
+            index = source.IndexOf(name, index + 1, StringComparison.OrdinalIgnoreCase)
         )
         {
-            var before = source.Substring(0, at).TrimEnd();
-            var after = source.Substring(at + name.Length).TrimStart();
+            var before = source.Substring(0, index).TrimEnd();
+            var after = source.Substring(index + name.Length).TrimStart();
             if (before.EndsWith("(", StringComparison.Ordinal) && after.StartsWith("=", StringComparison.Ordinal))
             {
-                return at;
+                return index;
             }
         }
 
@@ -74,13 +81,13 @@ internal static class OracleDataSourceParser
 
     private static string? GetParameterValue(string source, string name, int start)
     {
-        var at = FindParameter(source, name, start);
-        if (at < 0)
+        var nameIndex = FindParameter(source, name, start);
+        if (nameIndex < 0)
         {
             return null;
         }
 
-        var equals = source.IndexOf('=', at);
+        var equals = source.IndexOf('=', nameIndex);
         var close = source.IndexOf(')', equals);
         return close < 0 ? null : source.Substring(equals + 1, close - equals - 1).Trim();
     }

@@ -193,15 +193,15 @@ internal static class Redaction
     /// <summary>Returns true if the value looks like a password, token or key, or contains one.</summary>
     public static bool IsLikelySecret(string value)
     {
-        foreach (var start in SecretValuePrefixes)
+        foreach (var prefix in SecretValuePrefixes)
         {
             // A short prefix can also start an ordinary word, so more characters must follow it.
-            var minSuffixLength = start.Length <= 3 ? 16 : 6;
+            var minSuffixLength = prefix.Length <= 3 ? 16 : 6;
             if (
                 value.Length >= MinSecretLength
-                && value[0] == start[0]
-                && value.Length >= start.Length + minSuffixLength
-                && value.StartsWith(start, StringComparison.Ordinal)
+                && value[0] == prefix[0]
+                && value.Length >= prefix.Length + minSuffixLength
+                && value.StartsWith(prefix, StringComparison.Ordinal)
             )
             {
                 return true;
@@ -236,7 +236,7 @@ internal static class Redaction
         int digits = 0,
             lower = 0,
             upper = 0,
-            other = 0,
+            symbols = 0,
             classChanges = 0;
         var previous = CharacterClass.Invalid;
         foreach (var c in word)
@@ -263,7 +263,7 @@ internal static class Redaction
                     upper++;
                     break;
                 default:
-                    other++;
+                    symbols++;
                     break;
             }
 
@@ -285,22 +285,22 @@ internal static class Redaction
             return letters >= 32 && lower > 0 && upper > 0 && classChanges * 3 >= word.Length;
         }
 
-        return letters > 0 && (other <= 8) && digits >= 3 && classChanges >= 5 && classChanges * 6 >= word.Length;
+        return letters > 0 && (symbols <= 8) && digits >= 3 && classChanges >= 5 && classChanges * 6 >= word.Length;
     }
 
     /// <summary>Returns true for <c>user:password@host</c>, with or without a scheme.</summary>
     private static bool HasUserInfo(string value)
     {
-        var at = value.IndexOf('@');
-        if (at <= 0)
+        var atSign = value.IndexOf('@');
+        if (atSign <= 0)
         {
             return false;
         }
 
         var scheme = value.IndexOf("://", StringComparison.Ordinal);
-        var start = scheme < 0 || scheme > at ? 0 : scheme + 3;
+        var start = scheme < 0 || scheme > atSign ? 0 : scheme + 3;
         var colon = value.IndexOf(':', start);
-        return colon >= 0 && colon < at;
+        return colon >= 0 && colon < atSign;
     }
 
     private static bool IsSecretName(List<string> words)

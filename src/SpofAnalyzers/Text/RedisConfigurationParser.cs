@@ -66,7 +66,7 @@ internal static class RedisConfigurationParser
         var hosts = new List<(string Host, int? Port)>();
         var options = new List<string>();
         string? database = null;
-        double? seconds = null;
+        double? timeoutSeconds = null;
         var followsPassword = false;
         foreach (var piece in HostPortParser.SplitOutsidePlaceholders(text, ','))
         {
@@ -86,7 +86,7 @@ internal static class RedisConfigurationParser
                     && int.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var milliseconds)
                 )
                 {
-                    seconds = Math.Max(seconds ?? 0, milliseconds / 1000d);
+                    timeoutSeconds = Math.Max(timeoutSeconds ?? 0, milliseconds / 1000d);
                 }
             }
             else if (
@@ -106,7 +106,7 @@ internal static class RedisConfigurationParser
                 Provider = ConnectionProvider.Redis,
                 Endpoints = [.. hosts.Select(h => new ParsedEndpoint(h.Host, h.Port, Database: database))],
                 Options = options,
-                CommandTimeoutSeconds = seconds,
+                CommandTimeoutSeconds = timeoutSeconds,
             };
     }
 
@@ -141,10 +141,10 @@ internal static class RedisConfigurationParser
     /// Returns true if two endpoints have similar ports or the same domain. This distinguishes an endpoint listed after the
     /// password from the rest of a password that contains a comma.
     /// </summary>
-    private static bool IsRelatedEndpoint((string Host, int? Port) known, (string Host, int? Port) other)
+    private static bool IsRelatedEndpoint((string Host, int? Port) accepted, (string Host, int? Port) candidate)
     {
-        var dot = known.Host.IndexOf('.');
-        return (other.Port is { } port && Math.Abs(port - (known.Port ?? DefaultPort)) <= MaxRelatedPortDistance)
-            || (dot > 0 && other.Host.EndsWith(known.Host.Substring(dot), StringComparison.OrdinalIgnoreCase));
+        var dot = accepted.Host.IndexOf('.');
+        return (candidate.Port is { } port && Math.Abs(port - (accepted.Port ?? DefaultPort)) <= MaxRelatedPortDistance)
+            || (dot > 0 && candidate.Host.EndsWith(accepted.Host.Substring(dot), StringComparison.OrdinalIgnoreCase));
     }
 }

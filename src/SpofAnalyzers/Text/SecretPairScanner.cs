@@ -24,22 +24,22 @@ internal static class SecretPairScanner
 
     /// <summary>Returns the range of the value if a sensitive key starts at the given index. Otherwise, returns null.</summary>
     /// <param name="text">The text to scan.</param>
-    /// <param name="at">The index at which the key may start.</param>
+    /// <param name="keyStart">The index at which the key may start.</param>
     /// <param name="isConnectionString">True if values extend to the next semicolon.</param>
     /// <param name="includeUserNames">True to match user names as well as secrets.</param>
     public static (int Start, int End)? FindSensitiveValue(
         string text,
-        int at,
+        int keyStart,
         bool isConnectionString,
         bool includeUserNames = true
     )
     {
-        if (!IsKeyStart(text, at))
+        if (!IsKeyStart(text, keyStart))
         {
             return null;
         }
 
-        var keyEnd = FindKeyEnd(text, at);
+        var keyEnd = FindKeyEnd(text, keyStart);
         var separator = SkipToSeparator(text, keyEnd);
 
         // A connection string key may have two words, as in "User ID = x".
@@ -53,8 +53,8 @@ internal static class SecretPairScanner
             return null;
         }
 
-        var isFlag = at >= 2 && text[at - 1] == '-' && text[at - 2] == '-';
-        var isQuotedKey = at > 0 && keyEnd < text.Length && text[keyEnd] == '"' && text[at - 1] == '"';
+        var isFlag = keyStart >= 2 && text[keyStart - 1] == '-' && text[keyStart - 2] == '-';
+        var isQuotedKey = keyStart > 0 && keyEnd < text.Length && text[keyEnd] == '"' && text[keyStart - 1] == '"';
         var isPair = text[separator] is '=' or ':';
         var isValueNextArgument = isQuotedKey && text[separator] == ',';
         if (!isPair && !isFlag && !isValueNextArgument)
@@ -62,7 +62,7 @@ internal static class SecretPairScanner
             return null;
         }
 
-        var key = text.Substring(at, keyEnd - at);
+        var key = text.Substring(keyStart, keyEnd - keyStart);
         var isSecret = Redaction.IsSecretKey(key);
         if (!isSecret && !(includeUserNames && Redaction.IsUserKey(key)))
         {
@@ -87,8 +87,13 @@ internal static class SecretPairScanner
         }
 
         var isAssignment = text[separator] == '=';
-        var end = FindValueEnd(text, start, isConnectionString: isConnectionString && isAssignment, isFlag: isFlag && !isPair);
-        var followsComma = at > 0 && text[at - 1] == ',';
+        var end = FindValueEnd(
+            text,
+            start,
+            isConnectionString: isConnectionString && isAssignment,
+            isCommandLineFlag: isFlag && !isPair
+        );
+        var followsComma = keyStart > 0 && text[keyStart - 1] == ',';
         if (followsComma && isAssignment && key.Equals("password", StringComparison.OrdinalIgnoreCase))
         {
             end = RedisConfigurationParser.FindValueEnd(text, end);
@@ -118,27 +123,27 @@ internal static class SecretPairScanner
         return separator < text.Length && text[separator] == '=' ? (keyEnd, separator) : null;
     }
 
-    private static int FindKeyEnd(string text, int at)
+    private static int FindKeyEnd(string text, int position)
     {
-        while (at < text.Length && (char.IsLetterOrDigit(text[at]) || text[at] is '_' or '-' or '.'))
+        while (position < text.Length && (char.IsLetterOrDigit(text[position]) || text[position] is '_' or '-' or '.'))
         {
-            at++;
+            position++;
         }
 
-        return at;
+        return position;
     }
 
-    private static int SkipToSeparator(string text, int at)
+    private static int SkipToSeparator(string text, int position)
     {
-        while (at < text.Length && text[at] is ' ' or '"' or '\'' or ']')
+        while (position < text.Length && text[position] is ' ' or '"' or '\'' or ']')
         {
-            at++;
+            position++;
         }
 
-        return at;
+        return position;
     }
 
-    private static int FindValueEnd(string text, int start, bool isConnectionString, bool isFlag)
+    private static int FindValueEnd(string text, int start, bool isConnectionString, bool isCommandLineFlag)
     {
         if (text[start] is '"' or '\'')
         {
@@ -146,7 +151,7 @@ internal static class SecretPairScanner
         }
 
         var end = start;
-        while (end < text.Length && !IsValueTerminator(text[end], isConnectionString, isFlag))
+        while (end < text.Length && !IsValueTerminator(text[end], isConnectionString, isCommandLineFlag))
         {
             end++;
         }
@@ -164,6 +169,6 @@ internal static class SecretPairScanner
         return isCommandLineFlag ? c is ' ' or '\n' : c is ',' or '&' or '\n' or '"' or '}' or ']';
     }
 
-    private static bool IsKeyStart(string text, int at) =>
-        char.IsLetter(text[at]) && (at == 0 || !(char.IsLetterOrDigit(text[at - 1]) || text[at - 1] is '_' or '.'));
+    private static bool IsKeyStart(string text, int index) =>
+        char.IsLetter(text[index]) && (index == 0 || !(char.IsLetterOrDigit(text[index - 1]) || text[index - 1] is '_' or '.'));
 }

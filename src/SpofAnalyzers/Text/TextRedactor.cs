@@ -15,41 +15,41 @@ internal static class TextRedactor
         }
 
         var result = new StringBuilder(text.Length);
-        var at = 0;
+        var position = 0;
         var credentialsEnd = 0;
         var literalEnd = 0;
         var isConnectionString = text.IndexOf(';') >= 0;
         var lastQuote = text.LastIndexOf('"');
-        while (at < text.Length)
+        while (position < text.Length)
         {
-            if (at < lastQuote && CodeSecretScanner.FindCredentialArguments(text, at) is { } credentialArguments)
+            if (position < lastQuote && CodeSecretScanner.FindCredentialArguments(text, position) is { } credentialArguments)
             {
                 credentialsEnd = credentialArguments.End;
             }
-            var opensLiteral = text[at] == '"' && at >= literalEnd;
-            literalEnd = opensLiteral ? CodeSecretScanner.FindLiteralEnd(text, at) : literalEnd;
-            if (opensLiteral && at < credentialsEnd && CodeSecretScanner.IsNonUriLiteral(text, at))
+            var opensLiteral = text[position] == '"' && position >= literalEnd;
+            literalEnd = opensLiteral ? CodeSecretScanner.FindLiteralEnd(text, position) : literalEnd;
+            if (opensLiteral && position < credentialsEnd && CodeSecretScanner.IsNonUriLiteral(text, position))
             {
                 result.Append(Redaction.Mask);
-                at = literalEnd;
+                position = literalEnd;
             }
-            else if (FindSecretValue(text, at, isConnectionString) is var (start, end))
+            else if (FindSecretValue(text, position, isConnectionString) is var (start, end))
             {
-                result.Append(text, at, start - at).Append(Redaction.Mask);
-                at = end;
+                result.Append(text, position, start - position).Append(Redaction.Mask);
+                position = end;
             }
-            else if (text[at] == '?' && UrlPathRedactor.IsQueryStart(text, at))
+            else if (text[position] == '?' && UrlPathRedactor.IsQueryStart(text, position))
             {
                 result.Append('?').Append(Redaction.Mask);
-                at = FindQueryEnd(text, at);
+                position = FindQueryEnd(text, position);
             }
-            else if (IsWordStart(text, at))
+            else if (IsWordStart(text, position))
             {
-                at = AppendRedactedWord(text, at, result);
+                position = AppendRedactedWord(text, position, result);
             }
             else
             {
-                result.Append(text[at++]);
+                result.Append(text[position++]);
             }
         }
 
@@ -63,30 +63,30 @@ internal static class TextRedactor
     /// <summary>
     /// Appends one word with its user information and secret-like parts masked. Returns the index after the word.
     /// </summary>
-    private static int AppendRedactedWord(string text, int at, StringBuilder result)
+    private static int AppendRedactedWord(string text, int wordStart, StringBuilder result)
     {
-        var scheme = UriEndpointParser.GetSchemePrefixLength(text, at);
-        var end = FindWordEnd(text, at + scheme, scheme > 0);
-        if (end == at)
+        var schemeLength = UriEndpointParser.GetSchemePrefixLength(text, wordStart);
+        var end = FindWordEnd(text, wordStart + schemeLength, schemeLength > 0);
+        if (end == wordStart)
         {
-            result.Append(text[at]);
-            return at + 1;
+            result.Append(text[wordStart]);
+            return wordStart + 1;
         }
 
-        if (scheme > 0)
+        if (schemeLength > 0)
         {
-            AppendRedactedUri(text, at, at + scheme, end, result);
+            AppendRedactedUri(text, wordStart, wordStart + schemeLength, end, result);
             return end;
         }
 
-        if (end - at < Redaction.MinSecretLength && text.IndexOfAny(AddressCharacters, at, end - at) < 0)
+        if (end - wordStart < Redaction.MinSecretLength && text.IndexOfAny(AddressCharacters, wordStart, end - wordStart) < 0)
         {
-            result.Append(text, at, end - at);
+            result.Append(text, wordStart, end - wordStart);
             return end;
         }
 
-        var word = text.Substring(at, end - at);
-        var userEnd = FindUserInfoEnd(word, isValue: at > 0 && text[at - 1] is '=' or '"');
+        var word = text.Substring(wordStart, end - wordStart);
+        var userEnd = FindUserInfoEnd(word, isValue: wordStart > 0 && text[wordStart - 1] is '=' or '"');
         if (userEnd > 0)
         {
             result.Append(Redaction.Mask).Append(word, userEnd, word.Length - userEnd);
@@ -99,43 +99,43 @@ internal static class TextRedactor
         return end;
     }
 
-    private static int FindWordEnd(string text, int at, bool isUri)
+    private static int FindWordEnd(string text, int position, bool isUri)
     {
         while (
-            at < text.Length
-            && !char.IsWhiteSpace(text[at])
-            && text[at] is not ('"' or '\'' or '`' or '<' or '>' or '(' or ')')
-            && (isUri || text[at] is not (';' or ',' or '=' or '&' or '{' or '}' or '[' or ']' or '?'))
+            position < text.Length
+            && !char.IsWhiteSpace(text[position])
+            && text[position] is not ('"' or '\'' or '`' or '<' or '>' or '(' or ')')
+            && (isUri || text[position] is not (';' or ',' or '=' or '&' or '{' or '}' or '[' or ']' or '?'))
         )
         {
-            at++;
+            position++;
         }
 
-        return at;
+        return position;
     }
 
     /// <summary>
     /// Returns the index of the whitespace or quote that ends a query. The query may contain interpolated code.
     /// </summary>
-    private static int FindQueryEnd(string text, int at)
+    private static int FindQueryEnd(string text, int position)
     {
-        while (at < text.Length && !char.IsWhiteSpace(text[at]) && text[at] is not ('"' or '\'' or '`'))
+        while (position < text.Length && !char.IsWhiteSpace(text[position]) && text[position] is not ('"' or '\'' or '`'))
         {
-            at++;
+            position++;
         }
 
-        return at;
+        return position;
     }
 
     /// <summary>Appends a redacted URI, or list of URIs without spaces, whose scheme ends at <paramref name="start"/>.</summary>
     private static void AppendRedactedUri(string text, int schemeStart, int start, int end, StringBuilder result)
     {
         var isWeb = string.Compare(text, schemeStart, "http", 0, 4, StringComparison.OrdinalIgnoreCase) == 0;
-        var host = UriEndpointParser.SkipUserInfo(text, start, end, isWeb);
-        result.Append(text, schemeStart, start - schemeStart).Append(host > start ? Redaction.Mask + "@" : "");
-        var hostEnd = HostPortParser.IndexOfAnyOutsidePlaceholders(text, host, end, '/', '?', '#', ',', ';');
+        var hostStart = UriEndpointParser.SkipUserInfo(text, start, end, isWeb);
+        result.Append(text, schemeStart, start - schemeStart).Append(hostStart > start ? Redaction.Mask + "@" : "");
+        var hostEnd = HostPortParser.IndexOfAnyOutsidePlaceholders(text, hostStart, end, '/', '?', '#', ',', ';');
         hostEnd = hostEnd < 0 ? end : hostEnd;
-        result.Append(text, host, hostEnd - host);
+        result.Append(text, hostStart, hostEnd - hostStart);
         if (hostEnd == end)
         {
             return;
@@ -144,15 +144,15 @@ internal static class TextRedactor
         // A comma or semicolon may begin the next host or the next keyword of a connection string.
         var next = text.IndexOfAny([',', ';'], hostEnd, end - hostEnd);
         var pathEnd = next < 0 ? end : next;
-        var query = text.IndexOfAny(['?', '#'], hostEnd, pathEnd - hostEnd);
-        var name = text.Substring(host, hostEnd - host);
-        var colon = name.IndexOf(':');
-        var path = text.Substring(hostEnd, (query < 0 ? pathEnd : query) - hostEnd);
-        var hostWithoutPort = colon < 0 ? name : name.Substring(0, colon);
+        var queryStart = text.IndexOfAny(['?', '#'], hostEnd, pathEnd - hostEnd);
+        var hostAndPort = text.Substring(hostStart, hostEnd - hostStart);
+        var colon = hostAndPort.IndexOf(':');
+        var path = text.Substring(hostEnd, (queryStart < 0 ? pathEnd : queryStart) - hostEnd);
+        var hostWithoutPort = colon < 0 ? hostAndPort : hostAndPort.Substring(0, colon);
         result.Append(UrlPathRedactor.RedactPath(path, hostWithoutPort.ToLowerInvariant()));
-        if (query >= 0 && query + 1 < pathEnd)
+        if (queryStart >= 0 && queryStart + 1 < pathEnd)
         {
-            result.Append(text[query]).Append(Redaction.Mask);
+            result.Append(text[queryStart]).Append(Redaction.Mask);
         }
 
         if (pathEnd < end)
@@ -183,6 +183,6 @@ internal static class TextRedactor
         return hasOracleCredentials ? atSign : 0;
     }
 
-    private static bool IsWordStart(string text, int at) =>
-        text[at] != '-' && !char.IsWhiteSpace(text[at]) && (at == 0 || !char.IsLetterOrDigit(text[at - 1]));
+    private static bool IsWordStart(string text, int index) =>
+        text[index] != '-' && !char.IsWhiteSpace(text[index]) && (index == 0 || !char.IsLetterOrDigit(text[index - 1]));
 }

@@ -111,24 +111,24 @@ internal static class UriEndpointParser
     {
         var authorityEnd = HostPortParser.IndexOfAnyOutsidePlaceholders(text, start, end, '/', '?', '#');
         authorityEnd = authorityEnd < 0 ? end : authorityEnd;
-        var at = FindLastAtSign(text, start, authorityEnd);
+        var atSign = FindLastAtSign(text, start, authorityEnd);
         if (!isWeb)
         {
             var query = text.IndexOf('?', start, end - start);
-            at = Math.Max(at, FindLastAtSign(text, start, query < 0 ? end : query));
+            atSign = Math.Max(atSign, FindLastAtSign(text, start, query < 0 ? end : query));
         }
 
-        if (at < 0 && authorityEnd < end)
+        if (atSign < 0 && authorityEnd < end)
         {
             var authority = text.Substring(start, authorityEnd - start);
-            var isBroken =
+            var hasInvalidHost =
                 authority.IndexOf(':') >= 0
                 && HostPortParser.SplitOutsidePlaceholders(authority, ',').Any(p => HostPortParser.ParseHostAndPort(p) is null)
                 && authority[0] != '[';
-            at = isBroken ? FindLastAtSign(text, start, end) : -1;
+            atSign = hasInvalidHost ? FindLastAtSign(text, start, end) : -1;
         }
 
-        return at < 0 ? start : at + 1;
+        return atSign < 0 ? start : atSign + 1;
     }
 
     private static int FindLastAtSign(string text, int start, int end) =>
@@ -187,8 +187,8 @@ internal static class UriEndpointParser
 
         var authorityEnd = HostPortParser.IndexOfAnyOutsidePlaceholders(text, start, end, '/', '?', '#');
         authorityEnd = authorityEnd < 0 ? end : authorityEnd;
-        var query = text.IndexOf('?', authorityEnd, end - authorityEnd);
-        var pathEnd = query >= 0 ? query : text.IndexOf('#', authorityEnd, end - authorityEnd);
+        var queryStart = text.IndexOf('?', authorityEnd, end - authorityEnd);
+        var pathEnd = queryStart >= 0 ? queryStart : text.IndexOf('#', authorityEnd, end - authorityEnd);
         if (pathEnd < 0)
         {
             pathEnd = end;
@@ -201,8 +201,8 @@ internal static class UriEndpointParser
 
         foreach (var piece in HostPortParser.SplitOutsidePlaceholders(text.Substring(start, authorityEnd - start), ','))
         {
-            var instance = piece.IndexOf('\\');
-            if (HostPortParser.ParseHostAndPort(instance < 0 ? piece : piece.Substring(0, instance)) is var (host, port))
+            var backslash = piece.IndexOf('\\');
+            if (HostPortParser.ParseHostAndPort(backslash < 0 ? piece : piece.Substring(0, backslash)) is var (host, port))
             {
                 var redactedPath = hasWebPath ? UrlPathRedactor.RedactPath(path, host) : null;
                 endpoints.Add(new ParsedEndpoint(host, port, scheme, redactedPath, database));
@@ -214,9 +214,9 @@ internal static class UriEndpointParser
             options.Add("srv");
         }
 
-        if (query >= 0)
+        if (queryStart >= 0)
         {
-            FailoverOptionParser.AddFromQuery(text.Substring(query + 1, end - query - 1), options);
+            FailoverOptionParser.AddFromQuery(text.Substring(queryStart + 1, end - queryStart - 1), options);
         }
 
         if (keywords is not null)
@@ -230,13 +230,13 @@ internal static class UriEndpointParser
     /// <summary>Parses an Oracle JDBC URL such as <c>oracle:thin:user/password@//host:1521/service</c>.</summary>
     private static ParsedAddress ParseOracleJdbcUrl(string text)
     {
-        var at = text.LastIndexOf('@');
-        var rest = text.Substring(at + 1).TrimStart('/');
+        var atSign = text.LastIndexOf('@');
+        var rest = text.Substring(atSign + 1).TrimStart('/');
         var end = rest.IndexOf('/');
         var address = end < 0 ? rest : rest.Substring(0, end);
         var parts = address.Split(':');
         var hostAndPort = parts.Length > 1 ? parts[0] + ":" + parts[1] : address;
-        return at >= 0 && HostPortParser.ParseHostAndPort(hostAndPort) is var (host, port)
+        return atSign >= 0 && HostPortParser.ParseHostAndPort(hostAndPort) is var (host, port)
             ? new ParsedAddress
             {
                 Form = AddressForm.Uri,

@@ -69,17 +69,17 @@ internal static class UrlPathRedactor
             return IsSecretSegment(path) ? Redaction.Mask : path;
         }
 
-        var query = FindQueryStart(path);
-        var end = query < 0 ? path.Length : query;
-        foreach (var (domain, start) in SecretUrlPrefixes)
+        var queryStart = FindQueryStart(path);
+        var end = queryStart < 0 ? path.Length : queryStart;
+        foreach (var (domain, prefix) in SecretUrlPrefixes)
         {
             if (
                 IsHostInDomain(host, domain)
-                && path.StartsWith(start, StringComparison.OrdinalIgnoreCase)
-                && end > start.Length + 1
+                && path.StartsWith(prefix, StringComparison.OrdinalIgnoreCase)
+                && end > prefix.Length + 1
             )
             {
-                return path.Substring(0, start.Length) + "/" + Redaction.Mask;
+                return path.Substring(0, prefix.Length) + "/" + Redaction.Mask;
             }
         }
 
@@ -113,8 +113,8 @@ internal static class UrlPathRedactor
     /// <param name="followsKeyWord">True if <see cref="IsSegmentPrecedingKey"/> holds for an earlier segment of the route.</param>
     public static string RedactRouteSegment(string segment, bool followsKeyWord)
     {
-        var shown = RedactPath("/" + segment).Substring(1);
-        return followsKeyWord && !ConsistsOfReadableNames(shown, mayBeKey: false) ? Redaction.Mask : shown;
+        var redacted = RedactPath("/" + segment).Substring(1);
+        return followsKeyWord && !ConsistsOfReadableNames(redacted, mayBeKey: false) ? Redaction.Mask : redacted;
     }
 
     /// <summary>
@@ -223,11 +223,11 @@ internal static class UrlPathRedactor
     /// <summary>
     /// Returns true if the character is part of a regex group opener: <c>(?&lt;id&gt;</c>, <c>(?!</c> or <c>(?=</c>.
     /// </summary>
-    private static bool IsRegexGroupSyntax(string text, int at) =>
-        at > 1
-        && text[at] is '<' or '!' or '='
-        && text[at - 1] is '?' or '<'
-        && text.LastIndexOf("(?", at, StringComparison.Ordinal) >= at - 2;
+    private static bool IsRegexGroupSyntax(string text, int index) =>
+        index > 1
+        && text[index] is '<' or '!' or '='
+        && text[index - 1] is '?' or '<'
+        && text.LastIndexOf("(?", index, StringComparison.Ordinal) >= index - 2;
 
     /// <summary>
     /// Returns the index of the question mark that starts the query, or -1. In a regex path such as <c>^/api/?$</c> or
@@ -277,19 +277,19 @@ internal static class UrlPathRedactor
 
     private static bool HasLongAlphanumericRun(string text)
     {
-        int run = 0,
+        int runLength = 0,
             digits = 0;
         foreach (var c in text)
         {
             if (!char.IsLetterOrDigit(c))
             {
-                run = digits = 0;
+                runLength = digits = 0;
                 continue;
             }
 
-            run++;
+            runLength++;
             digits += char.IsDigit(c) ? 1 : 0;
-            if (run >= MinGeneratedKeyLength && digits >= 2 && digits < run)
+            if (runLength >= MinGeneratedKeyLength && digits >= 2 && digits < runLength)
             {
                 return true;
             }

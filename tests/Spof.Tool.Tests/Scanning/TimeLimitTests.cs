@@ -44,7 +44,7 @@ public sealed class TimeLimitTests
             _ => Spin(ended.Task),
             TestContext.Current.CancellationToken,
             ended.SetResult,
-            grace: TimeSpan.Zero
+            gracePeriod: TimeSpan.Zero
         );
 
         Assert.Equal("The command timed out after 1 s (--time-limit). Nothing was written.", (await ended.Task).Message);

@@ -41,14 +41,14 @@ public sealed class CallersTests
     public void All_callers_are_known_only_if_no_other_code_can_call(string statements, string signature, int? count)
     {
         var (callers, method) = Compile($"{statements} class A {{ {signature} => Sink.Use(0); }}");
-        Assert.Equal(count, callers.FindAll(method, Token)?.Count);
+        Assert.Equal(count, callers.FindAllCallsIfComplete(method, Token)?.Count);
     }
 
     [Fact]
     public void A_framework_may_call_the_implementation_of_its_interface()
     {
         var (callers, method) = Compile("new A().Dispose(); class A : IDisposable { public void Dispose() => Sink.Use(0); }");
-        Assert.Null(callers.FindAll(method, Token));
+        Assert.Null(callers.FindAllCallsIfComplete(method, Token));
     }
 
     private static (Callers Callers, IMethodSymbol Method) Compile(string program)

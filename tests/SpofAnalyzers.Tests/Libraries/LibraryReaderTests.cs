@@ -77,7 +77,7 @@ public sealed class LibraryReaderTests
     {
         var custom = Read(""" "server": "Redis", "healthChecks": "AddNpgSql" """).Libraries;
 
-        var models = LibraryModels.BuiltIn.With(custom).With(custom);
+        var models = LibraryModels.BuiltIn.WithAdditionalLibraries(custom).WithAdditionalLibraries(custom);
 
         Assert.Equal(custom, models.Custom);
         Assert.Equal(Server.Redis, models.HealthChecks["AddNpgSql"]);

@@ -47,5 +47,5 @@ public sealed class ConfigurationKeyTests
     [InlineData("Zip:Kind", false)]
     [InlineData("ORDERS_URL", false)]
     public void Trace_collector_addresses_are_recognized_by_their_key(string key, bool expected) =>
-        Assert.Equal(expected, ConfigurationKey.IsTelemetry(key));
+        Assert.Equal(expected, ConfigurationKey.IsTelemetryKey(key));
 }

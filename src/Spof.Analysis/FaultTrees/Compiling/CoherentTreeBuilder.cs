@@ -16,7 +16,7 @@ internal sealed class CoherentTreeBuilder(FaultTreeModel model, SignedGateGraph 
 
     // True for a gate that is inlined into its only parent. This is determined before gates are built, so that only the last gate
     // of a long chain collects the arguments.
-    private readonly bool[] _isMerged = new bool[2 * (graph.EventCount + graph.Arguments.Count)];
+    private readonly bool[] _isInlined = new bool[2 * (graph.EventCount + graph.Arguments.Count)];
     private readonly List<FaultTreeGate> _gates = [];
     private readonly Dictionary<GateKey, int> _nodeByGateKey = [];
 
@@ -29,7 +29,7 @@ internal sealed class CoherentTreeBuilder(FaultTreeModel model, SignedGateGraph 
             return new FaultTree(model.Name, topGate.Name, events: [], gates: [constantGate], top: 0);
         }
 
-        CountUses(top, topGate);
+        CountUsesAndMarkInlinedGates(top, topGate);
         for (var slot = 0; slot < _useCounts.Length; slot++)
         {
             _nodeBySlot[slot] = BuildNode(slot);
@@ -43,7 +43,7 @@ internal sealed class CoherentTreeBuilder(FaultTreeModel model, SignedGateGraph 
     /// <summary>Returns the compiled node for a slot, or -1 if the slot is unused or inlined.</summary>
     private int BuildNode(int slot)
     {
-        if (_useCounts[slot] == 0 || _isMerged[slot])
+        if (_useCounts[slot] == 0 || _isInlined[slot])
         {
             return -1;
         }
@@ -59,7 +59,7 @@ internal sealed class CoherentTreeBuilder(FaultTreeModel model, SignedGateGraph 
     /// <summary>Returns the index in the signed gate graph of the gate that a slot refers to.</summary>
     private int GetGateIndex(int slot) => (slot / 2) - _eventCount;
 
-    private void CountUses(BooleanLiteral top, GateDefinition topGate)
+    private void CountUsesAndMarkInlinedGates(BooleanLiteral top, GateDefinition topGate)
     {
         _useCounts[GetSlot(top)] = 1;
         ThrowIfNotCoherent(top, topGate);
@@ -89,7 +89,7 @@ internal sealed class CoherentTreeBuilder(FaultTreeModel model, SignedGateGraph 
             foreach (var argument in graph.Arguments[GetGateIndex(slot)])
             {
                 var used = GetSlot(argument.NegateIf(IsNegatedSlot(slot)));
-                _isMerged[used] =
+                _isInlined[used] =
                     _useCounts[used] == 1
                     && used >= 2 * _eventCount
                     && GetGateKind(used) is not GateKind.Other
@@ -143,7 +143,7 @@ internal sealed class CoherentTreeBuilder(FaultTreeModel model, SignedGateGraph 
         var pending = new Stack<int>([slot]);
         while (pending.TryPop(out var next))
         {
-            if (next != slot && !_isMerged[next])
+            if (next != slot && !_isInlined[next])
             {
                 children.Add(_nodeBySlot[next]);
                 continue;
@@ -191,18 +191,23 @@ internal sealed class CoherentTreeBuilder(FaultTreeModel model, SignedGateGraph 
             }
         }
 
-        var number = new int[isKept.Length];
+        var newNodeNumbers = new int[isKept.Length];
         var count = 0;
         for (var node = 0; node < isKept.Length; node++)
         {
-            number[node] = count;
+            newNodeNumbers[node] = count;
             count += isKept[node] ? 1 : 0;
         }
 
         var keptEvents = model.Events.Where((_, e) => isKept[e]).Select(e => new BasicEvent(e.Name, e.Probability));
         var keptGates = _gates.Where((_, g) => isKept[_eventCount + g]);
-        var renumberedGates = keptGates.Select(gate => gate with { Children = [.. gate.Children.Select(c => number[c])] });
-        return new FaultTree(model.Name, topGate.Name, [.. keptEvents], [.. renumberedGates], number[top]);
+        var renumberedGates = keptGates.Select(gate =>
+            gate with
+            {
+                Children = [.. gate.Children.Select(c => newNodeNumbers[c])],
+            }
+        );
+        return new FaultTree(model.Name, topGate.Name, [.. keptEvents], [.. renumberedGates], newNodeNumbers[top]);
     }
 
     private enum GateKind

@@ -115,7 +115,7 @@ internal sealed class FaultTreeCompiler
     private static void ValidateArguments(OperationFormula operation, GateDefinition gate)
     {
         var count = operation.Arguments.Length;
-        var fault = operation.Operator switch
+        var problem = operation.Operator switch
         {
             FormulaOperator.Not when count != 1 => "'not' takes one argument",
             FormulaOperator.Imply or FormulaOperator.Iff when count != 2 =>
@@ -128,10 +128,10 @@ internal sealed class FaultTreeCompiler
             _ when count == 0 => "an operator has no argument",
             _ => null,
         };
-        if (fault is not null)
+        if (problem is not null)
         {
             throw new FaultTreeException(
-                $"gate '{gate.Name}': {fault}",
+                $"gate '{gate.Name}': {problem}",
                 operation.Location == default ? gate.Location : operation.Location
             );
         }

@@ -20,13 +20,13 @@ internal sealed class GateTopologicalOrder
     /// <summary>Returns the gates that no other gate refers to.</summary>
     public IEnumerable<int> FindRootGates()
     {
-        var used = new bool[_childGates.Length];
-        foreach (var other in _childGates.SelectMany(u => u))
+        var isReferenced = new bool[_childGates.Length];
+        foreach (var child in _childGates.SelectMany(u => u))
         {
-            used[other] = true;
+            isReferenced[child] = true;
         }
 
-        return Enumerable.Range(0, used.Length).Where(g => !used[g]);
+        return Enumerable.Range(0, isReferenced.Length).Where(g => !isReferenced[g]);
     }
 
     private static int[] FindReferencedGates(GateDefinition gate, FaultTreeSymbolTable names)
@@ -44,10 +44,10 @@ internal sealed class GateTopologicalOrder
             }
             else if (
                 formula is ReferenceFormula reference
-                && names.Find(reference, gate.Name) is { Kind: FaultTreeSymbolKind.Gate } used
+                && names.Find(reference, gate.Name) is { Kind: FaultTreeSymbolKind.Gate } child
             )
             {
-                found.Add(used.Index);
+                found.Add(child.Index);
             }
         }
 
@@ -57,7 +57,7 @@ internal sealed class GateTopologicalOrder
     private int[] SortTopologically()
     {
         var order = new List<int>(_childGates.Length);
-        var next = new int[_childGates.Length];
+        var nextChildIndex = new int[_childGates.Length];
         var state = new GateVisitState[_childGates.Length];
         var path = new List<int>();
         for (var start = 0; start < _childGates.Length; start++)
@@ -71,7 +71,7 @@ internal sealed class GateTopologicalOrder
             while (path.Count > 0)
             {
                 var gate = path[^1];
-                if (next[gate] == _childGates[gate].Length)
+                if (nextChildIndex[gate] == _childGates[gate].Length)
                 {
                     state[gate] = GateVisitState.Done;
                     order.Add(gate);
@@ -79,7 +79,7 @@ internal sealed class GateTopologicalOrder
                     continue;
                 }
 
-                var used = _childGates[gate][next[gate]++];
+                var used = _childGates[gate][nextChildIndex[gate]++];
                 if (state[used] == GateVisitState.Unvisited)
                 {
                     Enter(used);
@@ -104,8 +104,8 @@ internal sealed class GateTopologicalOrder
     {
         const int MaxListedNames = 20;
         var names = path[path.IndexOf(cycleStart)..].Append(cycleStart).Select(g => _model.Gates[g].Name).ToList();
-        var text = names.Count <= MaxListedNames ? names : [.. names[..(MaxListedNames - 1)], "…", names[^1]];
-        return new FaultTreeException($"gates form a cycle: {string.Join(" → ", text)}", _model.Gates[cycleStart].Location);
+        var shownNames = names.Count <= MaxListedNames ? names : [.. names[..(MaxListedNames - 1)], "…", names[^1]];
+        return new FaultTreeException($"gates form a cycle: {string.Join(" → ", shownNames)}", _model.Gates[cycleStart].Location);
     }
 
     private enum GateVisitState : byte

@@ -13,8 +13,6 @@ internal readonly record struct BooleanLiteral(int Node, bool IsNegated)
 
     public bool IsTrue => IsConstant && !IsNegated;
 
-    public bool IsFalse => IsConstant && IsNegated;
-
     public static BooleanLiteral FromConstant(bool value) => new(ConstantNode, !value);
 
     public BooleanLiteral Negate() => new(Node, !IsNegated);

@@ -57,9 +57,9 @@ internal sealed class BddBuilder(CancellationToken cancellation) : IGateAlgebra
             (left, right) = (right, left);
         }
 
-        if (_operationCache.TryFind(operation, left, right, out var known))
+        if (_operationCache.TryFind(operation, left, right, out var cached))
         {
-            return known;
+            return cached;
         }
 
         System.Runtime.CompilerServices.RuntimeHelpers.EnsureSufficientExecutionStack();

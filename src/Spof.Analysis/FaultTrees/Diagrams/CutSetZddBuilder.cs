@@ -98,9 +98,9 @@ internal sealed class CutSetZddBuilder(CancellationToken cancellation) : IGateAl
             (left, right) = (right, left);
         }
 
-        if (_operationCache.TryFind(OrOperation, left, right, out var known))
+        if (_operationCache.TryFind(OrOperation, left, right, out var cached))
         {
-            return known;
+            return cached;
         }
 
         RuntimeHelpers.EnsureSufficientExecutionStack();
@@ -134,9 +134,9 @@ internal sealed class CutSetZddBuilder(CancellationToken cancellation) : IGateAl
             return family;
         }
 
-        if (_operationCache.TryFind(SubsumeOperation, family, smaller, out var known))
+        if (_operationCache.TryFind(SubsumeOperation, family, smaller, out var cached))
         {
-            return known;
+            return cached;
         }
 
         RuntimeHelpers.EnsureSufficientExecutionStack();
@@ -198,9 +198,9 @@ internal sealed class CutSetZddBuilder(CancellationToken cancellation) : IGateAl
         }
 
         var operation = FirstLimitedOperation + (2 * Math.Min(limit, UnlimitedOrder));
-        if (_operationCache.TryFind(operation, left, right, out var known))
+        if (_operationCache.TryFind(operation, left, right, out var cached))
         {
-            return known;
+            return cached;
         }
 
         // The high branch combines sets with and without the variable. Sets that the low branch already covers are removed.
@@ -237,9 +237,9 @@ internal sealed class CutSetZddBuilder(CancellationToken cancellation) : IGateAl
         }
 
         var operation = FirstLimitedOperation + 1 + (2 * limit);
-        if (_operationCache.TryFind(operation, family, 0, out var known))
+        if (_operationCache.TryFind(operation, family, 0, out var cached))
         {
-            return known;
+            return cached;
         }
 
         RuntimeHelpers.EnsureSufficientExecutionStack();

@@ -40,22 +40,22 @@ internal sealed class DecisionDiagram
         }
 
         var (level, high, low) = (new int[count], new int[count], new int[count]);
-        var number = new int[isKept.Length];
-        number[1] = 1;
+        var newNodeNumbers = new int[isKept.Length];
+        newNodeNumbers[1] = 1;
         level[0] = level[1] = DiagramNodeStore.TerminalLevel;
         var next = 2;
         for (var node = 2; node <= root; node++)
         {
             if (isKept[node])
             {
-                number[node] = next;
+                newNodeNumbers[node] = next;
                 level[next] = store.GetLevel(node);
-                high[next] = number[store.GetHighChild(node)];
-                low[next] = number[store.GetLowChild(node)];
+                high[next] = newNodeNumbers[store.GetHighChild(node)];
+                low[next] = newNodeNumbers[store.GetLowChild(node)];
                 next++;
             }
         }
 
-        return new DecisionDiagram(level, high, low, number[root]);
+        return new DecisionDiagram(level, high, low, newNodeNumbers[root]);
     }
 }

@@ -5,7 +5,7 @@ namespace Spof.Analysis.FaultTrees.Diagrams;
 /// A set that contains a variable is minimal only if it does not cause the top event without that variable. See A. Rauzy,
 /// <em>New algorithms for fault trees analysis</em>, Reliability Engineering and System Safety 40 (1993).
 /// </remarks>
-internal sealed class MinimalCutSetExtractor(CutSetZddBuilder sets, DecisionDiagram function)
+internal sealed class MinimalCutSetExtractor(CutSetZddBuilder sets, DecisionDiagram bdd)
 {
     private const int RemoveSatisfyingOperation = 1;
     private readonly DiagramOperationCache _operationCache = new();
@@ -13,20 +13,20 @@ internal sealed class MinimalCutSetExtractor(CutSetZddBuilder sets, DecisionDiag
     /// <summary>Returns the root of the cut set ZDD, or <see cref="DiagramNodeStore.NodeLimitReached"/>.</summary>
     public int Build()
     {
-        var solutions = new int[function.NodeCount];
+        var solutions = new int[bdd.NodeCount];
         solutions[1] = 1;
-        for (var node = 2; node < function.NodeCount; node++)
+        for (var node = 2; node < bdd.NodeCount; node++)
         {
-            var low = solutions[function.LowChildren[node]];
-            var high = RemoveSatisfyingSets(solutions[function.HighChildren[node]], function.LowChildren[node]);
-            solutions[node] = sets.TruncateToOrder(sets.GetOrAddNode(function.Levels[node], high, low));
+            var low = solutions[bdd.LowChildren[node]];
+            var high = RemoveSatisfyingSets(solutions[bdd.HighChildren[node]], bdd.LowChildren[node]);
+            solutions[node] = sets.TruncateToOrder(sets.GetOrAddNode(bdd.Levels[node], high, low));
             if (solutions[node] == DiagramNodeStore.NodeLimitReached)
             {
                 return DiagramNodeStore.NodeLimitReached;
             }
         }
 
-        return solutions[function.Root];
+        return solutions[bdd.Root];
     }
 
     /// <summary>Returns the sets of a family that do not satisfy the function at a BDD node.</summary>
@@ -44,28 +44,30 @@ internal sealed class MinimalCutSetExtractor(CutSetZddBuilder sets, DecisionDiag
             return family;
         }
 
-        if (_operationCache.TryFind(RemoveSatisfyingOperation, family, node, out var known))
+        if (_operationCache.TryFind(RemoveSatisfyingOperation, family, node, out var cached))
         {
-            return known;
+            return cached;
         }
 
         System.Runtime.CompilerServices.RuntimeHelpers.EnsureSufficientExecutionStack();
         int result;
         var level = sets.Nodes.GetLevel(family);
-        if (function.Levels[node] < level)
+        if (bdd.Levels[node] < level)
         {
-            result = RemoveSatisfyingSets(family, function.LowChildren[node]);
+            result = RemoveSatisfyingSets(family, bdd.LowChildren[node]);
         }
         else
         {
-            var (high, low) =
-                function.Levels[node] == level ? (function.HighChildren[node], function.LowChildren[node]) : (node, node);
-            var without = RemoveSatisfyingSets(sets.Nodes.GetLowChild(family), low);
-            var with =
-                without == DiagramNodeStore.NodeLimitReached
-                    ? without
+            var (high, low) = bdd.Levels[node] == level ? (bdd.HighChildren[node], bdd.LowChildren[node]) : (node, node);
+            var setsWithoutVariable = RemoveSatisfyingSets(sets.Nodes.GetLowChild(family), low);
+            var setsWithVariable =
+                setsWithoutVariable == DiagramNodeStore.NodeLimitReached
+                    ? setsWithoutVariable
                     : RemoveSatisfyingSets(sets.Nodes.GetHighChild(family), high);
-            result = with == DiagramNodeStore.NodeLimitReached ? with : sets.GetOrAddNode(level, with, without);
+            result =
+                setsWithVariable == DiagramNodeStore.NodeLimitReached
+                    ? setsWithVariable
+                    : sets.GetOrAddNode(level, setsWithVariable, setsWithoutVariable);
         }
 
         if (result != DiagramNodeStore.NodeLimitReached)

@@ -1,7 +1,7 @@
 namespace Spof.Analysis.FaultTrees.OpenPsa;
 
 /// <summary>Reads probability expressions. Only constants, and parameters that resolve to constants, are supported.</summary>
-internal sealed class OpenPsaExpressionReader(OpenPsaNameResolver scopes, IEnumerable<OpenPsaDefinition> parameters)
+internal sealed class OpenPsaExpressionReader(OpenPsaNameResolver nameResolver, IEnumerable<OpenPsaDefinition> parameters)
 {
     private readonly Dictionary<string, OpenPsaDefinition> _parameters = IndexByUniqueName(parameters);
 
@@ -10,7 +10,7 @@ internal sealed class OpenPsaExpressionReader(OpenPsaNameResolver scopes, IEnume
         // A parameter may refer to another parameter. More steps than there are parameters indicate a cycle.
         for (var steps = 0; element.Name == "parameter"; steps++)
         {
-            var name = scopes.Resolve(owner.ContainerPath, element.GetRequiredAttribute("name"));
+            var name = nameResolver.Resolve(owner.ContainerPath, element.GetRequiredAttribute("name"));
             if (!_parameters.TryGetValue(name, out var parameter))
             {
                 throw element.CreateException($"'{owner.Name}' uses the parameter '{name}', which is not defined");

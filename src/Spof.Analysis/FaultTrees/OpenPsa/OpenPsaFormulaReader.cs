@@ -1,7 +1,7 @@
 namespace Spof.Analysis.FaultTrees.OpenPsa;
 
 /// <summary>Reads the formulas of gates.</summary>
-internal sealed class OpenPsaFormulaReader(OpenPsaNameResolver scopes, IReadOnlyDictionary<string, string> kinds)
+internal sealed class OpenPsaFormulaReader(OpenPsaNameResolver nameResolver, IReadOnlyDictionary<string, string> kindsByName)
 {
     private const int MaxNestingDepth = 200;
 
@@ -48,8 +48,8 @@ internal sealed class OpenPsaFormulaReader(OpenPsaNameResolver scopes, IReadOnly
 
     private ReferenceFormula ReadReference(OpenPsaElement element, OpenPsaDefinition gate, string? kind)
     {
-        var name = scopes.Resolve(gate.ContainerPath, element.GetRequiredAttribute("name"));
-        if (kind is not null && kinds.TryGetValue(name, out var defined) && defined != kind)
+        var name = nameResolver.Resolve(gate.ContainerPath, element.GetRequiredAttribute("name"));
+        if (kind is not null && kindsByName.TryGetValue(name, out var defined) && defined != kind)
         {
             throw element.CreateException($"gate '{gate.Name}' uses '{name}' as a {kind}, but it is a {defined}");
         }

@@ -19,15 +19,15 @@ public static class OpenPsaReader
     public static FaultTreeModel Read(IReadOnlyList<Stream> inputs)
     {
         var definitions = new OpenPsaModelBuilder();
-        for (var source = 0; source < inputs.Count; source++)
+        for (var inputIndex = 0; inputIndex < inputs.Count; inputIndex++)
         {
-            definitions.CollectDefinitions(LoadRootElement(inputs[source], source));
+            definitions.CollectDefinitions(LoadRootElement(inputs[inputIndex], inputIndex));
         }
 
         return definitions.BuildModel();
     }
 
-    private static OpenPsaElement LoadRootElement(Stream input, int source)
+    private static OpenPsaElement LoadRootElement(Stream input, int inputIndex)
     {
         var settings = new XmlReaderSettings
         {
@@ -40,42 +40,42 @@ public static class OpenPsaReader
         using var reader = XmlReader.Create(input, settings);
         try
         {
-            return LoadRootElement(reader, source);
+            return LoadRootElement(reader, inputIndex);
         }
         catch (XmlException problem)
         {
             throw new FaultTreeException(
                 $"this is no XML that can be read: {GetMessageWithoutPosition(problem)}",
-                new FaultTreeLocation(source, problem.LineNumber)
+                new FaultTreeLocation(inputIndex, problem.LineNumber)
             );
         }
     }
 
-    private static OpenPsaElement LoadRootElement(XmlReader reader, int source)
+    private static OpenPsaElement LoadRootElement(XmlReader reader, int inputIndex)
     {
-        var open = new Stack<OpenPsaElement>();
+        var unclosedElements = new Stack<OpenPsaElement>();
         OpenPsaElement? root = null;
         while (reader.Read())
         {
             if (reader.NodeType == XmlNodeType.EndElement)
             {
-                open.Pop();
+                unclosedElements.Pop();
             }
             else if (reader.NodeType == XmlNodeType.Element)
             {
                 var element = new OpenPsaElement(
                     reader.LocalName,
-                    new FaultTreeLocation(source, ((IXmlLineInfo)reader).LineNumber)
+                    new FaultTreeLocation(inputIndex, ((IXmlLineInfo)reader).LineNumber)
                 );
                 root ??= element;
-                if (open.TryPeek(out var parent))
+                if (unclosedElements.TryPeek(out var parent))
                 {
                     parent.AddChild(element);
                 }
 
                 if (!reader.IsEmptyElement)
                 {
-                    open.Push(element);
+                    unclosedElements.Push(element);
                 }
 
                 while (reader.MoveToNextAttribute())

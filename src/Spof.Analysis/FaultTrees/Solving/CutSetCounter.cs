@@ -23,8 +23,8 @@ internal static class CutSetCounter
     private static T[] ComputeCounts<T>(IReadOnlyList<SolvedModule> modules, int? maxOrder)
         where T : IBinaryInteger<T>
     {
-        T[] single = [T.Zero, T.One];
-        var byNode = new Dictionary<int, T[]>();
+        T[] singleEventCounts = [T.Zero, T.One];
+        var countsByModuleRoot = new Dictionary<int, T[]>();
 
         // A polynomial has one coefficient per order. Release those that are no longer needed, because a long chain of gates
         // would otherwise use quadratic memory.
@@ -32,12 +32,12 @@ internal static class CutSetCounter
         foreach (var module in modules)
         {
             var (order, diagram) = module.CutSets!;
-            var variables = Array.ConvertAll(order, n => byNode.GetValueOrDefault(n, single));
-            foreach (var used in order.Where(byNode.ContainsKey))
+            var variables = Array.ConvertAll(order, n => countsByModuleRoot.GetValueOrDefault(n, singleEventCounts));
+            foreach (var used in order.Where(countsByModuleRoot.ContainsKey))
             {
                 if (--moduleUses[used] == 0)
                 {
-                    byNode.Remove(used);
+                    countsByModuleRoot.Remove(used);
                 }
             }
 
@@ -68,10 +68,10 @@ internal static class CutSetCounter
                 }
             }
 
-            byNode[module.Root] = counts[diagram.Root];
+            countsByModuleRoot[module.Root] = counts[diagram.Root];
         }
 
-        return byNode[modules[^1].Root];
+        return countsByModuleRoot[modules[^1].Root];
     }
 
     // Returns the polynomial low + high * variable, truncated at maxOrder.

@@ -26,10 +26,10 @@ internal sealed class CutSetEnumerator(FaultTree tree, IReadOnlyList<SolvedModul
 
     private static Dictionary<int, CutSetVariable> CreateVariables(FaultTree tree, IReadOnlyList<SolvedModule> modules)
     {
-        var parts = new Dictionary<int, CutSetVariable>();
+        var variablesByNode = new Dictionary<int, CutSetVariable>();
         for (var e = 0; e < tree.Events.Length; e++)
         {
-            parts[e] = new CutSetVariable(e, Diagram: null, OrderMasksByNode: [], OrderMask: 1UL << 1);
+            variablesByNode[e] = new CutSetVariable(e, Diagram: null, OrderMasksByNode: [], OrderMask: 1UL << 1);
         }
 
         foreach (var module in modules)
@@ -41,13 +41,16 @@ internal sealed class CutSetEnumerator(FaultTree tree, IReadOnlyList<SolvedModul
             {
                 masks[node] =
                     masks[diagram.LowChildren[node]]
-                    | ConvolveOrderMasks(masks[diagram.HighChildren[node]], parts[order[diagram.Levels[node]]].OrderMask);
+                    | ConvolveOrderMasks(
+                        masks[diagram.HighChildren[node]],
+                        variablesByNode[order[diagram.Levels[node]]].OrderMask
+                    );
             }
 
-            parts[module.Root] = new CutSetVariable(module.Root, module.CutSets, masks, masks[diagram.Root]);
+            variablesByNode[module.Root] = new CutSetVariable(module.Root, module.CutSets, masks, masks[diagram.Root]);
         }
 
-        return parts;
+        return variablesByNode;
     }
 
     /// <summary>Returns the mask of all sums of an order in one mask and an order in the other.</summary>
@@ -69,28 +72,28 @@ internal sealed class CutSetEnumerator(FaultTree tree, IReadOnlyList<SolvedModul
 
     private static bool HasOrder(ulong mask, int order) => (mask >> Math.Min(order, LastBit) & 1) != 0;
 
-    private IEnumerable<ImmutableList<int>> EnumerateSets(CutSetVariable part, int node, int order)
+    private IEnumerable<ImmutableList<int>> EnumerateSets(CutSetVariable module, int node, int order)
     {
-        var diagram = part.Diagram!.Diagram;
+        var diagram = module.Diagram!.Diagram;
         for (; node > 1; node = diagram.LowChildren[node])
         {
-            if (!HasOrder(part.OrderMasksByNode[node], order))
+            if (!HasOrder(module.OrderMasksByNode[node], order))
             {
                 yield break;
             }
 
-            var variable = _variablesByNode.Value[part.Diagram.Order[diagram.Levels[node]]];
+            var variable = _variablesByNode.Value[module.Diagram.Order[diagram.Levels[node]]];
             for (var variableOrder = 1; variableOrder <= order; variableOrder++)
             {
                 if (
                     !HasOrder(variable.OrderMask, variableOrder)
-                    || !HasOrder(part.OrderMasksByNode[diagram.HighChildren[node]], order - variableOrder)
+                    || !HasOrder(module.OrderMasksByNode[diagram.HighChildren[node]], order - variableOrder)
                 )
                 {
                     continue;
                 }
 
-                foreach (var rest in EnumerateSets(part, diagram.HighChildren[node], order - variableOrder))
+                foreach (var rest in EnumerateSets(module, diagram.HighChildren[node], order - variableOrder))
                 {
                     var variableSets = variable.Diagram is { } inner
                         ? EnumerateSets(variable, inner.Diagram.Root, variableOrder)

@@ -25,24 +25,24 @@ internal sealed class FaultTreeProbabilities
 
     private EventImportance ComputeImportance(int e, double birnbaum)
     {
-        var q = _eventProbabilities[e];
+        var eventProbability = _eventProbabilities[e];
         if (TopEventProbability == 0)
         {
             return new EventImportance(e, birnbaum, double.NaN, double.NaN, double.NaN, double.NaN);
         }
 
-        var without =
-            q * birnbaum > DominantEventShare * TopEventProbability
+        var topIfEventAbsent =
+            eventProbability * birnbaum > DominantEventShare * TopEventProbability
                 ? ComputeProbabilityWithoutEvent(e)
-                : TopEventProbability - (q * birnbaum);
-        var with = Math.Min(1, TopEventProbability + ((1 - q) * birnbaum));
+                : TopEventProbability - (eventProbability * birnbaum);
+        var topIfEventOccurs = Math.Min(1, TopEventProbability + ((1 - eventProbability) * birnbaum));
         return new EventImportance(
             e,
             birnbaum,
-            q * birnbaum / TopEventProbability,
-            q * with / TopEventProbability,
-            with / TopEventProbability,
-            TopEventProbability / without
+            eventProbability * birnbaum / TopEventProbability,
+            eventProbability * topIfEventOccurs / TopEventProbability,
+            topIfEventOccurs / TopEventProbability,
+            TopEventProbability / topIfEventAbsent
         );
     }
 

@@ -41,22 +41,26 @@ internal sealed class FaultTreeSolver(FaultTree tree, FaultTreeOptions options, 
         return solution!;
     }
 
-    private FaultTreeSolution Solve(ModuleDecomposition graph)
+    private FaultTreeSolution Solve(ModuleDecomposition decomposition)
     {
-        var whyNoProbability = FindReasonToSkipProbability();
-        var whyNoSets = options.ShouldFindCutSets ? null : "not asked for";
-        var solver = new ModuleSolver(tree, graph, options, cancellation);
+        var missingProbabilityReason = FindReasonToSkipProbability();
+        var missingCutSetsReason = options.ShouldFindCutSets ? null : "not asked for";
+        var solver = new ModuleSolver(tree, decomposition, options, cancellation);
         var solved = new List<SolvedModule>();
         try
         {
-            foreach (var module in graph.Modules)
+            foreach (var module in decomposition.Modules)
             {
                 cancellation.ThrowIfCancellationRequested();
-                var result = solver.Solve(module, includeBdd: whyNoProbability is null, includeCutSets: whyNoSets is null);
-                whyNoProbability ??= result.Function is null
+                var result = solver.Solve(
+                    module,
+                    includeBdd: missingProbabilityReason is null,
+                    includeCutSets: missingCutSetsReason is null
+                );
+                missingProbabilityReason ??= result.Function is null
                     ? DescribeOversizedDiagram(module, "a binary decision diagram")
                     : null;
-                whyNoSets ??= result.CutSets is null
+                missingCutSetsReason ??= result.CutSets is null
                     ? DescribeOversizedDiagram(module, "a diagram of its minimal cut sets")
                     : null;
                 solved.Add(result);
@@ -64,19 +68,19 @@ internal sealed class FaultTreeSolver(FaultTree tree, FaultTreeOptions options, 
         }
         catch (InsufficientExecutionStackException)
         {
-            whyNoProbability ??= "the tree has too many levels";
-            whyNoSets ??= whyNoProbability;
+            missingProbabilityReason ??= "the tree has too many levels";
+            missingCutSetsReason ??= missingProbabilityReason;
         }
 
-        var function = whyNoProbability is null ? new TopEventFunction(tree, solved) : null;
+        var function = missingProbabilityReason is null ? new TopEventFunction(tree, solved) : null;
         return new FaultTreeSolution
         {
             Tree = tree,
-            CutSets = whyNoSets is null
+            CutSets = missingCutSetsReason is null
                 ? new MinimalCutSets(CutSetCounter.CountByOrder(solved, options.MaxOrder), new CutSetEnumerator(tree, solved))
                 : null,
-            MissingCutSetsReason = whyNoSets,
-            MissingProbabilityReason = whyNoProbability,
+            MissingCutSetsReason = missingCutSetsReason,
+            MissingProbabilityReason = missingProbabilityReason,
             ProbabilityFunction = function,
         };
     }

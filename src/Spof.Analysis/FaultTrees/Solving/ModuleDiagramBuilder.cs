@@ -21,8 +21,8 @@ internal sealed class ModuleDiagramBuilder(FaultTree tree, IGateAlgebra algebra)
         foreach (var node in module.Gates)
         {
             var gate = tree.GetGate(node);
-            var constant = gate.IsAlwaysFailed ? 1 : 0;
-            _diagramByNode[node] = gate.Children.Length == 0 ? constant : CombineChildren(gate);
+            var terminalNode = gate.IsAlwaysFailed ? 1 : 0;
+            _diagramByNode[node] = gate.Children.Length == 0 ? terminalNode : CombineChildren(gate);
             if (_diagramByNode[node] == DiagramNodeStore.NodeLimitReached)
             {
                 return DiagramNodeStore.NodeLimitReached;

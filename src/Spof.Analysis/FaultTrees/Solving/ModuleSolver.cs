@@ -41,9 +41,9 @@ internal sealed class ModuleSolver
         int[][] orders = [.. _orders.GetCandidateOrders(module)];
         var isLimited = _options.MaxOrder is not null;
         var cutSetsNeedBdd = includeCutSets && !isLimited && _options.Engine != FaultTreeEngine.BottomUp;
-        var function = includeBdd || cutSetsNeedBdd ? BuildBdd(module, orders) : null;
-        var sets = includeCutSets ? BuildCutSets(module, orders, function) : null;
-        return new SolvedModule(module.Root, includeBdd ? function : null, sets);
+        var bdd = includeBdd || cutSetsNeedBdd ? BuildBdd(module, orders) : null;
+        var sets = includeCutSets ? BuildCutSets(module, orders, bdd) : null;
+        return new SolvedModule(module.Root, includeBdd ? bdd : null, sets);
     }
 
     private OrderedDiagram? BuildCutSets(FaultTreeModule module, int[][] orders, OrderedDiagram? bdd) =>
@@ -92,16 +92,16 @@ internal sealed class ModuleSolver
         return null;
     }
 
-    private OrderedDiagram? BuildCutSetsFromBdd(FaultTreeModule module, OrderedDiagram? function)
+    private OrderedDiagram? BuildCutSetsFromBdd(FaultTreeModule module, OrderedDiagram? bdd)
     {
-        if (function is null)
+        if (bdd is null)
         {
             return null;
         }
 
-        ResetCutSets(_options.NodeLimit, function.Order);
-        var root = new MinimalCutSetExtractor(_cutSets.Value, function.Diagram).Build();
-        return root == DiagramNodeStore.NodeLimitReached ? null : SaveCutSets(module, function.Order, root);
+        ResetCutSets(_options.NodeLimit, bdd.Order);
+        var root = new MinimalCutSetExtractor(_cutSets.Value, bdd.Diagram).Build();
+        return root == DiagramNodeStore.NodeLimitReached ? null : SaveCutSets(module, bdd.Order, root);
     }
 
     private OrderedDiagram SaveCutSets(FaultTreeModule module, int[] order, int root)

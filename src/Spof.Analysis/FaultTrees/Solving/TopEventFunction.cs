@@ -19,16 +19,18 @@ internal sealed class TopEventFunction(FaultTree tree, IReadOnlyList<SolvedModul
         for (var m = modules.Count - 1; m >= 0; m--)
         {
             var (order, diagram) = modules[m].Function!;
-            var p = ComputeBddNodeProbabilities(modules[m].Function!, values);
-            var reach = new double[p.Length];
-            reach[diagram.Root] = derivative[modules[m].Root];
-            for (var node = p.Length - 1; node > 1; node--)
+            var nodeProbabilities = ComputeBddNodeProbabilities(modules[m].Function!, values);
+            var nodeWeights = new double[nodeProbabilities.Length];
+            nodeWeights[diagram.Root] = derivative[modules[m].Root];
+            for (var node = nodeProbabilities.Length - 1; node > 1; node--)
             {
                 var variable = order[diagram.Levels[node]];
-                var q = values[variable];
-                derivative[variable] += reach[node] * (p[diagram.HighChildren[node]] - p[diagram.LowChildren[node]]);
-                reach[diagram.HighChildren[node]] += reach[node] * q;
-                reach[diagram.LowChildren[node]] += reach[node] * (1 - q);
+                var variableProbability = values[variable];
+                derivative[variable] +=
+                    nodeWeights[node]
+                    * (nodeProbabilities[diagram.HighChildren[node]] - nodeProbabilities[diagram.LowChildren[node]]);
+                nodeWeights[diagram.HighChildren[node]] += nodeWeights[node] * variableProbability;
+                nodeWeights[diagram.LowChildren[node]] += nodeWeights[node] * (1 - variableProbability);
             }
         }
 
@@ -51,14 +53,16 @@ internal sealed class TopEventFunction(FaultTree tree, IReadOnlyList<SolvedModul
     private static double[] ComputeBddNodeProbabilities(OrderedDiagram function, double[] values)
     {
         var diagram = function.Diagram;
-        var p = new double[diagram.NodeCount];
-        p[1] = 1;
-        for (var node = 2; node < p.Length; node++)
+        var nodeProbabilities = new double[diagram.NodeCount];
+        nodeProbabilities[1] = 1;
+        for (var node = 2; node < nodeProbabilities.Length; node++)
         {
-            var q = values[function.Order[diagram.Levels[node]]];
-            p[node] = (q * p[diagram.HighChildren[node]]) + ((1 - q) * p[diagram.LowChildren[node]]);
+            var variableProbability = values[function.Order[diagram.Levels[node]]];
+            nodeProbabilities[node] =
+                (variableProbability * nodeProbabilities[diagram.HighChildren[node]])
+                + ((1 - variableProbability) * nodeProbabilities[diagram.LowChildren[node]]);
         }
 
-        return p;
+        return nodeProbabilities;
     }
 }

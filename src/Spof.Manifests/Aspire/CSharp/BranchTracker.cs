@@ -52,9 +52,9 @@ internal sealed class BranchTracker(EvaluationContext evaluation)
             return holds ? then() : otherwise();
         }
 
-        var (one, other) = (RunAndRollBack(then), RunAndRollBack(otherwise));
-        MergeWrites(condition, one.Writes, other.Writes);
-        return Merge(condition, one.Result, other.Result);
+        var (whenTrue, whenFalse) = (RunAndRollBack(then), RunAndRollBack(otherwise));
+        MergeWrites(condition, whenTrue.Writes, whenFalse.Writes);
+        return Merge(condition, whenTrue.Result, whenFalse.Result);
 
         (Value Result, Writes Writes) RunAndRollBack(Func<Value> branch)
         {
@@ -66,19 +66,25 @@ internal sealed class BranchTracker(EvaluationContext evaluation)
     }
 
     /// <summary>Merges the values of two branches. An object that may be absent is kept and marked as unknown.</summary>
-    public Value Merge(Value condition, Value one, Value other)
+    public Value Merge(Value condition, Value whenTrue, Value whenFalse)
     {
-        if (Equals(one.Data, other.Data))
+        if (Equals(whenTrue.Data, whenFalse.Data))
         {
-            return one.WithUnknownReason(other.Unknown);
+            return whenTrue.WithUnknownReason(whenFalse.Unknown);
         }
 
-        return (IsScalar(one), IsScalar(other)) switch
+        return (IsScalar(whenTrue), IsScalar(whenFalse)) switch
         {
-            (true, true) => evaluation.EvaluateConditional(condition, () => one, () => other) with { At = one.At ?? other.At },
-            (false, false) => new(new ConditionalObject(condition, one, other), one.At) { Unknown = condition.Unknown },
-            (true, false) => other.WithUnknownReason(condition.Unknown),
-            (false, true) => one.WithUnknownReason(condition.Unknown),
+            (true, true) => evaluation.EvaluateConditional(condition, () => whenTrue, () => whenFalse) with
+            {
+                At = whenTrue.At ?? whenFalse.At,
+            },
+            (false, false) => new(new ConditionalObject(condition, whenTrue, whenFalse), whenTrue.At)
+            {
+                Unknown = condition.Unknown,
+            },
+            (true, false) => whenFalse.WithUnknownReason(condition.Unknown),
+            (false, true) => whenTrue.WithUnknownReason(condition.Unknown),
         };
     }
 
@@ -95,16 +101,16 @@ internal sealed class BranchTracker(EvaluationContext evaluation)
         return writes;
     }
 
-    private void MergeWrites(Value condition, Writes one, Writes other)
+    private void MergeWrites(Value condition, Writes writesWhenTrue, Writes writesWhenFalse)
     {
-        evaluation.Budget.Spend(one.Count + other.Count);
-        foreach (var slot in one.Keys.Union(other.Keys))
+        evaluation.Budget.Spend(writesWhenTrue.Count + writesWhenFalse.Count);
+        foreach (var slot in writesWhenTrue.Keys.Union(writesWhenFalse.Keys))
         {
             var before = slot.Target[slot.Member];
             SetMember(
                 slot.Target,
                 slot.Member,
-                Merge(condition, one.GetValueOrDefault(slot, before), other.GetValueOrDefault(slot, before))
+                Merge(condition, writesWhenTrue.GetValueOrDefault(slot, before), writesWhenFalse.GetValueOrDefault(slot, before))
             );
         }
     }

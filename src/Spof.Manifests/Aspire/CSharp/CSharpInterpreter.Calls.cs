@@ -54,18 +54,26 @@ internal sealed partial class CSharpInterpreter
     private static bool IsParamsParameter(ParameterSyntax parameter) => parameter.Modifiers.Any(SyntaxKind.ParamsKeyword);
 
     /// <summary>Evaluates the arguments and type arguments of a call.</summary>
-    private InterpretedCall CreateCall(string name, SyntaxNode at, BaseArgumentListSyntax? arguments, InterpreterScope scope)
+    private InterpretedCall CreateCall(
+        string name,
+        SyntaxNode callSyntax,
+        BaseArgumentListSyntax? arguments,
+        InterpreterScope scope
+    )
     {
         var evaluatedArguments = (arguments?.Arguments ?? default).Select(argument =>
             (argument.NameColon?.Name.Identifier.ValueText, EvaluateArgument(argument, scope))
         );
-        var typeArguments = ((at as GenericNameSyntax)?.TypeArgumentList.Arguments ?? default).Select(type =>
+        var typeArguments = ((callSyntax as GenericNameSyntax)?.TypeArgumentList.Arguments ?? default).Select(type =>
             ResolveType(type, scope) with
             {
                 DeclaredType = ResolveType(GetElementType(type) ?? type, scope).DeclaredType,
             }
         );
-        return new(name, ProgramSyntaxIndex.GetPosition(at), [.. evaluatedArguments]) { TypeArguments = [.. typeArguments] };
+        return new(name, ProgramSyntaxIndex.GetPosition(callSyntax), [.. evaluatedArguments])
+        {
+            TypeArguments = [.. typeArguments],
+        };
     }
 
     /// <summary>Evaluates an argument. An <c>out</c> or <c>ref</c> argument becomes an <see cref="ByRefArgument"/>.</summary>
@@ -114,30 +122,31 @@ internal sealed partial class CSharpInterpreter
         return new(new StaticSymbolName("", declaringType));
     }
 
-    private Value Dispatch(Value receiver, InterpretedCall call) => MapAlternatives(receiver, one =>
+    private Value Dispatch(Value receiver, InterpretedCall call) => MapAlternatives(receiver, alternative =>
         {
             evaluation.Budget.Spend(BudgetStepsPerCall);
-            var type = (one.Data as StaticSymbolName)?.DeclaredType ?? (one.Data as InterpretedObject)?.DeclaredType;
+            var type = (alternative.Data as StaticSymbolName)?.DeclaredType
+                ?? (alternative.Data as InterpretedObject)?.DeclaredType;
             if (FindBestOverload(type, call) is { } method)
             {
                 var scope = new InterpreterScope(null)
                 {
-                    This = one.Data as InterpretedObject,
+                    This = alternative.Data as InterpretedObject,
                     ContainingType = source.GetContainingType(method),
                 };
-                return Run(new InterpretedFunction(method, scope), call);
+                return RunFunction(new InterpretedFunction(method, scope), call);
             }
 
-            var result = one.Data switch
+            var result = alternative.Data switch
             {
-                InterpretedFunction function => Run(function, call),
+                InterpretedFunction function => RunFunction(function, call),
                 StaticSymbolName name => library.InvokeStatic(name.SimpleName, call)
                     ?? new BaseClassLibraryEmulator(this, library).InvokeStatic(name.SimpleName, call),
-                _ => InvokeExtensionMember(one, call)
-                    ?? (one.Data as InterpretedObject)?.Invoke(call)
-                    ?? new BaseClassLibraryEmulator(this, library).Invoke(one, call),
+                _ => InvokeExtensionMember(alternative, call)
+                    ?? (alternative.Data as InterpretedObject)?.Invoke(call)
+                    ?? new BaseClassLibraryEmulator(this, library).Invoke(alternative, call),
             };
-            return result ?? HandleUnresolvedCall(one, call);
+            return result ?? HandleUnresolvedCall(alternative, call);
         });
 
     /// <summary>Returns the applicable method with the most exact parameter type matches, or null if there is none.</summary>
@@ -197,7 +206,7 @@ internal sealed partial class CSharpInterpreter
                     ContainingType = source.GetContainingType(member),
                     Members = { [receiverParameter.Identifier.ValueText] = receiver },
                 };
-                var result = Run(new(member, scope), fullCall);
+                var result = RunFunction(new(member, scope), fullCall);
                 _activeExtensionMembers.Remove(member);
                 return result;
             }
@@ -264,7 +273,7 @@ internal sealed partial class CSharpInterpreter
         return scope;
     }
 
-    private Value Run(InterpretedFunction function, InterpretedCall call)
+    private Value RunFunction(InterpretedFunction function, InterpretedCall call)
     {
         var scope = BindArguments(function, call);
         var outputs = scope.Members.Where(m => m.Value.Data is ByRefArgument).ToList();

@@ -52,14 +52,14 @@ internal sealed partial class CSharpInterpreter
     public Value JoinAsText(string separator, params IEnumerable<Value> parts) =>
         evaluation.Symbols.InferUnknownFromPlaceholders(evaluation.Join(separator, [.. parts.Select(ConvertToText)]));
 
-    public Value EvaluateEquality(Value one, Value other) =>
-        (library.ResolveUnsetSetting(one), library.ResolveUnsetSetting(other)) switch
+    public Value EvaluateEquality(Value left, Value right) =>
+        (library.ResolveUnsetSetting(left), library.ResolveUnsetSetting(right)) switch
         {
             ({ Data: InterpretedObject { IsEmptyPlaceholder: true } }, _)
             or (
                 { Data: InterpretedObject { DeclaredType.Declarations: [RecordDeclarationSyntax, ..] } },
                 { Data: InterpretedObject }
-            ) => CreateUnknownFrom(one),
+            ) => CreateUnknownFrom(left),
             var (a, b) when (a.Data is StaticSymbolName) != (b.Data is StaticSymbolName) => CreateUnknownFrom(
                 a.Data is StaticSymbolName ? a : b
             ),
@@ -70,7 +70,7 @@ internal sealed partial class CSharpInterpreter
         library.ResolveUnsetSetting(value) switch
         {
             { Unknown: not null } or { Data: StaticSymbolName } => CreateUnknownFrom(value),
-            { Data: InterpretedObject instance } => instance.IsOfType(type) is { } known ? known : CreateUnknownFrom(value),
+            { Data: InterpretedObject instance } => instance.IsOfType(type) is { } isOfType ? isOfType : CreateUnknownFrom(value),
             { Data: string } => type == "string",
             { Data: long } => type is "int" or "long",
             { Data: bool } => type == "bool",
@@ -296,25 +296,26 @@ internal sealed partial class CSharpInterpreter
     }
 
     private Value GetTupleElement(Value tuple, int index) =>
-        MapAlternatives(tuple, one =>
-            (one.Data as InterpretedObject)?.ConstructorArguments.ElementAtOrDefault(index) ?? CreateUnknownFrom(one)
+        MapAlternatives(tuple, alternative =>
+            (alternative.Data as InterpretedObject)?.ConstructorArguments.ElementAtOrDefault(index)
+            ?? CreateUnknownFrom(alternative)
         );
 
-    private Value AssignMember(Value target, string member, Value value, SyntaxNode at) =>
-        MapAlternatives(target, one => one.Data switch
+    private Value AssignMember(Value target, string member, Value value, SyntaxNode targetSyntax) =>
+        MapAlternatives(target, alternative => alternative.Data switch
             {
                 InterpretedObject { CallHandler: { } callHandler }
-                    when at is ElementAccessExpressionSyntax
+                    when targetSyntax is ElementAccessExpressionSyntax
                         && callHandler(new(InterpretedCall.IndexerSetterName, null, (null, member), (null, value)))
                             is { } stored => stored,
                 InterpretedObject instance => Branches.SetMember(
                     instance,
                     member,
-                    value.WithKeyPosition(ProgramSyntaxIndex.GetPosition(at))
+                    value.WithKeyPosition(ProgramSyntaxIndex.GetPosition(targetSyntax))
                 ),
                 StaticSymbolName { DeclaredType: { } type } => Branches.SetMember(GetStaticMembers(type), member, value),
                 List<Value> items when ushort.TryParse(member, out var index) && index < items.Count => items[index] = value,
-                _ => HandleUnresolvedCall(one, new(member, ProgramSyntaxIndex.GetPosition(at), (null, value))),
+                _ => HandleUnresolvedCall(alternative, new(member, ProgramSyntaxIndex.GetPosition(targetSyntax), (null, value))),
             });
 
     private Value EvaluateSwitch(Value value, SwitchExpressionArmSyntax[] arms, InterpreterScope scope)

@@ -218,10 +218,10 @@ internal sealed partial class CSharpInterpreter
     {
         if (
             type.DeclaredType is null
-            && new BaseClassLibraryEmulator(this, library).CreateObject(type.SimpleName, call) is { } known
+            && new BaseClassLibraryEmulator(this, library).CreateObject(type.SimpleName, call) is { } emulatedObject
         )
         {
-            return known;
+            return emulatedObject;
         }
 
         var instance = new InterpretedObject(type.SimpleName)

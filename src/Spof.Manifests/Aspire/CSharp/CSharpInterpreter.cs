@@ -84,7 +84,7 @@ internal sealed partial class CSharpInterpreter(ProgramSyntaxIndex source, Evalu
                     () => Execute(choice.Else?.Statement, scope)
                 );
             case SwitchStatementSyntax choice:
-                return Switch(
+                return ExecuteSwitch(
                     Evaluate(choice.Expression, scope),
                     [.. choice.Sections.OrderBy(section => section.Labels.Any(label => label is DefaultSwitchLabelSyntax))],
                     new(scope)
@@ -124,7 +124,7 @@ internal sealed partial class CSharpInterpreter(ProgramSyntaxIndex source, Evalu
                 evaluation.AddGap(
                     ProgramSyntaxIndex.GetPosition(statement),
                     "this kind of statement is not supported",
-                    deploys: true
+                    mayDeployResources: true
                 );
                 return StatementCompletion.Normal;
         }
@@ -155,25 +155,25 @@ internal sealed partial class CSharpInterpreter(ProgramSyntaxIndex source, Evalu
         Func<StatementCompletion> otherwise
     )
     {
-        var (flows, mayExitEarly) = (new HashSet<StatementCompletion>(), false);
+        var (completions, mayExitEarly) = (new HashSet<StatementCompletion>(), false);
         Branches.EvaluateConditional(condition, () => RunBranch(then), () => RunBranch(otherwise));
-        if (condition.Unknown is not null && (flows.Count > 1 || mayExitEarly))
+        if (condition.Unknown is not null && (completions.Count > 1 || mayExitEarly))
         {
             Branches.OpenBranch(condition);
         }
 
-        return flows.Min();
+        return completions.Min();
 
         Value RunBranch(Func<StatementCompletion> branch)
         {
             var depth = Branches.Depth;
-            flows.Add(branch());
+            completions.Add(branch());
             mayExitEarly |= Branches.Depth > depth;
             return Value.Null;
         }
     }
 
-    private StatementCompletion Switch(Value value, SwitchSectionSyntax[] sections, InterpreterScope scope)
+    private StatementCompletion ExecuteSwitch(Value value, SwitchSectionSyntax[] sections, InterpreterScope scope)
     {
         if (sections is not [var first, .. var rest])
         {
@@ -186,7 +186,7 @@ internal sealed partial class CSharpInterpreter(ProgramSyntaxIndex source, Evalu
                 Execute(first.Statements, scope) is var flow and not StatementCompletion.Break
                     ? flow
                     : StatementCompletion.Normal,
-            () => (StatementCompletion)evaluation.EvaluateWithDepthLimit(() => new(Switch(value, rest, scope))).Data!
+            () => (StatementCompletion)evaluation.EvaluateWithDepthLimit(() => new(ExecuteSwitch(value, rest, scope))).Data!
         );
 
         Value MatchLabel(SwitchLabelSyntax label) =>
@@ -204,16 +204,16 @@ internal sealed partial class CSharpInterpreter(ProgramSyntaxIndex source, Evalu
         var depth = Branches.Depth;
         foreach (var (condition, scope) in iterations)
         {
-            var flow = ExecuteConditional(condition, () => Execute(body, scope), () => StatementCompletion.Break);
+            var completion = ExecuteConditional(condition, () => Execute(body, scope), () => StatementCompletion.Break);
             var mayHaveEnded = Branches.Depth > depth && body.Parent is not CommonForEachStatementSyntax;
             Branches.CloseBranchesToDepth(depth);
             if (
-                flow >= StatementCompletion.Break
+                completion >= StatementCompletion.Break
                 || condition.Unknown is not null
                 || (mayHaveEnded && body.Parent is not ForStatementSyntax { Condition: not null })
             )
             {
-                return flow == StatementCompletion.Return ? flow : StatementCompletion.Normal;
+                return completion == StatementCompletion.Return ? completion : StatementCompletion.Normal;
             }
         }
 

@@ -42,7 +42,7 @@ internal sealed class CollectionEmulator(CSharpInterpreter interpreter)
             ),
             _ when call[0].Unknown is not null => null,
             InterpretedCall.IndexerGetterName => map.Members.GetValueOrDefault(key) ?? new(map.GetOrCreateMemberObject(key)),
-            ['I', 't', 'e', 'm', >= '1' and <= '9' and var place] => map.ConstructorArguments.ElementAtOrDefault(place - '1'),
+            ['I', 't', 'e', 'm', >= '1' and <= '9' and var digit] => map.ConstructorArguments.ElementAtOrDefault(digit - '1'),
             _ when map.IsEmptyPlaceholder => null,
             "GetValueOrDefault" => map[key].DefaultIfNull(call[1]),
             "ContainsKey" => !map[key].IsNull,
@@ -58,10 +58,10 @@ internal sealed class CollectionEmulator(CSharpInterpreter interpreter)
     public Value? InvokeListMethod(List<Value> list, InterpretedCall call)
     {
         var items = CreateList(list).Items;
-        var mapped = items.Select(
+        var callbackResults = items.Select(
             (item, index) => call.Callback.IsNull ? true : interpreter.CallFunction(call.Callback, item, index)
         );
-        var matching = FilterItems(items, mapped);
+        var matching = FilterItems(items, callbackResults);
         return call.Name switch
         {
             "Add" => ReplaceItems(list, [.. items, call[0]]),
@@ -71,7 +71,9 @@ internal sealed class CollectionEmulator(CSharpInterpreter interpreter)
                 [
                     .. FilterItems(
                         items,
-                        mapped.Select(isRemoved => interpreter.Evaluation.Negate(interpreter.EvaluateAsBoolean(isRemoved)))
+                        callbackResults.Select(isRemoved =>
+                            interpreter.Evaluation.Negate(interpreter.EvaluateAsBoolean(isRemoved))
+                        )
                     ),
                 ]
             ),
@@ -80,14 +82,14 @@ internal sealed class CollectionEmulator(CSharpInterpreter interpreter)
             "ToList" or "ToArray" or "ToHashSet" or "ToImmutableArray" or "AsEnumerable" or "AsReadOnly" or "Cast" => new(items),
             "OrderBy" or "Order" => CreateList(
                 items
-                    .Zip(call.Callback.IsNull ? items : mapped)
+                    .Zip(call.Callback.IsNull ? items : callbackResults)
                     .OrderBy(pair => pair.Second.Data as long?)
                     .ThenBy(pair => pair.Second.Text)
                     .Select(pair => pair.First)
             ),
             "Distinct" => CreateList(items.DistinctBy(item => item.Data)),
-            "Select" or "ConvertAll" or "ForEach" => CreateList(mapped),
-            "SelectMany" => CreateList(mapped.SelectMany(GetItemsOrUnknown)),
+            "Select" or "ConvertAll" or "ForEach" => CreateList(callbackResults),
+            "SelectMany" => CreateList(callbackResults.SelectMany(GetItemsOrUnknown)),
             "Index" => CreateList(items.Select((item, index) => InterpretedObject.FromMembers(("Index", index), ("Item", item)))),
             "Where" or "FindAll" => CreateList(matching),
             "OfType" when call.TypeArguments is [var type] => CreateList(
@@ -106,7 +108,7 @@ internal sealed class CollectionEmulator(CSharpInterpreter interpreter)
             "Count" or "Length" when items.TrueForAll(item => item.Unknown is null) => matching.Count(),
             "Any" or "Exists" or "All" => interpreter.Evaluation.EvaluateShortCircuit(
                 call.Name != "All",
-                mapped.Select(interpreter.EvaluateAsBoolean)
+                callbackResults.Select(interpreter.EvaluateAsBoolean)
             ),
             "Contains" => interpreter.Evaluation.EvaluateShortCircuit(
                 true,
@@ -116,7 +118,7 @@ internal sealed class CollectionEmulator(CSharpInterpreter interpreter)
                 interpreter.CallFunction(call[1], sum, item)
             ),
             "ToDictionary" => new InterpretedObject(DictionaryTypeName).InitializeMembers(
-                items.Zip(mapped, (item, key) =>
+                items.Zip(callbackResults, (item, key) =>
                     (
                         interpreter.ConvertToText(key).AsString,
                         call[1].Data is InterpretedFunction ? interpreter.CallFunction(call[1], item) : item

@@ -106,8 +106,6 @@ internal class InterpretedObject(string type = "")
 /// <summary>Holds the variables of a block, function or object.</summary>
 internal sealed class InterpreterScope(InterpreterScope? outer) : InterpretedObject
 {
-    public InterpreterScope? Outer => outer;
-
     public InterpretedObject? This { get; init; } = outer?.This;
 
     /// <summary>Gets the type that declares the running code.</summary>

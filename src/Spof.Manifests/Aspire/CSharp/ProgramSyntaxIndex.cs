@@ -142,11 +142,11 @@ internal sealed partial class ProgramSyntaxIndex
         _usings.Find(u => u.Alias?.Name.Identifier.ValueText == name) is { } alias ? GetSimpleName(alias.NamespaceOrType) : name;
 
     /// <summary>Returns the type that a name refers to within another type, or null. Namespaces are ignored.</summary>
-    public InterpretedType? FindType(string name, InterpretedType? from)
+    public InterpretedType? FindType(string name, InterpretedType? enclosingType)
     {
         _libraryFilesByTypeName[name].ToList().ForEach(Parse);
-        return _types.GetValueOrDefault(name)?.Find(type => type.ContainingType == from)
-            ?? (from is null ? null : FindType(name, from.ContainingType));
+        return _types.GetValueOrDefault(name)?.Find(type => type.ContainingType == enclosingType)
+            ?? (enclosingType is null ? null : FindType(name, enclosingType.ContainingType));
     }
 
     /// <summary>Returns a type's members with the specified name, or the extension members if the type is null.</summary>

@@ -47,7 +47,7 @@ internal sealed partial class ArmFunctions(EvaluationContext evaluation)
             ("any", [var value]) => value,
             ("base64", [{ Unknown: null } text]) when SymbolicValueTable.ContainsPlaceholder(text.Text) => text,
             ("json", [var text]) => evaluation.Decode(text),
-            ("empty", [var value]) when evaluation.IsKnownToBeNonEmpty(value) => false,
+            ("empty", [var value]) when evaluation.IsUnknownButNonEmpty(value) => false,
             ("split", [var id, { Data: "/" }]) when id.Text?.StartsWith("/subscriptions/", StringComparison.Ordinal) == true =>
                 InvokeStringFunction(name, arguments)!,
             ("fail", _) => throw new EvaluationException("the template calls 'fail'"),
@@ -79,10 +79,10 @@ internal sealed partial class ArmFunctions(EvaluationContext evaluation)
             _ => value.AsMap.Count,
         };
 
-    private static Value MergeDeep(Value one, Value other) =>
-        one.Map is not null && other.Map is not null
-            ? ValueOperations.MergeObjects([one, other], MergeDeep).WithUnknownReason(one.Unknown ?? other.Unknown)
-            : other;
+    private static Value MergeDeep(Value first, Value second) =>
+        first.Map is not null && second.Map is not null
+            ? ValueOperations.MergeObjects([first, second], MergeDeep).WithUnknownReason(first.Unknown ?? second.Unknown)
+            : second;
 
     private static IEnumerable<KeyValuePair<string, Value>> GetSortedEntries(Value map) =>
         map.AsMap.OrderBy(e => e.Key, StringComparer.OrdinalIgnoreCase);

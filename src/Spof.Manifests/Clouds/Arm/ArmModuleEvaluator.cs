@@ -300,7 +300,7 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
         ArmResourceDeclaration resource,
         BindingScope? scope,
         LazyObject handle,
-        UnknownValueInfo? existence
+        UnknownValueInfo? existenceUncertainty
     )
     {
         var (key, name) = (GetResourceKey(handle), handle["fullName"]!.AsString);
@@ -318,7 +318,7 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
         _deployment.AddResource(
             new(key, $"arm:{resource.Type}/{name}", resource.Type, label, resource.At ?? _call.At!, body)
             {
-                ExistenceUncertainty = existence,
+                ExistenceUncertainty = existenceUncertainty,
                 ResourceGroup = _call.ResourceGroupName.Text,
             }
         );
@@ -473,23 +473,23 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
         ArmResourceDeclaration resource,
         Value enclosingInstance,
         BindingScope scope,
-        UnknownValueInfo? existence
+        UnknownValueInfo? existenceUncertainty
     )
     {
         Context.Budget.Spend(BudgetStepsPerInstance);
         var condition = resource.Condition is null ? true : Evaluate(resource.Condition, scope);
-        existence ??= condition.Unknown ?? _call.ExistenceUncertainty;
+        existenceUncertainty ??= condition.Unknown ?? _call.ExistenceUncertainty;
         var handle = CreateHandle(resource, enclosingInstance, scope);
         if (condition.AsBoolean != false)
         {
             if (!resource.IsExisting)
             {
-                _instances.Add((resource, scope, handle, existence));
+                _instances.Add((resource, scope, handle, existenceUncertainty));
             }
 
             if (resource.IsModule)
             {
-                DeclareModuleMembers(handle, resource, scope, existence);
+                DeclareModuleMembers(handle, resource, scope, existenceUncertainty);
             }
         }
 
@@ -535,14 +535,14 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
         LazyObject handle,
         ArmResourceDeclaration resource,
         BindingScope scope,
-        UnknownValueInfo? existence
+        UnknownValueInfo? existenceUncertainty
     )
     {
         var wrappedOutputs = new LazyObject(Context)
         {
             FallbackResolver = name => Value.CreateMap(("value", FindMember(handle["outputs"]!, name) ?? Value.Null)),
         };
-        handle.DeclareMember("module", resource.At, () => new(CreateChildModule(resource, scope, existence)));
+        handle.DeclareMember("module", resource.At, () => new(CreateChildModule(resource, scope, existenceUncertainty)));
         handle.DeclareMember("outputs", at: null, GetOutputs);
         handle.DeclareMember("properties", at: null, () => Value.CreateMap(("outputs", new(wrappedOutputs))));
 
@@ -575,9 +575,13 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
         return explicitGroup.DefaultIfNull(_call.ResourceGroupName);
     }
 
-    private ArmModuleEvaluator CreateChildModule(ArmResourceDeclaration resource, BindingScope scope, UnknownValueInfo? existence)
+    private ArmModuleEvaluator CreateChildModule(
+        ArmResourceDeclaration resource,
+        BindingScope scope,
+        UnknownValueInfo? existenceUncertainty
+    )
     {
-        var group = GetResourceGroupName(resource, scope);
+        var resourceGroupName = GetResourceGroupName(resource, scope);
         var template = LoadModuleTemplate(resource, GetProperty) ?? new ArmTemplate(null);
         var usesOuterScope =
             resource.NestedTemplate is not null
@@ -586,11 +590,11 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
         var inputs = resource.ModuleSource is null
             ? UnwrapJsonParameters(GetProperty("parameters"), Symbols)
             : GetProperty("params");
-        var call = new ArmModuleCall(template, inputs, group)
+        var call = new ArmModuleCall(template, inputs, resourceGroupName)
         {
             Caller = this,
             At = resource.At,
-            ExistenceUncertainty = existence,
+            ExistenceUncertainty = existenceUncertainty,
             OuterScope = usesOuterScope ? scope : null,
         };
         return new(_deployment, _sources, call);
@@ -621,7 +625,7 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
                 var displayName = PublicModuleCatalog.FormatSource(
                     source == "" ? Symbols.GetDisplayName(getProperty("name").Text) : source
                 );
-                Context.AddGap(resource.At, $"the module '{displayName}' is not in the scanned files", deploys: true);
+                Context.AddGap(resource.At, $"the module '{displayName}' is not in the scanned files", mayDeployResources: true);
             }
 
             return null;

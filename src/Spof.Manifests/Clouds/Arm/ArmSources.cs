@@ -10,14 +10,14 @@ namespace Spof.Manifests.Clouds.Arm;
 /// <summary>
 /// Finds and caches the Bicep and ARM JSON templates, and matches the deployed ones with their parameter files.
 /// </summary>
-internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, ManifestScanContext reading)
+internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, ManifestScanContext scanContext)
 {
     private readonly Dictionary<string, ArmTemplate> _parsedTemplates = [];
 
     /// <summary>The template paths, excluding JSON that was compiled from a Bicep file in the same folder.</summary>
     private readonly List<string> _templatePaths =
     [
-        .. files.Where(f => !IsParameterFile(f) && !IsCompiledFromBicep(f, reading.Files)).Select(f => f.Path),
+        .. files.Where(f => !IsParameterFile(f) && !IsCompiledFromBicep(f, scanContext.Files)).Select(f => f.Path),
     ];
 
     public static bool IsBicep(string path) =>
@@ -32,7 +32,8 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
     public ArmTemplate? OpenTemplate(string? path, EvaluationContext evaluation) =>
         evaluation.OpenFile(path) is null ? null : GetOrParseTemplate(path!);
 
-    public string? FindTemplatePath(string url, string from) => CloudRootModule.FindTemplatePath(url, from, _templatePaths);
+    public string? FindTemplatePath(string url, string referencingPath) =>
+        CloudRootModule.FindTemplatePath(url, referencingPath, _templatePaths);
 
     /// <summary>
     /// Returns the templates that no other template references. Subfolders of a main template are treated as a module library,
@@ -55,7 +56,7 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
             var isLibraryModule = isBelowMain || (hasDeployment && IsInModulesFolder(path));
             if (isLibraryModule && !parameterFiles.Contains(path))
             {
-                reading.AddGap(
+                scanContext.AddGap(
                     new Gap(
                         new SourcePosition(path, 1),
                         "not deployed, because no template references it and it has no parameter file",
@@ -88,10 +89,10 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
     {
         var format = IsBicep(path) ? "Bicep" : "ARM";
         var name = IsMainTemplate(path) ? RepositoryPath.GetFolder(path) : Path.ChangeExtension(path, null);
-        return new(TargetKind.Arm, format, path, name, Evaluate)
+        return new(TargetKind.Arm, format, path, name, EvaluateDeployment)
         {
             DiscoveredParameterSets = [.. parameterFiles.Select(file => ParameterSet.FromFile(file, path))],
-            ExplicitParameterFiles = reading.ConfiguredDeployments.Parameters.Intersect(parameterFiles).ToList()
+            ExplicitParameterFiles = scanContext.ConfiguredDeployments.Parameters.Intersect(parameterFiles).ToList()
                 is [_, ..] explicitFiles
                 ? explicitFiles
                 : null,
@@ -139,7 +140,7 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
     /// </summary>
     private string? FindTemplateForParameterFile(string path, List<string> templates)
     {
-        var text = reading.Files.Open(path)!.Text;
+        var text = scanContext.Files.Open(path)!.Text;
         var candidates = templates
             .GroupBy(t =>
                 GetOrParseTemplate(t).Parameters.Count(p => text.Contains($"\"{p.Name}\"", StringComparison.OrdinalIgnoreCase))
@@ -165,8 +166,8 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
 
     private ArmTemplate GetOrParseTemplate(string path) => _parsedTemplates.GetOrAdd(path, _ =>
         {
-            reading.Cancellation.ThrowIfCancellationRequested();
-            var file = reading.Files.Open(path)!;
+            scanContext.Cancellation.ThrowIfCancellationRequested();
+            var file = scanContext.Files.Open(path)!;
             try
             {
                 return IsBicep(path)
@@ -179,12 +180,12 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
             }
             catch (Exception exception) when (!InternalErrors.IsCancellation(exception))
             {
-                reading.AddGap(InternalErrors.ToGap(exception, file.Start, "parsing a Bicep or ARM file"));
+                scanContext.AddGap(InternalErrors.ToGap(exception, file.Start, "parsing a Bicep or ARM file"));
                 return new(path);
             }
         });
 
-    private void Evaluate(CloudDeployment deployment)
+    private void EvaluateDeployment(CloudDeployment deployment)
     {
         var assigned = Value.CreateMap(deployment.AssignedParameters.Select(a => (a.Name, DecodeOrKeepText(a.Text))));
         var inputs = ValueOperations.MergeObjects([

@@ -156,14 +156,14 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
                 break;
             case "import" when Peek() is '{' or '*':
                 var names = ExpectAfter(TryConsume("{") ? ReadItems("}", ReadImport) : [ReadImport()], "from");
-                var file = ReadName();
+                var file = ReadIdentifierOrString();
                 _template.Imports.AddRange(names.Select(n => (n.Alias, n.Name, file)));
                 break;
             case "using" or "extends":
                 _template.ParameterFileLinks =
                     keyword == "using"
-                        ? (ReadName(), _template.ParameterFileLinks.Extends)
-                        : (_template.ParameterFileLinks.Using, ReadName());
+                        ? (ReadIdentifierOrString(), _template.ParameterFileLinks.Extends)
+                        : (_template.ParameterFileLinks.Using, ReadIdentifierOrString());
                 SkipType();
                 break;
             case "type"
@@ -187,7 +187,7 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
 
     private (string? Name, string Alias) ReadImport()
     {
-        var name = TryConsume("*") ? null : ReadName();
+        var name = TryConsume("*") ? null : ReadIdentifierOrString();
         var alias = TryConsume("as") ? ReadIdentifier() : name;
         return (name, alias ?? "");
     }
@@ -203,7 +203,7 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
         return names;
     }
 
-    private string ReadName() =>
+    private string ReadIdentifierOrString() =>
         Peek() != '\''
             ? ReadIdentifier()
             : (ReadString() as LiteralExpression)?.Value.Text ?? throw CreateExpectedError("a constant string");
@@ -253,7 +253,7 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
     private ArmResourceDeclaration ReadResource(bool isModule, ArmResourceDeclaration? parent, SourcePosition? at)
     {
         var symbol = ReadIdentifier();
-        var typeOrSource = ReadName();
+        var typeOrSource = ReadIdentifierOrString();
         var qualifiedSymbol = parent is null ? symbol : $"{parent.SymbolicName}::{symbol}";
         var type = isModule ? ArmTemplate.DeploymentType : typeOrSource.Split('@')[0];
         var isExisting = ExpectAfter(TryConsume("existing"), "=");
@@ -301,25 +301,25 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
     {
         var at = GetCurrentPosition();
         var dollars = ReadWhile(c => c == '$');
-        var isBlock = TryConsumeAdjacent("'''");
+        var isMultiline = TryConsumeAdjacent("'''");
 
         // Without leading dollar signs, a multi-line string has no interpolation, so use an opening that does not occur in text.
-        var blockOpening = dollars == "" ? "\0" : dollars + "{";
-        var (opening, closing) = isBlock ? (blockOpening, "'''") : ("${", "'");
+        var multilineOpening = dollars == "" ? "\0" : dollars + "{";
+        var (opening, closing) = isMultiline ? (multilineOpening, "'''") : ("${", "'");
         var (parts, literal) = (new List<Expression>(), new StringBuilder());
-        TryConsumeAdjacent(isBlock ? "\n" : "'");
-        while ((isBlock && RemainingText.StartsWith("''''")) || !TryConsumeAdjacent(closing))
+        TryConsumeAdjacent(isMultiline ? "\n" : "'");
+        while ((isMultiline && RemainingText.StartsWith("''''")) || !TryConsumeAdjacent(closing))
         {
             if (TryConsumeAdjacent(opening))
             {
                 parts.AddRange(new LiteralExpression(new(literal.ToString(), at)), ExpectAfter(ReadExpression(), "}"));
                 literal.Clear();
             }
-            else if (CurrentChar == '\0' || (CurrentChar == '\n' && !isBlock))
+            else if (CurrentChar == '\0' || (CurrentChar == '\n' && !isMultiline))
             {
                 throw CreateExpectedError("the end of the string");
             }
-            else if (!isBlock && TryConsumeAdjacent("\\"))
+            else if (!isMultiline && TryConsumeAdjacent("\\"))
             {
                 literal.Append(ReadEscape());
             }

@@ -93,8 +93,8 @@ internal sealed class CatalogResource(CloudResource resource, CloudResourceIndex
             List<Value> => GetAttributeOfItems(target, name),
             _ => Value.Null,
         };
-        var mayBeHidden = found.IsNull && target.Unknown is not null && !Context.IsKnownToBeNonEmpty(target);
-        return mayBeHidden ? Symbols.GetUnknownMember(target, name) : found;
+        var mayExistInUnknownPart = found.IsNull && target.Unknown is not null && !Context.IsUnknownButNonEmpty(target);
+        return mayExistInUnknownPart ? Symbols.GetUnknownMember(target, name) : found;
     }
 
     private static Value GetBlockAttribute(LazyObject block, string name)
@@ -139,7 +139,7 @@ internal sealed class CatalogResource(CloudResource resource, CloudResourceIndex
         return flat with
         {
             At = Array.Find(values, v => v.At is not null)?.At,
-            Unknown = flat.Unknown ?? Array.Find(values, v => v.IsOpaque && !Context.IsKnownToBeNonEmpty(v))?.Unknown,
+            Unknown = flat.Unknown ?? Array.Find(values, v => v.IsOpaque && !Context.IsUnknownButNonEmpty(v))?.Unknown,
         };
     }
 
@@ -203,15 +203,15 @@ internal sealed class CatalogResource(CloudResource resource, CloudResourceIndex
     private static Value DecodeScript(Value[] text) =>
         Base64.IsValid(text[0].AsString) ? Encoding.UTF8.GetString(Convert.FromBase64String(text[0].AsString)) : text[0];
 
-    private static bool AreNamesEquivalent(ReadOnlySpan<char> one, ReadOnlySpan<char> other)
+    private static bool AreNamesEquivalent(ReadOnlySpan<char> first, ReadOnlySpan<char> second)
     {
-        while (!one.IsEmpty && !other.IsEmpty && char.ToLowerInvariant(one[0]) == char.ToLowerInvariant(other[0]))
+        while (!first.IsEmpty && !second.IsEmpty && char.ToLowerInvariant(first[0]) == char.ToLowerInvariant(second[0]))
         {
-            one = one[1..].TrimStart('_');
-            other = other[1..].TrimStart('_');
+            first = first[1..].TrimStart('_');
+            second = second[1..].TrimStart('_');
         }
 
-        return one.IsEmpty && other.IsEmpty;
+        return first.IsEmpty && second.IsEmpty;
     }
 
     private Value GetMapAttribute(ValueMap map, string name) =>
@@ -239,7 +239,7 @@ internal sealed class CatalogResource(CloudResource resource, CloudResourceIndex
     /// </summary>
     private Value CreateUnreadSettings(Value[] args)
     {
-        var references = FlattenToList(args).Items.Where(Context.IsKnownToBeNonEmpty);
+        var references = FlattenToList(args).Items.Where(Context.IsUnknownButNonEmpty);
         var pairs = references.Select(reference => Value.CreateMap(("name", "its settings"), ("value", reference)));
         return FlattenToList([.. pairs]).WithUnknownReason(args[0].Unknown);
     }
@@ -289,22 +289,22 @@ internal sealed class CatalogResource(CloudResource resource, CloudResourceIndex
     /// </summary>
     private Value? InvokeListFunction(string function, Value list)
     {
-        var isKnown = list.Unknown is null;
+        var isListComplete = list.Unknown is null;
         return function switch
         {
             "all" => list,
             "known" => Value.CreateList(list.Items.Where(item => !item.IsOpaque)),
-            "first" when !isKnown && list.Items is [{ Data: CatalogResource }, ..] => CreateUnknownResult(),
+            "first" when !isListComplete && list.Items is [{ Data: CatalogResource }, ..] => CreateUnknownResult(),
             "first" => list.Items.FirstOrDefault() ?? GetResultIfKnown(Value.Null),
             "last" => list.Items.LastOrDefault() ?? GetResultIfKnown(Value.Null),
             "distinct" => list with { Data = list.Items.DistinctBy(ValueOperations.GetEqualityKey).ToList() },
             "given" => GetResultIfKnown(new(list.Items.Count > 0, list.At)),
             "any" or "every" => Context.EvaluateShortCircuit(
                 function == "any",
-                isKnown ? list.Items : list.Items.Append(CreateUnknownResult())
+                isListComplete ? list.Items : list.Items.Append(CreateUnknownResult())
             ),
             "count" => GetResultIfKnown(new((long)list.Items.Count, list.At)),
-            "sum" or "min" or "max" when !isKnown && !list.Items.Exists(item => item.IsOpaque) => CreateUnknownResult(),
+            "sum" or "min" or "max" when !isListComplete && !list.Items.Exists(item => item.IsOpaque) => CreateUnknownResult(),
             "sum" or "min" or "max" => AggregateNumbers(function, list.Items),
             "zones_of" => NormalizeZones(InvokeListFunction("distinct", list)!),
             _ => null,
@@ -312,7 +312,7 @@ internal sealed class CatalogResource(CloudResource resource, CloudResourceIndex
 
         Value CreateUnknownResult() => Symbols.GetUnknownMember(list, function);
 
-        Value GetResultIfKnown(Value result) => isKnown ? result : CreateUnknownResult();
+        Value GetResultIfKnown(Value result) => isListComplete ? result : CreateUnknownResult();
     }
 
     private Value AggregateNumbers(string function, List<Value> items)
@@ -390,7 +390,7 @@ internal sealed class CatalogResource(CloudResource resource, CloudResourceIndex
         }
 
         var reason =
-            reference.Unknown is { } unknown && !Context.IsKnownToBeNonEmpty(reference)
+            reference.Unknown is { } unknown && !Context.IsUnknownButNonEmpty(reference)
                 ? unknown.Reason
                 : $"its {services.FirstOrDefault("resource")} is not declared in the scanned files";
         return [Symbols.GetOrCreateUnknown($"{reference.Text} {reason}", reason) with { At = reference.At }];

@@ -46,20 +46,20 @@ internal sealed partial class CloudResourceIndex
     public IEnumerable<CatalogResource> GetByService(string service) => _byService[service];
 
     /// <summary>Returns the resources whose attributes appear in a text, or whose ID is the text.</summary>
-    public IEnumerable<CatalogResource> FindReferencedInText(string text, CatalogResource from) =>
+    public IEnumerable<CatalogResource> FindReferencedInText(string text, CatalogResource referrer) =>
         _symbols
             .FindSymbols(text)
             .Select(symbol => symbol.ResourceKey)
             .Append(text)
             .Concat(new[] { text, _secrets.Unmask(text) }.Distinct().Select(AzureResourceIds.GetKey))
-            .Select(key => FindByKey(key, from))
+            .Select(key => FindByKey(key, referrer))
             .OfType<CatalogResource>();
 
     /// <summary>
     /// Returns the resource with a key, or null. The key of an Azure child resource whose type is not in the catalog resolves to its
     /// parent. Of several matches, prefers one in the resource group of the referring resource.
     /// </summary>
-    public CatalogResource? FindByKey(string? key, CatalogResource? from)
+    public CatalogResource? FindByKey(string? key, CatalogResource? referrer)
     {
         key = _secrets.Unmask(key);
         while (key is not null && !_byKey.Contains(key))
@@ -67,7 +67,7 @@ internal sealed partial class CloudResourceIndex
             key = AzureResourceIds.GetParentKey(key);
         }
 
-        return _byKey[key ?? ""].MaxBy(r => r.Resource.ResourceGroup == from?.Resource.ResourceGroup);
+        return _byKey[key ?? ""].MaxBy(r => r.Resource.ResourceGroup == referrer?.Resource.ResourceGroup);
     }
 
     public IEnumerable<CatalogResource> FindByName(string service, string name)
@@ -112,7 +112,7 @@ internal sealed partial class CloudResourceIndex
     }
 
     /// <summary>Returns the resources that an address refers to, by host name or by the resource attributes in it.</summary>
-    public IEnumerable<CatalogResource> FindByAddress(Value address, CatalogResource from)
+    public IEnumerable<CatalogResource> FindByAddress(Value address, CatalogResource referrer)
     {
         if (address.Data is CatalogResource resource)
         {
@@ -124,7 +124,7 @@ internal sealed partial class CloudResourceIndex
             .Where(match => match.Value.Contains('.'))
             .Select(match => FindByHost(match.Value))
             .OfType<CatalogResource>()
-            .Union(FindReferencedInText(address.Text ?? "", from));
+            .Union(FindReferencedInText(address.Text ?? "", referrer));
     }
 
     private IEnumerable<string> GetKeys(CatalogResource entry)

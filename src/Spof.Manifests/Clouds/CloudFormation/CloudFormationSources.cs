@@ -7,7 +7,7 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Clouds.CloudFormation;
 
 /// <summary>Finds CloudFormation, SAM and CDK-generated templates and their parameter files.</summary>
-internal sealed partial class CloudFormationSources(IReadOnlyList<ManifestFile> files, ManifestScanContext reading)
+internal sealed partial class CloudFormationSources(IReadOnlyList<ManifestFile> files, ManifestScanContext scanContext)
 {
     private readonly List<string> _templatePaths = [.. files.Select(f => f.Path)];
 
@@ -31,13 +31,13 @@ internal sealed partial class CloudFormationSources(IReadOnlyList<ManifestFile> 
     /// </summary>
     public IEnumerable<CloudRootModule> FindRoots()
     {
-        var candidatePaths = reading
+        var candidatePaths = scanContext
             .Files.Paths.Where(path =>
                 files.Count > 0 && (ManifestFileExtensions.IsJson(path) || ManifestFileExtensions.IsYaml(path))
             )
             .Except(_templatePaths);
         var parameterFilesByTemplate = candidatePaths
-            .Select(reading.Files.Open)
+            .Select(scanContext.Files.Open)
             .OfType<ManifestFile>()
             .Where(IsParameterFile)
             .SelectMany(FindMatchingTemplates, (f, template) => (f.Path, template))
@@ -48,15 +48,15 @@ internal sealed partial class CloudFormationSources(IReadOnlyList<ManifestFile> 
     private CloudRootModule CreateRoot(ManifestFile template, IEnumerable<string> parameterFiles)
     {
         var name = Path.ChangeExtension(template.Path, null).Replace(".template", "", StringComparison.Ordinal);
-        return new(TargetKind.CloudFormation, "CloudFormation", template.Path, name, Evaluate)
+        return new(TargetKind.CloudFormation, "CloudFormation", template.Path, name, EvaluateDeployment)
         {
             DiscoveredParameterSets =
             [
                 .. parameterFiles.Select(path => ParameterSet.FromFile(path, template.Path)),
-                .. ReadSamTomlOverrides(reading.Files.Open(RepositoryPath.Join(template.Folder, "samconfig.toml"))),
-                .. ReadSamYamlOverrides(reading.Files.Open(RepositoryPath.Join(template.Folder, "samconfig.yaml"))),
+                .. ReadSamTomlOverrides(scanContext.Files.Open(RepositoryPath.Join(template.Folder, "samconfig.toml"))),
+                .. ReadSamYamlOverrides(scanContext.Files.Open(RepositoryPath.Join(template.Folder, "samconfig.yaml"))),
             ],
-            ExplicitParameterFiles = reading.ConfiguredDeployments.Parameters.Intersect(parameterFiles).ToList()
+            ExplicitParameterFiles = scanContext.ConfiguredDeployments.Parameters.Intersect(parameterFiles).ToList()
                 is [_, ..] explicitFiles
                 ? explicitFiles
                 : null,
@@ -170,7 +170,7 @@ internal sealed partial class CloudFormationSources(IReadOnlyList<ManifestFile> 
             ],
         };
 
-    private void Evaluate(CloudDeployment deployment)
+    private void EvaluateDeployment(CloudDeployment deployment)
     {
         var inputs = ValueOperations.MergeObjects([
             .. deployment.Parameters.Paths.Select(path => ReadParameterValues(deployment.ReadDocument(path))),

@@ -24,22 +24,22 @@ internal sealed partial class CloudFormationStack
 
     /// <summary>Reads the stack's template, declares its members for lazy evaluation and registers its exports.</summary>
     /// <param name="deployment">The deployment that the stack belongs to.</param>
-    /// <param name="templates">The paths of all scanned templates.</param>
-    /// <param name="paths">The template paths of the enclosing stacks, followed by the path of this stack's template.</param>
+    /// <param name="allTemplatePaths">The paths of all scanned templates.</param>
+    /// <param name="templatePathChain">The template paths of the enclosing stacks, followed by the path of this stack's template.</param>
     /// <param name="name">The stack name, prefixed with the names of the enclosing stacks.</param>
     /// <param name="inputs">The parameter values by name.</param>
     public CloudFormationStack(
         CloudDeployment deployment,
-        IReadOnlyCollection<string> templates,
-        string[] paths,
+        IReadOnlyCollection<string> allTemplatePaths,
+        string[] templatePathChain,
         string name,
         Value inputs
     )
     {
         _deployment = deployment;
         _evaluation = deployment.Evaluation;
-        _templatePaths = templates;
-        _template = deployment.ReadDocument(paths[^1]);
+        _templatePaths = allTemplatePaths;
+        _template = deployment.ReadDocument(templatePathChain[^1]);
         _name = name;
         _parameters = new(_evaluation);
         _conditions = new(_evaluation);
@@ -55,7 +55,7 @@ internal sealed partial class CloudFormationStack
         );
         foreach (var stack in nestedStacks)
         {
-            _nestedStacks.DeclareMember(stack.Key, stack.At, () => CreateNestedStack(stack, paths));
+            _nestedStacks.DeclareMember(stack.Key, stack.At, () => CreateNestedStack(stack, templatePathChain));
         }
 
         var exportedOutputs = ReadSection("Outputs")
@@ -70,7 +70,7 @@ internal sealed partial class CloudFormationStack
     private SymbolicValueTable Symbols => _evaluation.Symbols;
 
     /// <summary>Adds the resources of this stack and of its nested stacks to the deployment.</summary>
-    public void DeclareResources(UnknownValueInfo? existence = null)
+    public void DeclareResources(UnknownValueInfo? existenceUncertainty = null)
     {
         CheckRulesAndMacros();
         var deployed = _resources
@@ -79,7 +79,7 @@ internal sealed partial class CloudFormationStack
             .ToList();
         foreach (var (resource, stack) in deployed)
         {
-            var uncertainty = EvaluateEntryCondition(resource).Unknown ?? existence;
+            var uncertainty = EvaluateEntryCondition(resource).Unknown ?? existenceUncertainty;
             if (stack is null)
             {
                 _evaluation.RunIsolated(resource.At, () => DeclareResource(resource, uncertainty));
@@ -131,7 +131,7 @@ internal sealed partial class CloudFormationStack
         }
     }
 
-    private void DeclareResource(TemplateEntry resource, UnknownValueInfo? existence)
+    private void DeclareResource(TemplateEntry resource, UnknownValueInfo? existenceUncertainty)
     {
         var type = resource.Node["Type"]?.Text ?? throw ValueOperations.CreateTypeError("a resource with a type");
         var globals = Evaluate(type.Split("::") is [_, "Serverless", var kind] ? _template.Find("Globals", kind) : null, null);
@@ -148,7 +148,7 @@ internal sealed partial class CloudFormationStack
         _deployment.AddResource(
             new(GetResourceKey(resource.Key), $"cfn:{_name}/{resource.Key}", type, qualifiedLabel, resource.At, properties)
             {
-                ExistenceUncertainty = existence,
+                ExistenceUncertainty = existenceUncertainty,
             }
         );
     }
@@ -182,7 +182,7 @@ internal sealed partial class CloudFormationStack
         var transforms = ValueOperations.Flatten(Evaluate(_template["Transform"], null)).Items;
         foreach (var macro in transforms.Where(t => t.Text?.StartsWith("AWS::", StringComparison.Ordinal) == false))
         {
-            _evaluation.AddGap(macro.At, "this macro is not run", deploys: true);
+            _evaluation.AddGap(macro.At, "this macro is not run", mayDeployResources: true);
         }
     }
 
@@ -227,7 +227,7 @@ internal sealed partial class CloudFormationStack
         })!;
     }
 
-    private Value CreateNestedStack(TemplateEntry stack, string[] paths)
+    private Value CreateNestedStack(TemplateEntry stack, string[] templatePathChain)
     {
         var properties = Evaluate(stack.Node["Properties"], stack.Scope);
         var url = Symbols.ReplacePlaceholders(
@@ -236,17 +236,21 @@ internal sealed partial class CloudFormationStack
                 ?? "",
             _ => "/"
         );
-        var path = CloudRootModule.FindTemplatePath(url, paths[^1], _templatePaths);
+        var path = CloudRootModule.FindTemplatePath(url, templatePathChain[^1], _templatePaths);
         var nested = Symbols.GetOrCreateUnknown(GetResourceKey(stack.Key), "it is the output of a stack that is not read");
         if (path is null)
         {
-            _evaluation.AddGap(stack.At, $"the template of the stack '{stack.Key}' is not in the scanned files", deploys: true);
+            _evaluation.AddGap(
+                stack.At,
+                $"the template of the stack '{stack.Key}' is not in the scanned files",
+                mayDeployResources: true
+            );
             return nested;
         }
 
         _evaluation.RunIsolated(stack.At, () =>
         {
-            if (paths.Contains(path))
+            if (templatePathChain.Contains(path))
             {
                 throw new EvaluationException("a stack contains itself");
             }
@@ -255,7 +259,7 @@ internal sealed partial class CloudFormationStack
                 new CloudFormationStack(
                     _deployment,
                     _templatePaths,
-                    [.. paths, path],
+                    [.. templatePathChain, path],
                     $"{_name}/{stack.Key}",
                     properties["Parameters"]
                 )
@@ -280,7 +284,11 @@ internal sealed partial class CloudFormationStack
             var items = Evaluate(source, scope);
             if (items.Unknown is { } unknown)
             {
-                _evaluation.AddGap(entry.KeyPosition, $"the resources of this loop are unknown: {unknown.Reason}", deploys: true);
+                _evaluation.AddGap(
+                    entry.KeyPosition,
+                    $"the resources of this loop are unknown: {unknown.Reason}",
+                    mayDeployResources: true
+                );
             }
 
             return items.Items.SelectMany(item => ExpandEntries(body, new(name.Text, item, scope)));
@@ -298,8 +306,8 @@ internal sealed partial class CloudFormationStack
             {
                 Entries: [{ Key: "Ref" or ['F', 'n', ':', ':', ..] } or { Key: "Condition", Value: YamlScalar }]
                     and [var (key, _, inner)]
-            } when key.Split("::") is { Length: < 3 } steps => _evaluation.EvaluateOrUnknown(node.At, () =>
-                EvaluateIntrinsicFunction(steps[^1], inner, () => Evaluate(inner, scope), scope)
+            } when key.Split("::") is { Length: < 3 } segments => _evaluation.EvaluateOrUnknown(node.At, () =>
+                EvaluateIntrinsicFunction(segments[^1], inner, () => Evaluate(inner, scope), scope)
             ),
             _ => EvaluateUntagged(node, scope),
         };

@@ -170,7 +170,7 @@ internal sealed partial class TerraformFunctions(EvaluationContext evaluation)
     private Value Flatten(Value list)
     {
         var flat = ValueOperations.Flatten(ChargeBudget(list));
-        return flat.WithUnknownReason(flat.Items.Find(item => item.IsOpaque && !evaluation.IsKnownToBeNonEmpty(item))?.Unknown);
+        return flat.WithUnknownReason(flat.Items.Find(item => item.IsOpaque && !evaluation.IsUnknownButNonEmpty(item))?.Unknown);
     }
 
     private Value GetCartesianProduct(Value[] sets) =>

@@ -182,7 +182,11 @@ internal sealed class TerraformKubernetesConverter(
     {
         if (document.Unknown is { } unknown)
         {
-            evaluation.AddGap(resource.At, $"some of the installed objects are unknown: {unknown.Reason}", deploys: true);
+            evaluation.AddGap(
+                resource.At,
+                $"some of the installed objects are unknown: {unknown.Reason}",
+                mayDeployResources: true
+            );
         }
 
         return document;

@@ -400,13 +400,13 @@ internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
     }
 
     /// <summary>Creates one instance of a block. The index is empty or has the form <c>[0]</c> or <c>["key"]</c>.</summary>
-    private Value CreateInstance(HclBlock block, string index, BindingScope? scope, UnknownValueInfo? existence)
+    private Value CreateInstance(HclBlock block, string index, BindingScope? scope, UnknownValueInfo? existenceUncertainty)
     {
         var address = $"{GetNamespaceName(block)}.{block.Name}{index}";
         if (block.Type == "module")
         {
             var inputs = CreateBlockObject(block, scope, getUnsetAttribute: null);
-            return CreateModuleInstance(block, inputs, address, existence ?? _call.ExistenceUncertainty);
+            return CreateModuleInstance(block, inputs, address, existenceUncertainty ?? _call.ExistenceUncertainty);
         }
 
         var type = block.Labels[0];
@@ -424,7 +424,7 @@ internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
         _deployment.AddResource(
             new(GetResourceKey(address), $"tf:{_call.AddressPrefix}{address}", type, GetInstanceLabel(block, index), at, body)
             {
-                ExistenceUncertainty = existence ?? _call.ExistenceUncertainty,
+                ExistenceUncertainty = existenceUncertainty ?? _call.ExistenceUncertainty,
                 GetRegion = () => GetProviderRegion(provider),
                 MustMatchPlan = _call.Folder is not null && !ignoresChanges,
             }
@@ -510,7 +510,7 @@ internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
     }
 
     /// <summary>Creates a child module and returns its outputs. An unavailable module is a gap and is treated as empty.</summary>
-    private Value CreateModuleInstance(HclBlock block, LazyObject inputs, string address, UnknownValueInfo? existence)
+    private Value CreateModuleInstance(HclBlock block, LazyObject inputs, string address, UnknownValueInfo? existenceUncertainty)
     {
         var source = inputs["source"]?.Text ?? "";
         var folder = source.StartsWith('.') ? RepositoryPath.Resolve(_call.Folder ?? "", source) : null;
@@ -520,7 +520,7 @@ internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
             Context.AddGap(
                 block.At,
                 $"the module '{PublicModuleCatalog.FormatSource(source)}' is not in the scanned files",
-                deploys: true
+                mayDeployResources: true
             );
             body = CreateEmptyModuleBody();
             folder = null;
@@ -531,7 +531,7 @@ internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
             Caller = this,
             CallBlock = block.At is null ? _call.CallBlock : block,
             AddressPrefix = $"{_call.AddressPrefix}{address}.",
-            ExistenceUncertainty = existence,
+            ExistenceUncertainty = existenceUncertainty,
         };
         var child = new TerraformModuleEvaluator(_deployment, _sources, call);
         _children.Add(child);
@@ -543,7 +543,7 @@ internal sealed class TerraformModuleEvaluator : ExpressionEvaluator
     /// </summary>
     private HclBlock? FindRemoteModule(string source, LazyObject inputs)
     {
-        var model = _sources.FindModel(source);
+        var model = _sources.FindRemoteModuleModel(source);
         return inputs["create"]?.Data is false ? CreateEmptyModuleBody() : model;
     }
 

@@ -193,48 +193,48 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
         }
     }
 
-    private void CheckModule(Value configured, HclBlock source, string folder, Func<string, HclBlock?> openModule)
+    private void CheckModule(Value plannedModule, HclBlock source, string folder, Func<string, HclBlock?> openModule)
     {
-        var parts = configured["resources"]
+        var declarations = plannedModule["resources"]
             .Items.Where(r =>
                 r["mode"].Text == "managed" && Catalog.ResourceCatalog.EntriesByType.ContainsKey(r["type"].AsString)
             )
             .Select(r => (Address: $"resource.{r["address"].Text}", Part: r))
-            .Concat(configured["module_calls"].Entries.Select(call => ($"module.{call.Key}", call.Value)));
+            .Concat(plannedModule["module_calls"].Entries.Select(call => ($"module.{call.Key}", call.Value)));
         var blocks = source.Blocks.ToLookup(block => string.Join('.', block.Labels.Prepend(block.Type)));
-        foreach (var (address, part) in parts)
+        foreach (var (address, declaration) in declarations)
         {
             var block = blocks[address].FirstOrDefault();
             var expressions = ValueOperations.MergeObjects([
-                part["expressions"].DefaultIfNull(new ValueMap()),
-                Value.CreateMap(("count", part["count_expression"]), ("for_each", part["for_each_expression"])),
+                declaration["expressions"].DefaultIfNull(new ValueMap()),
+                Value.CreateMap(("count", declaration["count_expression"]), ("for_each", declaration["for_each_expression"])),
             ]);
             if ((block is null ? address : FindOutdatedArgument(expressions, block)) is { } name)
             {
-                ReportStalePlan(block?.At ?? part.At, $"contains '{name}', which no longer matches the source");
+                ReportStalePlan(block?.At ?? declaration.At, $"contains '{name}', which no longer matches the source");
             }
             else if (
-                block!.GetConstantText("source") is ['.', ..] relative
-                && RepositoryPath.Resolve(folder, relative) is { } inner
-                && openModule(inner) is { } called
+                block!.GetConstantText("source") is ['.', ..] relativePath
+                && RepositoryPath.Resolve(folder, relativePath) is { } childFolder
+                && openModule(childFolder) is { } childModule
             )
             {
-                CheckModule(part["module"], called, inner, openModule);
+                CheckModule(declaration["module"], childModule, childFolder, openModule);
             }
         }
     }
 
-    private Value HideSensitive(Value values, Value marks) =>
-        (values.Data, marks.Data) switch
+    private Value HideSensitive(Value values, Value sensitiveFlags) =>
+        (values.Data, sensitiveFlags.Data) switch
         {
             (_, true) => _evaluation.Secrets.Mask(values),
             (ValueMap map, ValueMap) => values with
             {
-                Data = Value.CreateMap(map.Select(e => (e.Key, HideSensitive(e.Value, marks[e.Key])))).Data,
+                Data = Value.CreateMap(map.Select(e => (e.Key, HideSensitive(e.Value, sensitiveFlags[e.Key])))).Data,
             },
-            (List<Value> items, List<Value> each) => values with
+            (List<Value> items, List<Value> itemFlags) => values with
             {
-                Data = items.Select((item, i) => HideSensitive(item, each.ElementAtOrDefault(i) ?? Value.Null)).ToList(),
+                Data = items.Select((item, i) => HideSensitive(item, itemFlags.ElementAtOrDefault(i) ?? Value.Null)).ToList(),
             },
             _ => values,
         };

@@ -12,14 +12,14 @@ internal sealed class TerraformSources
     private const string FormatName = "Terraform";
     private static readonly string[] SourceFileExtensions = [".tf", ".tofu", ".tf.json", ".tofu.json"];
 
-    private readonly ManifestScanContext _reading;
+    private readonly ManifestScanContext _scanContext;
     private readonly Dictionary<string, ParsedModule> _modulesByFolder;
     private readonly List<string> _planPaths;
     private readonly Dictionary<(string, string), string?> _workspaces = [];
 
-    public TerraformSources(IReadOnlyList<ManifestFile> files, ManifestScanContext reading)
+    public TerraformSources(IReadOnlyList<ManifestFile> files, ManifestScanContext scanContext)
     {
-        _reading = reading;
+        _scanContext = scanContext;
         _modulesByFolder = files
             .Where(f => IsSourceFile(f.Path))
             .GroupBy(f => f.Folder)
@@ -30,8 +30,8 @@ internal sealed class TerraformSources
     /// <summary>
     /// Returns the custom or built-in model of a module that is not in the scanned files, or null if there is none.
     /// </summary>
-    public HclBlock? FindModel(string source) =>
-        _reading.Models.TerraformModules.FirstOrDefault(model => model.Matches(source))?.Body
+    public HclBlock? FindRemoteModuleModel(string source) =>
+        _scanContext.Models.TerraformModules.FirstOrDefault(model => model.Matches(source))?.Body
         ?? PublicModuleCatalog.FindTerraformModule(source);
 
     public static bool IsSourceFile(string path) =>
@@ -58,7 +58,7 @@ internal sealed class TerraformSources
     public IEnumerable<CloudRootModule> FindRoots()
     {
         var rootFolders = FindRootFolders();
-        var variableFiles = _reading
+        var variableFiles = _scanContext
             .Files.Paths.Where(p =>
                 IsVariableFile(p) && !(IsAutoLoadedVariableFile(p) && _modulesByFolder.ContainsKey(RepositoryPath.GetFolder(p)))
             )
@@ -70,12 +70,12 @@ internal sealed class TerraformSources
 
         var standalonePlans = _planPaths.Where(path =>
             !rootFolders.Contains(RepositoryPath.GetFolder(path))
-            && _reading.ConfiguredDeployments.Modules.All(m => m.Plan != path)
+            && _scanContext.ConfiguredDeployments.Modules.All(m => m.Plan != path)
         );
         foreach (var plan in standalonePlans)
         {
             yield return new(TargetKind.Terraform, FormatName, plan, Path.ChangeExtension(plan, null), deployment =>
-                Evaluate(deployment, plan)
+                EvaluateDeployment(deployment, plan)
             );
         }
     }
@@ -94,8 +94,8 @@ internal sealed class TerraformSources
             )
             .ToLookup(call => call.Callee, call => call.Caller);
         var topLevelFolders = _modulesByFolder.Keys.Where(IsTopLevel).ToList();
-        var hasTerragrunt = _reading.Files.Paths.Any(path => RepositoryPath.GetFileName(path) == "terragrunt.hcl");
-        var userFolders = _reading.ConfiguredDeployments.Modules.Select(module => NormalizeFolder(module.Folder));
+        var hasTerragrunt = _scanContext.Files.Paths.Any(path => RepositoryPath.GetFileName(path) == "terragrunt.hcl");
+        var userFolders = _scanContext.ConfiguredDeployments.Modules.Select(module => NormalizeFolder(module.Folder));
         return [.. topLevelFolders.Where(folder => HasProviderOrBackend(folder) || !IsLibrary(folder)).Union(userFolders)];
 
         bool IsTopLevel(string folder) =>
@@ -115,13 +115,13 @@ internal sealed class TerraformSources
 
     private CloudRootModule CreateRoot(string folder, List<string> rootFolders, List<string> variableFiles)
     {
-        var userModule = _reading.ConfiguredDeployments.Modules.FirstOrDefault(module =>
+        var userModule = _scanContext.ConfiguredDeployments.Modules.FirstOrDefault(module =>
             NormalizeFolder(module.Folder) == folder
         );
         string[] userFiles =
         [
             .. (userModule?.VariableFiles ?? []).Select(path => RepositoryPath.Resolve(folder, path) ?? path),
-            .. _reading.ConfiguredDeployments.VariableFiles.Where(path =>
+            .. _scanContext.ConfiguredDeployments.VariableFiles.Where(path =>
                 AppliesToRoot(path, folder, rootFolders) || !RepositoryPath.GetAncestorFolders(path).Any(rootFolders.Contains)
             ),
         ];
@@ -135,13 +135,13 @@ internal sealed class TerraformSources
 
         var plans = _planPaths.FindAll(path => RepositoryPath.GetFolder(path) == folder);
         var plan = userModule?.Plan;
-        if (plan is null && userFiles.Length + _reading.ConfiguredDeployments.Variables.Length == 0)
+        if (plan is null && userFiles.Length + _scanContext.ConfiguredDeployments.Variables.Length == 0)
         {
             plan = plans.Find(path => IsPlanForEnvironment(path, hasVariants: sets.Length > 0));
         }
 
         ReportUnusedPlans(plans.Where(path => path != plan));
-        if (sets.Length == 0 && FindWorkspaceName(folder, _reading.Environment) is { } workspace)
+        if (sets.Length == 0 && FindWorkspaceName(folder, _scanContext.Environment) is { } workspace)
         {
             sets = [new(workspace)];
         }
@@ -161,17 +161,17 @@ internal sealed class TerraformSources
         };
 
         void EvaluateRoot(CloudDeployment deployment) =>
-            Evaluate(deployment, deployment.Parameters.Paths.Contains(plan) ? plan : null);
+            EvaluateDeployment(deployment, deployment.Parameters.Paths.Contains(plan) ? plan : null);
     }
 
     /// <summary>Returns whether a plan's path names the analyzed environment, or names none and there are no variants.</summary>
     private bool IsPlanForEnvironment(string path, bool hasVariants) =>
-        EnvironmentNames.FindEnvironmentName(path, _reading.Environment) is { } name
-            ? EnvironmentNames.AreEquivalent(name, _reading.Environment)
+        EnvironmentNames.FindEnvironmentName(path, _scanContext.Environment) is { } name
+            ? EnvironmentNames.AreEquivalent(name, _scanContext.Environment)
             : !hasVariants;
 
     private void ReportUnusedPlans(IEnumerable<string> paths) =>
-        _reading.AddGaps(
+        _scanContext.AddGaps(
             paths.Select(path => new Gap(
                 new(path, 1),
                 "Terraform: it is unknown whether this plan belongs to the analyzed deployment; specify it in spof.yml",
@@ -230,7 +230,7 @@ internal sealed class TerraformSources
         }
 
         var isCalledFromTestOrExample = NonProductFolders.GetPurpose(caller + "/") > NonProductFolders.GetPurpose(folder + "/");
-        return !isCalledFromTestOrExample && EnvironmentNames.GetRank(RepositoryPath.GetFileName(folder)) < 0;
+        return !isCalledFromTestOrExample && EnvironmentNames.GetDistanceFromProduction(RepositoryPath.GetFileName(folder)) < 0;
     }
 
     /// <summary>
@@ -249,7 +249,7 @@ internal sealed class TerraformSources
 
     private bool HaveDisjointVariables(string[] paths) =>
         paths
-            .Select(_reading.Files.Open)
+            .Select(_scanContext.Files.Open)
             .OfType<ManifestFile>()
             .SelectMany(file => Parse(file, []).Attributes.Keys)
             .CountBy(name => name)
@@ -266,16 +266,16 @@ internal sealed class TerraformSources
         {
             var paths = GetSourcePaths(folder);
             var usesWorkspace = paths.Exists(path =>
-                _reading.Files.Open(path)?.Text.Contains("terraform.workspace", StringComparison.Ordinal) == true
+                _scanContext.Files.Open(path)?.Text.Contains("terraform.workspace", StringComparison.Ordinal) == true
             );
             return usesWorkspace
-                ? ParameterSetSelector.FindEnvironmentSpelling(environment, "workspace", paths, _reading.Files)
+                ? ParameterSetSelector.FindEnvironmentSpelling(environment, "workspace", paths, _scanContext.Files)
                 : null;
         });
 
     private List<string> GetSourcePaths(string folder) =>
         [
-            .. _reading
+            .. _scanContext
                 .Files.GetPathsInFolder(folder)
                 .Where(path => IsSourceFile(path) && RepositoryPath.GetFolder(path) == folder),
         ];
@@ -284,7 +284,7 @@ internal sealed class TerraformSources
     private bool IsReplacedByOpenTofuFile(ManifestFile file)
     {
         var tofuName = file.Name.Replace(".tf", ".tofu", StringComparison.Ordinal);
-        return tofuName != file.Name && _reading.Files.Contains(RepositoryPath.Join(file.Folder, tofuName));
+        return tofuName != file.Name && _scanContext.Files.Contains(RepositoryPath.Join(file.Folder, tofuName));
     }
 
     /// <summary>Parses the files of one module and applies its override files.</summary>
@@ -295,9 +295,9 @@ internal sealed class TerraformSources
         var filesInMergeOrder = files.Where(f => !IsReplacedByOpenTofuFile(f)).OrderBy(IsOverrideFile);
         foreach (var file in filesInMergeOrder)
         {
-            _reading.Cancellation.ThrowIfCancellationRequested();
+            _scanContext.Cancellation.ThrowIfCancellationRequested();
             List<HclBlock> blocks = [];
-            _reading.RunIsolated(file.Start, "parsing a Terraform file", () => blocks = Parse(file, module.Errors).Blocks);
+            _scanContext.RunIsolated(file.Start, "parsing a Terraform file", () => blocks = Parse(file, module.Errors).Blocks);
             foreach (var block in blocks)
             {
                 var original =
@@ -336,7 +336,7 @@ internal sealed class TerraformSources
         return body;
     }
 
-    private void Evaluate(CloudDeployment deployment, string? planPath)
+    private void EvaluateDeployment(CloudDeployment deployment, string? planPath)
     {
         var (evaluation, folder) = (deployment.Evaluation, deployment.Root.Name);
         var plan = planPath is null ? null : new TerraformPlan(deployment, planPath);
@@ -347,14 +347,16 @@ internal sealed class TerraformSources
             source,
             ReadVariables(deployment, source).Concat(ToVariableAssignments(plan?.Variables ?? Value.Null))
         );
-        var key = GetBackendBlocks(source).Select(b => b.GetConstantText("key") ?? b.GetConstantText("prefix")).FirstOrDefault();
-        deployment.Exports[key ?? RepositoryPath.Join(folder, "terraform.tfstate")] = () => new(module.Outputs);
+        var stateKey = GetBackendBlocks(source)
+            .Select(b => b.GetConstantText("key") ?? b.GetConstantText("prefix"))
+            .FirstOrDefault();
+        deployment.Exports[stateKey ?? RepositoryPath.Join(folder, "terraform.tfstate")] = () => new(module.Outputs);
         deployment.DeclareResources = module.DeclareResources;
         deployment.DeclareResources += () =>
         {
             if (plan?.ReplaceResources() is { } sourceResources && _modulesByFolder.ContainsKey(folder))
             {
-                plan.CheckConfiguration(source, inner => _modulesByFolder.GetValueOrDefault(inner)?.Body);
+                plan.CheckConfiguration(source, moduleFolder => _modulesByFolder.GetValueOrDefault(moduleFolder)?.Body);
                 CheckPlanVariables(deployment, source, sourceResources, plan, planPath!);
             }
         };
@@ -400,12 +402,12 @@ internal sealed class TerraformSources
         }
 
         EvaluationContext CreateScratchEvaluation() =>
-            new(_reading, deployment.Evaluation.Symbols, FormatName, deployment.Evaluation.StartPosition);
+            new(_scanContext, deployment.Evaluation.Symbols, FormatName, deployment.Evaluation.StartPosition);
 
         SourcePosition? FindFirstDifference(ParameterSet set)
         {
             var parameters = set with { Paths = [.. set.Paths, planPath] };
-            var candidate = new CloudDeployment(deployment.Root, parameters, _reading.Environment, CreateScratchEvaluation())
+            var candidate = new CloudDeployment(deployment.Root, parameters, _scanContext.Environment, CreateScratchEvaluation())
             {
                 ImportCandidates = deployment.ImportCandidates,
             };
@@ -459,7 +461,7 @@ internal sealed class TerraformSources
     private IEnumerable<(string Name, ObjectPropertySyntax Assignment)> ReadVariables(CloudDeployment deployment, HclBlock source)
     {
         const string EnvironmentPrefix = "TF_VAR_";
-        var autoLoadedFiles = _reading
+        var autoLoadedFiles = _scanContext
             .Files.GetPathsInFolder(deployment.Root.Name)
             .Where(path =>
                 IsVariableFile(path) && IsAutoLoadedVariableFile(path) && RepositoryPath.GetFolder(path) == deployment.Root.Name

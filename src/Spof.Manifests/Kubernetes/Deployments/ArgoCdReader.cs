@@ -281,9 +281,9 @@ internal static partial class ArgoCdReader
     /// Returns whether a cluster generator produces the same source for all clusters. The clusters are known only to Argo CD, but
     /// in that case one placeholder can represent all of them.
     /// </summary>
-    private static bool IsSameOnAllClusters(Value generator, Value template, Value set) =>
+    private static bool IsSameOnAllClusters(Value generator, Value template, Value applicationSet) =>
         generator.Entries.ContainsKey("clusters")
-        && set["templatePatch"].IsNull
+        && applicationSet["templatePatch"].IsNull
         && !GoFormatter
             .ToJson(template["spec"]["sources"].DefaultIfNull(template["spec"]["source"]))
             .Contains("{{", StringComparison.Ordinal);

@@ -10,7 +10,7 @@ namespace Spof.Manifests.Kubernetes.Deployments;
 /// Finds and renders all Helm and Kustomize deployments: those that the user configures, those that Argo CD, Flux, Helmfile,
 /// Skaffold or scripts select, and charts and overlays that nothing references.
 /// </summary>
-internal sealed class DeploymentFinder(ManifestScanContext reading)
+internal sealed class DeploymentFinder(ManifestScanContext scanContext)
 {
     private const int MaxDeployments = 2000;
 
@@ -19,7 +19,7 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
     /// <summary>Words that name a deployment that runs in addition to an environment instead of replacing it.</summary>
     private static readonly string[] CompanionDeploymentWords = ["dr", "standby", "failover", "canary", "preview"];
 
-    private readonly ScannedFiles _files = reading.Files;
+    private readonly ScannedFiles _files = scanContext.Files;
     private readonly List<RenderedDeployment> _deployments = [];
     private readonly List<(Value Item, RenderedDeployment? Parent)> _visitedToolObjects = [];
     private readonly List<YamlNode> _configMapsAndSecrets = [];
@@ -34,14 +34,14 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
         _configMapsAndSecrets.AddRange(
             plainManifests.SelectMany(f => f.Yaml.Documents).Where(d => d["kind"]?.Text is "ConfigMap" or "Secret")
         );
-        foreach (var release in reading.ConfiguredDeployments.Releases)
+        foreach (var release in scanContext.ConfiguredDeployments.Releases)
         {
             var isChart = HelmChart.IsChartFolder(RepositoryPath.Resolve("", release.Chart), _files);
             var error = isChart ? null : $"'{release.Chart}' contains no {HelmChart.FileName}";
             RenderConfigured(CreateReleaseDeployment(release), release.At, error);
         }
 
-        foreach (var (folder, at) in reading.ConfiguredDeployments.Overlays)
+        foreach (var (folder, at) in scanContext.ConfiguredDeployments.Overlays)
         {
             var path = RepositoryPath.Resolve("", folder);
             var hasKustomization = KustomizeBuilder.FindKustomizationFile(path, _files) is not null;
@@ -56,7 +56,7 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
             Render(overlay, position, DeploymentOrigin.Convention, parent: null);
         }
 
-        reading.TerraformDeployments.ForEach(installed =>
+        scanContext.TerraformDeployments.ForEach(installed =>
             Render(installed.Deployment, installed.At, DeploymentOrigin.Controller, parent: null)
         );
         RenderToolObjectsInFiles([.. plainManifests.Where(f => !UsedPaths.Contains(f.Path))]);
@@ -107,7 +107,7 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
     {
         var configured = deployment with
         {
-            Variant = reading.Environment,
+            Variant = scanContext.Environment,
             Render = error is null ? deployment.Render : _ => throw new EvaluationException(error),
         };
         Render(configured, at, DeploymentOrigin.User, parent: null);
@@ -117,12 +117,14 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
     /// Corrects environments that were inferred from a service name. For example, <c>dev-portal</c> is the "dev" environment of a
     /// portal only if another deployment also runs a portal. Otherwise it is a service that happens to have "dev" in its name.
     /// </summary>
-    private void DistinguishServicesFromEnvironments(List<RenderedDeployment> all)
+    private void DistinguishServicesFromEnvironments(List<RenderedDeployment> deployments)
     {
-        var deploymentsByWorkload = all.SelectMany(d => d.Workloads.Names, (d, name) => (d, name))
+        var deploymentsByWorkload = deployments
+            .SelectMany(d => d.Workloads.Names, (d, name) => (d, name))
             .ToLookup(r => EnvironmentNames.RemoveEnvironmentWords(r.name ?? ""), r => r.d);
         var withCounterpart = deploymentsByWorkload.Where(r => r.Distinct().Count() > 1).SelectMany(r => r);
-        var withInferredVariantOnly = all.Except(withCounterpart)
+        var withInferredVariantOnly = deployments
+            .Except(withCounterpart)
             .Where(d => d is { Variant: not null, Workloads.Count: > 0 } && !d.EnvironmentHints.Contains(d.Variant));
         foreach (var deployment in withInferredVariantOnly)
         {
@@ -135,7 +137,7 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
 
     private string? InferEnvironment(IEnumerable<string> hints) =>
         hints
-            .Select(hint => EnvironmentNames.FindEnvironmentName(hint, reading.Environment))
+            .Select(hint => EnvironmentNames.FindEnvironmentName(hint, scanContext.Environment))
             .FirstOrDefault(name => name is not null);
 
     /// <summary>
@@ -225,16 +227,16 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
     /// </remarks>
     private IEnumerable<string> FindRootKustomizations()
     {
-        var all = _files
+        var kustomizations = _files
             .Paths.Where(p => KustomizeBuilder.IsKustomization(p) && !HelmChart.IsChartInternalFile(p, _files))
             .Select(path => (Path: path, Content: _files.Open(path)?.Yaml.Documents.FirstOrDefault()))
             .ToList();
         var inclusions =
-            from kustomization in all
+            from kustomization in kustomizations
             from path in FindIncludedPaths(kustomization.Path, kustomization.Content)
             select (Path: path, IsOption: IsComponent(kustomization.Content));
         var included = inclusions.ToLookup(inclusion => inclusion.Path, inclusion => inclusion.IsOption);
-        string[] overlays = [.. all.Where(k => !IsComponent(k.Content)).Select(k => k.Path)];
+        string[] overlays = [.. kustomizations.Where(k => !IsComponent(k.Content)).Select(k => k.Path)];
         var notIncluded = overlays.Where(path => !included.Contains(path));
 
         // This query must stay lazy, because rendering the earlier roots adds to UsedPaths.
@@ -266,7 +268,7 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
     /// <remarks>If both exist, a file such as <c>prod-eu</c> is applied on top of <c>prod</c>.</remarks>
     private void RenderCharts(string[] charts)
     {
-        var variants = ValuesFileMatcher.FindVariantFiles(charts, UsedPaths, reading).ToLookup(v => v.Chart);
+        var variants = ValuesFileMatcher.FindVariantFiles(charts, UsedPaths, scanContext).ToLookup(v => v.Chart);
         foreach (var folder in charts)
         {
             var chartPosition = new SourcePosition(RepositoryPath.Join(folder, HelmChart.FileName), 1);
@@ -279,7 +281,7 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
                 chartPosition
             );
             var configuredFiles = HelmChart
-                .ExcludeFilesOfOtherCharts(folder, reading.ConfiguredDeployments.ValuesFiles, _files)
+                .ExcludeFilesOfOtherCharts(folder, scanContext.ConfiguredDeployments.ValuesFiles, _files)
                 .ToList();
             var origin = configuredFiles.Count > 0 ? DeploymentOrigin.User : DeploymentOrigin.Convention;
             Render(CreateReleaseDeployment(defaultRelease), defaultRelease.At, origin, parent: null);
@@ -385,7 +387,7 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
         Func<RenderContext, IEnumerable<DeploymentSource>> selectDeployments
     )
     {
-        var rendering = new RenderContext(reading, tool, at);
+        var rendering = new RenderContext(scanContext, tool, at);
         var origin = tool is "Argo CD" or "Flux" ? DeploymentOrigin.Controller : DeploymentOrigin.Tool;
         rendering.RunStep(at, () =>
         {
@@ -399,25 +401,25 @@ internal sealed class DeploymentFinder(ManifestScanContext reading)
                 Render(deployment, at, origin, parent);
             }
         });
-        reading.AddGaps(rendering.Gaps.Select(gap => gap with { Deploys = tool, Subject = GapSubject.Rendering }));
+        scanContext.AddGaps(rendering.Gaps.Select(gap => gap with { Deploys = tool, Subject = GapSubject.Rendering }));
         return rendering.OpenedPaths;
     }
 
-    private void Render(DeploymentSource deployment, SourcePosition at, DeploymentOrigin choice, RenderedDeployment? parent)
+    private void Render(DeploymentSource deployment, SourcePosition at, DeploymentOrigin origin, RenderedDeployment? parent)
     {
-        var rendering = new RenderContext(reading, deployment.Format, at);
+        var rendering = new RenderContext(scanContext, deployment.Format, at);
         var objects = new List<Value>();
         rendering.RunStep(at, () => objects.AddRange(deployment.Render(rendering)));
         string[] hints =
         [
             .. deployment
                 .EnvironmentHints.Prepend(deployment.Variant)
-                .Append(parent?.Variant is null && choice != DeploymentOrigin.Convention ? at.Path : null)
+                .Append(parent?.Variant is null && origin != DeploymentOrigin.Convention ? at.Path : null)
                 .OfType<string>(),
         ];
         var rendered = new RenderedDeployment(deployment, objects, rendering, at)
         {
-            Origin = choice,
+            Origin = origin,
             Parent = parent,
             EnvironmentHints = hints,
             Variant = deployment.Variant ?? InferEnvironment(hints) ?? parent?.Variant,

@@ -103,12 +103,12 @@ internal sealed partial class DeploymentScript
 
         return [.. FindMatches(resolution).Take(MaxResolutions)];
 
-        IEnumerable<ScriptPathResolution> FindMatches(ScriptPathResolution form)
+        IEnumerable<ScriptPathResolution> FindMatches(ScriptPathResolution assignment)
         {
-            var path = ExpandVariables(word, form).Replace('\\', '/');
+            var path = ExpandVariables(word, assignment).Replace('\\', '/');
             if (path.Contains('$'))
             {
-                return MatchWildcardPath(word, path, form, candidates);
+                return MatchWildcardPath(word, path, assignment, candidates);
             }
 
             string[] baseFolders = [File.Folder, ""];
@@ -118,7 +118,7 @@ internal sealed partial class DeploymentScript
                 .Where(isValidPath);
             return validPaths
                 .Take(1)
-                .Select(candidate => form with { PathsByArgument = form.PathsByArgument.SetItem(word, candidate) });
+                .Select(candidate => assignment with { PathsByArgument = assignment.PathsByArgument.SetItem(word, candidate) });
         }
     }
 

@@ -59,7 +59,7 @@ internal sealed record DeploymentSource(string Format, string Folder, Func<Rende
     /// <returns>
     /// The folder of the only chart with that name, or null. A chart that wraps a dependency of the same name is ignored.
     /// </returns>
-    public static string? FindPublishedChartFolder(Value name, ScannedFiles tree)
+    public static string? FindPublishedChartFolder(Value name, ScannedFiles files)
     {
         if (name.IsNull)
         {
@@ -67,9 +67,9 @@ internal sealed record DeploymentSource(string Format, string Folder, Func<Rende
         }
 
         var folders =
-            from path in tree.Paths
-            where RepositoryPath.GetFileName(path) == HelmChart.FileName && !HelmChart.IsChartInternalFile(path, tree)
-            from chart in tree.Open(path)?.Yaml.Documents ?? []
+            from path in files.Paths
+            where RepositoryPath.GetFileName(path) == HelmChart.FileName && !HelmChart.IsChartInternalFile(path, files)
+            from chart in files.Open(path)?.Yaml.Documents ?? []
             where HasName(chart) && !IsWrapper(chart)
             select RepositoryPath.GetFolder(path);
         return folders.ToList() is [var only] ? only : null;
@@ -81,7 +81,7 @@ internal sealed record DeploymentSource(string Format, string Folder, Func<Rende
 
     /// <summary>Resolves a repository-relative path to a scanned file or folder. Returns null if there is no match.</summary>
     /// <remarks>Only a subfolder of the repository may have been scanned, so leading segments are skipped as needed.</remarks>
-    public static string? ResolveRepositoryPath(string? path, ScannedFiles tree)
+    public static string? ResolveRepositoryPath(string? path, ScannedFiles files)
     {
         if (path is null || RepositoryPath.Resolve("", path.Trim('/'))?.Split('/') is not { } segments)
         {
@@ -95,7 +95,7 @@ internal sealed record DeploymentSource(string Format, string Folder, Func<Rende
 
         bool Exists(string candidate) =>
             candidate.Length == 0
-                ? HelmChart.IsChartFolder("", tree) || KustomizeBuilder.FindKustomizationFile("", tree) is not null
-                : tree.Contains(candidate) || tree.GetPathsInFolder(candidate).Any();
+                ? HelmChart.IsChartFolder("", files) || KustomizeBuilder.FindKustomizationFile("", files) is not null
+                : files.Contains(candidate) || files.GetPathsInFolder(candidate).Any();
     }
 }

@@ -35,7 +35,7 @@ internal sealed partial class FluxReader(
         var folder = isInGit
             ? DeploymentSource.ResolveRepositoryPath(chart.Text, files)
             : DeploymentSource.FindPublishedChartFolder(chart, files);
-        var target = _spec["targetNamespace"].Text;
+        var targetNamespace = _spec["targetNamespace"].Text;
 
         var ignoresMissingFiles = chartSpec["ignoreMissingValuesFiles"].Data is true;
         var valuesFiles = isInGit || folder is not null ? chartSpec["valuesFiles"].Items : [];
@@ -45,7 +45,7 @@ internal sealed partial class FluxReader(
         var release = DeploymentSource.FromChart(folder, chart, ReadRelease);
         return release with
         {
-            EnvironmentHints = [.. paths.Select(p => p.Text).Reverse(), target, item.Namespace],
+            EnvironmentHints = [.. paths.Select(p => p.Text).Reverse(), targetNamespace, item.Namespace],
             Render = rendering => ApplyPostRenderers(release.Render(rendering), rendering),
         };
 
@@ -60,10 +60,10 @@ internal sealed partial class FluxReader(
 
         HelmRelease ReadRelease(RenderContext rendering)
         {
-            var name = _spec["releaseName"].Text ?? (target is null ? item.Name : $"{target}-{item.Name}");
+            var name = _spec["releaseName"].Text ?? (targetNamespace is null ? item.Name : $"{targetNamespace}-{item.Name}");
             var fileValues = rendering.ReadValuesFiles(folder: "", paths);
             var values = MergeReleaseValues(fileValues, HelmChart.IsChartFolder(folder, files), rendering);
-            return new(name, target ?? item.Namespace, values);
+            return new(name, targetNamespace ?? item.Namespace, values);
         }
     }
 
@@ -182,11 +182,11 @@ internal sealed partial class FluxReader(
     private Value FindReferencedObject(Value reference)
     {
         var name = reference["name"].Text;
-        var ownPath = item.At!.Path;
+        var fluxObjectPath = item.At!.Path;
         var nearest = configMapsAndSecrets
             .Where(node => node["kind"]?.Text == reference.ObjectKind && node.Find("metadata", "name")?.Text == name)
-            .Where(node => !BelongsToOtherEnvironment(node.At.Path, ownPath))
-            .GroupBy(node => node.At.Path.Split('/').AsSpan().CommonPrefixLength(ownPath.Split('/')))
+            .Where(node => !BelongsToOtherEnvironment(node.At.Path, fluxObjectPath))
+            .GroupBy(node => node.At.Path.Split('/').AsSpan().CommonPrefixLength(fluxObjectPath.Split('/')))
             .MaxBy(group => group.Key)
             ?.ToList();
         var candidates = nearest is [var only] ? siblings.Append(YamlValueConverter.Default.ToValue(only)) : siblings;
@@ -196,15 +196,15 @@ internal sealed partial class FluxReader(
         );
     }
 
-    private static bool BelongsToOtherEnvironment(string path, string ownPath)
+    private static bool BelongsToOtherEnvironment(string path, string fluxObjectPath)
     {
         if (EnvironmentNames.FindEnvironmentName(path, requestedEnvironment: "") is not { } environment)
         {
             return false;
         }
 
-        var ownEnvironment = EnvironmentNames.FindEnvironmentName(ownPath, requestedEnvironment: "") ?? "";
-        return !EnvironmentNames.AreEquivalent(environment, ownEnvironment);
+        var fluxObjectEnvironment = EnvironmentNames.FindEnvironmentName(fluxObjectPath, requestedEnvironment: "") ?? "";
+        return !EnvironmentNames.AreEquivalent(environment, fluxObjectEnvironment);
     }
 
     private Value ReadReferencedData(Value reference, RenderContext rendering, GapKind missingGapKind = GapKind.Unread)

@@ -321,26 +321,33 @@ internal static class HelmCommandReader
         {
             foreach (var word in values.Take(MaxValuesFiles))
             {
-                current = [.. current.SelectMany(known => ResolveValuesFile(word, known)).Take(DeploymentScript.MaxResolutions)];
+                current =
+                [
+                    .. current
+                        .SelectMany(resolution => ResolveValuesFile(word, resolution))
+                        .Take(DeploymentScript.MaxResolutions),
+                ];
             }
 
             return current;
         }
 
-        IEnumerable<ScriptPathResolution> ResolveValuesFile(string word, ScriptPathResolution known)
+        IEnumerable<ScriptPathResolution> ResolveValuesFile(string word, ScriptPathResolution resolution)
         {
-            if (known.PathsByArgument.ContainsKey(word))
+            if (resolution.PathsByArgument.ContainsKey(word))
             {
-                return [known];
+                return [resolution];
             }
 
-            return script.ResolvePath(word, known, files.Contains, GetCandidateValuesFiles(known)).DefaultIfEmpty(known);
+            return script
+                .ResolvePath(word, resolution, files.Contains, GetCandidateValuesFiles(resolution))
+                .DefaultIfEmpty(resolution);
         }
 
-        IEnumerable<string> GetCandidateValuesFiles(ScriptPathResolution known)
+        IEnumerable<string> GetCandidateValuesFiles(ScriptPathResolution resolution)
         {
             var paths = files.Paths.Where(path => IsCandidateValuesFile(path, files));
-            return known.PathsByArgument.TryGetValue(chart, out var folder)
+            return resolution.PathsByArgument.TryGetValue(chart, out var folder)
                 ? HelmChart.ExcludeFilesOfOtherCharts(folder, paths, files)
                 : paths;
         }

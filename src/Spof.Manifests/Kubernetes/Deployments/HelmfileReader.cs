@@ -146,10 +146,14 @@ internal sealed class HelmfileReader(ManifestFile file, RenderContext rendering,
         var (state, line) = (Value.Null, 1);
         foreach (var text in file.Text.Split("\n---"))
         {
-            var part = RenderYamlTemplate(new(text, new(file.Path, line)), CreateTemplateContext(environment, state), rendering);
+            var document = RenderYamlTemplate(
+                new(text, new(file.Path, line)),
+                CreateTemplateContext(environment, state),
+                rendering
+            );
             line += text.Count('\n') + 1;
-            var bases = MergeValueSources(part["bases"], CreateTemplateContext(environment, state), rendering);
-            state = HelmValues.Merge(state, bases, part);
+            var bases = MergeValueSources(document["bases"], CreateTemplateContext(environment, state), rendering);
+            state = HelmValues.Merge(state, bases, document);
             yield return state;
         }
     }

@@ -22,12 +22,12 @@ internal static partial class ValuesFileMatcher
     /// environment. Secrets files and the test values in a chart's <c>ci</c> folder are excluded.
     /// </summary>
     /// <param name="charts">The folders of the charts.</param>
-    /// <param name="used">The paths that a deployment already uses.</param>
-    /// <param name="reading">The current scan, which receives a gap for each file that matches several charts.</param>
+    /// <param name="usedPaths">The paths that a deployment already uses.</param>
+    /// <param name="scanContext">The current scan, which receives a gap for each file that matches several charts.</param>
     public static IEnumerable<(string Chart, string Path, string Variant)> FindVariantFiles(
         string[] charts,
-        HashSet<string> used,
-        ManifestScanContext reading
+        HashSet<string> usedPaths,
+        ManifestScanContext scanContext
     )
     {
         if (charts.Length == 0)
@@ -35,7 +35,7 @@ internal static partial class ValuesFileMatcher
             yield break;
         }
 
-        var files = reading.Files;
+        var files = scanContext.Files;
         var keysByChart = charts.ToDictionary(
             chart => chart,
             chart => new Lazy<HashSet<string>>(() => GetChartKeys(chart, files))
@@ -53,7 +53,7 @@ internal static partial class ValuesFileMatcher
             }
 
             var isChartTestFile = enclosingChart is not null && name.StartsWith("ci/", StringComparison.Ordinal);
-            if (used.Contains(path) || isChartTestFile || !IsNamedAfterEnvironment(name, reading.Environment))
+            if (usedPaths.Contains(path) || isChartTestFile || !IsNamedAfterEnvironment(name, scanContext.Environment))
             {
                 continue;
             }
@@ -68,7 +68,7 @@ internal static partial class ValuesFileMatcher
             {
                 var variant = name.Split('/')
                     .Select(GetVariantName)
-                    .Last(step => EnvironmentNames.FindEnvironmentName(step, reading.Environment) is not null);
+                    .Last(step => EnvironmentNames.FindEnvironmentName(step, scanContext.Environment) is not null);
                 yield return (chart, path, variant);
             }
             else if (matchingCharts.Length > 1)
@@ -77,7 +77,7 @@ internal static partial class ValuesFileMatcher
                     new(path, 1),
                     "Helm: this values file matches several charts and is not used; assign it under 'inputs.manifests.helm' in spof.yml."
                 );
-                reading.AddGaps([gap]);
+                scanContext.AddGaps([gap]);
             }
         }
     }

@@ -159,9 +159,9 @@ internal sealed class VariantSelection
             {
                 continue;
             }
-            if (clusters.Find(c => !c.Exists(deployment.IsAlternativeTo)) is { } free)
+            if (clusters.Find(c => !c.Exists(deployment.IsAlternativeTo)) is { } compatibleCluster)
             {
-                free.Add(deployment);
+                compatibleCluster.Add(deployment);
             }
             else
             {
@@ -212,7 +212,7 @@ internal sealed class VariantSelection
         deployment is { Origin: DeploymentOrigin.Tool, Variant: null }
         && SelectedDeployments
             .FindAll(deployment.IsAlternativeTo)
-            .TrueForAll(r => deployment.HasSameObjectsAs(r, ignoredKind: "Ingress"));
+            .TrueForAll(selected => deployment.HasSameObjectsAs(selected, ignoredKind: "Ingress"));
 
     /// <summary>
     /// Returns whether one overlay includes another. Unless it names another environment, it belongs to the same one.
@@ -263,7 +263,7 @@ internal sealed class VariantSelection
 
         return EnvironmentNames.AreEquivalent(environment, _targetEnvironment)
             ? TargetEnvironmentDistance
-            : DefaultVariantDistance + 1 + EnvironmentNames.GetRank(environment);
+            : DefaultVariantDistance + 1 + EnvironmentNames.GetDistanceFromProduction(environment);
     }
 
     /// <summary>
@@ -277,7 +277,8 @@ internal sealed class VariantSelection
         var isTargetEnvironment =
             EnvironmentNames.FindEnvironmentName(folder.Key, _targetEnvironment) is { } name
             && EnvironmentNames.AreEquivalent(name, _targetEnvironment);
-        var isBetter = isTargetEnvironment || SelectedDeployments.Sum(j => j.Workloads.Count) < workloads.Count;
+        var arePlainManifestsPreferred =
+            isTargetEnvironment || SelectedDeployments.Sum(selected => selected.Workloads.Count) < workloads.Count;
         if (alternatives.TrueForAll(LosesToPlainManifests))
         {
             SelectedDeployments.RemoveAll(alternatives.Contains);
@@ -307,7 +308,8 @@ internal sealed class VariantSelection
                 return distance > DefaultVariantDistance;
             }
 
-            return deployment.Origin == DeploymentOrigin.Convention && (isBetter || deployment.Gaps.Any(gap => gap.IsError));
+            return deployment.Origin == DeploymentOrigin.Convention
+                && (arePlainManifestsPreferred || deployment.Gaps.Any(gap => gap.IsError));
         }
 
         bool IsPlainOnly(ManifestFile file)
@@ -326,9 +328,9 @@ internal sealed class VariantSelection
             new WorkloadSet(f.Yaml.Documents, _operators) is var plain
             && !deployments.Exists(d => d.Workloads.SharesNameOrImageWith(plain))
         );
-        var sharedDeployments = SelectedDeployments.Where(j =>
-            (j.Variant is null || GetEnvironmentDistance(j) == GetEnvironmentDistance(deployments[0]))
-            && !deployments.Exists(j.IsAlternativeTo)
+        var sharedDeployments = SelectedDeployments.Where(selected =>
+            (selected.Variant is null || GetEnvironmentDistance(selected) == GetEnvironmentDistance(deployments[0]))
+            && !deployments.Exists(selected.IsAlternativeTo)
         );
         return new(name, files, [.. deployments, .. sharedDeployments])
         {
@@ -344,18 +346,21 @@ internal sealed class VariantSelection
     private ClusterContent CreateFolderCluster(RenderedDeployment deployment)
     {
         var alternatives = SelectedDeployments.FindAll(deployment.IsAlternativeTo);
-        var sharedNameCount = deployment.Workloads.Names.Count(n => alternatives.Exists(r => r.Workloads.Names.Contains(n)));
+        var sharedNameCount = deployment.Workloads.Names.Count(n =>
+            alternatives.Exists(alternative => alternative.Workloads.Names.Contains(n))
+        );
         var isSeparateSystem =
             sharedNameCount * 2 <= deployment.Workloads.Count
-            || alternatives.TrueForAll(r =>
-                (r.Format, r.Origin, r.Variant) == (deployment.Format, deployment.Origin, deployment.Variant)
+            || alternatives.TrueForAll(alternative =>
+                (alternative.Format, alternative.Origin, alternative.Variant)
+                == (deployment.Format, deployment.Origin, deployment.Variant)
             );
         return new(deployment.Folder.Length == 0 ? "." : deployment.Folder, [], [deployment])
         {
             IsVariant =
                 sharedNameCount == 0
                 || !isSeparateSystem
-                || alternatives.Exists(r => r.Workloads.Files.Overlaps(deployment.Workloads.Files)),
+                || alternatives.Exists(alternative => alternative.Workloads.Files.Overlaps(deployment.Workloads.Files)),
         };
     }
 }

@@ -116,24 +116,24 @@ internal sealed class ChartScopeResolver(EvaluationBudget budget)
             else if (!defaultValue.IsNull || isForSubChart)
             {
                 values.Entries[key] = defaultValue.IsNull
-                    ? TrackVersionDependentNull(defaultValue, isOfParent: true)
+                    ? TrackVersionDependentNull(defaultValue, isSetByParent: true)
                     : defaultValue;
             }
         }
         else if (existing.Map is not null)
         {
-            foreach (var (inner, value) in defaultValue.Entries)
+            foreach (var (childKey, value) in defaultValue.Entries)
             {
-                ApplyDefault(existing, inner, value, isForSubChart);
+                ApplyDefault(existing, childKey, value, isForSubChart);
             }
         }
         else if (existing.IsNull && isForSubChart)
         {
-            TrackVersionDependentNull(existing, isOfParent: false);
+            TrackVersionDependentNull(existing, isSetByParent: false);
         }
-        else if (!defaultValue.IsNull && _versionDependentNulls.TryGetValue(existing, out var isOfParent))
+        else if (!defaultValue.IsNull && _versionDependentNulls.TryGetValue(existing, out var isSetByParent))
         {
-            var newestResult = isOfParent ? defaultValue : existing;
+            var newestResult = isSetByParent ? defaultValue : existing;
             values.Entries[key] = newestResult with
             {
                 At = existing.At,
@@ -146,9 +146,9 @@ internal sealed class ChartScopeResolver(EvaluationBudget budget)
         }
     }
 
-    private Value TrackVersionDependentNull(Value nullValue, bool isOfParent)
+    private Value TrackVersionDependentNull(Value nullValue, bool isSetByParent)
     {
-        _versionDependentNulls.TryAdd(nullValue, isOfParent);
+        _versionDependentNulls.TryAdd(nullValue, isSetByParent);
         return nullValue;
     }
 }

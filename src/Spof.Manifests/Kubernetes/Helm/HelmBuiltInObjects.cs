@@ -125,12 +125,12 @@ internal static class HelmBuiltInObjects
         var names = chart.RelativePaths.Where(name =>
             name.Split('/')[0] is not ("templates" or "charts" or "values.yaml" or HelmChart.FileName)
         );
-        return CreateFiles(chart, [.. names], budget, isListed: false);
+        return CreateFiles(chart, [.. names], budget, readsAllFiles: false);
     }
 
-    private static Value CreateFiles(HelmChart chart, HashSet<string> names, EvaluationBudget budget, bool isListed)
+    private static Value CreateFiles(HelmChart chart, HashSet<string> names, EvaluationBudget budget, bool readsAllFiles)
     {
-        budget.Spend(isListed ? 10_000 : 0);
+        budget.Spend(readsAllFiles ? 10_000 : 0);
         var files = new ValueMap
         {
             MethodInvoker = (method, arguments) =>
@@ -144,7 +144,7 @@ internal static class HelmBuiltInObjects
                         chart,
                         [.. names.Where(name => glob.IsMatch(name))],
                         budget,
-                        isListed: true
+                        readsAllFiles: true
                     ),
                     ("AsConfig", []) => FormatAsYamlMap(ReadContent),
                     ("AsSecrets", []) => FormatAsYamlMap(name =>
@@ -153,7 +153,7 @@ internal static class HelmBuiltInObjects
                     _ => null,
                 },
         };
-        foreach (var name in isListed ? names : [])
+        foreach (var name in readsAllFiles ? names : [])
         {
             files[name] = ReadContent(name);
         }

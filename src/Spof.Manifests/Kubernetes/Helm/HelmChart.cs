@@ -19,24 +19,24 @@ internal sealed class HelmChart
     /// <summary>The content of an archive, by path; null for a folder.</summary>
     private readonly Dictionary<string, byte[]>? _archiveFiles;
 
-    public HelmChart(string folder, RenderContext rendering, Dictionary<string, byte[]>? packed = null)
+    public HelmChart(string folder, RenderContext rendering, Dictionary<string, byte[]>? archiveFiles = null)
     {
-        (Folder, _rendering, _archiveFiles) = (folder, rendering, packed);
+        (Folder, _rendering, _archiveFiles) = (folder, rendering, archiveFiles);
         var prefix = RepositoryPath.Join(folder, "");
-        var paths = packed?.Keys.Where(p => p.StartsWith(prefix, StringComparison.Ordinal))
+        var paths = archiveFiles?.Keys.Where(p => p.StartsWith(prefix, StringComparison.Ordinal))
             ?? rendering.Files.GetPathsFollowingLinks(folder);
         RelativePaths = [.. paths.Select(p => p[prefix.Length..]).Order(StringComparer.Ordinal)];
         rendering.Budget.Spend(1000 + RelativePaths.Length);
-        string[] ignored =
+        string[] ignorePatterns =
         [
             .. (Open(".helmignore")?.Text.Split('\n') ?? [])
                 .Select(line => line.Trim().TrimEnd('/'))
                 .Where(line => line is [not ('#' or '!'), ..]),
         ];
-        rendering.Budget.Spend((long)ignored.Length * RelativePaths.Length / 10);
+        rendering.Budget.Spend((long)ignorePatterns.Length * RelativePaths.Length / 10);
         RelativePaths = Array.FindAll(RelativePaths, name =>
             !name.StartsWith("templates/", StringComparison.Ordinal)
-            || !ignored.Any(pattern => MatchesIgnorePattern(pattern, name))
+            || !ignorePatterns.Any(pattern => MatchesIgnorePattern(pattern, name))
         );
         Metadata = ReadYamlMap(FileName, isHelm: false);
     }

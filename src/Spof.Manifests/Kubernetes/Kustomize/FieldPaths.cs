@@ -37,16 +37,16 @@ internal static partial class FieldPaths
         WalkPath(
             node,
             [.. PathSegmentRegex().Matches(path).Select(m => m.Groups[1].Value.Replace(@"\.", ".", StringComparison.Ordinal))],
-            (at, step) =>
+            (parent, step) =>
             {
                 if (step.Split('=', 2) is [var key, var wanted])
                 {
-                    return FindMatchingItems(at, key, wanted, createMissing);
+                    return FindMatchingItems(parent, key, wanted, createMissing);
                 }
 
-                return at.Value.Data is List<Value>
-                    ? GetItemFields(at.Value).Where((_, i) => step == "*" || step == $"{i}")
-                    : FindKeyField(at, step, createMissing);
+                return parent.Value.Data is List<Value>
+                    ? GetItemFields(parent.Value).Where((_, i) => step == "*" || step == $"{i}")
+                    : FindKeyField(parent, step, createMissing);
             }
         );
 

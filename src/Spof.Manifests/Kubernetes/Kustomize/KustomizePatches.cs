@@ -19,8 +19,8 @@ internal static class KustomizePatches
             value = budget.CreateDeepCopy(ApplyAtPointer(target, operation["from"], sourceOperation, value));
         }
 
-        var before = ApplyAtPointer(target, operation["path"], name is "move" or "copy" ? "add" : name, value);
-        if (name == "test" && !before.HasSameData(value))
+        var previousValue = ApplyAtPointer(target, operation["path"], name is "move" or "copy" ? "add" : name, value);
+        if (name == "test" && !previousValue.HasSameData(value))
         {
             throw new EvaluationException("the 'test' operation of a patch fails", operation.At);
         }

@@ -69,14 +69,14 @@ internal sealed partial class KustomizeResource(Value node, EvaluationBudget bud
 
     private bool MatchesPattern(Value pattern, string text)
     {
-        var wanted = budget.SpendOnTraversal(pattern).Text;
-        if (string.IsNullOrEmpty(wanted) || wanted == text)
+        var patternText = budget.SpendOnTraversal(pattern).Text;
+        if (string.IsNullOrEmpty(patternText) || patternText == text)
         {
             return true;
         }
 
-        var isLiteral = wanted.All(c => char.IsLetterOrDigit(c) || c == '-');
-        return !isLiteral && GoRegex.ParseAndCharge($"^(?:{wanted})$", text, budget).IsMatch(text);
+        var isLiteral = patternText.All(c => char.IsLetterOrDigit(c) || c == '-');
+        return !isLiteral && GoRegex.ParseAndCharge($"^(?:{patternText})$", text, budget).IsMatch(text);
     }
 
     private static bool MatchesLabelSelector(Value selector, Value labels) =>

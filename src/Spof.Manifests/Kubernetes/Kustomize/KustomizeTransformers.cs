@@ -130,8 +130,8 @@ internal sealed class KustomizeTransformers(
         var images = FindConfiguredFields("images");
         foreach (var resource in resources.Where(r => r.Kind != "CustomResourceDefinition"))
         {
-            resource.VisitMaps(resource.Node, (under, map) =>
-                images.AddRange(under is "containers" or "initContainers" ? [WritableField.FromMapEntry(map, "image")] : [])
+            resource.VisitMaps(resource.Node, (parentKey, map) =>
+                images.AddRange(parentKey is "containers" or "initContainers" ? [WritableField.FromMapEntry(map, "image")] : [])
             );
         }
 
@@ -141,10 +141,10 @@ internal sealed class KustomizeTransformers(
         foreach (var image in images)
         {
             var text = image.Value.Text ?? "";
-            var end = (text + ":").IndexOfAny([':', '@'], text.LastIndexOf('/') + 1);
-            if (entry["name"].Text is { } wanted && (text[..end] == wanted || text == wanted))
+            var nameEnd = (text + ":").IndexOfAny([':', '@'], text.LastIndexOf('/') + 1);
+            if (entry["name"].Text is { } imageName && (text[..nameEnd] == imageName || text == imageName))
             {
-                image.SetText((entry["newName"].Text ?? text[..end]) + (version.Length > 0 ? version : text[end..]));
+                image.SetText((entry["newName"].Text ?? text[..nameEnd]) + (version.Length > 0 ? version : text[nameEnd..]));
             }
         }
     }

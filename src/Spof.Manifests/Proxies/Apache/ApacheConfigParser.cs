@@ -30,7 +30,7 @@ internal sealed class ApacheConfigParser : IProxyConfigParser
                     when Array.FindIndex(arguments, a => a.Contains("://", StringComparison.Ordinal)) is >= 0 and var urlIndex:
                     var (path, url) = (urlIndex == 0 ? line.Section : arguments[0], arguments[urlIndex]);
                     var balancerLines = lines.FindAll(l =>
-                        GetBalancerName(url) is { } named && GetBalancerName(l.Section) == named
+                        GetBalancerName(url) is { } balancerName && GetBalancerName(l.Section) == balancerName
                     );
                     var backends = GetBalancerName(url) is null
                         ? [collector.CreateBackend(url, isBackup: false, line.At)]
@@ -39,7 +39,9 @@ internal sealed class ApacheConfigParser : IProxyConfigParser
                             .ConvertAll(l => collector.CreateBackend(l.Words[1], l.Words.Contains("status=+H"), l.At));
                     var unknownReason =
                         backends.Count == 0 || backends.Contains(null) ? "its addresses are not in this file" : null;
-                    var sentPath = url.Split('/', 4) is [_, _, _, var sent] ? RewrittenPath.GetConstantPrefix("/" + sent) : "/";
+                    var rewrittenPathPrefix = url.Split('/', 4) is [_, _, _, var urlPath]
+                        ? RewrittenPath.GetConstantPrefix("/" + urlPath)
+                        : "/";
                     var settingNames = balancerLines
                         .Append(line)
                         .SelectMany(l => l.Words)
@@ -52,7 +54,7 @@ internal sealed class ApacheConfigParser : IProxyConfigParser
                         unknownReason,
                         line.At,
                         $"ProxyPass {path}",
-                        sentPath: sentPath,
+                        rewrittenPathPrefix: rewrittenPathPrefix,
                         weakness: backends.Count < 2 ? null : FindFailoverWeakness([.. settingNames])
                     );
                     break;

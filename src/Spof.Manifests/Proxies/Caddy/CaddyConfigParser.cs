@@ -166,20 +166,20 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
         {
             var path = ResolvePathMatcher(arguments, out var consumedCount) ?? enclosingPath;
             var upstreams = arguments[consumedCount..].ToList();
-            string? reason = null;
-            var first = _lineIndex;
+            string? unknownReason = null;
+            var firstBlockLineIndex = _lineIndex;
             if (line.IsBlockStart)
             {
                 while (_lineIndex < lines.Count && !lines[_lineIndex].IsBlockEnd)
                 {
                     var inner = lines[_lineIndex++];
-                    if (inner.Words is ["to", .. var more])
+                    if (inner.Words is ["to", .. var moreUpstreams])
                     {
-                        upstreams.AddRange(more);
+                        upstreams.AddRange(moreUpstreams);
                     }
                     else if (inner.Words is ["dynamic", ..])
                     {
-                        reason = "the upstreams are discovered at run time";
+                        unknownReason = "the upstreams are discovered at run time";
                     }
 
                     if (inner.IsBlockStart)
@@ -201,12 +201,12 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
                 }
                 else
                 {
-                    reason ??= address.UnknownReason ?? "the address of an upstream cannot be read";
+                    unknownReason ??= address.UnknownReason ?? "the address of an upstream cannot be read";
                 }
             }
 
             var settings = lines
-                .Take(first.._lineIndex)
+                .Take(firstBlockLineIndex.._lineIndex)
                 .Select(l => l.Words)
                 .Where(words => words.Length > 0)
                 .ToLookup(words => words[0], StringComparer.Ordinal);
@@ -218,7 +218,7 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
                 _host,
                 path,
                 usesOnlyFirstBackend ? backends[..1] : backends,
-                reason,
+                unknownReason,
                 line.At,
                 "reverse_proxy",
                 weakness: weakness

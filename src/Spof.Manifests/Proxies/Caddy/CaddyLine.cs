@@ -18,10 +18,10 @@ internal sealed record CaddyLine(string[] Words, bool IsBlockStart, bool IsBlock
         {
             number++;
             var trimmed = line.Trim().TrimStart('\uFEFF');
-            var comment = trimmed.StartsWith('#') ? 0 : trimmed.IndexOf(" #", StringComparison.Ordinal);
-            if (comment >= 0)
+            var commentStart = trimmed.StartsWith('#') ? 0 : trimmed.IndexOf(" #", StringComparison.Ordinal);
+            if (commentStart >= 0)
             {
-                trimmed = trimmed[..comment].TrimEnd();
+                trimmed = trimmed[..commentStart].TrimEnd();
             }
 
             if (trimmed.Length == 0)
@@ -29,11 +29,11 @@ internal sealed record CaddyLine(string[] Words, bool IsBlockStart, bool IsBlock
                 continue;
             }
 
-            var at = origin.OffsetBy(number, line.Length - line.AsSpan().TrimStart().Length + 1);
-            var opens = trimmed == "{" || trimmed.EndsWith(" {", StringComparison.Ordinal);
-            var content = opens ? trimmed[..^1] : trimmed;
+            var position = origin.OffsetBy(number, line.Length - line.AsSpan().TrimStart().Length + 1);
+            var isBlockStart = trimmed == "{" || trimmed.EndsWith(" {", StringComparison.Ordinal);
+            var content = isBlockStart ? trimmed[..^1] : trimmed;
             var words = trimmed == "}" ? [] : CommandLineTokenizer.Split(content);
-            lines.Add(new CaddyLine([.. words], opens, trimmed == "}", at));
+            lines.Add(new CaddyLine([.. words], isBlockStart, trimmed == "}", position));
         }
 
         return lines;
@@ -45,11 +45,11 @@ internal sealed record CaddyLine(string[] Words, bool IsBlockStart, bool IsBlock
     public static string ToShellVariables(string text)
     {
         var result = new StringBuilder(text.Length);
-        var at = 0;
+        var position = 0;
         for (
             var open = text.IndexOf('{');
             open >= 0 && text.IndexOf('}', open) is var close and >= 0;
-            open = text.IndexOf('{', at)
+            open = text.IndexOf('{', position)
         )
         {
             var name = text.AsSpan((open + 1)..close);
@@ -65,13 +65,13 @@ internal sealed record CaddyLine(string[] Words, bool IsBlockStart, bool IsBlock
             }
 
             result
-                .Append(text, at, open - at)
+                .Append(text, position, open - position)
                 .Append("${")
                 .Append(name[prefixLength..].ToString().Replace(":", ":-", StringComparison.Ordinal))
                 .Append('}');
-            at = close + 1;
+            position = close + 1;
         }
 
-        return result.Append(text, at, text.Length - at).ToString();
+        return result.Append(text, position, text.Length - position).ToString();
     }
 }

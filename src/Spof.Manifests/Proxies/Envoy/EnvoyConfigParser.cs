@@ -70,7 +70,7 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
                     {
                         ReadRouteConfig(routes, port);
                     }
-                    else if (settings["rds"] is { } delivered)
+                    else if (settings["rds"] is { } routeDiscovery)
                     {
                         collector.AddRoute(
                             port,
@@ -78,7 +78,7 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
                             path: null,
                             backends: [],
                             unknownReason: "a control plane delivers the routes",
-                            GetPosition(delivered),
+                            GetPosition(routeDiscovery),
                             evidenceText: "rds"
                         );
                     }
@@ -122,11 +122,11 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
             string? path,
             YamlNode action,
             SourcePosition at,
-            Resilience? client = null
+            Resilience? resilience = null
         )
         {
             var backends = new List<BackendDeclaration>();
-            string? reason = null;
+            string? unknownReason = null;
             var names = (action.Find("weighted_clusters", "clusters")?.Items ?? [])
                 .Select(c => c["name"]?.Text)
                 .Append(action["cluster"]?.Text)
@@ -134,25 +134,25 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
                 .ToList();
             if (names.Count == 0)
             {
-                reason = "the route takes its cluster from the request";
+                unknownReason = "the route takes its cluster from the request";
             }
 
             foreach (var name in names)
             {
                 if (_clusters.TryGetValue(name, out var cluster))
                 {
-                    reason ??= AddClusterEndpoints(cluster, backends);
+                    unknownReason ??= AddClusterEndpoints(cluster, backends);
                 }
                 else
                 {
-                    reason ??= $"there is no cluster '{name}' in the file";
+                    unknownReason ??= $"there is no cluster '{name}' in the file";
                 }
             }
 
             Weakness? weakness = null;
-            if (reason is null && backends.Count > 0 && names is [var only])
+            if (unknownReason is null && backends.Count > 0 && names is [var only])
             {
-                weakness = FindFailoverWeakness(_clusters[only], action, client, backends);
+                weakness = FindFailoverWeakness(_clusters[only], action, resilience, backends);
             }
 
             var evidenceText = path is null ? $"cluster {string.Join(", ", names)}" : $"route {path}";
@@ -161,10 +161,10 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
                 host,
                 path,
                 backends,
-                reason,
+                unknownReason,
                 at,
                 evidenceText,
-                client,
+                resilience,
                 action["prefix_rewrite"]?.Text,
                 isSplit: names.Count > 1 && names.Count == backends.Count,
                 weakness: weakness
@@ -179,7 +179,7 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
         private static Weakness? FindFailoverWeakness(
             YamlNode cluster,
             YamlNode action,
-            Resilience? client,
+            Resilience? resilience,
             List<BackendDeclaration> backends
         )
         {
@@ -189,7 +189,7 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
                 return null;
             }
 
-            var canRetry = client?.HasRetry == true || action["max_connect_attempts"]?.IntegerValue > 1;
+            var canRetry = resilience?.HasRetry == true || action["max_connect_attempts"]?.IntegerValue > 1;
             var canRetryOnOtherBackend = canRetry && backends.Count(b => !b.IsBackup) > 1;
             if (backends.Count == 1 || canRetryOnOtherBackend)
             {
@@ -249,11 +249,11 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
         /// <summary>Adds the endpoints of a cluster. Returns the reason if they cannot be read; otherwise, null.</summary>
         private string? AddClusterEndpoints(YamlNode cluster, List<BackendDeclaration> backends)
         {
-            var before = backends.Count;
-            string? reason = null;
+            var initialCount = backends.Count;
+            string? unknownReason = null;
             foreach (var host in cluster["hosts"]?.Items ?? [])
             {
-                reason ??= AddEndpoint(host["socket_address"], isBackup: false, backends);
+                unknownReason ??= AddEndpoint(host["socket_address"], isBackup: false, backends);
             }
 
             foreach (var locality in cluster.Find("load_assignment", "endpoints")?.Items ?? [])
@@ -261,11 +261,11 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
                 var isBackup = locality["priority"]?.IntegerValue > 0;
                 foreach (var endpoint in locality["lb_endpoints"]?.Items ?? [])
                 {
-                    reason ??= AddEndpoint(endpoint.Find("endpoint", "address", "socket_address"), isBackup, backends);
+                    unknownReason ??= AddEndpoint(endpoint.Find("endpoint", "address", "socket_address"), isBackup, backends);
                 }
             }
 
-            return reason ?? (backends.Count == before ? "the endpoints of the cluster are not in the file" : null);
+            return unknownReason ?? (backends.Count == initialCount ? "the endpoints of the cluster are not in the file" : null);
         }
 
         private string? AddEndpoint(YamlNode? socket, bool isBackup, List<BackendDeclaration> backends)

@@ -45,7 +45,7 @@ internal sealed class HAProxyRouteBuilder
         int? port = ports.Count == 1 ? ports[0] : null;
         if (_rules.Count == 0 && _defaultTarget is null)
         {
-            ports.ForEach(own => _collector.AddSelfServedPort(own));
+            ports.ForEach(listenPort => _collector.AddSelfServedPort(listenPort));
             return;
         }
 
@@ -115,7 +115,12 @@ internal sealed class HAProxyRouteBuilder
         {
             if (condition.Evaluate(host, path) is not false and var applies)
             {
-                targets.Add((target, areRemainingBackups || (condition.MonitoredBackend is { } watched && watched != backend)));
+                targets.Add(
+                    (
+                        target,
+                        areRemainingBackups || (condition.MonitoredBackend is { } monitoredBackend && monitoredBackend != backend)
+                    )
+                );
                 areRemainingBackups |= condition.MonitoredBackend == backend;
                 if (applies is true)
                 {

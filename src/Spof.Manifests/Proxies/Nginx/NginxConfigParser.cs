@@ -47,9 +47,9 @@ internal sealed partial class NginxConfigParser : IProxyConfigParser
     /// Returns the main file, which includes the others. If there is none, emulates the image's default file, which includes all
     /// files as one configuration so that a server can use an upstream from another file.
     /// </summary>
-    public IReadOnlyList<IncludedConfig> SelectConfigurations(IReadOnlyList<IncludedConfig> claimed)
+    public IReadOnlyList<IncludedConfig> SelectConfigurations(IReadOnlyList<IncludedConfig> parsableFiles)
     {
-        var main = claimed.FirstOrDefault(f =>
+        var main = parsableFiles.FirstOrDefault(f =>
             f.FileName.EndsWith("/nginx.conf", StringComparison.Ordinal)
             && !f.FileName.Contains("/conf.d/", StringComparison.Ordinal)
         );
@@ -58,7 +58,7 @@ internal sealed partial class NginxConfigParser : IProxyConfigParser
             return [main];
         }
 
-        var rendered = claimed.Where(f => !f.FileName.EndsWith(".template", StringComparison.Ordinal)).ToList();
+        var rendered = parsableFiles.Where(f => !f.FileName.EndsWith(".template", StringComparison.Ordinal)).ToList();
         if (rendered.Count == 0)
         {
             return [];
@@ -74,30 +74,30 @@ internal sealed partial class NginxConfigParser : IProxyConfigParser
         var includeCount = 0;
         var unexpanded = NginxSyntaxParser.Parse(source.Text, source.Origin, collector.AddGap);
         var main = ExpandIncludes(unexpanded, depth: 0, includeStack: [source.FileName]);
-        var servers = new NginxRouteBuilder(collector);
-        servers.Read(main);
+        var routeBuilder = new NginxRouteBuilder(collector);
+        routeBuilder.Read(main);
         return collector.ToRoutes();
 
         List<NginxDirective> ExpandIncludes(IReadOnlyList<NginxDirective> directives, int depth, HashSet<string> includeStack)
         {
-            var all = new List<NginxDirective>(directives.Count);
+            var expanded = new List<NginxDirective>(directives.Count);
             foreach (var directive in directives)
             {
                 if (directive is { Name: "include", FirstArgument: { } pattern, Block: null })
                 {
-                    all.AddRange(ReadIncludedFiles(pattern, directive.At, depth, includeStack));
+                    expanded.AddRange(ReadIncludedFiles(pattern, directive.At, depth, includeStack));
                 }
                 else if (directive.Block is { } block)
                 {
-                    all.Add(directive with { Block = ExpandIncludes(block, depth, includeStack) });
+                    expanded.Add(directive with { Block = ExpandIncludes(block, depth, includeStack) });
                 }
                 else
                 {
-                    all.Add(directive);
+                    expanded.Add(directive);
                 }
             }
 
-            return all;
+            return expanded;
         }
 
         IEnumerable<NginxDirective> ReadIncludedFiles(string pattern, SourcePosition at, int depth, HashSet<string> includeStack)
@@ -115,7 +115,7 @@ internal sealed partial class NginxConfigParser : IProxyConfigParser
                 collector.AddGap(new Gap(at, "nginx: the included file is not in the scanned folder"));
             }
 
-            var read = new List<NginxDirective>();
+            var includedDirectives = new List<NginxDirective>();
             foreach (var file in files)
             {
                 if (includeStack.Contains(file.FileName))
@@ -126,10 +126,10 @@ internal sealed partial class NginxConfigParser : IProxyConfigParser
 
                 includeCount++;
                 var fileDirectives = NginxSyntaxParser.Parse(file.Text, file.Origin, collector.AddGap);
-                read.AddRange(ExpandIncludes(fileDirectives, depth + 1, [.. includeStack, file.FileName]));
+                includedDirectives.AddRange(ExpandIncludes(fileDirectives, depth + 1, [.. includeStack, file.FileName]));
             }
 
-            return read;
+            return includedDirectives;
         }
     }
 

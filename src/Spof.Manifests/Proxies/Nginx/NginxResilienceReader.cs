@@ -20,9 +20,9 @@ internal static class NginxResilienceReader
     {
         var module = pass.Name[..^"_pass".Length];
         var readTimeout = Find("read_timeout");
-        var next = Find("next_upstream");
+        var nextUpstream = Find("next_upstream");
         var tries = Find("next_upstream_tries");
-        var isOff = next?.FirstArgument == "off";
+        var isRetryDisabled = nextUpstream?.FirstArgument == "off";
         var maxTries =
             int.TryParse(tries?.FirstArgument, NumberStyles.None, CultureInfo.InvariantCulture, out var configuredTries)
             && configuredTries > 0
@@ -31,9 +31,9 @@ internal static class NginxResilienceReader
         var timeoutSeconds = readTimeout is null
             ? DefaultReadTimeoutSeconds
             : ProxyDurationParser.ParseSeconds(readTimeout.FirstArgument);
-        var attempts = isOff ? 1 : Math.Max(1, Math.Min(serverCount, maxTries));
+        var attempts = isRetryDisabled ? 1 : Math.Max(1, Math.Min(serverCount, maxTries));
         var defaultTimeoutName = readTimeout is null ? $"nginx {module}_read_timeout" : null;
-        var evidence = new[] { readTimeout, next, tries }
+        var evidence = new[] { readTimeout, nextUpstream, tries }
             .OfType<NginxDirective>()
             .Select(d => ProxyResilience.CreateEvidence(d.At, $"{d.Name} {string.Join(' ', d.Arguments)}"));
         return ProxyResilience.Create(timeoutSeconds, attempts, defaultTimeoutName, evidence);
@@ -52,7 +52,7 @@ internal static class NginxResilienceReader
         NginxDirective? upstream
     )
     {
-        var next = FindModuleSetting(pass, scopes, "next_upstream")?.Arguments ?? [];
+        var nextUpstreamConditions = FindModuleSetting(pass, scopes, "next_upstream")?.Arguments ?? [];
         var module = pass.Name[..^"_pass".Length];
         if (scopes[0].Any(d => d.Name == "health_check"))
         {
@@ -60,7 +60,7 @@ internal static class NginxResilienceReader
         }
 
         if (
-            next.Contains("off")
+            nextUpstreamConditions.Contains("off")
             && upstream?.Block!.Where(d => d.Name == "server").All(d => d.Arguments.Contains("max_fails=0")) == true
         )
         {
@@ -79,13 +79,13 @@ internal static class NginxResilienceReader
         var partialFailover = BackendFailover.CreatePartialFailoverWeakness(
             "nginx",
             detectsHangs,
-            detectsErrors: next.Contains("http_503"),
+            detectsErrors: nextUpstreamConditions.Contains("http_503"),
             new(
                 $"Set '{module}_read_timeout' to a few seconds and '{module}_next_upstream error timeout http_503'.",
                 "Slower responses then fail."
             )
         );
-        if (partialFailover is not null || next.Contains("non_idempotent"))
+        if (partialFailover is not null || nextUpstreamConditions.Contains("non_idempotent"))
         {
             return partialFailover;
         }

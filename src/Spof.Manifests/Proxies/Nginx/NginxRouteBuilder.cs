@@ -73,7 +73,7 @@ internal sealed class NginxRouteBuilder(RouteCollector collector)
     private (List<BackendDeclaration> Backends, string? UnknownReason) ReadUpstreamServers(NginxDirective upstream, bool isBackup)
     {
         var backends = new List<BackendDeclaration>();
-        string? reason = null;
+        string? unknownReason = null;
         foreach (var server in upstream.Block!.Where(d => d.Name == "server" && !d.Arguments.Contains("down")))
         {
             var address = collector.ExpandVariables(server.FirstArgument ?? "");
@@ -88,11 +88,11 @@ internal sealed class NginxRouteBuilder(RouteCollector collector)
             }
             else
             {
-                reason ??= address.UnknownReason ?? "the address of an upstream server cannot be read";
+                unknownReason ??= address.UnknownReason ?? "the address of an upstream server cannot be read";
             }
         }
 
-        return (backends, reason);
+        return (backends, unknownReason);
     }
 
     private NginxDirective? FindUpstream(BackendDeclaration backend) =>
@@ -103,9 +103,9 @@ internal sealed class NginxRouteBuilder(RouteCollector collector)
     {
         foreach (var path in RequestPathVariables)
         {
-            if (text.IndexOf(path, StringComparison.Ordinal) is > 0 and var at)
+            if (text.IndexOf(path, StringComparison.Ordinal) is > 0 and var variableIndex)
             {
-                return text[..at];
+                return text[..variableIndex];
             }
         }
 
@@ -131,8 +131,8 @@ internal sealed class NginxRouteBuilder(RouteCollector collector)
 
     // The http parameter holds the directives that all HTTP servers share. It is null for a stream (TCP or UDP) server.
     private sealed class NginxServerBlockReader(
-        NginxRouteBuilder servers,
-        RouteCollector routes,
+        NginxRouteBuilder routeBuilder,
+        RouteCollector collector,
         IReadOnlyList<NginxDirective> block,
         IReadOnlyList<NginxDirective>? http,
         SourcePosition at
@@ -146,7 +146,7 @@ internal sealed class NginxRouteBuilder(RouteCollector collector)
         {
             var ports = block
                 .Where(d => d is { Name: "listen", FirstArgument: not null })
-                .Select(d => ProxyAddressParser.ParseListenPort(routes.ExpandVariables(d.FirstArgument!).Text))
+                .Select(d => ProxyAddressParser.ParseListenPort(collector.ExpandVariables(d.FirstArgument!).Text))
                 .OfType<int>()
                 .Distinct()
                 .ToList();
@@ -176,7 +176,7 @@ internal sealed class NginxRouteBuilder(RouteCollector collector)
             {
                 foreach (var port in ports.DefaultIfEmpty(80))
                 {
-                    routes.AddSelfServedPort(port);
+                    collector.AddSelfServedPort(port);
                 }
             }
         }
@@ -204,8 +204,8 @@ internal sealed class NginxRouteBuilder(RouteCollector collector)
                     AddPassRoute(path, pass, variables, [inner, .. scopes], location.At);
                 }
                 else if (
-                    GetTryFilesFallback(inner) is { } named
-                    && _namedLocations.TryGetValue(named, out var fallback)
+                    GetTryFilesFallback(inner) is { } fallbackName
+                    && _namedLocations.TryGetValue(fallbackName, out var fallback)
                     && FindPassDirective(fallback.Block!) is { } fallbackPass
                 )
                 {
@@ -236,12 +236,12 @@ internal sealed class NginxRouteBuilder(RouteCollector collector)
             SourcePosition routeAt
         )
         {
-            var (backends, reason) = servers.ResolvePassTarget(pass, variables, isBackup: false);
-            var client = http is null ? null : NginxResilienceReader.ReadResilience(pass, [.. scopes, http], backends.Count);
+            var (backends, unknownReason) = routeBuilder.ResolvePassTarget(pass, variables, isBackup: false);
+            var resilience = http is null ? null : NginxResilienceReader.ReadResilience(pass, [.. scopes, http], backends.Count);
             var weakness =
                 http is null || backends.Count < 2
                     ? null
-                    : NginxResilienceReader.FindFailoverWeakness(pass, [.. scopes, http], servers.FindUpstream(backends[0]));
+                    : NginxResilienceReader.FindFailoverWeakness(pass, [.. scopes, http], routeBuilder.FindUpstream(backends[0]));
             var errorPages = scopes[0].Where(d => d.Name == "error_page" && d.Arguments.Any(a => a is "502" or "503" or "504"));
             foreach (var errorPage in errorPages)
             {
@@ -251,26 +251,26 @@ internal sealed class NginxRouteBuilder(RouteCollector collector)
                 )
                 {
                     var fallbackVariables = ApplySetDirectives(fallback.Block!, variables);
-                    backends.AddRange(servers.ResolvePassTarget(fallbackPass, fallbackVariables, isBackup: true).Backends);
+                    backends.AddRange(routeBuilder.ResolvePassTarget(fallbackPass, fallbackVariables, isBackup: true).Backends);
                 }
             }
 
             // Passing to a socket file stays inside the container.
-            if (backends.Count == 0 && reason is null)
+            if (backends.Count == 0 && unknownReason is null)
             {
-                routes.AddSelfServedPort(_port);
+                collector.AddSelfServedPort(_port);
             }
             else
             {
-                routes.AddRoute(
+                collector.AddRoute(
                     _port,
                     _host,
                     path,
                     backends,
-                    reason,
+                    unknownReason,
                     routeAt,
                     path is null ? $"server :{_port}" : $"location {path}",
-                    client,
+                    resilience,
                     GetRewrittenPath(pass, scopes[0]),
                     weakness: weakness
                 );

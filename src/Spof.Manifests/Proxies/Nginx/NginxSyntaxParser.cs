@@ -21,12 +21,12 @@ internal static class NginxSyntaxParser
             var openBlocks = new Stack<(List<string> Words, SourcePosition At, List<NginxDirective> Siblings)>();
             var siblings = new List<NginxDirective>();
             var words = new List<string>();
-            var at = GetCurrentPosition();
+            var directivePosition = GetCurrentPosition();
             while (MoveToNextToken())
             {
                 if (words.Count == 0)
                 {
-                    at = GetCurrentPosition();
+                    directivePosition = GetCurrentPosition();
                 }
 
                 switch (text[_offset])
@@ -43,11 +43,13 @@ internal static class NginxSyntaxParser
                         _offset++;
                         if (openBlocks.Count == MaxDepth)
                         {
-                            reportGap(new Gap(at, $"nginx: blocks nest deeper than {MaxDepth} levels", GapKind.Error));
+                            reportGap(
+                                new Gap(directivePosition, $"nginx: blocks nest deeper than {MaxDepth} levels", GapKind.Error)
+                            );
                             return openBlocks.Last().Siblings;
                         }
 
-                        openBlocks.Push((words, at, siblings));
+                        openBlocks.Push((words, directivePosition, siblings));
                         words = [];
                         siblings = [];
                         break;
@@ -55,18 +57,18 @@ internal static class NginxSyntaxParser
                         _offset++;
                         if (words.Count > 0)
                         {
-                            reportGap(new Gap(at, "nginx: directive is not terminated by ';'", GapKind.Error));
+                            reportGap(new Gap(directivePosition, "nginx: directive is not terminated by ';'", GapKind.Error));
                         }
 
                         if (!openBlocks.TryPop(out var outer))
                         {
-                            reportGap(new Gap(at, "nginx: closing brace without an opening one", GapKind.Error));
+                            reportGap(new Gap(directivePosition, "nginx: closing brace without an opening one", GapKind.Error));
                             words = [];
                             break;
                         }
 
                         var block = siblings;
-                        (words, at, siblings) = outer;
+                        (words, directivePosition, siblings) = outer;
                         CompleteDirective(block);
                         break;
                     default:
@@ -77,14 +79,14 @@ internal static class NginxSyntaxParser
 
             if (words.Count > 0)
             {
-                reportGap(new Gap(at, "nginx: directive is not terminated by ';'", GapKind.Error));
+                reportGap(new Gap(directivePosition, "nginx: directive is not terminated by ';'", GapKind.Error));
             }
 
             while (openBlocks.TryPop(out var unclosed))
             {
                 reportGap(new Gap(unclosed.At, "nginx: block has no closing brace", GapKind.Error));
                 var block = siblings;
-                (words, at, siblings) = unclosed;
+                (words, directivePosition, siblings) = unclosed;
                 CompleteDirective(block);
             }
 
@@ -94,7 +96,7 @@ internal static class NginxSyntaxParser
             {
                 if (words.Count > 0)
                 {
-                    siblings.Add(new NginxDirective(words[0], words[1..], block, at));
+                    siblings.Add(new NginxDirective(words[0], words[1..], block, directivePosition));
                 }
 
                 words = [];

@@ -20,8 +20,8 @@ internal sealed class PgBouncerConfigParser : IProxyConfigParser
     {
         var collector = new RouteCollector(source);
         var lines = ReadLines(source);
-        var port = lines.Find(line => line.Words[0] == "listen_port").Words is [_, var stated]
-            ? ProxyAddressParser.ParseListenPort(stated)
+        var port = lines.Find(line => line.Words[0] == "listen_port").Words is [_, var portText]
+            ? ProxyAddressParser.ParseListenPort(portText)
             : DefaultPort;
         var databaseLines = lines
             .SkipWhile(line => line.Words[0] != "[databases]")
@@ -34,14 +34,14 @@ internal sealed class PgBouncerConfigParser : IProxyConfigParser
         var backends = databases
             .SelectMany(d => d.Hosts.Split(',').Select(host => collector.CreateBackend(host, isBackup: false, d.At)))
             .ToList();
-        string? reason = null;
+        string? unknownReason = null;
         if (databases.Count != 1)
         {
-            reason = "it is unknown which of its databases a client uses";
+            unknownReason = "it is unknown which of its databases a client uses";
         }
         else if (backends.Contains(null))
         {
-            reason = "the host cannot be read";
+            unknownReason = "the host cannot be read";
         }
 
         collector.AddRoute(
@@ -49,10 +49,10 @@ internal sealed class PgBouncerConfigParser : IProxyConfigParser
             host: null,
             path: null,
             backends.OfType<BackendDeclaration>(),
-            reason,
+            unknownReason,
             source.Origin,
             "databases",
-            weakness: reason is null && backends.Count > 1 ? RoundRobinHostsWeakness : null
+            weakness: unknownReason is null && backends.Count > 1 ? RoundRobinHostsWeakness : null
         );
         return collector.ToRoutes();
     }

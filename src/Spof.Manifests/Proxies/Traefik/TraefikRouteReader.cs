@@ -136,13 +136,13 @@ internal sealed class TraefikRouteReader
                 .Select(middlewares.GetValueOrDefault)
                 .OfType<TraefikSettings>()
                 .ToList();
-            var port = router["entryPoints"]?.ReferencedNames.ToArray() is [var entry]
-                ? ProxyAddressParser.ParseListenPort(_settings[$"entryPoints.{entry}.address"]?.Text ?? "")
+            var port = router["entryPoints"]?.ReferencedNames.ToArray() is [var entryPoint]
+                ? ProxyAddressParser.ParseListenPort(_settings[$"entryPoints.{entryPoint}.address"]?.Text ?? "")
                 : null;
             var rule = router["rule"]?.Text ?? "";
             var path =
                 protocol == "http" ? GetMatcherArgument(rule, "PathPrefix") ?? GetMatcherArgument(rule, "Path") ?? "/" : null;
-            var stripped = routerMiddlewares
+            var strippedPrefix = routerMiddlewares
                 .SelectMany(s => s["stripPrefix.prefixes"]?.ReferencedNames ?? [])
                 .FirstOrDefault(p => path?.StartsWith(p, StringComparison.Ordinal) == true);
             var service = FindService(router["service"]);
@@ -151,13 +151,13 @@ internal sealed class TraefikRouteReader
             var backends = targetServices
                 .SelectMany(target => CreateBackends(target, isBackup: failoverPrimary is not null && target != failoverPrimary))
                 .ToList();
-            var reason =
+            var unknownReason =
                 backends.Contains(null) || backends.Count == 0
                     ? "some servers of its service are not in the scanned files"
                     : null;
-            var sentPath = stripped is null ? null : "/" + path![stripped.Length..].TrimStart('/');
+            var rewrittenPathPrefix = strippedPrefix is null ? null : "/" + path![strippedPrefix.Length..].TrimStart('/');
             Weakness? weakness = null;
-            if (reason is null)
+            if (unknownReason is null)
             {
                 TraefikSettings[] primaryServices = failoverPrimary is null
                     ? [.. targetServices.OfType<TraefikSettings>()]
@@ -169,10 +169,10 @@ internal sealed class TraefikRouteReader
                 GetMatcherArgument(rule, "Host"),
                 path,
                 backends.OfType<BackendDeclaration>(),
-                reason,
+                unknownReason,
                 router.At,
                 $"router {name}",
-                sentPath: sentPath,
+                rewrittenPathPrefix: rewrittenPathPrefix,
                 weakness: weakness
             );
         }

@@ -36,5 +36,5 @@ internal sealed class TraefikSettings(SourcePosition at)
     }
 
     private TraefikSettings GetOrAddChild(string key, SourcePosition location) =>
-        Children.TryGetValue(key, out var known) ? known : Children[key] = new(location);
+        Children.TryGetValue(key, out var child) ? child : Children[key] = new(location);
 }

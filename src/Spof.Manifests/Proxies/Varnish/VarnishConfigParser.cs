@@ -51,14 +51,14 @@ internal sealed partial class VarnishConfigParser : IProxyConfigParser
         var isProbed =
             valuesByPrecedingWord["probe"].Contains("default")
             || members.SkipLast(isFallback ? 1 : 0).All(m => m.Contains(".probe"));
-        string? reason = null;
+        string? unknownReason = null;
         if (backends.Contains(null))
         {
-            reason = "the address of a backend cannot be read";
+            unknownReason = "the address of a backend cannot be read";
         }
         else if (valuesByPrecedingWord["backend"].Count() > members.Count && selectedNames.Length > 0)
         {
-            reason = "the VCL program selects a backend per request";
+            unknownReason = "the VCL program selects a backend per request";
         }
 
         var weakness =
@@ -73,7 +73,7 @@ internal sealed partial class VarnishConfigParser : IProxyConfigParser
             host: null,
             path: "/",
             backends.OfType<BackendDeclaration>(),
-            reason,
+            unknownReason,
             source.Origin,
             $"backend {name}",
             weakness: weakness

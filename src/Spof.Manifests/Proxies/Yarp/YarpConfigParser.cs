@@ -46,25 +46,25 @@ internal sealed class YarpConfigParser : IProxyConfigParser
             var match = FindChild(route, "Match");
             var hosts = match is null ? null : FindChild(match, "Hosts");
             var host = hosts?.Items.Count == 1 ? hosts.Items[0].Text : null;
-            var at = collector.Source.Origin.OffsetBy(route.Line, route.Column);
+            var position = collector.Source.Origin.OffsetBy(route.Line, route.Column);
             var backends = new List<BackendDeclaration>();
-            string? reason = null;
-            Resilience? client = null;
+            string? unknownReason = null;
+            Resilience? resilience = null;
             Weakness? weakness = null;
             if (FindChild(route, "ClusterId")?.Text is not { } clusterId)
             {
-                reason = "the route has no cluster";
+                unknownReason = "the route has no cluster";
             }
             else if (clusters is null || FindChild(clusters, clusterId) is not { } cluster)
             {
-                reason = $"there is no cluster '{clusterId}' in the file";
+                unknownReason = $"there is no cluster '{clusterId}' in the file";
             }
             else
             {
                 var prefix = $"{sectionName}__Clusters__{clusterId}";
-                reason = AddDestinations(cluster, prefix, backends, collector);
-                client = ReadResilience(route, cluster, collector);
-                weakness = backends.Count < 2 ? null : FindFailoverWeakness(cluster, prefix, client, collector);
+                unknownReason = AddDestinations(cluster, prefix, backends, collector);
+                resilience = ReadResilience(route, cluster, collector);
+                weakness = backends.Count < 2 ? null : FindFailoverWeakness(cluster, prefix, resilience, collector);
             }
 
             var path = match is null ? null : FindChild(match, "Path")?.Text;
@@ -73,17 +73,22 @@ internal sealed class YarpConfigParser : IProxyConfigParser
                 host,
                 path,
                 backends,
-                reason,
-                at,
+                unknownReason,
+                position,
                 $"route {name}",
-                client,
+                resilience,
                 GetRewrittenPath(route, "/" + path?.TrimStart('/')),
                 weakness: weakness
             );
         }
     }
 
-    private static Weakness? FindFailoverWeakness(YamlNode cluster, string prefix, Resilience client, RouteCollector collector)
+    private static Weakness? FindFailoverWeakness(
+        YamlNode cluster,
+        string prefix,
+        Resilience resilience,
+        RouteCollector collector
+    )
     {
         var fix = BackendFailover.CreateHealthCheckFix("Enable 'HealthCheck:Active' for the cluster.");
         var isActive = HasSettingValue("true", "HealthCheck", "Active", "Enabled");
@@ -109,7 +114,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
             ? null
             : BackendFailover.CreatePartialFailoverWeakness(
                 "YARP",
-                detectsHangs: client.TimeoutSeconds <= BackendFailover.TypicalClientTimeoutSeconds,
+                detectsHangs: resilience.TimeoutSeconds <= BackendFailover.TypicalClientTimeoutSeconds,
                 detectsErrors: false,
                 fix
             );
@@ -124,15 +129,15 @@ internal sealed class YarpConfigParser : IProxyConfigParser
 
     private static string? GetRewrittenPath(YamlNode route, string path)
     {
-        var start = RewrittenPath.GetConstantPrefix(path)!;
+        var constantPrefix = RewrittenPath.GetConstantPrefix(path)!;
         foreach (var transform in FindChild(route, "Transforms")?.Items ?? [])
         {
             if (
                 FindChild(transform, "PathRemovePrefix")?.Text is { } removed
-                && start.StartsWith(removed, StringComparison.OrdinalIgnoreCase)
+                && constantPrefix.StartsWith(removed, StringComparison.OrdinalIgnoreCase)
             )
             {
-                return "/" + start[removed.Length..].TrimStart('/');
+                return "/" + constantPrefix[removed.Length..].TrimStart('/');
             }
 
             if ((FindChild(transform, "PathPattern") ?? FindChild(transform, "PathSet"))?.Text is { } whole)
@@ -142,7 +147,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
 
             if (FindChild(transform, "PathPrefix")?.Text is { } added)
             {
-                return added.TrimEnd('/') + start;
+                return added.TrimEnd('/') + constantPrefix;
             }
         }
 

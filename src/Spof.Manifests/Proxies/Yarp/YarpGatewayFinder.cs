@@ -9,30 +9,30 @@ namespace Spof.Manifests.Proxies.Yarp;
 /// </summary>
 internal sealed class YarpGatewayFinder
 {
-    private readonly ManifestScanContext _reading;
+    private readonly ManifestScanContext _scanContext;
     private readonly YarpConfigParser? _parser;
     private readonly ILookup<string, string> _foldersByName;
 
-    public YarpGatewayFinder(IReadOnlyList<IProxyConfigParser> parsers, ManifestScanContext reading)
+    public YarpGatewayFinder(IReadOnlyList<IProxyConfigParser> parsers, ManifestScanContext scanContext)
     {
-        _reading = reading;
+        _scanContext = scanContext;
         _parser = parsers.OfType<YarpConfigParser>().FirstOrDefault();
-        var withRoutes = reading
+        var foldersWithRoutes = scanContext
             .Files.Paths.Where(p =>
                 RepositoryPath.GetFileName(p) == "appsettings.json"
-                && reading.Files.Open(p) is { } file
+                && scanContext.Files.Open(p) is { } file
                 && _parser?.CanParse(p, file.Text) == true
             )
             .Select(RepositoryPath.GetFolder)
             .ToHashSet(StringComparer.Ordinal);
-        var named =
-            from path in withRoutes.Count == 0 ? [] : reading.Files.Paths
+        var projectNames =
+            from path in foldersWithRoutes.Count == 0 ? [] : scanContext.Files.Paths
             where path.EndsWith("proj", StringComparison.OrdinalIgnoreCase)
             let folder = RepositoryPath.GetFolder(path)
-            where withRoutes.Contains(folder)
+            where foldersWithRoutes.Contains(folder)
             from name in new[] { RepositoryPath.GetFileName(folder), Path.GetFileNameWithoutExtension(path) }
             select (Name: NormalizeName(name), Folder: folder);
-        _foldersByName = named
+        _foldersByName = projectNames
             .Where(n => n.Name.Length > 0)
             .Distinct()
             .ToLookup(n => n.Name, n => n.Folder, StringComparer.Ordinal);
@@ -52,7 +52,7 @@ internal sealed class YarpGatewayFinder
             container.Scope,
             container.WorkloadId,
             container.FindVariable,
-            _reading
+            _scanContext
         );
         return routes is null ? null : routes with { Routes = [.. routes.Routes.Select(WithResolvedCertainty)] };
     }

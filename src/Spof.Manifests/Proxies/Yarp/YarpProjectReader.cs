@@ -13,7 +13,7 @@ internal static class YarpProjectReader
     /// <param name="scope">The namespace or Compose project of the workload.</param>
     /// <param name="workloadId">The workload that runs the project.</param>
     /// <param name="getVariable">A function that looks up an environment variable of the container.</param>
-    /// <param name="reading">The current scan, which records the settings file as an input.</param>
+    /// <param name="scanContext">The current scan, which records the settings file as an input.</param>
     /// <returns>The routes, or null if the project's settings contain none.</returns>
     public static ProxyRoutes? Read(
         string folder,
@@ -21,17 +21,17 @@ internal static class YarpProjectReader
         string scope,
         string workloadId,
         Func<string, EnvVariable?> getVariable,
-        ManifestScanContext reading
+        ManifestScanContext scanContext
     )
     {
         var path = RepositoryPath.Join(folder, "appsettings.json");
-        if (reading.Files.Open(path) is not { } file || !parser.CanParse(path, file.Text))
+        if (scanContext.Files.Open(path) is not { } file || !parser.CanParse(path, file.Text))
         {
             return null;
         }
 
-        reading.AddInput(path, parser.Format);
-        var overlay = ReadEnvironmentOverrides(folder, parser, getVariable, reading);
+        scanContext.AddInput(path, parser.Format);
+        var overlay = ReadEnvironmentOverrides(folder, parser, getVariable, scanContext);
         return parser.Parse(
             new ProxyConfigSource(path, file.Text, file.Start, scope, workloadId)
             {
@@ -45,12 +45,12 @@ internal static class YarpProjectReader
         string folder,
         YarpConfigParser parser,
         Func<string, EnvVariable?> getVariable,
-        ManifestScanContext reading
+        ManifestScanContext scanContext
     )
     {
         var environment = GetKnownValue("ASPNETCORE_ENVIRONMENT") ?? GetKnownValue("DOTNET_ENVIRONMENT") ?? "Production";
         var path = RepositoryPath.Join(folder, $"appsettings.{environment}.json");
-        return reading.Files.Open(path) is { } file && parser.CanParse(path, file.Text)
+        return scanContext.Files.Open(path) is { } file && parser.CanParse(path, file.Text)
             ? YarpSettingsConverter.ToEnvironmentVariables(file.Path, file.Text)
             : ImmutableDictionary<string, EnvVariable>.Empty;
 

@@ -16,10 +16,10 @@ internal static class YarpSettingsConverter
                 foreach (var (kind, _, check) in clusterNode["HealthCheck"]?.Entries ?? [])
                 {
                     var name = $"{section}__Clusters__{cluster}__HealthCheck__{kind}__Enabled";
-                    if (check["Enabled"] is { Text: { } isOn } node)
+                    if (check["Enabled"] is { Text: { } enabledText } node)
                     {
-                        var at = new Evidence(EvidenceLayer.Config, node.At, $"{cluster}: {kind}");
-                        variables[name] = new EnvVariable(name, isOn, UnknownReason: null, at);
+                        var evidence = new Evidence(EvidenceLayer.Config, node.At, $"{cluster}: {kind}");
+                        variables[name] = new EnvVariable(name, enabledText, UnknownReason: null, evidence);
                     }
                 }
 
@@ -31,8 +31,8 @@ internal static class YarpSettingsConverter
                     }
 
                     var name = $"{section}__Clusters__{cluster}__Destinations__{destination}__Address";
-                    var at = new Evidence(EvidenceLayer.Config, node.At, $"{cluster}: {destination}");
-                    variables[name] = new EnvVariable(name, address, null, at);
+                    var evidence = new Evidence(EvidenceLayer.Config, node.At, $"{cluster}: {destination}");
+                    variables[name] = new EnvVariable(name, address, null, evidence);
                 }
             }
         }

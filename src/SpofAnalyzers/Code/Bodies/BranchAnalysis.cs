@@ -14,23 +14,24 @@ internal static class BranchAnalysis
         }
 
         // Find the ancestor of the first node whose parent is the lowest common ancestor of both nodes.
-        SyntaxNode? firstPart = first;
-        while (firstPart.Parent is { } parent && !parent.Span.Contains(second.Span))
+        SyntaxNode? firstAncestor = first;
+        while (firstAncestor.Parent is { } parent && !parent.Span.Contains(second.Span))
         {
-            firstPart = parent;
+            firstAncestor = parent;
         }
 
-        return firstPart.Parent switch
+        return firstAncestor.Parent switch
         {
-            IfStatementSyntax { Else: { } otherwise } choice => firstPart == choice.Statement
+            IfStatementSyntax { Else: { } otherwise } choice => firstAncestor == choice.Statement
                 ? otherwise.Span.Contains(second.Span)
-                : firstPart == otherwise && choice.Statement.Span.Contains(second.Span),
-            ConditionalExpressionSyntax choice => firstPart != choice.Condition && !choice.Condition.Span.Contains(second.Span),
-            SwitchStatementSyntax choice => firstPart is SwitchSectionSyntax && !choice.Expression.Span.Contains(second.Span),
-            SwitchExpressionSyntax choice => firstPart is SwitchExpressionArmSyntax
+                : firstAncestor == otherwise && choice.Statement.Span.Contains(second.Span),
+            ConditionalExpressionSyntax choice => firstAncestor != choice.Condition
+                && !choice.Condition.Span.Contains(second.Span),
+            SwitchStatementSyntax choice => firstAncestor is SwitchSectionSyntax && !choice.Expression.Span.Contains(second.Span),
+            SwitchExpressionSyntax choice => firstAncestor is SwitchExpressionArmSyntax
                 && !choice.GoverningExpression.Span.Contains(second.Span),
-            BlockSyntax => IsGuardClauseContaining(firstPart, first),
-            CompilationUnitSyntax => firstPart is GlobalStatementSyntax { Statement: var statement }
+            BlockSyntax => IsGuardClauseContaining(firstAncestor, first),
+            CompilationUnitSyntax => firstAncestor is GlobalStatementSyntax { Statement: var statement }
                 && IsGuardClauseContaining(statement, first),
             _ => false,
         };
@@ -40,17 +41,17 @@ internal static class BranchAnalysis
     public static bool IsConditional(SyntaxNode node)
     {
         for (
-            var at = node;
-            at.Parent
+            var current = node;
+            current.Parent
                 is { } parent
                     and not (MemberDeclarationSyntax or AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax);
-            at = parent
+            current = parent
         )
         {
             var isInBranch = parent switch
             {
-                IfStatementSyntax ifStatement => at != ifStatement.Condition,
-                ConditionalExpressionSyntax conditional => at != conditional.Condition,
+                IfStatementSyntax ifStatement => current != ifStatement.Condition,
+                ConditionalExpressionSyntax conditional => current != conditional.Condition,
                 _ => parent is SwitchSectionSyntax or SwitchExpressionArmSyntax or CatchClauseSyntax,
             };
             if (isInBranch)

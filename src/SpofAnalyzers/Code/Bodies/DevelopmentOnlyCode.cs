@@ -13,14 +13,18 @@ internal static class DevelopmentOnlyCode
     /// <summary>Returns true if an operation can run only in a development environment.</summary>
     public static bool IsDevelopmentOnly(IOperation operation)
     {
-        for (IOperation? at = operation.Parent, below = operation; at is not null; below = at, at = at.Parent)
+        for (
+            IOperation? ancestor = operation.Parent, child = operation;
+            ancestor is not null;
+            child = ancestor, ancestor = ancestor.Parent
+        )
         {
-            if (at is IConditionalOperation conditional && IsDevelopmentArm(below, conditional))
+            if (ancestor is IConditionalOperation conditional && IsDevelopmentArm(child, conditional))
             {
                 return true;
             }
 
-            if (at is IBlockOperation block && IsAfterDevelopmentGuard(block, below))
+            if (ancestor is IBlockOperation block && IsAfterDevelopmentGuard(block, child))
             {
                 return true;
             }
@@ -32,9 +36,13 @@ internal static class DevelopmentOnlyCode
     /// <summary>Returns the conditional whose development-only arm contains an operation, or null if there is none.</summary>
     public static IConditionalOperation? FindEnclosingEnvironmentCheck(IOperation operation)
     {
-        for (IOperation? at = operation.Parent, below = operation; at is not null; below = at, at = at.Parent)
+        for (
+            IOperation? ancestor = operation.Parent, child = operation;
+            ancestor is not null;
+            child = ancestor, ancestor = ancestor.Parent
+        )
         {
-            if (at is IConditionalOperation conditional && IsDevelopmentArm(below, conditional))
+            if (ancestor is IConditionalOperation conditional && IsDevelopmentArm(child, conditional))
             {
                 return conditional;
             }
@@ -45,28 +53,30 @@ internal static class DevelopmentOnlyCode
 
     private static bool IsDevelopmentArm(IOperation arm, IConditionalOperation conditional) =>
         arm != conditional.Condition
-        && IsTrueInDevelopmentOnly(conditional.Condition) is { } isDevelopment
+        && ClassifyDevelopmentCondition(conditional.Condition) is { } isDevelopment
         && isDevelopment == (arm == conditional.WhenTrue);
 
     /// <summary>
     /// Returns true if a condition can be true only in development, false if it can be false only in development, else null.
     /// </summary>
-    public static bool? IsTrueInDevelopmentOnly(IOperation condition)
+    public static bool? ClassifyDevelopmentCondition(IOperation condition)
     {
         switch (condition)
         {
             case IConversionOperation conversion:
-                return IsTrueInDevelopmentOnly(conversion.Operand);
+                return ClassifyDevelopmentCondition(conversion.Operand);
             case IUnaryOperation { OperatorKind: UnaryOperatorKind.Not } not:
-                return !IsTrueInDevelopmentOnly(not.Operand);
+                return !ClassifyDevelopmentCondition(not.Operand);
             case IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalAnd } and:
                 // "development && x" holds only in development, but "!development && x" implies nothing about the else arm.
-                return IsTrueInDevelopmentOnly(and.LeftOperand) == true || IsTrueInDevelopmentOnly(and.RightOperand) == true
+                return
+                    ClassifyDevelopmentCondition(and.LeftOperand) == true
+                    || ClassifyDevelopmentCondition(and.RightOperand) == true
                     ? true
                     : null;
             case IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalOr } or:
-                var left = IsTrueInDevelopmentOnly(or.LeftOperand);
-                return left is not null && left == IsTrueInDevelopmentOnly(or.RightOperand) ? left : null;
+                var left = ClassifyDevelopmentCondition(or.LeftOperand);
+                return left is not null && left == ClassifyDevelopmentCondition(or.RightOperand) ? left : null;
             case IBinaryOperation { OperatorKind: BinaryOperatorKind.Equals or BinaryOperatorKind.NotEquals } equals:
                 return
                     IsDevelopmentComparison(equals.LeftOperand, equals.RightOperand)
@@ -76,8 +86,8 @@ internal static class DevelopmentOnlyCode
             case IInvocationOperation call:
                 return ClassifyEnvironmentCheckCall(call);
             case ILocalReferenceOperation local:
-                return LocalWrites.GetSingleValue(local) is { } written && written is not ILocalReferenceOperation
-                    ? IsTrueInDevelopmentOnly(written)
+                return LocalWrites.GetSingleValue(local) is { } assignedValue && assignedValue is not ILocalReferenceOperation
+                    ? ClassifyDevelopmentCondition(assignedValue)
                     : null;
             case IPropertyReferenceOperation { Property.Name: "IsDevelopment" }:
                 return true;
@@ -140,16 +150,16 @@ internal static class DevelopmentOnlyCode
     /// <summary>Returns true if a guard such as <c>if (!env.IsDevelopment()) return;</c> precedes the statement.</summary>
     private static bool IsAfterDevelopmentGuard(IBlockOperation block, IOperation statement)
     {
-        foreach (var before in block.Operations)
+        foreach (var earlierStatement in block.Operations)
         {
-            if (before == statement)
+            if (earlierStatement == statement)
             {
                 return false;
             }
 
             if (
-                before is IConditionalOperation { WhenFalse: null } guard
-                && IsTrueInDevelopmentOnly(guard.Condition) == false
+                earlierStatement is IConditionalOperation { WhenFalse: null } guard
+                && ClassifyDevelopmentCondition(guard.Condition) == false
                 && guard.WhenTrue
                     is IReturnOperation
                         or IThrowOperation
@@ -173,7 +183,7 @@ internal static class DevelopmentOnlyCode
         }
 
         // One item for each enclosing #if directive: true if its active branch is compiled only with DEBUG defined.
-        var open = new Stack<bool>();
+        var enclosingBranches = new Stack<bool>();
         for (
             var directive = root.GetFirstDirective();
             directive is not null && directive.SpanStart < node.SpanStart;
@@ -183,19 +193,21 @@ internal static class DevelopmentOnlyCode
             switch (directive)
             {
                 case IfDirectiveTriviaSyntax start:
-                    open.Push(start.BranchTaken && IsDebugCondition(start.Condition, expectedValue: true));
+                    enclosingBranches.Push(start.BranchTaken && IsDebugCondition(start.Condition, expectedValue: true));
                     break;
-                case ElifDirectiveTriviaSyntax or ElseDirectiveTriviaSyntax when open.Count > 0:
-                    open.Pop();
-                    open.Push(directive is ElseDirectiveTriviaSyntax { BranchTaken: true } @else && IsElseOfNotDebug(@else));
+                case ElifDirectiveTriviaSyntax or ElseDirectiveTriviaSyntax when enclosingBranches.Count > 0:
+                    enclosingBranches.Pop();
+                    enclosingBranches.Push(
+                        directive is ElseDirectiveTriviaSyntax { BranchTaken: true } @else && IsElseOfNotDebug(@else)
+                    );
                     break;
-                case EndIfDirectiveTriviaSyntax when open.Count > 0:
-                    open.Pop();
+                case EndIfDirectiveTriviaSyntax when enclosingBranches.Count > 0:
+                    enclosingBranches.Pop();
                     break;
             }
         }
 
-        return open.Contains(true);
+        return enclosingBranches.Contains(true);
     }
 
     private static bool IsElseOfNotDebug(ElseDirectiveTriviaSyntax @else) =>

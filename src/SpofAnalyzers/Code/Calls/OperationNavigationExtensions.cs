@@ -63,9 +63,9 @@ internal static class OperationNavigationExtensions
     /// <summary>Returns the ancestors of an operation, innermost first.</summary>
     public static IEnumerable<IOperation> GetAncestors(this IOperation operation)
     {
-        for (var at = operation.Parent; at is not null; at = at.Parent)
+        for (var ancestor = operation.Parent; ancestor is not null; ancestor = ancestor.Parent)
         {
-            yield return at;
+            yield return ancestor;
         }
     }
 
@@ -154,9 +154,13 @@ internal static class OperationNavigationExtensions
     /// <summary>Returns the operand before the <c>?.</c> operator.</summary>
     public static IOperation? GetConditionalAccessReceiver(this IConditionalAccessInstanceOperation instance)
     {
-        for (IOperation? at = instance.Parent, below = instance; at is not null; below = at, at = at.Parent)
+        for (
+            IOperation? ancestor = instance.Parent, child = instance;
+            ancestor is not null;
+            child = ancestor, ancestor = ancestor.Parent
+        )
         {
-            if (at is IConditionalAccessOperation access && access.WhenNotNull == below)
+            if (ancestor is IConditionalAccessOperation access && access.WhenNotNull == child)
             {
                 return access.Operation;
             }

@@ -48,9 +48,9 @@ internal sealed class HostSetupMethods
     /// <summary>Returns the distinct methods that are called on a builder or service collection.</summary>
     public IReadOnlyCollection<IMethodSymbol> GetMethods(CancellationToken cancellationToken)
     {
-        if (Volatile.Read(ref _methods) is { } ready)
+        if (Volatile.Read(ref _methods) is { } cached)
         {
-            return ready;
+            return cached;
         }
 
         // A lock is used instead of Lazy<T>, which would cache the cancellation of the first caller.
@@ -118,8 +118,8 @@ internal sealed class HostSetupMethods
         var methods = new HashSet<IMethodSymbol>(SymbolEqualityComparer.Default);
         foreach (var tree in _context.Compilation.SyntaxTrees)
         {
-            var summary = FileWordFilter.Get(tree, cancellationToken);
-            if (!StartupCodeIdentifiers.Any(summary.MayMention))
+            var wordFilter = FileWordFilter.Get(tree, cancellationToken);
+            if (!StartupCodeIdentifiers.Any(wordFilter.MayMention))
             {
                 continue;
             }

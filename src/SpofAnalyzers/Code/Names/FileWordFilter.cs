@@ -52,13 +52,13 @@ internal sealed class FileWordFilter
 
     public static FileWordFilter Get(SyntaxTree tree, CancellationToken cancellationToken)
     {
-        if (!Cache.TryGetValue(tree, out var summary))
+        if (!Cache.TryGetValue(tree, out var filter))
         {
             var created = new FileWordFilter(tree.GetText(cancellationToken).ToString());
-            summary = Cache.GetValue(tree, _ => created);
+            filter = Cache.GetValue(tree, _ => created);
         }
 
-        return summary;
+        return filter;
     }
 
     /// <summary>Returns false if the file definitely does not contain the word. False positives are possible.</summary>
@@ -77,9 +77,9 @@ internal sealed class FileWordFilter
     /// <summary>Returns false if the file names neither the type nor one of its interfaces and base classes.</summary>
     public bool MayMentionTypeOrBase(INamedTypeSymbol type)
     {
-        for (var at = type; at is { SpecialType: SpecialType.None }; at = at.BaseType)
+        for (var current = type; current is { SpecialType: SpecialType.None }; current = current.BaseType)
         {
-            if (MayMention(at.Name))
+            if (MayMention(current.Name))
             {
                 return true;
             }

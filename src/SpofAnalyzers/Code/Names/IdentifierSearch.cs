@@ -12,15 +12,15 @@ internal static class IdentifierSearch
 
         var text = tree.GetText(cancellationToken).ToString();
         for (
-            var at = text.IndexOf(name, StringComparison.Ordinal);
-            at >= 0;
-            at = text.IndexOf(name, at + name.Length, StringComparison.Ordinal)
+            var position = text.IndexOf(name, StringComparison.Ordinal);
+            position >= 0;
+            position = text.IndexOf(name, position + name.Length, StringComparison.Ordinal)
         )
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var token = tree.GetRoot(cancellationToken).FindToken(at);
+            var token = tree.GetRoot(cancellationToken).FindToken(position);
             if (
-                token.SpanStart == at
+                token.SpanStart == position
                 && token.IsKind(SyntaxKind.IdentifierToken)
                 && token.ValueText == name
                 && token.Parent is SimpleNameSyntax mention

@@ -41,9 +41,9 @@ internal sealed class ImportedNamespaces
         {
             switch (scope)
             {
-                case BaseNamespaceDeclarationSyntax own:
-                    AddDirectives(own.Usings, names);
-                    AddWithParents(own.Name.ToString(), names);
+                case BaseNamespaceDeclarationSyntax declaration:
+                    AddDirectives(declaration.Usings, names);
+                    AddWithParents(declaration.Name.ToString(), names);
                     break;
                 case CompilationUnitSyntax unit:
                     AddDirectives(unit.Usings, names);

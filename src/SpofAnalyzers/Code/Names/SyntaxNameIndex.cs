@@ -65,9 +65,6 @@ internal sealed class SyntaxNameIndex
     /// <summary>The names of all methods that the file calls.</summary>
     public IEnumerable<string> CallNames => _calls.Keys;
 
-    /// <summary>The calls of the file, grouped by method name.</summary>
-    public Dictionary<string, List<InvocationExpressionSyntax>> CallsByName => _calls;
-
     /// <summary>All method calls, in source order.</summary>
     public IEnumerable<InvocationExpressionSyntax> AllCalls =>
         _calls.Values.SelectMany(c => c).OrderBy(c => c.SpanStart).ThenByDescending(c => c.Span.Length);
@@ -96,14 +93,6 @@ internal sealed class SyntaxNameIndex
         }
 
         return low;
-    }
-
-    /// <summary>Returns the range of a node's descendants in <see cref="Nodes"/>. The end is exclusive.</summary>
-    public (int Start, int End) GetDescendantRange(SyntaxNode node)
-    {
-        // The root is not in the array, so its descendants start at index 0.
-        var start = node.Parent is null ? 0 : Array.IndexOf(Nodes, node, FindFirstNodeIndex(node.FullSpan.Start)) + 1;
-        return (start, FindFirstNodeIndex(node.FullSpan.End));
     }
 
     /// <summary>Returns the simple name of the called method, or null if the call target is not a name.</summary>

@@ -36,7 +36,8 @@ internal sealed class UnboundNameMatcher
 
         if (symbol is not null and not IErrorTypeSymbol)
         {
-            return symbol is INamedTypeSymbol known && namespaces.Contains(known.ContainingNamespace.ToDisplayString());
+            return symbol is INamedTypeSymbol resolvedType
+                && namespaces.Contains(resolvedType.ContainingNamespace.ToDisplayString());
         }
 
         var qualifier = typeName switch
@@ -129,9 +130,9 @@ internal sealed class UnboundNameMatcher
             return true;
         }
 
-        for (var at = type; at is not null; at = at.BaseType)
+        for (var current = type; current is not null; current = current.BaseType)
         {
-            if (at is IErrorTypeSymbol || at.Name == name)
+            if (current is IErrorTypeSymbol || current.Name == name)
             {
                 return true;
             }

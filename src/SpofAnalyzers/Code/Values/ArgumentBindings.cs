@@ -45,9 +45,9 @@ internal sealed class ArgumentBindings
             }
         }
 
-        if (call.Instance is { } instance && method.GetReceiverParameter() is { } extended)
+        if (call.Instance is { } instance && method.GetReceiverParameter() is { } receiverParameter)
         {
-            values = values.SetItem(extended, instance);
+            values = values.SetItem(receiverParameter, instance);
         }
 
         var types = _types;
@@ -65,5 +65,5 @@ internal sealed class ArgumentBindings
 
     /// <summary>Returns the type that is bound to a type parameter. Any other type is returned unchanged.</summary>
     public ITypeSymbol SubstituteTypeParameter(ITypeSymbol type) =>
-        type is ITypeParameterSymbol && _types.TryGetValue(type, out var known) ? known : type;
+        type is ITypeParameterSymbol && _types.TryGetValue(type, out var typeArgument) ? typeArgument : type;
 }

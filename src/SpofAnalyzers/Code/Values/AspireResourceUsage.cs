@@ -27,8 +27,8 @@ internal sealed class AspireResourceUsage
 
     private void TrackUse(IOperation resource, HashSet<ILocalSymbol> seen)
     {
-        var user = resource.GetParentSkippingConversions();
-        switch (user)
+        var consumer = resource.GetParentSkippingConversions();
+        switch (consumer)
         {
             case IArgumentOperation { Parent: IInvocationOperation call } argument when IsReceiver(argument, call):
                 RecordCall(call, seen);

@@ -129,7 +129,7 @@ internal sealed class ConfigurationView
             .SelectMany(f => f)
             .Select(f => f.Settings.TryGetValue(ConfigurationKey.Normalize(key), out var setting) ? setting.Value : null)
             .OfType<string>()
-            .Where(value => !string.IsNullOrWhiteSpace(value) && !MayApplyInProduction(value, isOverlay: false));
+            .Where(value => !string.IsNullOrWhiteSpace(value) && !MayApplyInProduction(value, isEnvironmentFile: false));
 
     private bool IsIgnored(ParsedConfigurationFile file) =>
         file.Name.Environment is not null && _ignoredEnvironments.Contains(file.Name.Environment);
@@ -144,18 +144,18 @@ internal sealed class ConfigurationView
     {
         foreach (var isAppSpecific in new[] { true, false })
         {
-            foreach (var isOverlay in new[] { true, false })
+            foreach (var isEnvironmentFile in new[] { true, false })
             {
                 foreach (var file in folder)
                 {
-                    var matchesEnvironment = isOverlay
+                    var matchesEnvironment = isEnvironmentFile
                         ? environment is not null
                             && string.Equals(file.Name.Environment, environment, StringComparison.OrdinalIgnoreCase)
                         : file.Name.Environment is null;
                     var isWanted = file.Name.IsAppSpecific == isAppSpecific && matchesEnvironment;
                     if (isWanted && file.Settings.TryGetValue(key, out var setting))
                     {
-                        return MayApplyInProduction(setting.Value, isOverlay) ? CreateValue(file, setting) : null;
+                        return MayApplyInProduction(setting.Value, isEnvironmentFile) ? CreateValue(file, setting) : null;
                     }
                 }
             }
@@ -165,14 +165,14 @@ internal sealed class ConfigurationView
     }
 
     /// <summary>Returns false for an empty value, which is set elsewhere, and for a loopback address in a base file.</summary>
-    private static bool MayApplyInProduction(string? value, bool isOverlay)
+    private static bool MayApplyInProduction(string? value, bool isEnvironmentFile)
     {
         if (string.IsNullOrWhiteSpace(value))
         {
             return false;
         }
 
-        if (isOverlay)
+        if (isEnvironmentFile)
         {
             return true;
         }
@@ -184,11 +184,11 @@ internal sealed class ConfigurationView
 
     private static ConfigurationValue CreateValue(ParsedConfigurationFile file, JsonSetting setting)
     {
-        var at = setting.ValuePosition;
-        var span = new TextSpan(at.Offset, setting.ValueLength);
+        var position = setting.ValuePosition;
+        var span = new TextSpan(position.Offset, setting.ValueLength);
         var lines = new LinePositionSpan(
-            new LinePosition(at.Line - 1, at.Column - 1),
-            new LinePosition(at.Line - 1, at.Column - 1 + setting.ValueLength)
+            new LinePosition(position.Line - 1, position.Column - 1),
+            new LinePosition(position.Line - 1, position.Column - 1 + setting.ValueLength)
         );
         return new ConfigurationValue(setting.Value!, file.Path, file.Name.Environment, Location.Create(file.Path, span, lines));
     }

@@ -13,9 +13,13 @@ internal static class DeclaredTypeLookup
             return null; // These implicit variables of an accessor have no declaration.
         }
 
-        for (CSharpSyntaxNode? at = use.Parent as CSharpSyntaxNode; at is not null; at = at.Parent as CSharpSyntaxNode)
+        for (
+            CSharpSyntaxNode? scope = use.Parent as CSharpSyntaxNode;
+            scope is not null;
+            scope = scope.Parent as CSharpSyntaxNode
+        )
         {
-            switch (at)
+            switch (scope)
             {
                 case SimpleLambdaExpressionSyntax lambda when IsIdentifier(lambda.Parameter.Identifier, name):
                     return null;
@@ -170,9 +174,9 @@ internal static class DeclaredTypeLookup
             }
         }
 
-        for (var at = type.Parent; at is not null; at = at.Parent)
+        for (var ancestor = type.Parent; ancestor is not null; ancestor = ancestor.Parent)
         {
-            var parameters = at switch
+            var parameters = ancestor switch
             {
                 TypeDeclarationSyntax declaration => declaration.TypeParameterList,
                 MethodDeclarationSyntax method => method.TypeParameterList,

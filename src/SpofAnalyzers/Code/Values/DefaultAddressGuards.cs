@@ -11,26 +11,30 @@ internal static class DefaultAddressGuards
     public static bool RunsOnlyIfUnset(IOperation operation)
     {
         var member = (operation as ISimpleAssignmentOperation)?.Target is IMemberReferenceOperation target ? target.Member : null;
-        for (IOperation? at = operation.Parent, below = operation; at is not null; below = at, at = at.Parent)
+        for (
+            IOperation? ancestor = operation.Parent, child = operation;
+            ancestor is not null;
+            child = ancestor, ancestor = ancestor.Parent
+        )
         {
-            if (at is IAnonymousFunctionOperation or ILocalFunctionOperation)
+            if (ancestor is IAnonymousFunctionOperation or ILocalFunctionOperation)
             {
                 return false;
             }
 
             if (
-                at is IConditionalOperation conditional
-                && below != conditional.Condition
+                ancestor is IConditionalOperation conditional
+                && child != conditional.Condition
                 && ClassifyUnsetCheck(conditional.Condition, member) is { } isUnset
-                && isUnset == (below == conditional.WhenTrue)
+                && isUnset == (child == conditional.WhenTrue)
             )
             {
                 return true;
             }
 
             if (
-                at is IBlockOperation block
-                && block.Operations.TakeWhile(o => o != below).Any(o => IsEarlyReturnIfSet(o, member))
+                ancestor is IBlockOperation block
+                && block.Operations.TakeWhile(o => o != child).Any(o => IsEarlyReturnIfSet(o, member))
             )
             {
                 return true;

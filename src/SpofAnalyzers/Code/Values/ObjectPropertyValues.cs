@@ -21,10 +21,10 @@ internal sealed class ObjectPropertyValues
     public static ObjectPropertyValues FromExpression(IOperation expression)
     {
         var settings = new ObjectPropertyValues();
-        var at = Unwrap(expression);
-        if (at is ILocalReferenceOperation local)
+        var value = Unwrap(expression);
+        if (value is ILocalReferenceOperation local)
         {
-            settings.Origin = LocalWrites.GetSingleValue(local) is { } written ? Unwrap(written) : null;
+            settings.Origin = LocalWrites.GetSingleValue(local) is { } assignedValue ? Unwrap(assignedValue) : null;
             settings.CollectInitializer(settings.Origin);
             settings.CollectAssignmentsAndCalls(local.GetRootOperation(), o =>
                 Unwrap(o) is ILocalReferenceOperation other && SymbolEqualityComparer.Default.Equals(other.Local, local.Local)
@@ -32,17 +32,17 @@ internal sealed class ObjectPropertyValues
             return settings;
         }
 
-        settings.Origin = at;
-        settings.CollectInitializer(at);
-        if (at.Parent is IInvocationOperation direct && direct.Instance == at)
+        settings.Origin = value;
+        settings.CollectInitializer(value);
+        if (value.Parent is IInvocationOperation directCall && directCall.Instance == value)
         {
-            settings.Calls.Add(direct);
+            settings.Calls.Add(directCall);
         }
 
         // For "var x = new T { … }", later statements may set more properties.
-        if (at.Parent is IVariableInitializerOperation { Parent: IVariableDeclaratorOperation declarator })
+        if (value.Parent is IVariableInitializerOperation { Parent: IVariableDeclaratorOperation declarator })
         {
-            settings.CollectAssignmentsAndCalls(at.GetRootOperation(), o =>
+            settings.CollectAssignmentsAndCalls(value.GetRootOperation(), o =>
                 Unwrap(o) is ILocalReferenceOperation other
                 && SymbolEqualityComparer.Default.Equals(other.Local, declarator.Symbol)
             );
@@ -90,7 +90,7 @@ internal sealed class ObjectPropertyValues
         }
     }
 
-    private void CollectAssignmentsAndCalls(IOperation body, Func<IOperation, bool> isObject)
+    private void CollectAssignmentsAndCalls(IOperation body, Func<IOperation, bool> isTrackedObject)
     {
         foreach (var operation in body.DescendantsAndSelf())
         {
@@ -99,13 +99,13 @@ internal sealed class ObjectPropertyValues
                 case ISimpleAssignmentOperation
                 {
                     Target: IPropertyReferenceOperation { Instance: { } instance } target
-                } assignment when isObject(instance):
+                } assignment when isTrackedObject(instance):
                     _values[target.Property.Name] = assignment.Value;
                     break;
                 case ISimpleAssignmentOperation
                 {
                     Target: IPropertyReferenceOperation { Instance: IPropertyReferenceOperation { Instance: { } outer } } target
-                } assignment when isObject(outer):
+                } assignment when isTrackedObject(outer):
                     _values[target.Property.Name] = assignment.Value;
                     break;
                 case IInvocationOperation { Instance: { } instance } call when IsObjectOrNestedProperty(instance):
@@ -117,7 +117,7 @@ internal sealed class ObjectPropertyValues
         // Matches `options`, `options.EndPoints` and `options.Inner.EndPoints`.
         bool IsObjectOrNestedProperty(IOperation receiver)
         {
-            if (isObject(receiver))
+            if (isTrackedObject(receiver))
             {
                 return true;
             }
@@ -127,7 +127,8 @@ internal sealed class ObjectPropertyValues
                 return false;
             }
 
-            return isObject(owner) || (owner is IPropertyReferenceOperation { Instance: { } outerOwner } && isObject(outerOwner));
+            return isTrackedObject(owner)
+                || (owner is IPropertyReferenceOperation { Instance: { } outerOwner } && isTrackedObject(outerOwner));
         }
     }
 

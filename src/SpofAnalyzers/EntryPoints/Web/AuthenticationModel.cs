@@ -42,14 +42,14 @@ internal sealed class AuthenticationModel(CallGraph graph)
     /// <param name="schemes">The comma-separated schemes that the entry point specifies, or null.</param>
     public void AddRequiredAuthentication(CallScope scope, string? schemes)
     {
-        var named = schemes?.Split(',').Select(scheme => scheme.Trim()).ToList();
+        var requestedSchemes = schemes?.Split(',').Select(scheme => scheme.Trim()).ToList();
         foreach (var step in Steps)
         {
-            if (step.Scheme is null || (named?.Contains(step.Scheme) ?? step.IsDefault == true))
+            if (step.Scheme is null || (requestedSchemes?.Contains(step.Scheme) ?? step.IsDefault == true))
             {
                 step.AddTo(scope);
             }
-            else if (named is null)
+            else if (requestedSchemes is null)
             {
                 const string Reason = "the authentication scheme of the route could not be determined";
                 step.AddTo(scope.WithMaxStrength(CallDependencyStrength.Unknown, Reason));
@@ -84,10 +84,10 @@ internal sealed class AuthenticationModel(CallGraph graph)
             HandlerInvoker.CallWithInjection(graph.Services.Resolve(call.GetNamedTypes().First(), scope), scope, "TransformAsync")
         );
 
-    private AuthenticationStep CreateStep(EvaluatedCall call, string? scheme, Action<CallScope> run)
+    private AuthenticationStep CreateStep(EvaluatedCall call, string? scheme, Action<CallScope> evaluateStep)
     {
         var isDefault = scheme is null ? true : IsDefaultScheme(scheme);
-        var node = HandlerInvoker.CreateSharedStep(graph, call.NameSyntax, run, isFilter: false);
+        var node = HandlerInvoker.CreateSharedStep(graph, call.NameSyntax, evaluateStep, isFilter: false);
         return new(call, scheme, isDefault, node);
     }
 

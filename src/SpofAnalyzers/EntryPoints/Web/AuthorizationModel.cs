@@ -45,13 +45,13 @@ internal sealed class AuthorizationModel : IIntrinsic
         }
 
         var attributes = entry.Attributes.Where(attribute => attribute.IsOrDerivesFrom("Authorize")).ToList();
-        var required = conventions.Where(call => call.Name == "RequireAuthorization").ToList();
+        var requireAuthorizationCalls = conventions.Where(call => call.Name == "RequireAuthorization").ToList();
         attributes.ForEach(attribute => AddAuthorizeAttribute(attribute, scope));
-        required.ForEach(call =>
+        requireAuthorizationCalls.ForEach(call =>
             AddRequiredPolicies(scope.WithCondition(call.Condition.Assume(entry.Condition)), schemes: null, call)
         );
         if (
-            attributes.Count + required.Count == 0
+            attributes.Count + requireAuthorizationCalls.Count == 0
             && _graph.Log.Find("FallbackPolicy", "SetFallbackPolicy") is [.., var fallback]
         )
         {
@@ -144,8 +144,8 @@ internal sealed class AuthorizationModel : IIntrinsic
         }
 
         var policy = call.FindArgument("Policy") ?? call.FindArgument("policy", 0);
-        var named = policy is null ? null : call with { Arguments = EvaluatedCall.CreateArguments([policy]) };
-        AddRequiredPolicies(scope, AuthenticationModel.GetSchemeName(call.FindArgument("AuthenticationSchemes")), named);
+        var policyCall = policy is null ? null : call with { Arguments = EvaluatedCall.CreateArguments([policy]) };
+        AddRequiredPolicies(scope, AuthenticationModel.GetSchemeName(call.FindArgument("AuthenticationSchemes")), policyCall);
     }
 
     private void AddNamedPolicy(string? name, CallScope scope)

@@ -26,15 +26,21 @@ internal static class BlazorEntryPoints
         var entries = new List<ProgramEntryPoint>();
         foreach (var page in pages)
         {
-            var parts = GetLayouts(page, views, graph).Prepend(page).Concat(roots).Select(views.Render).ToList();
+            var components = GetLayouts(page, views, graph).Prepend(page).Concat(roots).Select(views.Render).ToList();
             var hasEvents = views.Render(page).Events.Edges.Any(edge => edge.Callee is not { Context: null, Edges.Count: 0 });
             var routeAttributes = page.Symbol.GetAttributes().Where(attribute => attribute.IsOrDerivesFrom("Route"));
             foreach (var route in routeAttributes.Select(attribute => attribute.ToCall(graph)))
             {
-                entries.Add(CreateEntryPoint("GET", route, parts.Select(part => part.Render)));
+                entries.Add(CreateEntryPoint("GET", route, components.Select(component => component.Render)));
                 if (hasEvents)
                 {
-                    entries.Add(CreateEntryPoint("POST", route, parts.Select(part => part.Render).Append(parts[0].Events)));
+                    entries.Add(
+                        CreateEntryPoint(
+                            "POST",
+                            route,
+                            components.Select(component => component.Render).Append(components[0].Events)
+                        )
+                    );
                 }
             }
 

@@ -140,7 +140,10 @@ internal sealed class ControllerEntryPoints(WebApplicationModel web)
             .Supertypes.Where(owner => owner is { IsSource: true, IsInterface: false })
             .Select(ReadRoutePrefixes)
             .FirstOrDefault(templates => templates.Count > 0);
-        var selectors = HandlerInvoker.GetOverrideChain(method).Select(ReadSelectors).FirstOrDefault(own => own.Count > 0)
+        var selectors = HandlerInvoker
+            .GetOverrideChain(method)
+            .Select(ReadSelectors)
+            .FirstOrDefault(declared => declared.Count > 0)
             ?? [(AnyHttpMethod, null)];
         foreach (var (httpMethod, template) in selectors)
         {
@@ -179,20 +182,23 @@ internal sealed class ControllerEntryPoints(WebApplicationModel web)
             .ToList();
 
         // An HTTP method without a template constrains the templates without a method.
-        var shared = attributes
+        var methodsWithoutTemplate = attributes
             .Where(attribute => attribute.Template is null)
             .SelectMany(attribute => attribute.HttpMethods)
             .ToList();
         var selectors = attributes
             .Where(attribute => attribute.Template is not null)
             .SelectMany(
-                attribute => (attribute.HttpMethods.Count > 0 ? attribute.HttpMethods : shared).DefaultIfEmpty(AnyHttpMethod),
+                attribute =>
+                    (attribute.HttpMethods.Count > 0 ? attribute.HttpMethods : methodsWithoutTemplate).DefaultIfEmpty(
+                        AnyHttpMethod
+                    ),
                 (attribute, method) => (method, attribute.Template)
             )
             .ToList();
         if (!attributes.Exists(attribute => attribute is { Template: not null, HttpMethods.Count: 0 }))
         {
-            selectors.AddRange(shared.Select(method => (method, (string?)null)));
+            selectors.AddRange(methodsWithoutTemplate.Select(method => (method, (string?)null)));
         }
 
         return selectors;
@@ -204,7 +210,7 @@ internal sealed class ControllerEntryPoints(WebApplicationModel web)
         if (call.DeclaringType is { IsSource: true } derived)
         {
             // A derived attribute passes its template to the base constructor, so it is instantiated and that call is read.
-            var before = _graph.Log.StartupCalls.Count;
+            var previousCallCount = _graph.Log.StartupCalls.Count;
             AttributeValues.Instantiate(
                 attribute,
                 _graph.CreateScope(call.Syntax) with
@@ -214,7 +220,7 @@ internal sealed class ControllerEntryPoints(WebApplicationModel web)
                 }
             );
             template = _graph
-                .Log.StartupCalls.Skip(before)
+                .Log.StartupCalls.Skip(previousCallCount)
                 .FirstOrDefault(inner => inner.Method?.MethodKind == MethodKind.Constructor)
                 ?.ArgumentValues.FirstOrDefault()
                 ?? template;

@@ -24,7 +24,7 @@ internal static class FastEndpointsEntryPoints
             );
             var group = calls["Group"]
                 .SelectMany(call => call.TypeArguments)
-                .Select(named => GetGroupPrefix(named, graph))
+                .Select(groupType => GetGroupPrefix(groupType, graph))
                 .FirstOrDefault()
                 ?? "";
             foreach (var (method, path) in GetRoutes(calls, type, graph))
@@ -42,11 +42,15 @@ internal static class FastEndpointsEntryPoints
     }
 
     /// <summary>Evaluates configuration code and returns its library calls by name.</summary>
-    private static ILookup<string, EvaluatedCall> EvaluateConfiguration(ClosedType type, CallGraph graph, Action<CallScope> run)
+    private static ILookup<string, EvaluatedCall> EvaluateConfiguration(
+        ClosedType type,
+        CallGraph graph,
+        Action<CallScope> configure
+    )
     {
-        var before = graph.Log.StartupCalls.Count;
-        run(graph.CreateScope(type.Symbol.GetSyntax()) with { StartupCondition = Condition.True });
-        return graph.Log.StartupCalls.Skip(before).ToLookup(call => call.Name);
+        var previousCallCount = graph.Log.StartupCalls.Count;
+        configure(graph.CreateScope(type.Symbol.GetSyntax()) with { StartupCondition = Condition.True });
+        return graph.Log.StartupCalls.Skip(previousCallCount).ToLookup(call => call.Name);
     }
 
     private static string? GetGroupPrefix(ClosedType group, CallGraph graph) =>
@@ -65,14 +69,16 @@ internal static class FastEndpointsEntryPoints
         CallGraph graph
     )
     {
-        var listed = FlattenArguments(calls["Verbs"])
+        var fromVerbsAndRoutes = FlattenArguments(calls["Verbs"])
             .Select(ValueOperators.FormatConstant)
             .OfType<string>()
             .DefaultIfEmpty("ANY")
             .Select(method => (Method: method, Calls: calls["Routes"]));
-        var named = HttpMethods.Select(method => (Method: method, Calls: calls[method].Concat(GetAttributeCalls(method))));
-        return named
-            .Concat(listed)
+        var fromHttpMethodCalls = HttpMethods.Select(method =>
+            (Method: method, Calls: calls[method].Concat(GetAttributeCalls(method)))
+        );
+        return fromHttpMethodCalls
+            .Concat(fromVerbsAndRoutes)
             .SelectMany(
                 route => FlattenArguments(route.Calls).Select(TextIntrinsics.ToTemplate).OfType<string>(),
                 (route, path) => (route.Method, path)

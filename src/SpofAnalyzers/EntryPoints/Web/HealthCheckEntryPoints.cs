@@ -143,10 +143,14 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
     {
         var tags = GetCheckTags(check);
         var name = check.FindArgument("name") ?? (check.Name == "AddCheck" ? check[0] : new Constant(check.Name));
-        var isKnown = tags is Instance { Elements: not null };
+        var areTagsResolved = tags is Instance { Elements: not null };
         return new(Type: null)
         {
-            Members = { ["Name"] = name, ["Tags"] = isKnown ? Instance.CreateSequence(GetElements(tags)) : Value.Unknown },
+            Members =
+            {
+                ["Name"] = name,
+                ["Tags"] = areTagsResolved ? Instance.CreateSequence(GetElements(tags)) : Value.Unknown,
+            },
             IsExact = true,
             IsPinned = true,
         };
@@ -154,9 +158,9 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
 
     private Value GetCheckTags(EvaluatedCall check)
     {
-        if (_dependencies.Models.ImplicitHealthChecks.TryGetValue(check.Name, out var known))
+        if (_dependencies.Models.ImplicitHealthChecks.TryGetValue(check.Name, out var implicitCheck))
         {
-            return Instance.CreateSequence(known.Tags.Select(tag => new Constant(tag)));
+            return Instance.CreateSequence(implicitCheck.Tags.Select(tag => new Constant(tag)));
         }
 
         return check.FindArgument("tags")

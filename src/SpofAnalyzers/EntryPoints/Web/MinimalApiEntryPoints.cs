@@ -26,8 +26,8 @@ internal static class MinimalApiEntryPoints
             {
                 // A loop or several branches can evaluate one mapping more than once.
                 var key = (name, mapping.Syntax);
-                var entry = entries.TryGetValue(key, out var known)
-                    ? known
+                var entry = entries.TryGetValue(key, out var existing)
+                    ? existing
                     : CreateEntryPoint(name, mapping, web) with
                     {
                         Condition = Condition.False,
@@ -76,7 +76,7 @@ internal static class MinimalApiEntryPoints
             { Name: "MapWhen" } => [(RouteNames.Join(GetBranchPrefix(mapping, graph), AnyPath), Condition.True)],
             { Name: "Map", Callback: null } or { Arguments.Length: < 2 } => [],
             _ when TextIntrinsics.FoldDefaultsIntoSettings(mapping[0]) is Union paths
-                    && paths.Options.All(option => option.Value.AsString is not null) => paths.Options.Select(option =>
+                    && paths.Alternatives.All(option => option.Value.AsString is not null) => paths.Alternatives.Select(option =>
                 (option.Value.AsString!, option.Condition)
             ),
             _ => [(WebApplicationModel.GetTemplate(mapping), Condition.True)],
@@ -126,7 +126,9 @@ internal static class MinimalApiEntryPoints
         }
         else if (IsPipelineBranch(mapping))
         {
-            FindCallsInBranch(mapping, graph, "Run").ToList().ForEach(end => HandlerInvoker.InvokeWithInjection(end[0], scope));
+            FindCallsInBranch(mapping, graph, "Run")
+                .ToList()
+                .ForEach(runCall => HandlerInvoker.InvokeWithInjection(runCall[0], scope));
         }
         else if (handler is null)
         {

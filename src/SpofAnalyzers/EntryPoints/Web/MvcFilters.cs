@@ -2,8 +2,8 @@ namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>Models the MVC filters of an action or page handler: global filters, attributes and the class itself.</summary>
 /// <param name="graph">The call graph.</param>
-/// <param name="methods"><see cref="ActionFilterMethodNames"/> or <see cref="PageFilterMethodNames"/>.</param>
-internal sealed class MvcFilters(CallGraph graph, string[] methods)
+/// <param name="filterMethodNames"><see cref="ActionFilterMethodNames"/> or <see cref="PageFilterMethodNames"/>.</param>
+internal sealed class MvcFilters(CallGraph graph, string[] filterMethodNames)
 {
     private static readonly string[] CommonMethodNames =
     [
@@ -46,10 +46,10 @@ internal sealed class MvcFilters(CallGraph graph, string[] methods)
             (scope with { Location = call.NameSyntax }).WithCondition(call.Condition).AddEdge(node);
         }
 
-        HandlerInvoker.CallWithInjection(owner, scope with { IsFilter = true }, methods);
+        HandlerInvoker.CallWithInjection(owner, scope with { IsFilter = true }, filterMethodNames);
         foreach (var attribute in attributes.Where(IsFilter))
         {
-            scope.AddEdge(_attributeFilters.GetOrAdd(attribute, CreateFilter));
+            scope.AddEdge(_attributeFilters.GetOrAdd(attribute, CreateAttributeFilterNode));
         }
     }
 
@@ -70,7 +70,7 @@ internal sealed class MvcFilters(CallGraph graph, string[] methods)
         graph.Types.Close(attribute.AttributeClass, bindings: null) is { } type
         && (type.IsSource || type.FindLibraryType("IFilterMetadata") is not null);
 
-    private CallNode CreateFilter(AttributeData attribute)
+    private CallNode CreateAttributeFilterNode(AttributeData attribute)
     {
         var call = attribute.ToCall(graph);
         return HandlerInvoker.CreateSharedStep(graph, call.Syntax, step =>
@@ -84,7 +84,7 @@ internal sealed class MvcFilters(CallGraph graph, string[] methods)
 
     private void RunFilter(Value filter, CallScope scope)
     {
-        HandlerInvoker.CallWithInjection(filter, scope, methods);
+        HandlerInvoker.CallWithInjection(filter, scope, filterMethodNames);
         if (filter is not Instance { Type: { } type } || type.FindLibraryType("IFilterFactory") is null)
         {
             return;
@@ -93,14 +93,14 @@ internal sealed class MvcFilters(CallGraph graph, string[] methods)
         // A filter factory attribute either creates the filter or passes the filter's type to its base class.
         var creationScope = scope with { IsFilter = false };
         var createdFilter = creationScope.CallByName(filter, "CreateInstance");
-        HandlerInvoker.CallWithInjection(createdFilter, scope, methods);
+        HandlerInvoker.CallWithInjection(createdFilter, scope, filterMethodNames);
         var baseTypeArguments = type
             .Supertypes.Where(supertype => !supertype.IsSource)
             .SelectMany(supertype => supertype.Arguments);
         var filterTypes = baseTypeArguments.Concat(GetTypesPassedToBase(type)).Where(candidate => candidate.IsSource);
         foreach (var filterType in filterTypes)
         {
-            HandlerInvoker.CallWithInjection(HandlerInvoker.CreateInstance(filterType, creationScope), scope, methods);
+            HandlerInvoker.CallWithInjection(HandlerInvoker.CreateInstance(filterType, creationScope), scope, filterMethodNames);
         }
     }
 

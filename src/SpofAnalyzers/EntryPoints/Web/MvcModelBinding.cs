@@ -39,9 +39,9 @@ internal sealed class MvcModelBinding(CallGraph graph)
 
     private CallNode GetModelNode(ClosedType model)
     {
-        if (_models.TryGetValue(model, out var known))
+        if (_models.TryGetValue(model, out var cached))
         {
-            return known;
+            return cached;
         }
 
         var scope = graph.CreateScope(model.Symbol.GetSyntax());

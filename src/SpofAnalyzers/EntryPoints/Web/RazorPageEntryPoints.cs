@@ -66,18 +66,18 @@ internal static class RazorPageEntryPoints
     private static (string Area, string Name)? GetAreaAndName(ClosedType page)
     {
         var file = RazorViewRenderer.GetPath(page);
-        var start = file.LastIndexOf(PagesFolder, StringComparison.OrdinalIgnoreCase);
-        if (start < 0)
+        var pagesStart = file.LastIndexOf(PagesFolder, StringComparison.OrdinalIgnoreCase);
+        if (pagesStart < 0)
         {
             return null;
         }
 
-        var areaStart = file.LastIndexOf(AreasFolder, start, StringComparison.OrdinalIgnoreCase);
+        var areaStart = file.LastIndexOf(AreasFolder, pagesStart, StringComparison.OrdinalIgnoreCase);
         var area =
-            areaStart < 0 || areaStart + AreasFolder.Length > start
+            areaStart < 0 || areaStart + AreasFolder.Length > pagesStart
                 ? ""
-                : file.Substring(areaStart + AreasFolder.Length, start - areaStart - AreasFolder.Length);
-        var pathInPagesFolder = file.Substring(start + PagesFolder.Length);
+                : file.Substring(areaStart + AreasFolder.Length, pagesStart - areaStart - AreasFolder.Length);
+        var pathInPagesFolder = file.Substring(pagesStart + PagesFolder.Length);
         return (area, "/" + RouteNames.RemoveSuffix(pathInPagesFolder, RazorViewRenderer.ViewFileExtension));
     }
 
@@ -87,12 +87,12 @@ internal static class RazorPageEntryPoints
     private static IEnumerable<EvaluatedCall> GetConventions(ClosedType page, CallGraph graph)
     {
         var (area, name) = GetAreaAndName(page)!.Value;
-        var scope = area.Length == 0 ? "" : "Area";
+        var areaInfix = area.Length == 0 ? "" : "Area";
         var pathPosition = area.Length == 0 ? 0 : 1;
         (string, string)[] conventionsByPrefix = [("Authorize", "RequireAuthorization"), ("AllowAnonymousTo", "AllowAnonymous")];
         foreach (var (prefix, convention) in conventionsByPrefix)
         {
-            foreach (var call in graph.Log.Find($"{prefix}{scope}Page", $"{prefix}{scope}Folder"))
+            foreach (var call in graph.Log.Find($"{prefix}{areaInfix}Page", $"{prefix}{areaInfix}Folder"))
             {
                 var isInArea = area.Length == 0 || area.Equals(call[0].AsString, StringComparison.OrdinalIgnoreCase);
                 var path = call[pathPosition].AsString?.TrimEnd('/');

@@ -50,9 +50,9 @@ internal sealed class RazorViewRenderer(CallGraph graph) : IIntrinsic
     /// </summary>
     public (CallNode Render, CallNode Events) Render(ClosedType type)
     {
-        if (_rendered.TryGetValue(type, out var known))
+        if (_rendered.TryGetValue(type, out var cached))
         {
-            return known;
+            return cached;
         }
 
         var scope = graph.CreateScope(type.Symbol.GetSyntax());
@@ -82,17 +82,17 @@ internal sealed class RazorViewRenderer(CallGraph graph) : IIntrinsic
     public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
         // Markup is rendered after the method that selects it has returned.
-        var later = scope with { Point = null, Mode = CallMode.Callback };
+        var renderScope = scope with { Point = null, Mode = CallMode.Callback };
         switch (call.Name)
         {
             case "View" or "PartialView" when call.Receiver is Instance { Type: { IsSource: true } owner }:
-                RenderViewResult(call, owner, later);
+                RenderViewResult(call, owner, renderScope);
                 return Value.Unknown;
             case "RenderPartial"
             or "RenderPartialAsync"
             or "Partial"
             or "PartialAsync" when FindView(call[0].AsString, GetFolder(call)) is { } partial:
-                later.AddEdge(Render(partial).Render);
+                renderScope.AddEdge(Render(partial).Render);
                 return Value.Unknown;
             case "InvokeAsync"
                 when call.Syntax
@@ -103,12 +103,12 @@ internal sealed class RazorViewRenderer(CallGraph graph) : IIntrinsic
                             Expression: IdentifierNameSyntax { Identifier.ValueText: "Component" }
                         }
                     }:
-                InvokeViewComponent(call, later);
+                InvokeViewComponent(call, renderScope);
                 return Value.Unknown;
             case "RenderComponent"
             or "RenderComponentAsync" when call.TypeArguments is [{ IsSource: true, IsConcrete: true } child]:
                 var (render, events) = Render(child);
-                later.AddEdge(render);
+                renderScope.AddEdge(render);
                 _eventScopes.FirstOrDefault()?.AddEdge(events);
                 return Value.Unknown;
             case "UseDefaultLayout" when call.TypeArguments is [{ IsSource: true } layout]:
@@ -137,9 +137,9 @@ internal sealed class RazorViewRenderer(CallGraph graph) : IIntrinsic
         var folder = isComponent
             ? $"/Components/{RouteNames.RemoveSuffix(owner.Name, "ViewComponent")}/"
             : $"/Views/{ControllerEntryPoints.GetControllerName(owner)}/";
-        var area = ControllerEntryPoints.GetArea(owner, graph) is { } named ? "/Areas/" + named : "";
-        var near = GetPath(owner);
-        var view = FindView(name, near, area + folder) ?? (isComponent ? null : FindView(name, near, "/Shared/"));
+        var area = ControllerEntryPoints.GetArea(owner, graph) is { } areaName ? "/Areas/" + areaName : "";
+        var ownerPath = GetPath(owner);
+        var view = FindView(name, ownerPath, area + folder) ?? (isComponent ? null : FindView(name, ownerPath, "/Shared/"));
         if (view is not null)
         {
             scope.AddEdge(Render(view).Render);
@@ -147,12 +147,12 @@ internal sealed class RazorViewRenderer(CallGraph graph) : IIntrinsic
 
         if (call.Name == "View" && !isComponent)
         {
-            AddLayout(view, view is null ? near : GetPath(view), scope);
+            AddLayout(view, view is null ? ownerPath : GetPath(view), scope);
         }
     }
 
-    /// <summary>Returns the view with the specified name or path that is closest to <paramref name="near"/>, or null.</summary>
-    private ClosedType? FindView(string? name, string near, string folder = "/")
+    /// <summary>Returns the view with the specified name or path that is closest to <paramref name="nearbyPath"/>, or null.</summary>
+    private ClosedType? FindView(string? name, string nearbyPath, string folder = "/")
     {
         if (name is null)
         {
@@ -163,18 +163,21 @@ internal sealed class RazorViewRenderer(CallGraph graph) : IIntrinsic
         var ending = file[0] == '/' ? file : folder + file;
         return ViewsByName[RouteNames.RemoveSuffix(file.Substring(file.LastIndexOf('/') + 1), ViewFileExtension)]
             .Where(view => GetPath(view).EndsWith(ending, StringComparison.OrdinalIgnoreCase))
-            .OrderByDescending(view => GetCommonPrefixLength(GetPath(view), near))
+            .OrderByDescending(view => GetCommonPrefixLength(GetPath(view), nearbyPath))
             .ThenBy(view => GetPath(view).Length)
             .FirstOrDefault();
     }
 
     private void AddLayout(ClosedType? view, string path, CallScope scope)
     {
-        var start = ViewsByName["_ViewStart"]
+        var viewStartFiles = ViewsByName["_ViewStart"]
             .Where(file => path.StartsWith(GetFolder(GetPath(file)), StringComparison.Ordinal))
             .OrderByDescending(file => GetPath(file).Length);
         // The view's own Layout assignment takes precedence, followed by that of the nearest _ViewStart file.
-        var assignment = new[] { view }.Concat(start).Select(FindLayoutAssignment).FirstOrDefault(found => found is not null);
+        var assignment = new[] { view }
+            .Concat(viewStartFiles)
+            .Select(FindLayoutAssignment)
+            .FirstOrDefault(found => found is not null);
         var name = assignment is null ? "_Layout" : (assignment.Right as LiteralExpressionSyntax)?.Token.Value as string;
         var seen = new HashSet<ClosedType>();
         while (FindView(name, path) is { } layout && seen.Add(layout))

@@ -27,8 +27,9 @@ internal static class RequestMatching
         }
 
         // Only the part of the template before its first route parameter is the same for all requests.
-        var open = template.IndexOf('{');
-        var path = open >= 0 ? template.Substring(0, open) : template.Split('?')[0].TrimEnd('/') + EndOfPathMarker;
+        var parameterStart = template.IndexOf('{');
+        var path =
+            parameterStart >= 0 ? template.Substring(0, parameterStart) : template.Split('?')[0].TrimEnd('/') + EndOfPathMarker;
         var expected = test switch
         {
             RequestComparison.Equal => text.TrimEnd('/') + EndOfPathMarker,

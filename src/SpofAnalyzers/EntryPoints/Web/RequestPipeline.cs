@@ -49,7 +49,7 @@ internal sealed class RequestPipeline(WebApplicationModel web)
     }
 
     /// <summary>Returns true if the call supplies the builder of a pipeline branch to its callback.</summary>
-    public static bool IsBranch(EvaluatedCall link) => link.IsCallback && !HostCallbackNames.Contains(link.Name);
+    public static bool IsBranch(EvaluatedCall call) => call.IsCallback && !HostCallbackNames.Contains(call.Name);
 
     /// <summary>Adds the middleware and filters that run before the handler of an entry point.</summary>
     public void AddToEntryPoint(ProgramEntryPoint entry)
@@ -103,9 +103,12 @@ internal sealed class RequestPipeline(WebApplicationModel web)
     /// </summary>
     public static Value GetOrCreateTargetObject(EvaluatedCall call, CallScope scope)
     {
-        var given = call.ArgumentValues.OfType<Instance>().FirstOrDefault(instance => instance.Type is { IsSource: true });
+        var passedInstance = call
+            .ArgumentValues.OfType<Instance>()
+            .FirstOrDefault(instance => instance.Type is { IsSource: true });
         var type = call.GetNamedTypes().LastOrDefault(candidate => candidate.IsSource);
-        return given ?? (type is null ? Value.Unknown : HandlerInvoker.CreateInstance(type, scope with { IsFilter = false }));
+        return passedInstance
+            ?? (type is null ? Value.Unknown : HandlerInvoker.CreateInstance(type, scope with { IsFilter = false }));
     }
 
     private static Condition CreateUnknownCondition(EvaluatedCall call) =>
@@ -123,8 +126,8 @@ internal sealed class RequestPipeline(WebApplicationModel web)
             .Where(IsSeparateBranch)
             .All(branch => entry.MappingCall?.GetChain().Any(link => link.Syntax == branch.Syntax) == true);
 
-    private static bool IsSeparateBranch(EvaluatedCall link) =>
-        link is { IsCallback: true, Name: "Map" or "MapWhen" or "UseExceptionHandler" or "UseStatusCodePages" };
+    private static bool IsSeparateBranch(EvaluatedCall call) =>
+        call is { IsCallback: true, Name: "Map" or "MapWhen" or "UseExceptionHandler" or "UseStatusCodePages" };
 
     private PipelineStep CreateMiddleware(EvaluatedCall call)
     {
@@ -157,13 +160,15 @@ internal sealed class RequestPipeline(WebApplicationModel web)
         else if (call.GetNamedTypes().FirstOrDefault() is { IsSource: true } type)
         {
             // Conventional middleware is created once, before the first request.
-            var given = (call.Arguments.LastOrDefault()?.Value as Instance)?.Elements?.ConvertAll(element => element.Value) ?? [];
-            var creator = scope with { IsFilter = false };
+            var constructorArguments = (call.Arguments.LastOrDefault()?.Value as Instance)?.Elements?.ConvertAll(element =>
+                element.Value
+            ) ?? [];
+            var creationScope = scope with { IsFilter = false };
             var middleware = type.FindLibraryType("IMiddleware") is null
                 ? _graph.RunWithObjectLifetime(areSingletons: true, () =>
-                    _graph.Services.Construct(type, given, creator with { Edges = null })
+                    _graph.Services.Construct(type, constructorArguments, creationScope with { Edges = null })
                 )
-                : _graph.Services.Resolve(type, creator);
+                : _graph.Services.Resolve(type, creationScope);
             HandlerInvoker.CallWithInjection(middleware, scope, "InvokeAsync", "Invoke");
         }
     }

@@ -14,7 +14,7 @@ internal static class ConsumerEntryPoints
     public static List<ProgramEntryPoint> Find(CallGraph graph)
     {
         var libraryWorkers = graph.Dependencies.Models.EntryPoints.SelectMany(model => FindLibraryWorkers(model, graph));
-        var customConsumers = FindConsumerContracts(graph)
+        var customConsumers = FindConsumerInterfaceImplementations(graph)
             .Concat(FindSubscribers(graph))
             .Select(type => new WorkerDefinition(
                 type.Name,
@@ -72,7 +72,7 @@ internal static class ConsumerEntryPoints
     }
 
     /// <summary>Returns the classes that implement a generic source interface whose name ends in "Consumer".</summary>
-    private static IEnumerable<ClosedType> FindConsumerContracts(CallGraph graph) =>
+    private static IEnumerable<ClosedType> FindConsumerInterfaceImplementations(CallGraph graph) =>
         graph
             .Types.SourceTypes.Where(type =>
                 type is { IsInterface: true, Arguments.IsEmpty: false }

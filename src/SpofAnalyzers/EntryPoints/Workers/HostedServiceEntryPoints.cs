@@ -26,9 +26,9 @@ internal static class HostedServiceEntryPoints
         }
 
         var hostedServiceType = graph.Types.GetByName(ServiceIntrinsics.HostedServiceTypeName);
-        foreach (var (registration, value) in graph.Services.GetAll(hostedServiceType, key: null, host))
+        foreach (var (registration, value) in graph.Services.CreateServiceForEachRegistration(hostedServiceType, key: null, host))
         {
-            foreach (var (option, condition) in value.GetOptions())
+            foreach (var (option, condition) in value.GetAlternatives())
             {
                 if (option is Instance { Type: { IsSource: true } type } service)
                 {

@@ -53,8 +53,8 @@ internal static class QueuedJobEntryPoints
         if (
             !call.IsBound
             && !owner.IsUnknown
-            && GetJobInvocation(job) is { } work
-            && SyntaxNameIndex.GetSimpleName(work) is { } method
+            && GetJobInvocation(job) is { } invocation
+            && SyntaxNameIndex.GetSimpleName(invocation) is { } method
         )
         {
             scope.CallByName(owner, method);
@@ -70,12 +70,13 @@ internal static class QueuedJobEntryPoints
 
     private static string? GetJobName(EvaluatedCall call, Closure job)
     {
-        if (GetJobInvocation(job) is not { } work)
+        if (GetJobInvocation(job) is not { } invocation)
         {
             return null;
         }
 
-        var owner = call.TypeArguments.FirstOrDefault()?.Name ?? job.Body.Model.GetSymbolInfo(work).Symbol?.ContainingType.Name;
-        return owner is null ? null : $"{owner}.{SyntaxNameIndex.GetSimpleName(work)}";
+        var owner = call.TypeArguments.FirstOrDefault()?.Name
+            ?? job.Body.Model.GetSymbolInfo(invocation).Symbol?.ContainingType.Name;
+        return owner is null ? null : $"{owner}.{SyntaxNameIndex.GetSimpleName(invocation)}";
     }
 }

@@ -28,7 +28,7 @@ internal static class AddressValues
     /// <summary>Returns the settings and literals in a value that can be a server address, with their conditions.</summary>
     public static IReadOnlyList<GuardedValue> Find(Value? value) =>
         [
-            .. from option in TextIntrinsics.FoldDefaultsIntoSettings(value ?? Value.Unknown).GetOptions()
+            .. from option in TextIntrinsics.FoldDefaultsIntoSettings(value ?? Value.Unknown).GetAlternatives()
             let address = FindInAlternative(option.Value)
             where address is not null
             select option with
@@ -58,10 +58,10 @@ internal static class AddressValues
 
         var key = ConfigurationKey.Normalize(setting.Key) + ":";
         return dependency
-            .Addresses.Select(known => ConfigurationKey.Normalize(known) + ":")
-            .Any(known =>
-                known.StartsWith(key, StringComparison.OrdinalIgnoreCase)
-                || key.StartsWith(known, StringComparison.OrdinalIgnoreCase)
+            .Addresses.Select(dependencyKey => ConfigurationKey.Normalize(dependencyKey) + ":")
+            .Any(dependencyKey =>
+                dependencyKey.StartsWith(key, StringComparison.OrdinalIgnoreCase)
+                || key.StartsWith(dependencyKey, StringComparison.OrdinalIgnoreCase)
             );
     }
 
@@ -94,7 +94,7 @@ internal static class AddressValues
     }
 
     private static Value RemoveUnassigned(Value value) =>
-        Union.Create(value.GetOptions().Where(option => option.Value != Value.Unassigned));
+        Union.Create(value.GetAlternatives().Where(option => option.Value != Value.Unassigned));
 
     private static Value? FindInAlternative(Value value) =>
         value switch
@@ -125,7 +125,7 @@ internal static class AddressValues
         }
 
         // A literal prefix identifies the host only if the host name ends within it, as in "https://host/" or "Host=db;".
-        var endsHost = parts[0].AsString is { } start && (start.Split('/').Length > 3 || start.Contains(';'));
-        return endsHost ? parts[0] : parts[0] as Setting;
+        var containsWholeHost = parts[0].AsString is { } start && (start.Split('/').Length > 3 || start.Contains(';'));
+        return containsWholeHost ? parts[0] : parts[0] as Setting;
     }
 }

@@ -84,7 +84,9 @@ internal sealed class DependencyTable
 
         bool IsRemoteCallInModel(Library? library) =>
             library?.RemoteCalls?.Contains(type.Name, call.Name) == true
-            && library.Namespaces.Any(space => type.Symbol.ToDisplayString().StartsWith(space + ".", StringComparison.Ordinal));
+            && library.Namespaces.Any(namespaceName =>
+                type.Symbol.ToDisplayString().StartsWith(namespaceName + ".", StringComparison.Ordinal)
+            );
     }
 
     /// <summary>Records that the creation of a client was evaluated.</summary>
@@ -159,7 +161,7 @@ internal sealed class DependencyTable
     /// Adds conditions so that only one of several different addresses applies at a time, unless the existing conditions already
     /// exclude each other.
     /// </summary>
-    private static List<DependencyTarget> MakeExclusive(List<DependencyTarget> targets, string reason)
+    private static List<DependencyTarget> MakeMutuallyExclusive(List<DependencyTarget> targets, string reason)
     {
         var groups = targets.GroupBy(target => DescribeAddress(target.Dependency)).ToList();
         if (groups.Count == 1)
@@ -204,7 +206,7 @@ internal sealed class DependencyTable
             return FindByType(_aliases[aliased.Name]);
         }
 
-        var isContext = type.FindLibraryType("DbContext") is not null;
+        var isDbContext = type.FindLibraryType("DbContext") is not null;
         List<RemoteDependency> candidates =
         [
             .. related
@@ -213,7 +215,7 @@ internal sealed class DependencyTable
                 )
                 .Distinct(),
         ];
-        if (candidates.Count == 0 && !type.IsSource && (isContext || type.Name is "DbSet" or "DatabaseFacade"))
+        if (candidates.Count == 0 && !type.IsSource && (isDbContext || type.Name is "DbSet" or "DatabaseFacade"))
         {
             candidates.AddRange(ExtractedDependencies.Where(dependency => dependency.IsDbContext));
         }
@@ -223,7 +225,7 @@ internal sealed class DependencyTable
             return new([]) { ServiceType = type, Server = Server.Http };
         }
 
-        return candidates.Count > 0 || isContext ? new(candidates) { ServiceType = type, ServiceKey = key } : null;
+        return candidates.Count > 0 || isDbContext ? new(candidates) { ServiceType = type, ServiceKey = key } : null;
     }
 
     private List<DependencyTarget> GetTargetsOfType(ClientConnection connection, ClosedType type)
@@ -234,7 +236,7 @@ internal sealed class DependencyTable
         );
         if (configured.Count > 0)
         {
-            return MakeExclusive([.. configured.SelectMany(GetConditionalTargets)], AmbiguousConnectionReason);
+            return MakeMutuallyExclusive([.. configured.SelectMany(GetConditionalTargets)], AmbiguousConnectionReason);
         }
 
         var candidates = connection.Candidates;
@@ -268,7 +270,7 @@ internal sealed class DependencyTable
             created.Count > 0
                 ? created.SelectMany(GetConditionalTargets)
                 : candidates.Select(candidate => new DependencyTarget(candidate, Condition.True));
-        return MakeExclusive([.. targets.Distinct()], reason);
+        return MakeMutuallyExclusive([.. targets.Distinct()], reason);
 
         static List<ClientConnection> KeepPreferredIfAny(List<ClientConnection> all, Predicate<ClientConnection> isPreferred) =>
             all.Exists(isPreferred) ? all.FindAll(isPreferred) : all;
@@ -343,16 +345,16 @@ internal sealed class DependencyTable
     private List<DependencyTarget> GetHttpTargets(RemoteCall call)
     {
         var connection = call.Connection;
-        var called = FindCalledBy(call.Site);
+        var attributedDependencies = FindCalledBy(call.Site);
         var hasBaseAddress =
             AddressValues.Find(connection.Address).Count > 0
             || connection.Candidates.Any(candidate => candidate.Addresses.Count > 0);
 
-        var absolute = AddressValues.Find(call.Url).Where(url => IsAbsolute(url.Value)).ToList();
-        if (absolute.Count > 0)
+        var absoluteUrls = AddressValues.Find(call.Url).Where(url => IsAbsolute(url.Value)).ToList();
+        if (absoluteUrls.Count > 0)
         {
-            IReadOnlyList<RemoteDependency> candidates = [.. called, .. connection.Candidates];
-            return absolute.ConvertAll(url => new DependencyTarget(
+            IReadOnlyList<RemoteDependency> candidates = [.. attributedDependencies, .. connection.Candidates];
+            return absoluteUrls.ConvertAll(url => new DependencyTarget(
                 RefineByAddress(candidates, url.Value, connection.Server!, call.Site),
                 url.Condition
             ));
@@ -360,23 +362,23 @@ internal sealed class DependencyTable
 
         if (connection.ServiceType is null && AddressValues.Find(connection.Address) is [_, ..] addresses)
         {
-            IReadOnlyList<RemoteDependency> candidates = [.. connection.Candidates, .. called];
-            var own = addresses.Select(address => new DependencyTarget(
+            IReadOnlyList<RemoteDependency> candidates = [.. connection.Candidates, .. attributedDependencies];
+            var baseAddressTargets = addresses.Select(address => new DependencyTarget(
                 RefineByAddress(candidates, address.Value, connection.Server!, connection.CreationCall?.NameSyntax ?? call.Site),
                 address.Condition
             ));
-            return [.. own.SelectMany(target => ExpandHedgedHosts(target, called))];
+            return [.. baseAddressTargets.SelectMany(target => ExpandHedgedHosts(target, attributedDependencies))];
         }
 
-        var agreed = called.Intersect(connection.Candidates).ToList();
-        if (agreed.Count > 0 || (called.Count > 0 && !hasBaseAddress))
+        var confirmedCandidates = attributedDependencies.Intersect(connection.Candidates).ToList();
+        if (confirmedCandidates.Count > 0 || (attributedDependencies.Count > 0 && !hasBaseAddress))
         {
-            var targets = (agreed.Count > 0 ? agreed : called)
+            var targets = (confirmedCandidates.Count > 0 ? confirmedCandidates : attributedDependencies)
                 .Select(dependency => new DependencyTarget(dependency, Condition.True))
                 .ToList();
             return targets.Select(target => target.Dependency.CreatedAt).Distinct().Count() == 1
                 ? targets
-                : MakeExclusive(targets, AmbiguousConnectionReason);
+                : MakeMutuallyExclusive(targets, AmbiguousConnectionReason);
         }
 
         return connection.Candidates.Count > 0
@@ -387,7 +389,9 @@ internal sealed class DependencyTable
         // address, or if fact extraction found the setting to be the address of this call.
         bool IsAbsolute(Value url) =>
             url.AsString?.Contains("://")
-            ?? (!hasBaseAddress || called.Any(dependency => AddressValues.IsAddressOfDependency(dependency, url)));
+            ?? (
+                !hasBaseAddress || attributedDependencies.Any(dependency => AddressValues.IsAddressOfDependency(dependency, url))
+            );
     }
 
     /// <summary>Returns one target per host if a hedging handler sends the call to several hosts.</summary>

@@ -19,8 +19,8 @@ internal static class RouteNames
     /// <summary>Removes possible secrets: non-word segments, the query, and the defaults and arguments of parameters.</summary>
     public static string Redact(string name)
     {
-        var end = name.IndexOf(HandlerQueryPrefix, StringComparison.Ordinal);
-        var segments = (end < 0 ? name : name.Substring(0, end)).Split('/');
+        var handlerQueryStart = name.IndexOf(HandlerQueryPrefix, StringComparison.Ordinal);
+        var segments = (handlerQueryStart < 0 ? name : name.Substring(0, handlerQueryStart)).Split('/');
         var followsKeyword = false;
         for (var index = 1; index < segments.Length; index++)
         {
@@ -30,24 +30,29 @@ internal static class RouteNames
         }
 
         var handler =
-            end < 0 ? "" : HandlerQueryPrefix + RedactSegment(name.Substring(end + HandlerQueryPrefix.Length), followsKeyword);
+            handlerQueryStart < 0
+                ? ""
+                : HandlerQueryPrefix
+                    + RedactSegment(name.Substring(handlerQueryStart + HandlerQueryPrefix.Length), followsKeyword);
         return string.Join("/", segments) + handler;
     }
 
     private static string RedactSegment(string segment, bool followsKeyword)
     {
-        var shown = new StringBuilder();
+        var redacted = new StringBuilder();
         var position = 0;
-        for (var open = segment.IndexOf('{'); open >= 0; open = segment.IndexOf('{', position))
+        for (var parameterStart = segment.IndexOf('{'); parameterStart >= 0; parameterStart = segment.IndexOf('{', position))
         {
-            var end = segment.IndexOfAny(['}', '(', '='], open);
-            shown.Append(UrlPathRedactor.RedactRouteSegment(segment.Substring(position, open - position), followsKeyword));
-            shown.Append(segment, open, end < 0 ? 1 : end - open).Append('}');
+            var end = segment.IndexOfAny(['}', '(', '='], parameterStart);
+            redacted.Append(
+                UrlPathRedactor.RedactRouteSegment(segment.Substring(position, parameterStart - position), followsKeyword)
+            );
+            redacted.Append(segment, parameterStart, end < 0 ? 1 : end - parameterStart).Append('}');
 
             // After an argument or a default, it is not known where the parameter ends.
             position = end >= 0 && segment[end] == '}' ? end + 1 : segment.Length;
         }
 
-        return shown.Append(UrlPathRedactor.RedactRouteSegment(segment.Substring(position), followsKeyword)).ToString();
+        return redacted.Append(UrlPathRedactor.RedactRouteSegment(segment.Substring(position), followsKeyword)).ToString();
     }
 }

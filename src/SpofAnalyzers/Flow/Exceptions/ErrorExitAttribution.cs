@@ -26,7 +26,7 @@ internal sealed class ErrorExitAttribution
         _reachedOnSuccess = [.. new FlowSearch<BasicBlock>([scenario.Start.Block], GetSuccessors, int.MaxValue).GetNodes()];
 
         // The failure skips the blocks that would follow the call and that precede its catch clauses.
-        var skipped = BodyInterpreter
+        var lastHandlerOrdinal = BodyInterpreter
             .GetHandlers(scenario.Start.Block)
             .Select(handler => handler.FirstBlockOrdinal)
             .DefaultIfEmpty(0)
@@ -35,7 +35,7 @@ internal sealed class ErrorExitAttribution
         {
             foreach (var operation in block.Operations.SelectMany(statement => statement.DescendantsAndSelf()))
             {
-                TrackWrite(operation, block, isSkipped: block.Ordinal < skipped && _reachedOnSuccess.Contains(block));
+                TrackWrite(operation, block, isSkipped: block.Ordinal < lastHandlerOrdinal && _reachedOnSuccess.Contains(block));
             }
         }
     }
@@ -52,7 +52,7 @@ internal sealed class ErrorExitAttribution
         for (var index = 0; index < scenario.Exits.Count; index++)
         {
             var exit = scenario.Exits[index];
-            if (exit.Value.GetOptions().Any(option => option.Value is ThrownException { IsOutage: false } or ErrorValue))
+            if (exit.Value.GetAlternatives().Any(option => option.Value is ThrownException { IsOutage: false } or ErrorValue))
             {
                 causes ??= new(graph, scenario);
                 var isCaused = causes.GetOrigins(exit.Block).Any(causes.IsCausedByFailure);
@@ -72,7 +72,7 @@ internal sealed class ErrorExitAttribution
             .SelectMany(operation => operation.DescendantsAndSelf())
             .Select(operation => GetVariable((operation as IIncrementOrDecrementOperation)?.Target))
             .OfType<ILocalSymbol>();
-        HashSet<object> variables = [.. counters];
+        HashSet<object> counterVariables = [.. counters];
         var causes = new ErrorExitAttribution(graph, scenario);
         var givesUp = scenario.Exits.Exists(exit =>
             exit.Value is ThrownException { IsCausedByOutage: true }
@@ -84,11 +84,11 @@ internal sealed class ErrorExitAttribution
         bool IsGuardedByCounter(BasicBlock exit)
         {
             var guards = causes.FindGuards(exit).Append(exit.BranchValue);
-            return guards.Any(guard => IsHandlerCode(guard) && causes.IsAnyVariableRead(guard, variables));
+            return guards.Any(guard => IsComparisonInCatchClause(guard) && causes.IsAnyVariableRead(guard, counterVariables));
         }
     }
 
-    private static bool IsHandlerCode(IOperation? guard) =>
+    private static bool IsComparisonInCatchClause(IOperation? guard) =>
         guard is IBinaryOperation && guard.Syntax.FirstAncestorOrSelf<CatchClauseSyntax>() is not null;
 
     private static Value WithCause(Value exit, bool isCaused) =>
@@ -132,18 +132,18 @@ internal sealed class ErrorExitAttribution
     /// <summary>Returns the conditions after the failed call that decide whether a block runs.</summary>
     private List<IOperation> FindGuards(BasicBlock exit)
     {
-        var leading = new HashSet<BasicBlock> { exit };
+        var blocksLeadingToExit = new HashSet<BasicBlock> { exit };
         var guards = new List<IOperation>();
         var blocksBetween = _graph.Blocks.Take(exit.Ordinal).Skip(_scenario.Start.Block.Ordinal);
         foreach (var block in blocksBetween.Reverse().Where(_scenario.ReachedBlocks.Contains))
         {
-            var count = GetSuccessors(block).Count(leading.Contains);
-            if (count > 0)
+            var successorsLeadingToExit = GetSuccessors(block).Count(blocksLeadingToExit.Contains);
+            if (successorsLeadingToExit > 0)
             {
-                leading.Add(block);
+                blocksLeadingToExit.Add(block);
             }
 
-            if (count == 1 && block is { ConditionalSuccessor: not null, BranchValue: { } condition })
+            if (successorsLeadingToExit == 1 && block is { ConditionalSuccessor: not null, BranchValue: { } condition })
             {
                 guards.Add(condition);
             }
@@ -177,7 +177,7 @@ internal sealed class ErrorExitAttribution
         }
 
         var isInHandler = !_reachedOnSuccess.Contains(block) && _scenario.ReachedBlocks.Contains(block);
-        if (isInHandler && value?.DescendantsAndSelf().Any(part => part is IAwaitOperation) == true)
+        if (isInHandler && value?.DescendantsAndSelf().Any(descendant => descendant is IAwaitOperation) == true)
         {
             _fallbackResults.Add(variable);
         }
@@ -202,10 +202,10 @@ internal sealed class ErrorExitAttribution
     private bool IsAnyVariableRead(IOperation? value, HashSet<object> variables) =>
         value
             .DescendantsAndSelf()
-            .Any(part =>
-                GetVariable(part) is { } variable
+            .Any(descendant =>
+                GetVariable(descendant) is { } variable
                     ? variables.Contains(variable)
-                    : variables == _affectedVariables && part == _scenario.Start.Operation
+                    : variables == _affectedVariables && descendant == _scenario.Start.Operation
             );
 
     private static object? GetVariable(IOperation? operation) =>

@@ -50,9 +50,9 @@ internal sealed class ExceptionFlow(CallGraph graph)
         }
 
         var key = (point, node, dependency, effect);
-        if (_outcomes.TryGetValue(key, out var known))
+        if (_outcomes.TryGetValue(key, out var cached))
         {
-            return known;
+            return cached;
         }
 
         var scenario = new FailureScenario(point, effect, edges => FindEffect(edges, dependency));
@@ -111,7 +111,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
 
         var exits = scenario
             .Exits.SelectMany(
-                exit => exit.Value.GetOptions(),
+                exit => exit.Value.GetAlternatives(),
                 (exit, inner) => inner with { Condition = exit.Condition.And(inner.Condition) }
             )
             .Where(exit => !exit.Condition.IsFalse)
@@ -166,12 +166,12 @@ internal sealed class ExceptionFlow(CallGraph graph)
     private void ComputeReachableSummaries(CallNode root)
     {
         var order = SortCalleesFirst(root, out var hasCycles);
-        int start;
+        int versionBeforePass;
         do
         {
-            start = _version;
+            versionBeforePass = _version;
             order.ForEach(UpdateSummary);
-        } while (hasCycles && _version > start);
+        } while (hasCycles && _version > versionBeforePass);
     }
 
     private List<CallNode> SortCalleesFirst(CallNode root, out bool hasCycles)
@@ -281,25 +281,25 @@ internal sealed class ExceptionFlow(CallGraph graph)
             outage.MaxStrength == CallDependencyStrength.Unknown
             && outages.TryGetValue(outage with { MaxStrength = CallDependencyStrength.Hard }, out var hard)
             && hard.Condition.IsTrue;
-        var local = outages.TryGetValue(outage, out var known) ? known.LocalCondition.Or(condition) : condition;
-        if (isCovered || local.Equals(known?.LocalCondition) || (!graph.TrySpendSteps(1) && known is not null))
+        var localCondition = outages.TryGetValue(outage, out var existing) ? existing.LocalCondition.Or(condition) : condition;
+        if (isCovered || localCondition.Equals(existing?.LocalCondition) || (!graph.TrySpendSteps(1) && existing is not null))
         {
             return;
         }
 
         // The existing condition is kept as an alternative, because the new one may have lost precision by being too complex.
-        var merged = local.MergeChoices().Or(known?.Condition ?? Condition.False);
-        var isChanged = !merged.Equals(known?.Condition);
+        var merged = localCondition.MergeChoices().Or(existing?.Condition ?? Condition.False);
+        var isChanged = !merged.Equals(existing?.Condition);
         if (isChanged)
         {
             summary.LastChangeVersion = ++_version;
         }
 
-        var version = isChanged ? summary.LastChangeVersion : known!.Version;
+        var version = isChanged ? summary.LastChangeVersion : existing!.Version;
 
         // An unconditional path is the better evidence.
-        var evidence = known is null || condition.IsTrue ? details : known;
-        outages[outage] = evidence with { Condition = merged, LocalCondition = local, Version = version };
+        var evidence = existing is null || condition.IsTrue ? details : existing;
+        outages[outage] = evidence with { Condition = merged, LocalCondition = localCondition, Version = version };
     }
 
     /// <summary>Returns the outages that arrive at the call of an edge, before the caller handles them.</summary>

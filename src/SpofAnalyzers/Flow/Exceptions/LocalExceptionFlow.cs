@@ -14,8 +14,8 @@ internal sealed class LocalExceptionFlow
     private static readonly FailedCallResult UnknownResult = new(CallOutcome.Unknown);
 
     private readonly FactContext _context;
-    private readonly ConcurrentDictionary<(IOperation Call, string Exceptions), FailedCallResult> _results = new();
-    private readonly ConcurrentDictionary<(IOperation Call, Value Result), CallOutcome> _returns = new();
+    private readonly ConcurrentDictionary<(IOperation Call, string Exceptions), FailedCallResult> _resultsByException = new();
+    private readonly ConcurrentDictionary<(IOperation Call, Value Result), CallOutcome> _outcomesByFailureResult = new();
 
     private LocalExceptionFlow(FactContext context) => _context = context;
 
@@ -56,7 +56,7 @@ internal sealed class LocalExceptionFlow
             return UnhandledResult;
         }
 
-        return _results.GetOrAdd((call, string.Join(" ", exceptions)), _ =>
+        return _resultsByException.GetOrAdd((call, string.Join(" ", exceptions)), _ =>
         {
             var pass = new FailurePass(call, _context, cancellationToken);
             var results = exceptions
@@ -70,7 +70,9 @@ internal sealed class LocalExceptionFlow
     /// Returns how the function continues if a call returns the <see cref="FailedCallResult.FallbackResult"/> of a failed callee.
     /// </summary>
     public CallOutcome AnalyzeFailureResult(IOperation call, Value result, CancellationToken cancellationToken) =>
-        _returns.GetOrAdd((call, result), _ => new FailurePass(call, _context, cancellationToken).Run(result).Outcome);
+        _outcomesByFailureResult.GetOrAdd((call, result), _ =>
+            new FailurePass(call, _context, cancellationToken).Run(result).Outcome
+        );
 
     private static bool IsFunction(IOperation operation) => operation is IAnonymousFunctionOperation or ILocalFunctionOperation;
 
@@ -150,7 +152,7 @@ internal sealed class LocalExceptionFlow
                 Handlers = handlers,
                 IsRepeated = scenario.IsRepeated,
                 IsEndless = scenario is { IsRepeated: true, Exits.Count: 0 },
-                FallbackResult = GetFailureSignal(scenario),
+                FallbackResult = GetResultThatSignalsFailure(scenario),
             };
         }
 
@@ -163,9 +165,9 @@ internal sealed class LocalExceptionFlow
             }
 
             // A health check that reports the failure has done its work.
-            var result = _node!.Context!.Body.Method?.ReturnType as INamedTypeSymbol;
+            var returnType = _node!.Context!.Body.Method?.ReturnType as INamedTypeSymbol;
             if (
-                result?.TypeArguments.FirstOrDefault()?.Name == "HealthCheckResult"
+                returnType?.TypeArguments.FirstOrDefault()?.Name == "HealthCheckResult"
                 && !scenario.Exits.Exists(exit => exit.Value is ThrownException { IsCausedByOutage: true })
             )
             {
@@ -185,7 +187,7 @@ internal sealed class LocalExceptionFlow
         /// Returns the fallback result if it can signal failure. An empty collection becomes an unknown value, because the
         /// contents of collections are not tracked across functions.
         /// </summary>
-        private static Value? GetFailureSignal(FailureScenario scenario) =>
+        private static Value? GetResultThatSignalsFailure(FailureScenario scenario) =>
             scenario.Exits.Select(exit => exit.Value).Where(value => !ResultIntrinsics.IsError(value)).Distinct().ToList() switch
             {
                 [Constant { Content: null or false or "" } only] => only,

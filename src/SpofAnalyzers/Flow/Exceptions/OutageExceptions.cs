@@ -34,9 +34,9 @@ internal static class OutageExceptions
 
     private static Library? FindLibraryWithExceptions(RemoteDependency dependency, CallGraph graph)
     {
-        if (dependency.Library is { Exceptions.Length: > 0 } own)
+        if (dependency.Library is { Exceptions.Length: > 0 } dependencyLibrary)
         {
-            return own;
+            return dependencyLibrary;
         }
 
         return graph
@@ -65,7 +65,7 @@ internal static class OutageExceptions
             return thrown.IsOutage && IsUnrelatedToOutage(type!, graph) ? false : null;
         }
 
-        var results = thrown.Types.Select(own => IsCaughtBy(own, type!)).Distinct().ToList();
+        var results = thrown.Types.Select(thrownType => IsCaughtBy(thrownType, type!)).Distinct().ToList();
         return results is [var only] ? only : null;
     }
 

@@ -1,13 +1,15 @@
 namespace SpofAnalyzers.Flow;
 
 /// <summary>The states and pending basic blocks of a range of a control-flow graph. Blocks are taken in source order.</summary>
-/// <param name="first">The first ordinal of the range.</param>
-/// <param name="last">The last ordinal of the range.</param>
-/// <param name="leave">Receives the source ordinal, target ordinal and state of a branch that leaves the range.</param>
-internal sealed class BlockWorklist(int first, int last, Action<int, int, FlowState>? leave)
+/// <param name="firstOrdinal">The first ordinal of the range.</param>
+/// <param name="lastOrdinal">The last ordinal of the range.</param>
+/// <param name="onLeaveRange">Receives the source ordinal, target ordinal and state of a branch that leaves the range.</param>
+internal sealed class BlockWorklist(int firstOrdinal, int lastOrdinal, Action<int, int, FlowState>? onLeaveRange)
 {
-    private readonly (FlowState? State, bool IsPending, int Visits)[] _blocks = new (FlowState?, bool, int)[last - first + 1];
-    private int _next;
+    private readonly (FlowState? State, bool IsPending, int Visits)[] _blocks = new (FlowState?, bool, int)[
+        lastOrdinal - firstOrdinal + 1
+    ];
+    private int _nextIndex;
 
     /// <summary>Receives the state at the end of a <c>finally</c> block, if the range is one.</summary>
     public Action<FlowState>? OnFinallyCompleted { get; init; }
@@ -20,37 +22,37 @@ internal sealed class BlockWorklist(int first, int last, Action<int, int, FlowSt
             return;
         }
 
-        if (target < first || target > last)
+        if (target < firstOrdinal || target > lastOrdinal)
         {
-            leave?.Invoke(source, target, state);
+            onLeaveRange?.Invoke(source, target, state);
             return;
         }
 
-        ref var block = ref _blocks[target - first];
+        ref var block = ref _blocks[target - firstOrdinal];
         var merged = block.State switch
         {
             null => state,
-            var known when target <= source => known.Widen(state),
-            var known => known.Join(state),
+            var existing when target <= source => existing.Widen(state),
+            var existing => existing.Join(state),
         };
         if (!ReferenceEquals(merged, block.State) && block.Visits < InterpreterLimits.MaxBlockVisits)
         {
             block.State = merged;
             block.IsPending = true;
-            _next = Math.Min(_next, target - first);
+            _nextIndex = Math.Min(_nextIndex, target - firstOrdinal);
         }
     }
 
     public bool TryTake(out int ordinal, out FlowState state)
     {
-        for (; _next < _blocks.Length; _next++)
+        for (; _nextIndex < _blocks.Length; _nextIndex++)
         {
-            ref var block = ref _blocks[_next];
+            ref var block = ref _blocks[_nextIndex];
             if (block.IsPending)
             {
                 block.IsPending = false;
                 block.Visits++;
-                ordinal = first + _next;
+                ordinal = firstOrdinal + _nextIndex;
                 state = block.State!;
                 return true;
             }

@@ -12,10 +12,10 @@ internal sealed partial class BodyInterpreter
     /// <summary>Returns true for a method that makes a collection non-empty.</summary>
     public static bool IsInsertionMethod(string method) => method is "Add" or "AddLast" or "TryAdd" or "Enqueue" or "Push";
 
-    private Value EvaluateIncrementOrDecrement(IIncrementOrDecrementOperation step)
+    private Value EvaluateIncrementOrDecrement(IIncrementOrDecrementOperation operation)
     {
-        Evaluate(step.Target);
-        return _hasFailed && step.Kind == OperationKind.Increment ? FailureCounts.Positive : Value.Unknown;
+        Evaluate(operation.Target);
+        return _hasFailed && operation.Kind == OperationKind.Increment ? FailureCounts.Positive : Value.Unknown;
     }
 
     /// <summary>Evaluates a call that inspects a failed task or a fallback value. Returns null for any other call.</summary>
@@ -39,7 +39,7 @@ internal sealed partial class BodyInterpreter
             case { Receiver: FaultedResult task, Name: nameof(Task.ContinueWith), Arguments: [{ Value: Closure continuation }] }:
                 return RunContinuation(task, continuation);
             case { Receiver: Instance { Elements: not null } collection }
-                when IsInsertionMethod(call.Name) && FindFaulted(call[0]) is null:
+                when IsInsertionMethod(call.Name) && FindFaultedResult(call[0]) is null:
                 Store(collection, FailureCounts.Positive);
                 return null;
             case { Receiver: Instance { Elements: not null } collection, Arguments.IsEmpty: true }

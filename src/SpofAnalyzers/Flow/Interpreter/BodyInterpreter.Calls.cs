@@ -15,7 +15,7 @@ internal sealed partial class BodyInterpreter
             StartupCondition = startupCondition,
             IsConditional = _body.IsConditional(_block),
             Iteration = _hasFailed ? CallScope.AfterFailureIteration : _iteration,
-            Point = new(_block, _blockState, operation),
+            Point = new(_block, _blockEntryState, operation),
         };
     }
 
@@ -37,9 +37,9 @@ internal sealed partial class BodyInterpreter
             return Value.False;
         }
 
-        if ((EvaluateAfterFailure(call) ?? EvaluateCallWithFailedTask(call)) is { } passed)
+        if ((EvaluateAfterFailure(call) ?? EvaluateCallWithFailedTask(call)) is { } resultAfterFailure)
         {
-            return passed;
+            return resultAfterFailure;
         }
 
         if (operation == _scenario?.Start.Operation && (!_hasFailed || _scenario.IsPersistent))
@@ -129,13 +129,13 @@ internal sealed partial class BodyInterpreter
     private Value EvaluateInvocation(IInvocationOperation invocation)
     {
         var method = invocation.TargetMethod;
-        var extended = method.IsExtensionMethod
+        var extensionReceiver = method.IsExtensionMethod
             ? invocation.Arguments.FirstOrDefault(a => a.Parameter?.Ordinal == 0)?.Value
             : null;
-        var call = CreateCall(invocation, method, invocation.Instance ?? extended);
+        var call = CreateCall(invocation, method, invocation.Instance ?? extensionReceiver);
         call = call with
         {
-            Arguments = EvaluateArguments(invocation.Arguments, extended is null ? 0 : 1),
+            Arguments = EvaluateArguments(invocation.Arguments, extensionReceiver is null ? 0 : 1),
             ReceiverType = CloseType(invocation.ConstrainedToType) ?? call.ReceiverType,
         };
         if (method.MethodKind == MethodKind.LocalFunction && _body.GetLocalFunction(method) is { } function)
@@ -175,7 +175,7 @@ internal sealed partial class BodyInterpreter
     /// <summary>Describes the read of a member as a call, so that it is dispatched like any other call.</summary>
     /// <param name="reference">A field, property or event.</param>
     /// <param name="input">The value that a property pattern tests. If it is not null, it is used as the receiver.</param>
-    private EvaluatedCall CreateAccess(IMemberReferenceOperation reference, Value? input = null)
+    private EvaluatedCall CreateReadCall(IMemberReferenceOperation reference, Value? input = null)
     {
         var member = (reference.Member as IFieldSymbol)?.CorrespondingTupleField ?? reference.Member;
         var declaringType = CloseType(member.ContainingType);
@@ -193,7 +193,7 @@ internal sealed partial class BodyInterpreter
         };
     }
 
-    private EvaluatedCall CreateAccess(IArrayElementReferenceOperation element) =>
+    private EvaluatedCall CreateReadCall(IArrayElementReferenceOperation element) =>
         new(CallKind.Get, EvaluatedCall.IndexerName, element.Syntax)
         {
             Receiver = Evaluate(element.ArrayReference),
@@ -209,14 +209,14 @@ internal sealed partial class BodyInterpreter
     }
 
     /// <summary>Adds a handler to an event or delegate. Returns the combined delegate.</summary>
-    private Value Subscribe(IOperation operation, IOperation target, Value old, Value handler)
+    private Value Subscribe(IOperation operation, IOperation target, Value existingHandlers, Value handler)
     {
         var name = target.Syntax.GetLastToken().ValueText;
         Dispatch(
             operation,
             new(CallKind.Subscription, name, operation.Syntax) { Arguments = EvaluatedCall.CreateArguments([handler]) }
         );
-        return Union.Create(old, handler);
+        return Union.Create(existingHandlers, handler);
     }
 
     private Closure CreateClosure(MethodBody function)

@@ -35,11 +35,11 @@ internal sealed partial class BodyInterpreter
             )
             .SelectMany(region => region.EnclosingRegion!.NestedRegions.Skip(1));
 
-    private static FaultedResult? FindFaulted(Value? value) =>
+    private static FaultedResult? FindFaultedResult(Value? value) =>
         value switch
         {
             FaultedResult faulted => faulted,
-            Union union => union.Options.Select(option => option.Value).OfType<FaultedResult>().FirstOrDefault(),
+            Union union => union.Alternatives.Select(option => option.Value).OfType<FaultedResult>().FirstOrDefault(),
             Instance { Elements: { } elements } => elements
                 .Select(element => element.Value)
                 .OfType<FaultedResult>()
@@ -71,7 +71,7 @@ internal sealed partial class BodyInterpreter
     private void FollowThrow(ControlFlowBranch branch, FlowState state, Value value, BlockWorklist worklist)
     {
         var isRethrow = branch.Semantics == ControlFlowBranchSemantics.Rethrow;
-        foreach (var option in (isRethrow ? state[CaughtExceptionKey] : value).GetOptions())
+        foreach (var option in (isRethrow ? state[CaughtExceptionKey] : value).GetAlternatives())
         {
             var type = (option.Value as Instance)?.Type ?? GetStaticType(branch.Source.BranchValue);
             var thrown = option.Value as ThrownException ?? new ThrownException(new(type is null ? [] : [type]), IsOutage: false);
@@ -84,7 +84,7 @@ internal sealed partial class BodyInterpreter
     }
 
     private static bool IsHandlingOutage(FlowState state, BasicBlock block) =>
-        state[CaughtExceptionKey].GetOptions().Any(option => option.Value is ThrownException { IsCausedByOutage: true })
+        state[CaughtExceptionKey].GetAlternatives().Any(option => option.Value is ThrownException { IsCausedByOutage: true })
         && GetEnclosingRegions(block).Any(region => region.Kind is ControlFlowRegionKind.Catch or ControlFlowRegionKind.Filter);
 
     private static ThrownException AttributeToOutage(ThrownException thrown, FlowState state, BasicBlock block) =>
@@ -160,16 +160,16 @@ internal sealed partial class BodyInterpreter
         }
         else if (_scenario is not null)
         {
-            var remaining = statement.EnclosingRegion!.NestedRegions.Where(other =>
+            var remainingHandlers = statement.EnclosingRegion!.NestedRegions.Where(other =>
                 other.FirstBlockOrdinal > statement.FirstBlockOrdinal
             );
             var caughtExceptions = state[CaughtExceptionKey]
-                .GetOptions()
+                .GetAlternatives()
                 .Select(option => option.Value)
                 .OfType<ThrownException>();
             foreach (var thrown in caughtExceptions)
             {
-                PropagateException(thrown, remaining.Concat(GetHandlers(block)), state, worklist);
+                PropagateException(thrown, remainingHandlers.Concat(GetHandlers(block)), state, worklist);
             }
         }
     }
@@ -194,17 +194,17 @@ internal sealed partial class BodyInterpreter
 
     private void RecordReturn(Value value, FlowState state, BasicBlock block)
     {
-        var isCaused = IsHandlingOutage(state, block);
+        var isCausedByOutage = IsHandlingOutage(state, block);
         if (_node.HasSuccessCall && state[SuccessCallKey].IsUnknown && !IsFailureAfterSuccessCall())
         {
-            _scenario!.Exits.Add(new(new ErrorValue(isCaused), state.Condition, block));
+            _scenario!.Exits.Add(new(new ErrorValue(isCausedByOutage), state.Condition, block));
             return;
         }
 
-        var outcomes = state[AbortedKey].Map(aborted => aborted.IsUnknown ? value : aborted).GetOptions();
+        var outcomes = state[AbortedKey].Map(aborted => aborted.IsUnknown ? value : aborted).GetAlternatives();
         foreach (var (outcome, condition) in outcomes)
         {
-            var result = outcome is ErrorValue && isCaused ? new ErrorValue(IsCausedByOutage: true) : outcome;
+            var result = outcome is ErrorValue && isCausedByOutage ? new ErrorValue(IsCausedByOutage: true) : outcome;
             _scenario!.Exits.Add(new(result, state.Condition.And(condition), block));
         }
     }
@@ -258,7 +258,7 @@ internal sealed partial class BodyInterpreter
 
     private Value EvaluateAwait(Value task)
     {
-        if (_scenario is not null && task is not Instance && FindFaulted(task) is { } faulted)
+        if (_scenario is not null && task is not Instance && FindFaultedResult(task) is { } faulted)
         {
             _thrown ??= faulted.Exception;
             return Value.Unknown;
@@ -270,7 +270,7 @@ internal sealed partial class BodyInterpreter
     /// <summary>Records that a failed task is never observed. In a worker, this marks the work as abandoned.</summary>
     private void RecordDiscardedTask(Value task)
     {
-        if (_scenario is not null && FindFaulted(task) is not null)
+        if (_scenario is not null && FindFaultedResult(task) is not null)
         {
             _scenario.IsAbandoned |= _context.This is Instance { IsWorker: true };
         }
@@ -284,7 +284,10 @@ internal sealed partial class BodyInterpreter
             return null;
         }
 
-        var faulted = call.ArgumentValues.Prepend(call.Receiver).Select(FindFaulted).FirstOrDefault(found => found is not null);
+        var faulted = call
+            .ArgumentValues.Prepend(call.Receiver)
+            .Select(FindFaultedResult)
+            .FirstOrDefault(found => found is not null);
         if (faulted is null)
         {
             return null;

@@ -20,16 +20,18 @@ internal sealed partial class BodyInterpreter
         ? kind
         : null;
 
-    private readonly List<Element> _yielded = [];
+    private readonly List<Element> _yieldedElements = [];
 
-    private static IOperation? RemoveConversions(IOperation? operation) =>
-        operation is IConversionOperation { IsImplicit: true } conversion ? RemoveConversions(conversion.Operand) : operation;
+    private static IOperation? RemoveImplicitConversions(IOperation? operation) =>
+        operation is IConversionOperation { IsImplicit: true } conversion
+            ? RemoveImplicitConversions(conversion.Operand)
+            : operation;
 
     private ClosedType? CloseType(ITypeSymbol? type) => _graph.Types.Close(type, _context.Types);
 
     /// <summary>Returns the type of an expression before implicit conversions.</summary>
     private ClosedType? GetStaticType(IOperation? operation) =>
-        RemoveConversions(operation) switch
+        RemoveImplicitConversions(operation) switch
         {
             IFlowCaptureReferenceOperation capture
                 when _body.GetCaptureSource(capture.Id) is IConversionOperation { IsImplicit: true } source => GetStaticType(
@@ -47,7 +49,7 @@ internal sealed partial class BodyInterpreter
 
         if (operation.ConstantValue.HasValue)
         {
-            var constantType = RemoveConversions(operation)!.Type is { TypeKind: TypeKind.Enum } enumType
+            var constantType = RemoveImplicitConversions(operation)!.Type is { TypeKind: TypeKind.Enum } enumType
                 ? enumType
                 : operation.Type;
             return ValueOperators.CreateConstant(operation.ConstantValue.Value, constantType);
@@ -66,8 +68,8 @@ internal sealed partial class BodyInterpreter
             IObjectCreationOperation creation => EvaluateCreation(creation),
             ITypeParameterObjectCreationOperation => Dispatch(operation, CreateConstruction(operation, null, [])),
             IMethodReferenceOperation reference => CreateDelegate(reference),
-            IMemberReferenceOperation reference => Dispatch(reference, CreateAccess(reference)),
-            IArrayElementReferenceOperation element => Dispatch(element, CreateAccess(element)),
+            IMemberReferenceOperation reference => Dispatch(reference, CreateReadCall(reference)),
+            IArrayElementReferenceOperation element => Dispatch(element, CreateReadCall(element)),
             IConversionOperation conversion => EvaluateConversion(conversion),
             IAwaitOperation await => EvaluateAwait(Evaluate(await.Operation)),
             IAssignmentOperation assignment => EvaluateAssignment(assignment),
@@ -140,7 +142,7 @@ internal sealed partial class BodyInterpreter
 
     private Value RecordYield(Value value)
     {
-        _yielded.Add(new(value, _state.Condition));
+        _yieldedElements.Add(new(value, _state.Condition));
         return Value.Unknown;
     }
 
@@ -156,7 +158,10 @@ internal sealed partial class BodyInterpreter
         {
             // The receiver of an extension block (C# 14).
             ITypeSymbol => _context.This,
-            IMethodSymbol { MethodKind: MethodKind.Constructor } => AbstractHeap.ReadPrimaryParameter(_context.This, parameter),
+            IMethodSymbol { MethodKind: MethodKind.Constructor } => AbstractHeap.ReadPrimaryConstructorParameter(
+                _context.This,
+                parameter
+            ),
             _ => Value.Unknown,
         };
     }
@@ -221,9 +226,9 @@ internal sealed partial class BodyInterpreter
 
                 return value;
             case IMemberReferenceOperation reference:
-                return WriteMember(target, CreateAccess(reference), value);
+                return WriteMember(target, CreateReadCall(reference), value);
             case IArrayElementReferenceOperation element:
-                return WriteMember(target, CreateAccess(element), value);
+                return WriteMember(target, CreateReadCall(element), value);
             case not null when IsUnbound(target) && CreateUnboundAccess(target) is { } access:
                 return WriteMember(target, access, value);
             default:
@@ -412,7 +417,7 @@ internal sealed partial class BodyInterpreter
         if (variable is not null)
         {
             var matchingOptions = value
-                .GetOptions()
+                .GetAlternatives()
                 .Where(option => type is null || !TestType(option.Value, type).WhenTrue.IsFalse);
             Store(variable, Union.Create(matchingOptions));
         }
@@ -431,7 +436,7 @@ internal sealed partial class BodyInterpreter
         foreach (var property in pattern.PropertySubpatterns)
         {
             var member = property.Member is IMemberReferenceOperation reference
-                ? Dispatch(reference, CreateAccess(reference, value))
+                ? Dispatch(reference, CreateReadCall(reference, value))
                 : Value.Unknown;
             test = test.And(MatchPattern(member, property.Pattern));
         }

@@ -31,12 +31,12 @@ internal sealed partial class BodyInterpreter
         var syntax = operation.Syntax;
         if (
             operation.ChildOperations.Count == 1
-            && operation.ChildOperations.First() is var only
-            && only.Syntax == syntax
-            && !only.IsImplicit
+            && operation.ChildOperations.First() is var onlyChild
+            && onlyChild.Syntax == syntax
+            && !onlyChild.IsImplicit
         )
         {
-            return Evaluate(only);
+            return Evaluate(onlyChild);
         }
 
         if (syntax is InvocationExpressionSyntax invocation && !operation.IsImplicit)
@@ -186,20 +186,20 @@ internal sealed partial class BodyInterpreter
     private EvaluatedCall BindCandidate(EvaluatedCall call, InvocationExpressionSyntax invocation)
     {
         var candidates = call.IsDynamic ? [] : GetCandidateMethods(invocation);
-        var source = candidates
+        var sourceMethods = candidates
             .Where(method => method.Locations.Any(location => location.IsInSource))
             .Select(m => m.ReducedFrom ?? m);
         if (candidates.Count == 0 && invocation.Expression is not SimpleNameSyntax)
         {
-            source = _graph
+            sourceMethods = _graph
                 .Program.GetExtensionMethods(call.Name)
                 .Where(method => Overloads.MayExtend(method, call, _graph.Types));
         }
 
-        if (Overloads.FindApplicable(source, call, _graph.Types).FirstOrDefault() is not { } selected)
+        if (Overloads.FindApplicable(sourceMethods, call, _graph.Types).FirstOrDefault() is not { } selected)
         {
-            var resultType = candidates.Select(method => CloseType(method.ReturnType)).Distinct().ToList();
-            return call with { ResultType = resultType is [{ IsParameter: false } only] ? only : null };
+            var resultTypes = candidates.Select(method => CloseType(method.ReturnType)).Distinct().ToList();
+            return call with { ResultType = resultTypes is [{ IsTypeParameter: false } only] ? only : null };
         }
 
         if (selected.MethodKind == MethodKind.LocalFunction && _body.GetLocalFunction(selected) is { } function)

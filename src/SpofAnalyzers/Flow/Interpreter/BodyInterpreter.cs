@@ -25,7 +25,7 @@ internal sealed partial class BodyInterpreter
     private BasicBlock _block;
 
     /// <summary>The state at the start of the current block.</summary>
-    private FlowState _blockState = FlowState.Empty;
+    private FlowState _blockEntryState = FlowState.Empty;
     private FlowState _state = FlowState.Empty;
     private Value? _firstThrown;
 
@@ -51,15 +51,15 @@ internal sealed partial class BodyInterpreter
     /// <summary>Runs the pass. Returns false if a limit ended it early.</summary>
     public bool TryEvaluate()
     {
-        var worklist = new BlockWorklist(0, Blocks.Length - 1, leave: null);
-        var start = _scenario?.Start.Block.Ordinal ?? 0;
+        var worklist = new BlockWorklist(0, Blocks.Length - 1, onLeaveRange: null);
+        var startOrdinal = _scenario?.Start.Block.Ordinal ?? 0;
         var startState = _scenario is null
             ? CreateEntryState(_context)
             : _scenario.Start.State with
             {
                 Condition = Condition.True,
             };
-        worklist.Enqueue(source: -1, start, startState);
+        worklist.Enqueue(source: -1, startOrdinal, startState);
         try
         {
             RunWorklist(worklist);
@@ -108,7 +108,7 @@ internal sealed partial class BodyInterpreter
     {
         if (_body.IsIterator)
         {
-            return Instance.CreateSequence(_yielded.Distinct());
+            return Instance.CreateSequence(_yieldedElements.Distinct());
         }
 
         if (_results.TrueForAll(result => result.Value is AbortedResult))
@@ -125,7 +125,7 @@ internal sealed partial class BodyInterpreter
         while (worklist.TryTake(out var ordinal, out var state) && !_graph.IsStepLimitExceeded)
         {
             _block = Blocks[ordinal];
-            _blockState = _state = state;
+            _blockEntryState = _state = state;
             _scenario?.ReachedBlocks.Add(_block);
             EnterHandlers(worklist);
             foreach (var operation in _block.Operations)
@@ -149,7 +149,7 @@ internal sealed partial class BodyInterpreter
             return;
         }
 
-        if (!ReferenceEquals(_state, _blockState))
+        if (!ReferenceEquals(_state, _blockEntryState))
         {
             EnterHandlers(worklist);
         }
@@ -256,7 +256,7 @@ internal sealed partial class BodyInterpreter
         foreach (var region in branch.FinallyRegions)
         {
             FlowState? completed = null;
-            var inner = new BlockWorklist(region.FirstBlockOrdinal, region.LastBlockOrdinal, leave: null)
+            var inner = new BlockWorklist(region.FirstBlockOrdinal, region.LastBlockOrdinal, onLeaveRange: null)
             {
                 OnFinallyCompleted = end => completed = completed?.Join(end) ?? end,
             };
@@ -295,7 +295,7 @@ internal sealed partial class BodyInterpreter
     /// Evaluates the body of a <c>foreach</c> statement once for each known element, so that values which belong together, such
     /// as a class and its interfaces, stay together.
     /// </summary>
-    private bool TryUnrollLoop(BlockWorklist outer)
+    private bool TryUnrollLoop(BlockWorklist outerWorklist)
     {
         var head = _block;
         if (_scenario is not null)
@@ -308,22 +308,22 @@ internal sealed partial class BodyInterpreter
             return false;
         }
 
-        if (moveNext.Instance is not IFlowCaptureReferenceOperation { Id: var id })
+        if (moveNext.Instance is not IFlowCaptureReferenceOperation { Id: var enumeratorId })
         {
             return false;
         }
 
-        if (_state[id] is not Instance { Elements: { } elements, Type: null })
+        if (_state[enumeratorId] is not Instance { Elements: { } elements, Type: null })
         {
             return false;
         }
 
-        if (head is not { ConditionalSuccessor: { } done, FallThroughSuccessor.Destination: { } first })
+        if (head is not { ConditionalSuccessor: { } loopExit, FallThroughSuccessor.Destination: { } firstBodyBlock })
         {
             return false;
         }
 
-        if (GetLastLoopBlock(head) is not { } last)
+        if (GetLastLoopBlock(head) is not { } lastBodyOrdinal)
         {
             return false;
         }
@@ -342,28 +342,28 @@ internal sealed partial class BodyInterpreter
 
             _iteration = ++_iterationCount;
             var skipped = state.WithCondition(element.Condition.Not());
-            var next = skipped.Condition.IsFalse ? null : skipped;
-            var inner = new BlockWorklist(head.Ordinal + 1, last, (source, target, end) =>
+            var nextState = skipped.Condition.IsFalse ? null : skipped;
+            var inner = new BlockWorklist(head.Ordinal + 1, lastBodyOrdinal, (source, target, end) =>
             {
                 if (target == head.Ordinal)
                 {
-                    next = next?.Join(end) ?? end;
+                    nextState = nextState?.Join(end) ?? end;
                 }
                 else
                 {
-                    outer.Enqueue(source, target, end);
+                    outerWorklist.Enqueue(source, target, end);
                 }
             });
-            var start = state.WithCondition(element.Condition).Set(id, CollectionIntrinsics.CreateEnumerator(element));
-            inner.Enqueue(source: -1, first.Ordinal, start);
+            var start = state.WithCondition(element.Condition).Set(enumeratorId, CollectionIntrinsics.CreateEnumerator(element));
+            inner.Enqueue(source: -1, firstBodyBlock.Ordinal, start);
             RunWorklist(inner);
-            state = element.Value.IsUnknown && next is not null ? state.Widen(next) : next;
+            state = element.Value.IsUnknown && nextState is not null ? state.Widen(nextState) : nextState;
         }
 
         _iteration = outerIteration;
         if (state is not null)
         {
-            FollowBranch(done, state, Value.Unknown, outer);
+            FollowBranch(loopExit, state, Value.Unknown, outerWorklist);
         }
 
         return true;

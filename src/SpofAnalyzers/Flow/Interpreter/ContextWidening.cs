@@ -5,12 +5,12 @@ internal static class ContextWidening
 {
     /// <summary>Returns the context, made less precise if the method already has many contexts or is deeply recursive.</summary>
     /// <param name="context">A new calling context for the method.</param>
-    /// <param name="contexts">The number of contexts that the method already has.</param>
-    /// <param name="activations">The number of times that the method is on the call stack.</param>
+    /// <param name="contextCount">The number of contexts that the method already has.</param>
+    /// <param name="recursionDepth">The number of times that the method is on the call stack.</param>
     /// <param name="scope">The scope of the caller.</param>
-    public static CallingContext Widen(CallingContext context, int contexts, int activations, CallScope scope)
+    public static CallingContext Widen(CallingContext context, int contextCount, int recursionDepth, CallScope scope)
     {
-        if (contexts >= InterpreterLimits.MaxContexts || activations >= InterpreterLimits.MaxRecursionDepth)
+        if (contextCount >= InterpreterLimits.MaxContexts || recursionDepth >= InterpreterLimits.MaxRecursionDepth)
         {
             return WidenInputs(context, value => ReduceToType(value, scope));
         }
@@ -19,12 +19,12 @@ internal static class ContextWidening
         var isInitializer = context.Body.Method is null or { MethodKind: MethodKind.Constructor };
         var isConfigurationHelper =
             context.StartupCondition is not null && context.Arguments.Append(context.This).Any(IsLibraryObject);
-        if (contexts < InterpreterLimits.MaxExactContexts || isInitializer || isConfigurationHelper)
+        if (contextCount < InterpreterLimits.MaxExactContexts || isInitializer || isConfigurationHelper)
         {
             return context;
         }
 
-        return WidenInputs(context, value => WidenData(value, contexts, scope.Types));
+        return WidenInputs(context, value => WidenData(value, contextCount, scope.Types));
     }
 
     /// <summary>Widens a delegate's captured values to their types, so that each lambda has finitely many closures.</summary>
@@ -43,19 +43,20 @@ internal static class ContextWidening
     /// <summary>Returns true if a value is, or contains, something that can decide which remote calls are made.</summary>
     /// <param name="value">The value.</param>
     /// <param name="depth">The depth to which nested objects are searched.</param>
-    /// <param name="contexts">The number of contexts that the callee has. With more of them, fewer objects are kept.</param>
-    private static bool IsSignificant(Value value, int depth, int contexts) =>
+    /// <param name="contextCount">The number of contexts that the callee has. With more of them, fewer objects are kept.</param>
+    private static bool CanAffectRemoteCalls(Value value, int depth, int contextCount) =>
         value switch
         {
             Function or Setting or TypeValue or ThrownException or FaultedResult => true,
             ErrorValue error => error.IsCausedByOutage,
             TextValue text => text.Parts.Any(part => part is Setting),
-            Union union => union.Options.Any(option => IsSignificant(option.Value, depth, contexts)),
+            Union union => union.Alternatives.Any(option => CanAffectRemoteCalls(option.Value, depth, contextCount)),
             Instance { Connection: not null } or Instance { Section: not null } or Instance { ReportsFailure: true } => true,
             Instance { IsFailureResult: true }
-                when contexts < InterpreterLimits.MaxContextsWithServices || ResultIntrinsics.IsError(value) => true,
-            Instance { IsPinned: true } => contexts < InterpreterLimits.MaxContextsWithServices,
-            Instance instance => depth > 0 && instance.Contents.Any(content => IsSignificant(content, depth - 1, contexts)),
+                when contextCount < InterpreterLimits.MaxContextsWithServices || ResultIntrinsics.IsError(value) => true,
+            Instance { IsPinned: true } => contextCount < InterpreterLimits.MaxContextsWithServices,
+            Instance instance => depth > 0
+                && instance.Contents.Any(content => CanAffectRemoteCalls(content, depth - 1, contextCount)),
             _ => false,
         };
 
@@ -77,13 +78,14 @@ internal static class ContextWidening
     private static Condition MergeBranches(Condition condition) =>
         condition.GetCertainSettings().Or(condition.GetPossibleSettings().And(Condition.TooComplex));
 
-    private static Value WidenData(Value value, int contexts, TypeTable types) =>
+    private static Value WidenData(Value value, int contextCount, TypeTable types) =>
         value switch
         {
             Constant { Content: null or bool } or Instance { IsPinned: true } => value,
-            _ when IsSignificant(value, InterpreterLimits.MaxObjectDepth, contexts) => value,
-            Constant { Content: string } or TextValue or EnumMember when contexts < InterpreterLimits.MaxContextsWithStrings =>
-                value,
+            _ when CanAffectRemoteCalls(value, InterpreterLimits.MaxObjectDepth, contextCount) => value,
+            Constant { Content: string }
+            or TextValue
+            or EnumMember when contextCount < InterpreterLimits.MaxContextsWithStrings => value,
             Constant or TextValue or EnumMember => Value.Unknown,
             Instance instance => GetPlaceholder(instance, types),
             _ => value,
@@ -95,7 +97,9 @@ internal static class ContextWidening
     /// </summary>
     private static Value WidenOptions(Value value, Func<Value, Value> widen) =>
         value is Union union
-            ? Union.Create(union.Options.Select(option => new GuardedValue(widen(option.Value), MergeBranches(option.Condition))))
+            ? Union.Create(
+                union.Alternatives.Select(option => new GuardedValue(widen(option.Value), MergeBranches(option.Condition)))
+            )
             : widen(value);
 
     private static Value ReduceToType(Value value, CallScope scope)

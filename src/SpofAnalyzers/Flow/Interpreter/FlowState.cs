@@ -21,10 +21,10 @@ internal sealed record FlowState(Condition Condition, ImmutableDictionary<object
     /// <summary>Merges the state of another path. Values that differ keep the conditions of their paths.</summary>
     public FlowState Join(FlowState other)
     {
-        var areAlike = Condition.Equals(other.Condition);
-        var own = areAlike ? Condition.True : Condition;
-        var theirs = areAlike ? Condition.True : other.Condition;
-        var joined = Merge(other, (first, second) => Union.Create([new(first, own), new(second, theirs)]));
+        var haveSameCondition = Condition.Equals(other.Condition);
+        var thisGuard = haveSameCondition ? Condition.True : Condition;
+        var otherGuard = haveSameCondition ? Condition.True : other.Condition;
+        var joined = Merge(other, (first, second) => Union.Create([new(first, thisGuard), new(second, otherGuard)]));
         var condition = Condition.Or(other.Condition);
         return condition.Equals(Condition) ? joined : joined with { Condition = condition };
     }

@@ -29,7 +29,9 @@ internal static class ValueOperators
     public static SymbolicBoolean TestEachAlternative(Value value, Func<Value, SymbolicBoolean> test) =>
         value is Union union
             ? SymbolicBoolean.From(
-                new Union(new ValueList<GuardedValue>(union.Options.Select(option => option with { Value = test(option.Value) })))
+                new Union(
+                    new ValueList<GuardedValue>(union.Alternatives.Select(option => option with { Value = test(option.Value) }))
+                )
             )
             : test(value);
 
@@ -48,9 +50,9 @@ internal static class ValueOperators
     public static SymbolicBoolean TestType(Value value, ClosedType? type, CallGraph graph) =>
         TestEachAlternative(value, option => option switch
             {
-                _ when type is null or { IsParameter: true } => SymbolicBoolean.Undecided,
+                _ when type is null or { IsTypeParameter: true } => SymbolicBoolean.Undecided,
                 ThrownException thrown => CreateConstantTest(OutageExceptions.IsInstanceOf(thrown, type, graph)),
-                Instance { IsExact: true, Type: { } own } => CreateConstantTest(IsSubtype(own, type)),
+                Instance { IsExact: true, Type: { } exactType } => CreateConstantTest(IsSubtype(exactType, type)),
                 Constant { Content: null } => CreateConstantTest(false),
                 Setting or Constant when type.IsScalar => TestNull(option).Not(),
                 _ => SymbolicBoolean.Undecided,
@@ -64,13 +66,13 @@ internal static class ValueOperators
             return true;
         }
 
-        if (type.IsParameter)
+        if (type.IsTypeParameter)
         {
             return null;
         }
 
-        var isComplete = other.IsSource || (!other.IsMissing && !type.Supertypes.Any(supertype => supertype.IsMissing));
-        if (isComplete || type.Supertypes.All(supertype => supertype.IsSource || supertype.IsSystem))
+        var isHierarchyKnown = other.IsSource || (!other.IsMissing && !type.Supertypes.Any(supertype => supertype.IsMissing));
+        if (isHierarchyKnown || type.Supertypes.All(supertype => supertype.IsSource || supertype.IsSystem))
         {
             return false;
         }
@@ -91,9 +93,9 @@ internal static class ValueOperators
     }
 
     private static SymbolicBoolean Compare(Value left, Value right) =>
-        CompareDirected(left, right) ?? CompareDirected(right, left) ?? SymbolicBoolean.Undecided;
+        CompareInGivenOrder(left, right) ?? CompareInGivenOrder(right, left) ?? SymbolicBoolean.Undecided;
 
-    private static SymbolicBoolean? CompareDirected(Value value, Value other) =>
+    private static SymbolicBoolean? CompareInGivenOrder(Value value, Value other) =>
         (value, other) switch
         {
             (_, Constant { Content: null }) => TestNull(value),
@@ -106,9 +108,8 @@ internal static class ValueOperators
                 first == second
             ),
             (EnumMember first, EnumMember second) => CreateConstantTest(first == second),
-            (TypeValue first, TypeValue second) when !first.Type.IsParameter && !second.Type.IsParameter => CreateConstantTest(
-                first.Type.Matches(second.Type)
-            ),
+            (TypeValue first, TypeValue second) when !first.Type.IsTypeParameter && !second.Type.IsTypeParameter =>
+                CreateConstantTest(first.Type.Matches(second.Type)),
             (OutageErrorCode, Constant or EnumMember) => CreateConstantTest(OutageExceptions.IsOutageErrorCode(other)),
             (RequestProperty property, Constant { Content: string text }) => property.CreateTest(RequestComparison.Equal, text),
             _ => null,

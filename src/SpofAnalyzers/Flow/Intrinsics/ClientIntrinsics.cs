@@ -102,13 +102,13 @@ internal sealed class ClientIntrinsics : IIntrinsic
             return result;
         }
 
-        AddAliases(call, scope);
+        AddSharedConnectionAliases(call, scope);
         if (
-            table.FindCreatedBy(call) is [var first, ..] declared
+            table.FindCreatedBy(call) is [var first, ..] createdDependencies
             && !(first.Server.IsWeb && first.Calls.Count > 0 && table.FindCalledBy(call.Syntax).Count > 0)
         )
         {
-            return EvaluateClientCreation(call, declared, scope);
+            return EvaluateClientCreation(call, createdDependencies, scope);
         }
 
         var connection =
@@ -120,9 +120,9 @@ internal sealed class ClientIntrinsics : IIntrinsic
             return EvaluateMember(call, connection, scope);
         }
 
-        if (call.Kind == CallKind.Method && table.FindCalledBy(call.Syntax) is [_, ..] called)
+        if (call.Kind == CallKind.Method && table.FindCalledBy(call.Syntax) is [_, ..] calledDependencies)
         {
-            return CallServer(call, new(called), scope);
+            return CallServer(call, new(calledDependencies), scope);
         }
 
         return ResponseSerialization.TrySerializeArguments(call, scope)
@@ -135,7 +135,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
 
     private static Instance? FindClient(IEnumerable<Value> values) =>
         values
-            .SelectMany(value => value.GetOptions())
+            .SelectMany(value => value.GetAlternatives())
             .Select(option => option.Value)
             .OfType<Instance>()
             .FirstOrDefault(instance => instance.Connection is not null);
@@ -156,7 +156,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
     private static bool IsModeledAsRemote(ClientConnection connection, string? type, string method) =>
         connection.Candidates.Any(candidate => candidate.Library?.RemoteCalls?.Contains(type ?? "", method) == true);
 
-    private static void AddAliases(EvaluatedCall call, CallScope scope)
+    private static void AddSharedConnectionAliases(EvaluatedCall call, CallScope scope)
     {
         var table = scope.Graph.Dependencies;
         if (!table.Models.SharedConnections.TryGetValue(call.Name, out var shared) || table.FindCreatedBy(call).Count > 0)
@@ -164,32 +164,36 @@ internal sealed class ClientIntrinsics : IIntrinsic
             return;
         }
 
-        var named = call.TypeArguments.Concat(
+        var mentionedTypes = call.TypeArguments.Concat(
             call.TypeArguments.SelectMany(store => store.Supertypes).SelectMany(store => store.Arguments)
         );
         var owner = shared.Service is { } service
             ? scope.Types.GetByName(service)
-            : named.FirstOrDefault(type => type.IsSource && table.FindByType(type) is { IsDbContext: true });
+            : mentionedTypes.FirstOrDefault(type => type.IsSource && table.FindByType(type) is { IsDbContext: true });
         if (owner is not null)
         {
             table.AddAlias(shared.Types, owner);
         }
     }
 
-    private static Value EvaluateClientCreation(EvaluatedCall call, IReadOnlyList<RemoteDependency> declared, CallScope scope)
+    private static Value EvaluateClientCreation(EvaluatedCall call, IReadOnlyList<RemoteDependency> dependencies, CallScope scope)
     {
         var table = scope.Graph.Dependencies;
         if (!scope.IsStartup)
         {
             // The client exists only where the service that creates it is registered.
-            var owner = (scope.Node.Context?.This as Instance)?.CreationCondition ?? Condition.True;
-            call = call with { Condition = scope.Condition.And(owner).And(scope.Graph.ServiceCondition) };
+            var ownerCondition = (scope.Node.Context?.This as Instance)?.CreationCondition ?? Condition.True;
+            call = call with { Condition = scope.Condition.And(ownerCondition).And(scope.Graph.ServiceCondition) };
         }
 
-        var marker = scope.Allocate(call with { Name = "Connection" }, null, isExact: false);
-        if (marker.Connection is not { } connection)
+        var connectionHolder = scope.Allocate(call with { Name = "Connection" }, null, isExact: false);
+        if (connectionHolder.Connection is not { } connection)
         {
-            marker.Connection = connection = new(declared) { CreationCall = call, Address = FindAddress(call, table.Models) };
+            connectionHolder.Connection = connection = new(dependencies)
+            {
+                CreationCall = call,
+                Address = FindAddress(call, table.Models),
+            };
             table.AddCreation(connection);
         }
 
@@ -203,7 +207,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
             client.Connection = connection;
         }
 
-        var connectsLater = declared[0].IsConnectedLazily || call[0].AsString?.Contains(ClientOptions.ConnectsLater) == true;
+        var connectsLater = dependencies[0].IsConnectedLazily || call[0].AsString?.Contains(ClientOptions.ConnectsLater) == true;
         var connects =
             call.Kind == CallKind.Method
             && !connectsLater
@@ -231,9 +235,9 @@ internal sealed class ClientIntrinsics : IIntrinsic
     {
         var apis =
             call.Kind == CallKind.Construction ? models.GetConstructorModels(call.Name) : models.GetMethodModels(call.Name);
-        if (call.Method is { } method && Array.FindAll(apis, api => api.Matches(method)) is [_, ..] bound)
+        if (call.Method is { } method && Array.FindAll(apis, api => api.Matches(method)) is [_, ..] matchingApis)
         {
-            apis = bound;
+            apis = matchingApis;
         }
 
         if (Array.Exists(apis, api => api.TakesConnectionOrServiceName))
@@ -379,11 +383,14 @@ internal sealed class ClientIntrinsics : IIntrinsic
     /// <summary>Returns the models that describe the members of a client.</summary>
     private static IEnumerable<Library> GetLibraries(ClientConnection connection, LibraryModels models)
     {
-        var own = connection.Candidates.Select(candidate => candidate.Library).OfType<Library>().FirstOrDefault();
-        return models.Libraries.Where(library => library == own || IsRelatedLibrary(library) || DescribesDatabaseAccess(library));
+        var clientLibrary = connection.Candidates.Select(candidate => candidate.Library).OfType<Library>().FirstOrDefault();
+        return models.Libraries.Where(library =>
+            library == clientLibrary || IsRelatedLibrary(library) || DescribesDatabaseAccess(library)
+        );
 
         bool IsRelatedLibrary(Library library) =>
-            library.Server == connection.Server && (own is null || library.Namespaces.Intersect(own.Namespaces).Any());
+            library.Server == connection.Server
+            && (clientLibrary is null || library.Namespaces.Intersect(clientLibrary.Namespaces).Any());
 
         bool DescribesDatabaseAccess(Library library)
         {
@@ -490,11 +497,11 @@ internal sealed class ClientIntrinsics : IIntrinsic
         }
 
         var isQuery = client.Type?.FindLibraryType("IQueryable") is not null;
-        var wraps =
+        var wrapsClient =
             call.Kind == CallKind.Construction
                 ? call.ResultType is not { IsSystem: true }
                 : call.Name == "For" || call.ResultType?.Name == "IQueryable";
-        if (wraps && !isQuery || call.ResultType?.Name == "IQueryable")
+        if (wrapsClient && !isQuery || call.ResultType?.Name == "IQueryable")
         {
             return connection.GetClient(call.ResultType);
         }

@@ -9,10 +9,10 @@ internal sealed class CollectionIntrinsics : IIntrinsic
     public static List<Element> GetElements(Value value, CallScope scope)
     {
         var elements = new List<Element>();
-        foreach (var (option, condition) in value.GetOptions())
+        foreach (var (option, condition) in value.GetAlternatives())
         {
-            var known = (option as Instance)?.Elements ?? [];
-            elements.AddRange(known.Select(element => element with { Condition = element.Condition.And(condition) }));
+            var knownElements = (option as Instance)?.Elements ?? [];
+            elements.AddRange(knownElements.Select(element => element with { Condition = element.Condition.And(condition) }));
             if (!AreAllElementsKnown(option, scope) && option != Value.Null && !elements.Contains(UnknownElement))
             {
                 elements.Add(UnknownElement);
@@ -284,14 +284,14 @@ internal sealed class CollectionIntrinsics : IIntrinsic
     private static Value FindFirst(List<Element> elements, bool orNull)
     {
         var options = new List<GuardedValue>();
-        var remaining = Condition.True;
+        var noEarlierMatch = Condition.True;
         foreach (var element in elements)
         {
-            options.Add(new(element.Value, remaining.And(element.Condition)));
-            remaining = element.Value.IsUnknown ? remaining : remaining.And(element.Condition.Not());
+            options.Add(new(element.Value, noEarlierMatch.And(element.Condition)));
+            noEarlierMatch = element.Value.IsUnknown ? noEarlierMatch : noEarlierMatch.And(element.Condition.Not());
         }
 
-        return Union.Create(orNull ? options.Append(new(Value.Null, remaining)) : options);
+        return Union.Create(orNull ? options.Append(new(Value.Null, noEarlierMatch)) : options);
     }
 
     private static Value TestAny(List<Element> elements, Func<Element, SymbolicBoolean> test) =>

@@ -16,14 +16,14 @@ internal static class HttpClientIntrinsics
             return null;
         }
 
-        var scheme = uri.IndexOf("://", StringComparison.Ordinal);
-        var start = scheme < 0 ? 0 : uri.IndexOf('/', scheme + "://".Length);
-        if (scheme >= 0 && start >= 0 && UrlPathRedactor.HasSecretUrls(GetHost(uri.Substring(0, start))))
+        var schemeEnd = uri.IndexOf("://", StringComparison.Ordinal);
+        var pathStart = schemeEnd < 0 ? 0 : uri.IndexOf('/', schemeEnd + "://".Length);
+        if (schemeEnd >= 0 && pathStart >= 0 && UrlPathRedactor.HasSecretUrls(GetHost(uri.Substring(0, pathStart))))
         {
             return null;
         }
 
-        var path = start < 0 ? "" : uri.Substring(start).Split('?', '#')[0].Trim('/');
+        var path = pathStart < 0 ? "" : uri.Substring(pathStart).Split('?', '#')[0].Trim('/');
 
         // The Dapr sidecar is called at "v1.0/invoke/APP/method/PATH".
         path = path.Split(['/'], 5) is ["v1.0", "invoke", _, "method", var inner] ? inner : path;
@@ -77,7 +77,7 @@ internal static class HttpClientIntrinsics
     public static Instance ApplyRegistrations(IReadOnlyList<EvaluatedCall> registrations, Instance client, CallScope scope)
     {
         var graph = scope.Graph;
-        var chained = graph
+        var callsByIsClientConfiguration = graph
             .Log.Find("ConfigureHttpClient", "AddHttpMessageHandler")
             .Where(call =>
                 call.GetChain().Any(link => registrations.Contains(link) || link.Name == "ConfigureHttpClientDefaults")
@@ -88,10 +88,15 @@ internal static class HttpClientIntrinsics
         {
             Server = server,
             CreationCall = registrations.Count > 0 ? registrations[0] : null,
-            MessageHandlerCalls = [.. chained[false]],
+            MessageHandlerCalls = [.. callsByIsClientConfiguration[false]],
         };
         var inner = scope with { Edges = null, StartupCondition = null, Condition = Condition.True };
-        foreach (var callback in registrations.Concat(chained[true]).SelectMany(call => call.ArgumentValues).OfType<Function>())
+        foreach (
+            var callback in registrations
+                .Concat(callsByIsClientConfiguration[true])
+                .SelectMany(call => call.ArgumentValues)
+                .OfType<Function>()
+        )
         {
             inner.Invoke(
                 callback,
@@ -148,13 +153,13 @@ internal static class HttpClientIntrinsics
     /// <summary>Runs the message handlers of a client.</summary>
     public static void RunMessageHandlers(ClientConnection connection, CallScope scope)
     {
-        foreach (var added in connection.MessageHandlerCalls)
+        foreach (var addHandlerCall in connection.MessageHandlerCalls)
         {
-            var inner = scope.WithCondition(added.Condition).WithCallbackMode();
+            var inner = scope.WithCondition(addHandlerCall.Condition).WithCallbackMode();
             var handler =
-                added.TypeArguments is [{ IsSource: true } type] && added.Callback is null
+                addHandlerCall.TypeArguments is [{ IsSource: true } type] && addHandlerCall.Callback is null
                     ? scope.Graph.Services.Resolve(type, inner)
-                    : inner.Invoke(added[0]);
+                    : inner.Invoke(addHandlerCall[0]);
             (inner with { IsFilter = true }).CallByName(handler, "SendAsync");
         }
     }

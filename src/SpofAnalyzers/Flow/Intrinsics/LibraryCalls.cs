@@ -264,7 +264,7 @@ internal static class LibraryCalls
 
         if (!call.IsBound)
         {
-            UnresolvedCalls.Record(call, scope);
+            UnresolvedCalls.RecordIfUnresolved(call, scope);
         }
 
         InvokeCallbacks(call, scope.WithCallbackMode());
@@ -299,14 +299,14 @@ internal static class LibraryCalls
     {
         if (
             call.Method?.OriginalDefinition
-            is not { ReturnType: ITypeParameterSymbol { TypeParameterKind: TypeParameterKind.Method } result } method
+            is not { ReturnType: ITypeParameterSymbol { TypeParameterKind: TypeParameterKind.Method } returnType } method
         )
         {
             return null;
         }
 
         var parameters = method
-            .Parameters.Where(parameter => SymbolEqualityComparer.Default.Equals(parameter.Type, result))
+            .Parameters.Where(parameter => SymbolEqualityComparer.Default.Equals(parameter.Type, returnType))
             .ToList();
         if (
             parameters is not [{ IsOptional: false } guarded]

@@ -6,7 +6,7 @@ internal sealed class MediatorIntrinsics : IIntrinsic
     private const string UnknownMessageReason = "the message type is known only at run time";
     private const string ValidatorBaseTypeName = "AbstractValidator";
 
-    private readonly Dictionary<string, bool> _isMentioned = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, bool> _isReferencedByBehaviorName = new(StringComparer.Ordinal);
     private CallNode? _allRequestHandlersNode;
 
     /// <summary>
@@ -50,10 +50,10 @@ internal sealed class MediatorIntrinsics : IIntrinsic
             );
     }
 
-    private static IEnumerable<ClosedType> FindHandlers(string[] contracts, ClosedType message, TypeTable types)
+    private static IEnumerable<ClosedType> FindHandlers(string[] interfaceNames, ClosedType message, TypeTable types)
     {
         var handlers =
-            from contract in contracts
+            from contract in interfaceNames
             from supertype in message.Supertypes
             from handler in types.GetHandlers(MemberGroup.RemoveQualifier(contract), supertype)
             select handler;
@@ -91,15 +91,15 @@ internal sealed class MediatorIntrinsics : IIntrinsic
     /// <summary>Evaluates a validation by constructing the validator, whose rules are lambdas in its constructor.</summary>
     private static Value EvaluateValidation(ClosedType validator, EvaluatedCall call, CallScope scope)
     {
-        var classes = call.Receiver is Instance { Type: { IsSource: true, IsConcrete: true } own }
-            ? [own]
+        var validatorClasses = call.Receiver is Instance { Type: { IsSource: true, IsConcrete: true } receiverType }
+            ? [receiverType]
             : Enumerable.Empty<ClosedType>();
-        if (!classes.Any() && validator.Arguments is [{ IsSource: true } validated])
+        if (!validatorClasses.Any() && validator.Arguments is [{ IsSource: true } validated])
         {
-            classes = scope.Types.GetHandlers(ValidatorBaseTypeName, validated);
+            validatorClasses = scope.Types.GetHandlers(ValidatorBaseTypeName, validated);
         }
 
-        foreach (var type in classes.ToList())
+        foreach (var type in validatorClasses.ToList())
         {
             scope.Graph.Services.Activate(type, scope.WithCallbackMode());
         }
@@ -174,7 +174,7 @@ internal sealed class MediatorIntrinsics : IIntrinsic
 
     /// <summary>Returns true if code outside the pipeline behavior references it, which is required to register it.</summary>
     private bool IsBehaviorRegistered(ClosedType behavior, SourceProgram program) =>
-        _isMentioned.GetOrAdd(behavior.Name, name =>
+        _isReferencedByBehaviorName.GetOrAdd(behavior.Name, name =>
             program
                 .Trees.SelectMany(tree => IdentifierSearch.FindIdentifiers(name, tree, program.CancellationToken))
                 .Any(mention => mention.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText != name)

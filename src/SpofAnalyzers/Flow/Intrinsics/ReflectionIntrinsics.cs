@@ -44,7 +44,7 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
             .OfType<Instance>()
             .SelectMany(array => array.Elements ?? [])
             .Select(element => element.Value);
-        var types = call.TypeArguments is [var written] ? new TypeValue(written) : call[0];
+        var types = call.TypeArguments is [var typeArgument] ? new TypeValue(typeArgument) : call[0];
         return scope.EvaluateForEachAlternative(types, (option, inner) =>
         {
             if (option is not TypeValue { Type: { IsSource: true, IsConcrete: true } type })
@@ -80,7 +80,7 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
 
     private static Value? EvaluateOnType(ClosedType type, EvaluatedCall call, CallScope scope)
     {
-        if (type.IsParameter)
+        if (type.IsTypeParameter)
         {
             return EvaluateOnUnknown(call, scope);
         }
@@ -122,7 +122,7 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
         {
             "IsInterface" => IsInterface(type),
             "IsGenericType" => !type.Arguments.IsEmpty,
-            "IsGenericTypeDefinition" or "ContainsGenericParameters" => type.Arguments.Any(argument => argument.IsParameter),
+            "IsGenericTypeDefinition" or "ContainsGenericParameters" => type.Arguments.Any(argument => argument.IsTypeParameter),
             _ when type.IsMissing => null,
             "IsClass" => type.Symbol.TypeKind is TypeKind.Class or TypeKind.Delegate,
             "IsAbstract" => type.Symbol.IsAbstract || type.Symbol.IsStatic,
@@ -159,20 +159,20 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
             );
 
     private static SymbolicBoolean TestSubtype(ClosedType? type, ClosedType? other) =>
-        type is null || other is null or { IsParameter: true }
+        type is null || other is null or { IsTypeParameter: true }
             ? SymbolicBoolean.Undecided
             : SymbolicBoolean.From(Value.FromBoolean(ValueOperators.IsSubtype(type, other)));
 
     private static Value FindAttributes(ClosedType type, EvaluatedCall call, CallScope scope)
     {
-        if (call.GetNamedTypes().FirstOrDefault() is not { } wanted || !type.IsSource)
+        if (call.GetNamedTypes().FirstOrDefault() is not { } attributeType || !type.IsSource)
         {
             return Value.Unknown;
         }
 
         var found = type
             .Supertypes.SelectMany(owner => owner.Symbol.GetAttributes().Where(_ => owner.IsSource))
-            .Where(attribute => scope.Types.Close(attribute.AttributeClass, null)?.IsSubtypeOf(wanted) == true)
+            .Where(attribute => scope.Types.Close(attribute.AttributeClass, null)?.IsSubtypeOf(attributeType) == true)
             .Select(attribute => AttributeValues.Instantiate(attribute, scope))
             .ToList();
         return call.Name switch

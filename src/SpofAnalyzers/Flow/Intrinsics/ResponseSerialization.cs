@@ -30,10 +30,10 @@ internal static class ResponseSerialization
         }
 
         // A result is written after the handler returns, so the catch clauses around the call do not apply.
-        var writer = isDeferred ? scope with { Point = null } : scope;
+        var writerScope = isDeferred ? scope with { Point = null } : scope;
         foreach (var argument in call.ArgumentValues)
         {
-            Serialize(argument, writer);
+            Serialize(argument, writerScope);
         }
 
         return true;
@@ -53,15 +53,15 @@ internal static class ResponseSerialization
             return null;
         }
 
-        var framework = scope.WithCallbackMode() with { Point = null };
+        var frameworkScope = scope.WithCallbackMode() with { Point = null };
         string[] methods = ["ExecuteAsync", "ExecuteResultAsync", "ExecuteResult"];
-        var results = Array.ConvertAll(methods, name => framework.CallByName(instance, name));
+        var results = Array.ConvertAll(methods, name => frameworkScope.CallByName(instance, name));
         return results.OfType<AbortedResult>().Select(aborted => aborted.Outcome).OfType<ErrorValue>().FirstOrDefault();
     }
 
     private static void Serialize(Value value, CallScope scope, int depth)
     {
-        foreach (var (option, condition) in value.GetOptions())
+        foreach (var (option, condition) in value.GetAlternatives())
         {
             if (option is Instance { Connection: { } connection, Type: { } type } && IsSequence(type))
             {

@@ -203,9 +203,9 @@ internal sealed class ResultIntrinsics : IIntrinsic
             return call.Receiver!;
         }
 
-        var isCaused = ContainsOutage(call.Receiver!, depth: 0);
+        var isCausedByOutage = ContainsOutage(call.Receiver!, depth: 0);
         return HasVoidOrBooleanResult(call) || call.Name.EndsWith("OrDefault", StringComparison.Ordinal)
             ? Value.Unknown
-            : new ErrorValue(isCaused);
+            : new ErrorValue(isCausedByOutage);
     }
 }

@@ -12,7 +12,7 @@ internal sealed class TextIntrinsics : IIntrinsic
     public static Value ToStringPart(Value value, SyntaxNode? syntax) =>
         FoldDefaultsIntoSettings(value) switch
         {
-            Union union when union.Options.All(option => option.Value is Constant or Setting or TextValue) => union,
+            Union union when union.Alternatives.All(option => option.Value is Constant or Setting or TextValue) => union,
             var part and (Constant or EnumMember or Setting or TextValue or ErrorValue or TextHole) => part,
             ThrownException thrown => new ErrorValue(thrown.IsCausedByOutage),
             _ => new TextHole(syntax),
@@ -26,7 +26,7 @@ internal sealed class TextIntrinsics : IIntrinsic
             return value;
         }
 
-        var primaryOptions = union.Options.Where(option => !union.Options.Any(other => IsDefaultFor(option, other)));
+        var primaryOptions = union.Alternatives.Where(option => !union.Alternatives.Any(other => IsDefaultFor(option, other)));
         return Union.Create(primaryOptions.Select(AttachFallback));
 
         GuardedValue AttachFallback(GuardedValue option)
@@ -41,7 +41,7 @@ internal sealed class TextIntrinsics : IIntrinsic
         }
 
         Value? FindFallback(GuardedValue option) =>
-            union.Options.Where(other => IsDefaultFor(other, option)).ToList() is [_, ..] defaults
+            union.Alternatives.Where(other => IsDefaultFor(other, option)).ToList() is [_, ..] defaults
                 ? FoldDefaultsIntoSettings(Union.Create(defaults))
                 : null;
 

@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Flow;
 /// <summary>Records unbound calls that no model describes, so that their dependencies are unknown rather than absent.</summary>
 internal static class UnresolvedCalls
 {
-    public static void Record(EvaluatedCall call, CallScope scope)
+    public static void RecordIfUnresolved(EvaluatedCall call, CallScope scope)
     {
         if (
             call.Receiver is { IsUnknown: true }

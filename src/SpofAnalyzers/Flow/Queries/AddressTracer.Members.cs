@@ -66,8 +66,8 @@ internal sealed partial class AddressTracer
         switch (property.Property.Name)
         {
             case "Value" when property.Instance is { } instance && ConfigurationApi.IsConfiguration(instance.Type):
-                return ResolveSection(instance) is { Length: > 0 } own
-                    ? CreateConfigurationAddress(own, property)
+                return ResolveSection(instance) is { Length: > 0 } sectionKey
+                    ? CreateConfigurationAddress(sectionKey, property)
                     : CreateUnknownAddress("the configuration key is computed at run time", property);
             case "AbsoluteUri" or "OriginalString" when property.Instance is { Type.Name: "Uri" } uri:
                 return TraceValue(uri);
@@ -84,19 +84,19 @@ internal sealed partial class AddressTracer
 
         if (FindGetterReturnValue(property.Property) is { } body)
         {
-            AddToPath(property.Property);
+            AddFlowLocation(property.Property);
             return TraceValue(body);
         }
 
         if (FindSingleAssignedValue(property.Property) is { } written)
         {
-            AddToPath(property.Property);
+            AddFlowLocation(property.Property);
             return TraceValue(written);
         }
 
         if (FindPositionalRecordParameter(property.Property) is { } parameter && FindArgumentValue(parameter) is { } passed)
         {
-            AddToPath(property.Property);
+            AddFlowLocation(property.Property);
             return TraceValue(passed);
         }
 
@@ -128,8 +128,8 @@ internal sealed partial class AddressTracer
             case "GetValue" when GetReceiver(call) is { } receiver && ConfigurationApi.IsConfiguration(receiver.Type):
                 return TraceGetValue(call, receiver);
             case "Get" when GetReceiver(call) is { } receiver && ConfigurationApi.IsConfiguration(receiver.Type):
-                return ResolveSection(receiver) is { Length: > 0 } own
-                    ? CreateConfigurationAddress(own, call)
+                return ResolveSection(receiver) is { Length: > 0 } sectionKey
+                    ? CreateConfigurationAddress(sectionKey, call)
                     : CreateUnknownAddress("the configuration key is computed at run time", call);
             case "GetEnvironmentVariable" when method.ContainingType.Name == "Environment":
                 return TraceGetEnvironmentVariable(call);
@@ -262,7 +262,7 @@ internal sealed partial class AddressTracer
             return CreateUnknownAddress("the value is the result of '" + call.TargetMethod.Name + "'", call);
         }
 
-        AddToPath(call.TargetMethod);
+        AddFlowLocation(call.TargetMethod);
         return TraceValue(body);
     }
 
@@ -287,13 +287,13 @@ internal sealed partial class AddressTracer
         {
             if (argument.Parameter is { } parameter && parameter.Ordinal < method.Parameters.Length)
             {
-                _arguments[method.Parameters[parameter.Ordinal]] = argument.Value;
+                _argumentsByParameter[method.Parameters[parameter.Ordinal]] = argument.Value;
             }
         }
 
-        if (call.Instance is { } instance && method.GetReceiverParameter() is { } extended)
+        if (call.Instance is { } instance && method.GetReceiverParameter() is { } receiverParameter)
         {
-            _arguments[extended] = instance;
+            _argumentsByParameter[receiverParameter] = instance;
         }
 
         return body;
@@ -334,11 +334,11 @@ internal sealed partial class AddressTracer
         return null;
     }
 
-    private static AddressFact CreateConfigurationAddress(string key, IOperation at) =>
+    private static AddressFact CreateConfigurationAddress(string key, IOperation source) =>
         new()
         {
             Source = AddressSource.ConfigurationKey,
             Key = key,
-            Location = at.Syntax.GetLocation(),
+            Location = source.Syntax.GetLocation(),
         };
 }

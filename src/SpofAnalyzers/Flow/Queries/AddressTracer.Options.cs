@@ -11,7 +11,7 @@ internal sealed partial class AddressTracer
     {
         var path = GetConfigurationKeyName(property.Property);
         var instance = property.Instance?.UnwrapConversions();
-        (string Section, Location Location, string Path)? byType = null;
+        (string Section, Location Location, string Path)? outermostBinding = null;
         while (instance is not null)
         {
             if (FindSectionOfOptionsObject(instance) is var (section, location))
@@ -36,16 +36,16 @@ internal sealed partial class AddressTracer
                 break;
             }
 
-            if (FindSectionBoundToType(inner.Type) is var (ownSection, ownLocation))
+            if (FindSectionBoundToType(inner.Type) is var (propertyTypeSection, bindingLocation))
             {
-                byType = (ownSection, ownLocation, path);
+                outermostBinding = (propertyTypeSection, bindingLocation, path);
             }
 
             path = GetConfigurationKeyName(inner.Property) + ":" + path;
             instance = outer?.UnwrapConversions();
         }
 
-        return byType is { } found
+        return outermostBinding is { } found
             ? CreateOptionsAddress(property, found.Section, found.Location, found.Path)
             : TraceOptionsCallback(property);
     }
@@ -61,7 +61,7 @@ internal sealed partial class AddressTracer
             return null;
         }
 
-        AddToPath(value);
+        AddFlowLocation(value);
         return TraceValue(value);
     }
 
@@ -78,8 +78,8 @@ internal sealed partial class AddressTracer
 
     private AddressFact CreateOptionsAddress(IPropertyReferenceOperation property, string section, Location location, string path)
     {
-        _path.Add(location);
-        AddToPath(property.Property);
+        _flowLocations.Add(location);
+        AddFlowLocation(property.Property);
         return CreateConfigurationAddress(ConfigurationApi.CombineKeys(section, path), property) with
         {
             Text = FindPropertyDefault(property.Property),
@@ -94,9 +94,9 @@ internal sealed partial class AddressTracer
     /// <summary>Returns the section that an options object is bound to, or null if this compilation does not bind it.</summary>
     private (string Section, Location Location)? FindSectionOfOptionsObject(IOperation instance)
     {
-        if (FindSectionFromBinderCall(instance) is { } read)
+        if (FindSectionFromBinderCall(instance) is { } binding)
         {
-            return read;
+            return binding;
         }
 
         var type = GetOptionsType(instance) ?? (instance is IPropertyReferenceOperation ? null : instance.Type);
@@ -118,10 +118,10 @@ internal sealed partial class AddressTracer
 
         if (
             instance is IInvocationOperation { TargetMethod.TypeArguments.Length: 1 } helper
-            && FindSectionPassedToHelper(helper) is { } named
+            && FindSectionPassedToHelper(helper) is { } sectionName
         )
         {
-            return (named, helper.Syntax.GetLocation());
+            return (sectionName, helper.Syntax.GetLocation());
         }
 
         if (
@@ -148,7 +148,7 @@ internal sealed partial class AddressTracer
     {
         foreach (var reference in call.TargetMethod.OriginalDefinition.DeclaringSyntaxReferences)
         {
-            var read = reference
+            var getSectionCall = reference
                 .GetSyntax(_cancellationToken)
                 .DescendantNodes()
                 .OfType<InvocationExpressionSyntax>()
@@ -156,7 +156,7 @@ internal sealed partial class AddressTracer
                     SyntaxNameIndex.GetSimpleName(c) == "GetSection"
                     && c.ArgumentList.Arguments is [{ Expression: IdentifierNameSyntax }]
                 );
-            if (read?.ArgumentList.Arguments[0].Expression is IdentifierNameSyntax { Identifier.ValueText: var name })
+            if (getSectionCall?.ArgumentList.Arguments[0].Expression is IdentifierNameSyntax { Identifier.ValueText: var name })
             {
                 return call.Arguments.FirstOrDefault(a => a.Parameter?.Name == name) is { } section
                     ? ResolveConstantString(section.Value)

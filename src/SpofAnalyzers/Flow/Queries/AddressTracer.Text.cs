@@ -95,8 +95,8 @@ internal sealed partial class AddressTracer
         var fact = TraceValue(firstVariablePart);
         if (
             constantPrefix.Length == 0
-            && fact is { Key: not null, Text: { } usual }
-            && UriEndpointParser.GetSchemePrefixLength(usual, 0) > 0
+            && fact is { Key: not null, Text: { } defaultValue }
+            && UriEndpointParser.GetSchemePrefixLength(defaultValue, 0) > 0
         )
         {
             return fact with { IsPartial = true }; // The default of the setting names the host, whatever path follows.
@@ -120,9 +120,9 @@ internal sealed partial class AddressTracer
     /// <summary>Returns true if the prefix has an endpoint and does not end inside the host, as "https://api." does.</summary>
     private static bool ContainsCompleteHost(string prefix)
     {
-        if (UriEndpointParser.GetSchemePrefixLength(prefix, 0) is var scheme and > 0)
+        if (UriEndpointParser.GetSchemePrefixLength(prefix, 0) is var schemeLength and > 0)
         {
-            return prefix.IndexOfAny(['/', ':', '?'], scheme) > scheme
+            return prefix.IndexOfAny(['/', ':', '?'], schemeLength) > schemeLength
                 && EndpointParser.Parse(prefix.TrimEnd(':')).Endpoints.Count > 0;
         }
 
@@ -165,16 +165,16 @@ internal sealed partial class AddressTracer
         var first = call.Arguments[0].Value;
         if (call.TargetMethod.Name == "Format" && ResolveConstantString(first) is { } format)
         {
-            var hole = format.IndexOf('{');
-            var head = hole < 0 ? format : format.Substring(0, hole);
-            var at =
+            var placeholderIndex = format.IndexOf('{');
+            var constantPrefix = placeholderIndex < 0 ? format : format.Substring(0, placeholderIndex);
+            var source =
                 FindConstantInitializer(first) is { } declared
                 && _context.Compilation.ContainsSyntaxTree(declared.Syntax.SyntaxTree)
                     ? declared
                     : call;
             return call.Arguments.Length > 1
-                ? TracePartiallyConstantString(head, GetFirstFormatArgument(call.Arguments[1].Value), at)
-                : CreateLiteralAddress(head, at);
+                ? TracePartiallyConstantString(constantPrefix, GetFirstFormatArgument(call.Arguments[1].Value), source)
+                : CreateLiteralAddress(constantPrefix, source);
         }
 
         return TraceValue(first);

@@ -5,8 +5,10 @@ internal sealed partial class AddressTracer
 {
     private readonly FactContext _context;
     private readonly CancellationToken _cancellationToken;
-    private readonly List<Location> _path = [];
-    private readonly Dictionary<IParameterSymbol, IOperation> _arguments = new(CrossCompilationSymbolComparer.Instance!);
+    private readonly List<Location> _flowLocations = [];
+    private readonly Dictionary<IParameterSymbol, IOperation> _argumentsByParameter = new(
+        CrossCompilationSymbolComparer.Instance!
+    );
     private readonly FlowWalk _walk = new();
     private IParameterSymbol? _parameterWithSeveralCallers;
 
@@ -19,7 +21,12 @@ internal sealed partial class AddressTracer
     public AddressFact Trace(IOperation value)
     {
         var fact = TraceValue(value) with { ParameterWithMultipleValues = _parameterWithSeveralCallers };
-        return _path.Count == 0 ? fact : fact with { FlowLocations = [.. _path.Where(p => p != fact.Location).Distinct()] };
+        return _flowLocations.Count == 0
+            ? fact
+            : fact with
+            {
+                FlowLocations = [.. _flowLocations.Where(p => p != fact.Location).Distinct()],
+            };
     }
 
     private AddressFact TraceValue(IOperation operation)
@@ -50,7 +57,7 @@ internal sealed partial class AddressTracer
             return CreateLiteralAddress(constant, declaration);
         }
 
-        AddToPath(declaration);
+        AddFlowLocation(declaration);
         return CreateLiteralAddress(constant, use);
     }
 
@@ -104,7 +111,7 @@ internal sealed partial class AddressTracer
         }
 
         // If the key is computed, the fallback's configuration key is the best available indication of the address.
-        return TraceValue(fallback) is { Source: AddressSource.ConfigurationKey } usual ? usual : fact;
+        return TraceValue(fallback) is { Source: AddressSource.ConfigurationKey } fallbackAddress ? fallbackAddress : fact;
     }
 
     private AddressFact ApplySettingFallback(AddressFact setting, IOperation fallback)
@@ -114,13 +121,13 @@ internal sealed partial class AddressTracer
             return setting;
         }
 
-        var other = TraceValue(fallback);
-        if (other.Source is AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable)
+        var fallbackAddress = TraceValue(fallback);
+        if (fallbackAddress.Source is AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable)
         {
-            return setting with { Text = other.Text, FallbackAddress = other };
+            return setting with { Text = fallbackAddress.Text, FallbackAddress = fallbackAddress };
         }
 
-        return other.Text is { } text ? setting with { Text = text } : setting;
+        return fallbackAddress.Text is { } text ? setting with { Text = text } : setting;
     }
 
     /// <summary>
@@ -129,7 +136,7 @@ internal sealed partial class AddressTracer
     /// </summary>
     private AddressFact TraceConditional(IConditionalOperation conditional, IOperation whenTrue, IOperation whenFalse)
     {
-        if (DevelopmentOnlyCode.IsTrueInDevelopmentOnly(conditional.Condition) is { } isDevelopment)
+        if (DevelopmentOnlyCode.ClassifyDevelopmentCondition(conditional.Condition) is { } isDevelopment)
         {
             return TraceValue(isDevelopment ? whenFalse : whenTrue);
         }
@@ -144,21 +151,24 @@ internal sealed partial class AddressTracer
             return TraceValue(whenTrue);
         }
 
-        var a = TraceValue(whenTrue);
-        var b = TraceValue(whenFalse);
-        return (a.Source, b.Source) switch
+        var trueAddress = TraceValue(whenTrue);
+        var falseAddress = TraceValue(whenFalse);
+        return (trueAddress.Source, falseAddress.Source) switch
         {
-            (AddressSource.Literal, AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable) => b with
+            (AddressSource.Literal, AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable) => falseAddress with
             {
-                Text = b.Text ?? a.Text,
+                Text = falseAddress.Text ?? trueAddress.Text,
             },
-            (AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable, AddressSource.Literal) => a with
+            (AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable, AddressSource.Literal) => trueAddress with
             {
-                Text = a.Text ?? b.Text,
+                Text = trueAddress.Text ?? falseAddress.Text,
             },
-            (AddressSource.Literal, AddressSource.Literal) when IsSandboxHost(a) is { } isTrial && IsSandboxHost(b) == !isTrial =>
-                isTrial ? b : a,
-            _ when a.Source == b.Source && a.Key == b.Key && a.Text == b.Text => a,
+            (AddressSource.Literal, AddressSource.Literal)
+                when IsSandboxHost(trueAddress) is { } isTrueBranchSandbox
+                    && IsSandboxHost(falseAddress) == !isTrueBranchSandbox => isTrueBranchSandbox ? falseAddress : trueAddress,
+            _ when trueAddress.Source == falseAddress.Source
+                    && trueAddress.Key == falseAddress.Key
+                    && trueAddress.Text == falseAddress.Text => trueAddress,
             _ => CreateUnknownAddress("the value depends on a condition", conditional),
         };
     }
@@ -230,7 +240,7 @@ internal sealed partial class AddressTracer
             return CreateUnknownAddress("the local variable '" + local.Local.Name + "' is assigned in several places", local);
         }
 
-        AddToPath(local);
+        AddFlowLocation(local);
         var fact = TraceValue(written);
         return fact.Source == AddressSource.Unknown && IsConnectionStringBuilder(local.Type)
             ? TraceBuilderServer(local) ?? fact
@@ -256,7 +266,7 @@ internal sealed partial class AddressTracer
             return CreateUnknownAddress("the field '" + field.Field.Name + "' is set elsewhere", field);
         }
 
-        AddToPath(field.Field);
+        AddFlowLocation(field.Field);
         return TraceValue(written);
     }
 
@@ -267,7 +277,7 @@ internal sealed partial class AddressTracer
             return CreateUnknownAddress("the parameter '" + parameter.Parameter.Name + "' is supplied by the caller", parameter);
         }
 
-        AddToPath(parameter.Parameter);
+        AddFlowLocation(parameter.Parameter);
         return TraceValue(passed);
     }
 
@@ -276,14 +286,14 @@ internal sealed partial class AddressTracer
 
     private IOperation? FindArgumentValue(IParameterSymbol parameter)
     {
-        if (_arguments.TryGetValue(parameter.OriginalDefinition, out var known))
+        if (_argumentsByParameter.TryGetValue(parameter.OriginalDefinition, out var argument))
         {
-            return known;
+            return argument;
         }
 
-        if (_context.Arguments.FindBoundArgument(parameter) is { } handed)
+        if (_context.Arguments.FindBoundArgument(parameter) is { } boundArgument)
         {
-            return handed;
+            return boundArgument;
         }
 
         if (parameter.ContainingSymbol is not IMethodSymbol method)
@@ -291,11 +301,11 @@ internal sealed partial class AddressTracer
             return null;
         }
 
-        var isFollowed =
+        var shouldSearchCallers =
             method.MethodKind == MethodKind.Constructor
                 ? CollectionLiterals.IsStringOrAddressType(parameter.Type)
                 : method.AssociatedSymbol is null;
-        var calls = isFollowed ? Callers.Get(_context).FindAll(method, _cancellationToken) : null;
+        var calls = shouldSearchCallers ? Callers.Get(_context).FindAllCallsIfComplete(method, _cancellationToken) : null;
         if (calls is not [var call])
         {
             _parameterWithSeveralCallers ??= calls is null ? null : parameter;
@@ -334,32 +344,32 @@ internal sealed partial class AddressTracer
         return declaresParameter ? Callers.GetArgument(chained, parameter) : null;
     }
 
-    private void AddToPath(IOperation place) => _path.Add(place.Syntax.GetLocation());
+    private void AddFlowLocation(IOperation operation) => _flowLocations.Add(operation.Syntax.GetLocation());
 
-    private void AddToPath(ISymbol symbol)
+    private void AddFlowLocation(ISymbol symbol)
     {
         if (symbol.Locations.FirstOrDefault(l => l.IsInSource) is { } location)
         {
-            _path.Add(location);
+            _flowLocations.Add(location);
         }
     }
 
-    private static AddressFact CreateLiteralAddress(string text, IOperation at) =>
+    private static AddressFact CreateLiteralAddress(string text, IOperation source) =>
         new()
         {
             Source = AddressSource.Literal,
             Text = text,
-            Location = at.Syntax.GetLocation(),
+            Location = source.Syntax.GetLocation(),
         };
 
-    private static AddressFact CreateUnknownAddress(string reason, IOperation at) =>
-        AddressFact.CreateUnknown(reason, at.Syntax.GetLocation());
+    private static AddressFact CreateUnknownAddress(string reason, IOperation source) =>
+        AddressFact.CreateUnknown(reason, source.Syntax.GetLocation());
 
     private static bool IsConnectionStringBuilder(ITypeSymbol? type)
     {
-        for (var at = type; at is not null; at = at.BaseType)
+        for (var current = type; current is not null; current = current.BaseType)
         {
-            if (at.Name == "DbConnectionStringBuilder")
+            if (current.Name == "DbConnectionStringBuilder")
             {
                 return true;
             }

@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Flow;
 /// <summary>Determines when a lambda runs, from the method that receives it.</summary>
 internal static class Callbacks
 {
-    private static readonly HashSet<string> ImmediateMethods = new(StringComparer.Ordinal)
+    private static readonly HashSet<string> InlineCallbackMethodNames = new(StringComparer.Ordinal)
     {
         "ConfigureServices",
         "ConfigureAppConfiguration",
@@ -33,7 +33,7 @@ internal static class Callbacks
     /// <summary>
     /// Returns the code that runs as one unit: the innermost lambda that does not run inline, or else the whole body.
     /// </summary>
-    public static IOperation GetScope(IOperation operation) =>
+    public static IOperation GetEnclosingExecutionUnit(IOperation operation) =>
         operation
             .GetAncestors()
             .Prepend(operation)
@@ -101,7 +101,7 @@ internal static class Callbacks
             return false;
         }
 
-        return ImmediateMethods.Contains(method.Name)
+        return InlineCallbackMethodNames.Contains(method.Name)
             || type.Name is "Parallel" or "Task" or "TaskFactory" or "ThreadPool"
             || type.ContainingNamespace is { Name: "Linq" or "Generic" or "Concurrent" or "ObjectModel" };
     }

@@ -76,7 +76,7 @@ internal sealed class Callees
     /// Searches the call graph of this compilation by method name only, starting at the given names. No semantic model is used,
     /// so the result covers every override and implementation, and also unrelated methods of the same name.
     /// </summary>
-    public FlowSearch<string> SearchNames(IEnumerable<string> names, CancellationToken cancellationToken)
+    public FlowSearch<string> SearchCalledMethodNames(IEnumerable<string> names, CancellationToken cancellationToken)
     {
         var methods = _context
             .Compilation.SyntaxTrees.SelectMany(t => SyntaxNameIndex.Get(t, cancellationToken).Nodes)

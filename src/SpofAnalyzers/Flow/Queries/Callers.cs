@@ -41,8 +41,8 @@ internal sealed class Callers
     /// At least one call, or null if the list may be incomplete: the method is virtual, visible outside the analyzed projects,
     /// used as a delegate or never called, or its name is too common to check.
     /// </returns>
-    public IReadOnlyList<IOperation>? FindAll(IMethodSymbol method, CancellationToken cancellationToken) =>
-        _allCalls.GetOrAdd(method.GetDefinition(), _ => FindAllCalls(method.GetDefinition(), cancellationToken));
+    public IReadOnlyList<IOperation>? FindAllCallsIfComplete(IMethodSymbol method, CancellationToken cancellationToken) =>
+        _allCalls.GetOrAdd(method.GetDefinition(), _ => SearchForAllCalls(method.GetDefinition(), cancellationToken));
 
     /// <summary>Returns the only call of the method that contains the operation. Returns null inside a lambda.</summary>
     public IOperation? FindOnlyCaller(IOperation operation, CancellationToken cancellationToken) =>
@@ -53,11 +53,11 @@ internal sealed class Callers
         new([operation], site => FindOnlyCaller(site, cancellationToken) is { } caller ? [caller] : []);
 
     /// <summary>
-    /// Returns every call of the method that contains the operation, as <see cref="FindAll"/> does. Returns null inside a lambda.
+    /// Returns every call of the method that contains the operation, as <see cref="FindAllCallsIfComplete"/> does. Returns null inside a lambda.
     /// </summary>
     public IReadOnlyList<IOperation>? FindAllCallers(IOperation operation, CancellationToken cancellationToken) =>
         SourceOperations.Get(_context).GetEnclosingMethod(operation, cancellationToken) is { } method
-            ? FindAll(method, cancellationToken)
+            ? FindAllCallsIfComplete(method, cancellationToken)
             : null;
 
     /// <summary>
@@ -70,9 +70,12 @@ internal sealed class Callers
         var targets = GetDispatchTargets(member.OriginalDefinition).ToList();
         foreach (var tree in _context.Compilation.SyntaxTrees)
         {
-            var summary = FileWordFilter.Get(tree, cancellationToken);
+            var wordFilter = FileWordFilter.Get(tree, cancellationToken);
             var isDeclaringFile = member.DeclaringSyntaxReferences.Any(r => r.SyntaxTree == tree);
-            if (!isDeclaringFile && !(summary.MayMention(member.Name) && summary.MayMentionTypeOrBase(member.ContainingType)))
+            if (
+                !isDeclaringFile
+                && !(wordFilter.MayMention(member.Name) && wordFilter.MayMentionTypeOrBase(member.ContainingType))
+            )
             {
                 continue;
             }
@@ -133,10 +136,10 @@ internal sealed class Callers
         call switch
         {
             IInvocationOperation { IsVirtual: false } => false,
-            IInvocationOperation { TargetMethod.ContainingType: { TypeKind: TypeKind.Interface, Arity: > 0 } used } =>
-                method.ContainingType.AllInterfaces.Any(own =>
-                    own.MetadataName == used.MetadataName
-                    && own.TypeArguments.Zip(used.TypeArguments, MayBeCompatible).All(fits => fits)
+            IInvocationOperation { TargetMethod.ContainingType: { TypeKind: TypeKind.Interface, Arity: > 0 } calledInterface } =>
+                method.ContainingType.AllInterfaces.Any(implemented =>
+                    implemented.MetadataName == calledInterface.MetadataName
+                    && implemented.TypeArguments.Zip(calledInterface.TypeArguments, MayBeCompatible).All(fits => fits)
                 ),
             _ => true,
         };
@@ -150,7 +153,7 @@ internal sealed class Callers
         || type.Name == other.Name
         || (type.BaseType is { } parent && MayDeriveFrom(parent, other));
 
-    private IReadOnlyList<IOperation>? FindAllCalls(IMethodSymbol method, CancellationToken cancellationToken)
+    private IReadOnlyList<IOperation>? SearchForAllCalls(IMethodSymbol method, CancellationToken cancellationToken)
     {
         if (method.IsVirtual || method.IsOverride || method.IsAbstract)
         {
@@ -158,7 +161,7 @@ internal sealed class Callers
         }
 
         var targets = GetDispatchTargets(method).OfType<IMethodSymbol>().ToList();
-        if (!targets.TrueForAll(IsHiddenFromUnknownCode))
+        if (!targets.TrueForAll(IsCallableOnlyFromAnalyzedProjects))
         {
             return null;
         }
@@ -267,7 +270,7 @@ internal sealed class Callers
         );
     }
 
-    private bool IsHiddenFromUnknownCode(IMethodSymbol target)
+    private bool IsCallableOnlyFromAnalyzedProjects(IMethodSymbol target)
     {
         if (target.GetDeclaringClass() is not { DeclaringSyntaxReferences.IsEmpty: false } type)
         {
@@ -293,12 +296,12 @@ internal sealed class Callers
     {
         var overridden = new List<ISymbol>();
         for (
-            var at = member;
-            at is not null;
-            at = (at as IMethodSymbol)?.OverriddenMethod ?? (ISymbol?)(at as IPropertySymbol)?.OverriddenProperty
+            var current = member;
+            current is not null;
+            current = (current as IMethodSymbol)?.OverriddenMethod ?? (ISymbol?)(current as IPropertySymbol)?.OverriddenProperty
         )
         {
-            overridden.Add(at);
+            overridden.Add(current);
         }
 
         if (member.ContainingType is not { TypeKind: TypeKind.Class or TypeKind.Struct } type)

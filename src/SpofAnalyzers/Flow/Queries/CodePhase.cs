@@ -39,7 +39,9 @@ internal static class CodePhase
         return phase == UsePhase.Startup && sites.Any(Callbacks.IsInFireAndForgetTask) == true ? UsePhase.Background : phase;
 
         IReadOnlyList<IOperation>? FindCallers(IOperation site) =>
-            site.GetEnclosingMember() is IMethodSymbol method ? Callers.Get(context).FindAll(method, cancellationToken) : null;
+            site.GetEnclosingMember() is IMethodSymbol method
+                ? Callers.Get(context).FindAllCallsIfComplete(method, cancellationToken)
+                : null;
     }
 
     /// <summary>
@@ -51,8 +53,11 @@ internal static class CodePhase
         var sites = new FlowSearch<IOperation>([operation], site =>
             IsInitializationByLocation(site, context, cancellationToken) is null ? FindCallers(site) : []
         );
-        var ends = sites.GetLeaves().Select(site => IsInitializationByLocation(site, context, cancellationToken)).Distinct();
-        return ends.Take(2).ToList() is [true] && !sites.IsCutShort;
+        var rootResults = sites
+            .GetLeaves()
+            .Select(site => IsInitializationByLocation(site, context, cancellationToken))
+            .Distinct();
+        return rootResults.Take(2).ToList() is [true] && !sites.IsCutShort;
 
         // A method that is used as a delegate may run at any time.
         IEnumerable<IOperation> FindCallers(IOperation site)
@@ -179,7 +184,7 @@ internal static class CodePhase
         member switch
         {
             IMethodSymbol { MethodKind: MethodKind.StaticConstructor } or IMethodSymbol { Name: "<Main>$" or "Main" } => true,
-            IMethodSymbol method when method.GetReceiverParameter() is { } extended => HostTypes.Contains(extended.Type.Name),
+            IMethodSymbol method when method.GetReceiverParameter() is { } receiver => HostTypes.Contains(receiver.Type.Name),
             IMethodSymbol { Name: "ConfigureServices" or "Configure" } => member.ContainingType.Name.StartsWith(
                 "Startup",
                 StringComparison.Ordinal

@@ -10,10 +10,10 @@ internal sealed class FlowSearch<T>(IEnumerable<T> starts, Func<T, IEnumerable<T
     public bool IsCutShort { get; private set; }
 
     /// <summary>Enumerates the nodes, each before its successors.</summary>
-    public IEnumerable<T> GetNodes() => Enumerate(endsOnly: false);
+    public IEnumerable<T> GetNodes() => Enumerate(leavesOnly: false);
 
     /// <summary>Enumerates the nodes that have no successor.</summary>
-    public IEnumerable<T> GetLeaves() => Enumerate(endsOnly: true);
+    public IEnumerable<T> GetLeaves() => Enumerate(leavesOnly: true);
 
     /// <summary>Returns true if a node matches, false if none does, and null if the search is cut short before a match.</summary>
     public bool? Any(Func<T, bool> predicate)
@@ -26,7 +26,7 @@ internal sealed class FlowSearch<T>(IEnumerable<T> starts, Func<T, IEnumerable<T
         return IsCutShort ? null : false;
     }
 
-    private IEnumerable<T> Enumerate(bool endsOnly)
+    private IEnumerable<T> Enumerate(bool leavesOnly)
     {
         var visited = new HashSet<T>();
         var pending = new Stack<T>(starts.Reverse());
@@ -44,18 +44,18 @@ internal sealed class FlowSearch<T>(IEnumerable<T> starts, Func<T, IEnumerable<T
                 yield break;
             }
 
-            if (!endsOnly)
+            if (!leavesOnly)
             {
                 yield return node;
             }
 
-            var before = pending.Count;
+            var countBeforeSuccessors = pending.Count;
             foreach (var next in getNext(node).Reverse())
             {
                 pending.Push(next);
             }
 
-            if (endsOnly && pending.Count == before)
+            if (leavesOnly && pending.Count == countBeforeSuccessors)
             {
                 yield return node;
             }

@@ -41,7 +41,7 @@ internal sealed class OptionCallbacks
 
     private IOperation? FindConfiguredValue(IPropertySymbol property, CancellationToken cancellationToken)
     {
-        ISimpleAssignmentOperation? only = null;
+        ISimpleAssignmentOperation? onlyAssignment = null;
         var assignments = _context
             .Compilation.SyntaxTrees.SelectMany(tree => IdentifierSearch.FindIdentifiers(property.Name, tree, cancellationToken))
             .Select(GetAssignmentToName)
@@ -57,15 +57,19 @@ internal sealed class OptionCallbacks
                 continue;
             }
 
-            if (only is not null || assignment is not ISimpleAssignmentOperation simple || !IsAlwaysConfigured(simple, target))
+            if (
+                onlyAssignment is not null
+                || assignment is not ISimpleAssignmentOperation simple
+                || !IsAlwaysConfigured(simple, target)
+            )
             {
                 return null;
             }
 
-            only = simple;
+            onlyAssignment = simple;
         }
 
-        return only?.Value;
+        return onlyAssignment?.Value;
     }
 
     /// <summary>Returns the assignment whose target is the name, or null.</summary>
@@ -89,13 +93,13 @@ internal sealed class OptionCallbacks
             return false;
         }
 
-        IOperation? at = assignment;
-        while (at is not null and not IAnonymousFunctionOperation)
+        IOperation? ancestor = assignment;
+        while (ancestor is not null and not IAnonymousFunctionOperation)
         {
-            at = at.Parent;
+            ancestor = ancestor.Parent;
         }
 
-        return at is IAnonymousFunctionOperation callback
+        return ancestor is IAnonymousFunctionOperation callback
             && callback.GetReceivingCall()
                 is {
                     TargetMethod:

@@ -37,7 +37,7 @@ internal sealed class OptionsSections
     private OptionsSections(FactContext context, CancellationToken cancellationToken)
     {
         _context = context;
-        var binders = new HashSet<string>(StringComparer.Ordinal);
+        var genericBinderNames = new HashSet<string>(StringComparer.Ordinal);
         foreach (var tree in context.Compilation.SyntaxTrees)
         {
             foreach (var call in FindCandidateBindingCalls(tree, cancellationToken))
@@ -49,12 +49,12 @@ internal sealed class OptionsSections
                 else if (UsesTypeNameAsSection(call))
                 {
                     var binderMethod = call.Ancestors().OfType<MethodDeclarationSyntax>().First();
-                    binders.Add(binderMethod.Identifier.ValueText);
+                    genericBinderNames.Add(binderMethod.Identifier.ValueText);
                 }
             }
         }
 
-        AddSectionsNamedAfterTypes(binders, cancellationToken);
+        AddSectionsNamedAfterTypes(genericBinderNames, cancellationToken);
     }
 
     /// <summary>
@@ -234,10 +234,10 @@ internal sealed class OptionsSections
     private static (string? Section, Location Location) MergeBinding(
         string section,
         SyntaxNode call,
-        (string? Section, Location Location)? known
+        (string? Section, Location Location)? earlierBinding
     )
     {
-        if (known is not { } earlier)
+        if (earlierBinding is not { } earlier)
         {
             return (section, call.GetLocation());
         }
@@ -263,21 +263,21 @@ internal sealed class OptionsSections
         CancellationToken cancellationToken
     ) =>
         call.Arguments.Select(a => a.Value).FirstOrDefault(v => v.Type?.SpecialType == SpecialType.System_String) is { } text
-            ? ValueFlow.GetText(text, context, cancellationToken)
+            ? ValueFlow.GetConstantText(text, context, cancellationToken)
             : null;
 
     private static string? GetSectionArgument(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
-        var walk = new AddressTracer(context, cancellationToken);
+        var tracer = new AddressTracer(context, cancellationToken);
         foreach (var argument in call.Arguments)
         {
             var value = argument.Value.UnwrapConversions();
-            if (ConfigurationApi.IsConfiguration(value.Type) && walk.ResolveSection(value) is { } section)
+            if (ConfigurationApi.IsConfiguration(value.Type) && tracer.ResolveSection(value) is { } section)
             {
                 // config.Bind("S", target) names the section itself.
                 var isBindCall = call.TargetMethod.Name == "Bind" && IsConfigurationBinderCall(call);
                 var key = isBindCall ? call.Arguments.FirstOrDefault(a => a.Parameter?.Name == "key") : null;
-                var name = key is null ? null : walk.ResolveConstantString(key.Value);
+                var name = key is null ? null : tracer.ResolveConstantString(key.Value);
                 return ConfigurationApi.CombineKeys(section, name);
             }
         }

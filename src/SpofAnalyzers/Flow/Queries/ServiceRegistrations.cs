@@ -180,14 +180,14 @@ internal static class ServiceRegistrations
         );
     }
 
-    private static SyntaxNode? FindRegistrationCall(SyntaxNode? name, string text)
+    private static SyntaxNode? FindRegistrationCall(SyntaxNode? name, string nameText)
     {
         if (name is null)
         {
             return null;
         }
 
-        switch (text)
+        switch (nameText)
         {
             // new ServiceDescriptor(typeof(I), typeof(C), ServiceLifetime.Singleton) and ServiceDescriptor.Describe(…)
             case "Singleton"

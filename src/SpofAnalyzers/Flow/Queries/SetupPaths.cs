@@ -81,9 +81,9 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
 
     private IReadOnlyList<SetupPath> GetPathsTo(IMethodSymbol method)
     {
-        if (_paths.TryGetValue(method, out var known))
+        if (_paths.TryGetValue(method, out var cachedPaths))
         {
-            return known;
+            return cachedPaths;
         }
 
         _paths.Add(method, []); // This placeholder ends the search if the method is recursive.
@@ -116,20 +116,20 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
 
     private SetupMethodOwner GetOwner(IMethodSymbol method)
     {
-        if (_owners.TryGetValue(method, out var known))
+        if (_owners.TryGetValue(method, out var cachedOwner))
         {
-            return known;
+            return cachedOwner;
         }
 
         _owners.Add(method, SetupMethodOwner.None);
-        var declaring =
+        var declaringProject =
             method.DeclaringSyntaxReferences.Length > 0
                 ? context.Sources.FindContainingCompilation(method.DeclaringSyntaxReferences[0].SyntaxTree)
                 : null;
         var owner = SetupMethodOwner.None;
         foreach (var call in Callers.Get(context).FindInvocations(method, cancellationToken))
         {
-            var callOwner = GetOwnerOfCall(call, declaring);
+            var callOwner = GetOwnerOfCall(call, declaringProject);
             owner = callOwner > owner ? callOwner : owner;
         }
 

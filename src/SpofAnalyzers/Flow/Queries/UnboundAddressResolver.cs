@@ -9,17 +9,17 @@ internal static class UnboundAddressResolver
     /// </summary>
     public static AddressFact Resolve(
         ExpressionSyntax value,
-        UnboundNameMatcher match,
+        UnboundNameMatcher matcher,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        var fact = match.GetOperation(value) is { } operation
+        var fact = matcher.GetOperation(value) is { } operation
             ? ValueFlow.ResolveAddress(operation, context, cancellationToken)
             : AddressFact.CreateUnknown("the value is computed at run time", value.GetLocation());
         return
             fact.Source == AddressSource.Unknown
-            && GetConfigurationKey(Unwrap(value), match, context, cancellationToken) is { } key
+            && GetConfigurationKey(Unwrap(value), matcher, context, cancellationToken) is { } key
             ? new()
             {
                 Source = AddressSource.ConfigurationKey,
@@ -50,26 +50,26 @@ internal static class UnboundAddressResolver
     /// </summary>
     private static string? GetConfigurationKey(
         ExpressionSyntax value,
-        UnboundNameMatcher match,
+        UnboundNameMatcher matcher,
         FactContext context,
         CancellationToken cancellationToken
     ) =>
         value switch
         {
             ElementAccessExpressionSyntax { Expression: var receiver, ArgumentList.Arguments: [var key] }
-                when IsUnboundConfiguration(receiver, match) => GetKeyText(key.Expression, match, context, cancellationToken),
+                when IsUnboundConfiguration(receiver, matcher) => GetKeyText(key.Expression, matcher, context, cancellationToken),
             InvocationExpressionSyntax
             {
                 Expression: MemberAccessExpressionSyntax { Expression: var receiver },
                 ArgumentList.Arguments: [var key, ..]
-            } call when HasUnknownType(receiver, match) => SyntaxNameIndex.GetSimpleName(call) switch
+            } call when HasUnknownType(receiver, matcher) => SyntaxNameIndex.GetSimpleName(call) switch
             {
-                "GetConnectionString" => GetKeyText(key.Expression, match, context, cancellationToken) is { } name
+                "GetConnectionString" => GetKeyText(key.Expression, matcher, context, cancellationToken) is { } name
                     ? ConfigurationKey.ConnectionStringsPrefix + name
                     : null,
-                "GetValue" when IsUnboundConfiguration(receiver, match) => GetKeyText(
+                "GetValue" when IsUnboundConfiguration(receiver, matcher) => GetKeyText(
                     key.Expression,
-                    match,
+                    matcher,
                     context,
                     cancellationToken
                 ),
@@ -80,14 +80,14 @@ internal static class UnboundAddressResolver
 
     private static string? GetKeyText(
         ExpressionSyntax key,
-        UnboundNameMatcher match,
+        UnboundNameMatcher matcher,
         FactContext context,
         CancellationToken cancellationToken
-    ) => match.GetOperation(key) is { } operation ? ValueFlow.GetText(operation, context, cancellationToken) : null;
+    ) => matcher.GetOperation(key) is { } operation ? ValueFlow.GetConstantText(operation, context, cancellationToken) : null;
 
     /// <summary>Returns true if the type of the expression is unknown and its name ends in "config" or "configuration".</summary>
-    private static bool IsUnboundConfiguration(ExpressionSyntax receiver, UnboundNameMatcher match) =>
-        HasUnknownType(receiver, match)
+    private static bool IsUnboundConfiguration(ExpressionSyntax receiver, UnboundNameMatcher matcher) =>
+        HasUnknownType(receiver, matcher)
         && receiver switch
         {
             IdentifierNameSyntax name => IsConfigurationName(name.Identifier.ValueText),
@@ -100,6 +100,6 @@ internal static class UnboundAddressResolver
         name.EndsWith("config", StringComparison.OrdinalIgnoreCase)
         || name.EndsWith("configuration", StringComparison.OrdinalIgnoreCase);
 
-    private static bool HasUnknownType(ExpressionSyntax receiver, UnboundNameMatcher match) =>
-        match.GetExpressionType(receiver) is null or IErrorTypeSymbol;
+    private static bool HasUnknownType(ExpressionSyntax receiver, UnboundNameMatcher matcher) =>
+        matcher.GetExpressionType(receiver) is null or IErrorTypeSymbol;
 }

@@ -14,7 +14,7 @@ internal static class UnconditionalCode
 
         IEnumerable<IOperation> GetOnlyCallerIfUnconditional(IOperation site) =>
             GetUnconditionalMethod(site) is { } method
-            && Callers.Get(context).FindAll(method, cancellationToken) is [var onlyCaller]
+            && Callers.Get(context).FindAllCallsIfComplete(method, cancellationToken) is [var onlyCaller]
                 ? [onlyCaller]
                 : [];
     }
@@ -56,16 +56,16 @@ internal static class UnconditionalCode
     /// <summary>Returns true if a conditional <c>return</c> precedes the statement. A check that throws does not count.</summary>
     private static bool MayReturnBefore(IBlockOperation block, IOperation statement)
     {
-        foreach (var before in block.Operations)
+        foreach (var earlierStatement in block.Operations)
         {
-            if (before == statement)
+            if (earlierStatement == statement)
             {
                 return false;
             }
 
             if (
-                before is IConditionalOperation or ISwitchOperation
-                && before.GetOperationsInSameFunction().Any(o => o is IReturnOperation)
+                earlierStatement is IConditionalOperation or ISwitchOperation
+                && earlierStatement.GetOperationsInSameFunction().Any(o => o is IReturnOperation)
             )
             {
                 return true;

@@ -26,7 +26,7 @@ internal static class ValueFlow
     ) => new AddressTracer(context, cancellationToken).TraceOptionsMember(options, property);
 
     /// <summary>Returns the text of a value, or null if a part of it is not constant.</summary>
-    public static string? GetText(IOperation value, FactContext context, CancellationToken cancellationToken) =>
+    public static string? GetConstantText(IOperation value, FactContext context, CancellationToken cancellationToken) =>
         new AddressTracer(context, cancellationToken).ResolveConstantString(value);
 
     /// <summary>Returns the path of a configuration section: "" for the root, or null if it is unknown.</summary>

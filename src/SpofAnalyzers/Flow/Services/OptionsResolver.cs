@@ -11,7 +11,7 @@ internal sealed class OptionsResolver(CallGraph graph)
     private static readonly HashSet<string> AccessorInterfaceNames = ["IOptions", SnapshotInterfaceName, "IOptionsMonitor"];
 
     private readonly List<(ClosedType Type, string Name, EvaluatedCall Call)> _configurationSteps = [];
-    private readonly Dictionary<(ClosedType, string), CallNode> _options = [];
+    private readonly Dictionary<(ClosedType, string), CallNode> _nodesByOptions = [];
     private readonly Dictionary<(ClosedType, Setting), Instance> _boundObjects = [];
 
     public static bool IsOptionsAccessor(ClosedType type) =>
@@ -46,7 +46,7 @@ internal sealed class OptionsResolver(CallGraph graph)
         }
 
         _configurationSteps.Add((type, declaration[0].AsString ?? "", call));
-        _options.Clear();
+        _nodesByOptions.Clear();
         return call.Receiver;
     }
 
@@ -63,22 +63,27 @@ internal sealed class OptionsResolver(CallGraph graph)
 
         var type = accessor.Arguments[0];
         var name = call.Name == "Get" ? call[0] : new Constant("");
-        var creator = scope.WithCallbackMode();
+        var creationScope = scope.WithCallbackMode();
         if (accessor.Name != SnapshotInterfaceName)
         {
-            creator = creator.WithMaxStrength(CallDependencyStrength.Start, "it is used only when the options are first created");
+            creationScope = creationScope.WithMaxStrength(
+                CallDependencyStrength.Start,
+                "it is used only when the options are first created"
+            );
         }
 
-        return name.Map(option => type.IsSource && option.AsString is { } text ? GetOptions(type, text, creator) : Value.Unknown);
+        return name.Map(option =>
+            type.IsSource && option.AsString is { } text ? GetOptions(type, text, creationScope) : Value.Unknown
+        );
     }
 
     /// <summary>Returns the named options, and adds a call-graph edge to the code that populates them.</summary>
     private Value GetOptions(ClosedType type, string name, CallScope caller)
     {
-        if (!_options.TryGetValue((type, name), out var node))
+        if (!_nodesByOptions.TryGetValue((type, name), out var node))
         {
             var scope = graph.CreateScope(caller.Location) with { StartupCondition = Condition.True };
-            _options[(type, name)] = node = scope.Node;
+            _nodesByOptions[(type, name)] = node = scope.Node;
             node.Result = CreateOptions(type, name, scope);
         }
 
@@ -102,8 +107,8 @@ internal sealed class OptionsResolver(CallGraph graph)
 
         var options = graph.Dispatcher.ConstructInstance(new(CallKind.Construction, type.Name, scope.Location), type, scope);
         options.IsPinned = true;
-        var isPostConfigure = steps.ToLookup(step => step.Call.Name == "PostConfigure", step => step.Call);
-        ApplyConfigurationSteps(isPostConfigure[false], options, scope);
+        var callsByIsPostConfigure = steps.ToLookup(step => step.Call.Name == "PostConfigure", step => step.Call);
+        ApplyConfigurationSteps(callsByIsPostConfigure[false], options, scope);
         foreach (var setup in setups)
         {
             scope.CallByName(graph.Services.Activate(setup, scope), "Configure", (parameter, _) =>
@@ -111,7 +116,7 @@ internal sealed class OptionsResolver(CallGraph graph)
             );
         }
 
-        ApplyConfigurationSteps(isPostConfigure[true], options, scope);
+        ApplyConfigurationSteps(callsByIsPostConfigure[true], options, scope);
         return options;
     }
 

@@ -40,5 +40,5 @@ internal sealed record ServiceDescription(ClosedType Service, EvaluatedCall Call
     /// <summary>The calls that configure the <c>HttpClient</c> of a typed client; null for other services.</summary>
     public IReadOnlyList<EvaluatedCall>? HttpRegistrations { get; init; }
 
-    public bool IsOpenGeneric => Service.Arguments.Any(argument => argument.IsParameter);
+    public bool IsOpenGeneric => Service.Arguments.Any(argument => argument.IsTypeParameter);
 }

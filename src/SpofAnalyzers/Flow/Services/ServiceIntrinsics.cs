@@ -32,10 +32,12 @@ internal sealed class ServiceIntrinsics : IIntrinsic
             return null;
         }
 
-        return Resolve(call, scope) ?? scope.Graph.Services.Options.Evaluate(call, scope) ?? Register(call, scope);
+        return EvaluateResolution(call, scope)
+            ?? scope.Graph.Services.Options.Evaluate(call, scope)
+            ?? EvaluateRegistration(call, scope);
     }
 
-    private static Value? Resolve(EvaluatedCall call, CallScope scope)
+    private static Value? EvaluateResolution(EvaluatedCall call, CallScope scope)
     {
         var services = scope.Graph.Services;
         var key = call.Name.Contains("Keyed") && !call.Arguments.IsEmpty ? call.Arguments.Last().Value : null;
@@ -71,10 +73,10 @@ internal sealed class ServiceIntrinsics : IIntrinsic
             ? new TypeValue(typeArgument)
             : call.ArgumentValues.FirstOrDefault(HasType) ?? Value.Unknown;
         return scope.EvaluateForEachAlternative(types, (type, inner) =>
-            type is TypeValue { Type.IsParameter: false } known ? resolve(known.Type, inner) : Value.Unknown
+            type is TypeValue { Type.IsTypeParameter: false } known ? resolve(known.Type, inner) : Value.Unknown
         );
 
-        static bool HasType(Value value) => value.GetOptions().Any(option => option.Value is TypeValue);
+        static bool HasType(Value value) => value.GetAlternatives().Any(option => option.Value is TypeValue);
     }
 
     private static Value Activate(EvaluatedCall call, CallScope scope)
@@ -89,7 +91,7 @@ internal sealed class ServiceIntrinsics : IIntrinsic
         );
     }
 
-    private static Value? Register(EvaluatedCall call, CallScope scope)
+    private static Value? EvaluateRegistration(EvaluatedCall call, CallScope scope)
     {
         var kind = call.Name.StartsWith("TryAdd", StringComparison.Ordinal) ? RegistrationKind.TryAdd : RegistrationKind.Add;
         switch (call.Name)
@@ -150,7 +152,7 @@ internal sealed class ServiceIntrinsics : IIntrinsic
 
     private static Value AddDescriptors(Value descriptors, RegistrationKind kind, EvaluatedCall call, CallScope scope)
     {
-        foreach (var (value, condition) in descriptors.GetOptions())
+        foreach (var (value, condition) in descriptors.GetAlternatives())
         {
             if (value is ServiceDescription registration)
             {
@@ -199,7 +201,7 @@ internal sealed class ServiceIntrinsics : IIntrinsic
 
         Value CreateDescriptor(Value service, Value implementation)
         {
-            if (service is not TypeValue { Type: { IsParameter: false } type } || implementation is not TypeValue concrete)
+            if (service is not TypeValue { Type: { IsTypeParameter: false } type } || implementation is not TypeValue concrete)
             {
                 return Value.Unknown;
             }
@@ -243,7 +245,7 @@ internal sealed class ServiceIntrinsics : IIntrinsic
                 component.Arguments.Add(argument.Value);
             }
 
-            var exposed = call.Name switch
+            var exposedServices = call.Name switch
             {
                 "As" => call.GetNamedTypes()
                     .Concat(
@@ -254,7 +256,7 @@ internal sealed class ServiceIntrinsics : IIntrinsic
                 "AsImplementedInterfaces" => component.Service.Supertypes.Skip(1).Where(type => type.IsInterface),
                 _ => [],
             };
-            foreach (var service in exposed.Where(type => type.Symbol.TypeKind != TypeKind.Array).ToList())
+            foreach (var service in exposedServices.Where(type => type.Symbol.TypeKind != TypeKind.Array).ToList())
             {
                 scope.Graph.Services.Add(component with { Service = service });
             }

@@ -9,7 +9,7 @@ internal sealed class ServiceResolver(CallGraph graph)
     private const string SingletonReason = "it is used only when a singleton is created";
 
     private readonly Dictionary<string, List<ServiceDescription>> _registrations = new(StringComparer.Ordinal);
-    private readonly Dictionary<object, (CallNode Node, Value? Value)> _objects = [];
+    private readonly Dictionary<object, (CallNode Node, Value? Value)> _createdServices = [];
 
     public OptionsResolver Options { get; } = new(graph);
 
@@ -23,7 +23,7 @@ internal sealed class ServiceResolver(CallGraph graph)
     public void Add(ServiceDescription registration)
     {
         _registrations.GetOrAddNew(registration.Service.Name).Add(registration);
-        _objects.Clear();
+        _createdServices.Clear();
     }
 
     /// <summary>Simplifies the conditions of all registrations, given that the host has started.</summary>
@@ -102,7 +102,7 @@ internal sealed class ServiceResolver(CallGraph graph)
     /// <summary>Returns all services of a type, as a sequence.</summary>
     public Value ResolveAll(ClosedType type, CallScope scope, Value? key = null) => GetOrCreate((type, key), scope, inner =>
         {
-            var elements = GetAll(type, key, inner)
+            var elements = CreateServiceForEachRegistration(type, key, inner)
                 .ConvertAll(service => new Element(service.Value, service.Registration.Call.Condition));
             if (elements.Count == 0 && IsImplementedInSource(type))
             {
@@ -117,7 +117,11 @@ internal sealed class ServiceResolver(CallGraph graph)
         });
 
     /// <summary>Returns each registration of a type with its object.</summary>
-    public List<(ServiceDescription Registration, Value Value)> GetAll(ClosedType type, Value? key, CallScope scope)
+    public List<(ServiceDescription Registration, Value Value)> CreateServiceForEachRegistration(
+        ClosedType type,
+        Value? key,
+        CallScope scope
+    )
     {
         var registrations = FindRegistrations(type, key, prefersClosed: false);
         var lastRemovalIndex = registrations.FindLastIndex(registration =>
@@ -174,11 +178,12 @@ internal sealed class ServiceResolver(CallGraph graph)
 
     private static bool IsAssignableTo(Value value, ClosedType type) =>
         value
-            .GetOptions()
+            .GetAlternatives()
             .Any(option =>
                 option.Value switch
                 {
-                    Instance { Type: { } own } => own.IsSubtypeOf(type) && type.Symbol.SpecialType != SpecialType.System_Object,
+                    Instance { Type: { } instanceType } => instanceType.IsSubtypeOf(type)
+                        && type.Symbol.SpecialType != SpecialType.System_Object,
                     Function => type.Symbol.TypeKind == TypeKind.Delegate,
                     Setting { IsSection: false } or Constant or TextValue or EnumMember => type.IsScalar,
                     _ => false,
@@ -200,7 +205,7 @@ internal sealed class ServiceResolver(CallGraph graph)
             return value;
         }
 
-        if (type is null or { IsScalar: true } or { IsParameter: true })
+        if (type is null or { IsScalar: true } or { IsTypeParameter: true })
         {
             return Value.Unknown;
         }
@@ -216,11 +221,11 @@ internal sealed class ServiceResolver(CallGraph graph)
     /// </summary>
     private Value GetOrCreate(object key, CallScope scope, Func<CallScope, Value> create)
     {
-        if (!_objects.TryGetValue(key, out var entry))
+        if (!_createdServices.TryGetValue(key, out var entry))
         {
             var inner = graph.CreateScope(scope.Location);
-            _objects[key] = (inner.Node, null);
-            _objects[key] = entry = (inner.Node, graph.TrySpendSteps(1) ? create(inner) : Value.Unknown);
+            _createdServices[key] = (inner.Node, null);
+            _createdServices[key] = entry = (inner.Node, graph.TrySpendSteps(1) ? create(inner) : Value.Unknown);
         }
 
         if (entry.Node.Edges.Count > 0 || entry.Value is null)
@@ -241,7 +246,7 @@ internal sealed class ServiceResolver(CallGraph graph)
         var matching = named.FindAll(registration =>
             registration.Service.Matches(type) && MayMatchKey(registration.Key, key) && CanImplement(registration, type)
         );
-        if (key is not (null or Constant or EnumMember or TypeValue { Type.IsParameter: false }))
+        if (key is not (null or Constant or EnumMember or TypeValue { Type.IsTypeParameter: false }))
         {
             matching = SelectByKey(matching, key, type);
         }
@@ -266,12 +271,12 @@ internal sealed class ServiceResolver(CallGraph graph)
 
     private bool CanImplement(ServiceDescription registration, ClosedType service)
     {
-        if (!registration.IsOpenGeneric || registration.Implementation is not { IsSource: true } open)
+        if (!registration.IsOpenGeneric || registration.Implementation is not { IsSource: true } openImplementation)
         {
             return true;
         }
 
-        return graph.Types.CloseAs(open, service) is not null;
+        return graph.Types.CloseAs(openImplementation, service) is not null;
     }
 
     /// <summary>
@@ -304,17 +309,17 @@ internal sealed class ServiceResolver(CallGraph graph)
     )
     {
         var winners = new List<(ServiceDescription Registration, Condition Condition, int Index)>();
-        var registered = Condition.False;
+        var isRegistered = Condition.False;
         foreach (var (registration, index) in registrations.Select((registration, index) => (registration, index)))
         {
             var condition = registration.Kind switch
             {
-                RegistrationKind.TryAdd => registration.Call.Condition.And(registered.Not()),
+                RegistrationKind.TryAdd => registration.Call.Condition.And(isRegistered.Not()),
                 _ => registration.Call.Condition,
             };
             winners = winners.ConvertAll(winner => winner with { Condition = winner.Condition.And(condition.Not()) });
-            registered =
-                registration.Kind == RegistrationKind.Remove ? registered.And(condition.Not()) : registered.Or(condition);
+            isRegistered =
+                registration.Kind == RegistrationKind.Remove ? isRegistered.And(condition.Not()) : isRegistered.Or(condition);
             if (registration.Kind != RegistrationKind.Remove)
             {
                 winners.Add((registration, condition, index));
@@ -322,11 +327,14 @@ internal sealed class ServiceResolver(CallGraph graph)
         }
 
         var options = new List<GuardedValue>();
-        foreach (var (registration, own, index) in winners.Where(winner => !winner.Condition.IsFalse))
+        foreach (var (registration, winsWhen, index) in winners.Where(winner => !winner.Condition.IsFalse))
         {
             // A required service is assumed to be registered, because otherwise its consumer would fail even without an outage.
             // So the first candidate also covers the case in which no registration applies.
-            var condition = options.Count == 0 && !isOptional ? own.Or(registered.Not().And(own.GetPossibleSettings())) : own;
+            var condition =
+                options.Count == 0 && !isOptional
+                    ? winsWhen.Or(isRegistered.Not().And(winsWhen.GetPossibleSettings()))
+                    : winsWhen;
             var inner = scope.WithCondition(condition);
             var decorated =
                 registration.Kind == RegistrationKind.Decorate
@@ -335,7 +343,7 @@ internal sealed class ServiceResolver(CallGraph graph)
             options.Add(new(CreateService(registration, type, decorated, inner), condition));
         }
 
-        return Union.Create(isOptional ? options.Append(new(Value.Null, registered.Not())) : options);
+        return Union.Create(isOptional ? options.Append(new(Value.Null, isRegistered.Not())) : options);
     }
 
     private Value ResolveDecoratedService(ClosedType type, List<ServiceDescription> earlier, CallScope scope) =>
@@ -353,9 +361,11 @@ internal sealed class ServiceResolver(CallGraph graph)
             return registration.Source!;
         }
 
-        var owner = scope with { Location = registration.Call.NameSyntax };
-        owner = registration.IsSingleton ? owner.WithMaxStrength(CallDependencyStrength.Start, SingletonReason) : owner;
-        return GetOrCreate((registration, service), owner, inner =>
+        var creationScope = scope with { Location = registration.Call.NameSyntax };
+        creationScope = registration.IsSingleton
+            ? creationScope.WithMaxStrength(CallDependencyStrength.Start, SingletonReason)
+            : creationScope;
+        return GetOrCreate((registration, service), creationScope, inner =>
             graph.RunWithObjectLifetime(
                 registration.IsSingleton,
                 () => Instantiate(registration, service, decorated, inner),
@@ -376,7 +386,7 @@ internal sealed class ServiceResolver(CallGraph graph)
         if (registration.Source is { } factory)
         {
             var created = scope.Invoke(factory, decorated ?? Value.Unknown, registration.Key ?? Value.Unknown);
-            var instances = created.GetOptions().Select(option => option.Value).OfType<Instance>();
+            var instances = created.GetAlternatives().Select(option => option.Value).OfType<Instance>();
             foreach (var instance in instances.Where(instance => !instance.IsPlaceholder))
             {
                 instance.IsPinned = true;
@@ -440,9 +450,12 @@ internal sealed class ServiceResolver(CallGraph graph)
     /// </summary>
     private List<ClosedType> FindImplementations(ClosedType service, bool includesGeneric = false)
     {
-        var all = graph.Types.GetImplementations(service).ToList();
-        all = all.Exists(type => type.Arguments.IsEmpty) && !includesGeneric ? all.FindAll(type => type.Arguments.IsEmpty) : all;
-        var inner = all.FindAll(type =>
+        var implementations = graph.Types.GetImplementations(service).ToList();
+        implementations =
+            implementations.Exists(type => type.Arguments.IsEmpty) && !includesGeneric
+                ? implementations.FindAll(type => type.Arguments.IsEmpty)
+                : implementations;
+        var nonDecorators = implementations.FindAll(type =>
             !((INamedTypeSymbol)type.Symbol)
                 .InstanceConstructors.SelectMany(constructor => constructor.Parameters)
                 .Any(parameter =>
@@ -450,15 +463,15 @@ internal sealed class ServiceResolver(CallGraph graph)
                     && parameter.Type.TypeKind != TypeKind.TypeParameter
                 )
         );
-        return inner.Count > 0 ? inner : all;
+        return nonDecorators.Count > 0 ? nonDecorators : implementations;
     }
 
     private bool IsImplementedInSource(ClosedType type) =>
         type.IsSource
         || (
             !type.IsSystem
-            && !type.IsInNamespace("Microsoft")
-            && !type.IsParameter
+            && !type.IsInRootNamespace("Microsoft")
+            && !type.IsTypeParameter
             && !IsRegisteredByLibrary(type)
             && graph.Types.GetSubclasses(type.Name).Any()
         );

@@ -4,7 +4,7 @@ namespace SpofAnalyzers.Flow;
 internal sealed class CapturedVariables
 {
     /// <summary>The position of the first capture, by variable.</summary>
-    private readonly Dictionary<ISymbol, int> _captures = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<ISymbol, int> _firstCapturePositions = new(SymbolEqualityComparer.Default);
     private readonly HashSet<ISymbol> _reassignedAfterCapture = new(SymbolEqualityComparer.Default);
 
     public CapturedVariables(IOperation root)
@@ -34,7 +34,7 @@ internal sealed class CapturedVariables
         }
 
         var writesAfterCapture = writes.Where(write =>
-            _captures.TryGetValue(write.Variable, out var firstCapture) && write.Position > firstCapture
+            _firstCapturePositions.TryGetValue(write.Variable, out var firstCapture) && write.Position > firstCapture
         );
         _reassignedAfterCapture.UnionWith(writesAfterCapture.Select(write => write.Variable));
     }
@@ -42,7 +42,7 @@ internal sealed class CapturedVariables
     /// <summary>The declarations, of the member and of its local functions, that contain <c>yield return</c>.</summary>
     public HashSet<SyntaxNode> Iterators { get; } = [];
 
-    public IEnumerable<ISymbol> Variables => _captures.Keys;
+    public IEnumerable<ISymbol> Variables => _firstCapturePositions.Keys;
 
     /// <summary>
     /// Returns true if a variable can change after it was captured. A closure copies the values that it captures, so such a
@@ -70,7 +70,9 @@ internal sealed class CapturedVariables
         if (isCapture)
         {
             var position = reference.Syntax.SpanStart;
-            _captures[variable] = _captures.TryGetValue(variable, out var first) ? Math.Min(first, position) : position;
+            _firstCapturePositions[variable] = _firstCapturePositions.TryGetValue(variable, out var first)
+                ? Math.Min(first, position)
+                : position;
         }
 
         if (FindWrite(reference) is { } write)

@@ -64,7 +64,7 @@ internal sealed class ClosedType
     /// </summary>
     public bool IsMissing => Symbol.TypeKind == TypeKind.Error;
 
-    public bool IsParameter => Symbol.TypeKind == TypeKind.TypeParameter;
+    public bool IsTypeParameter => Symbol.TypeKind == TypeKind.TypeParameter;
 
     public bool IsInterface => Symbol.TypeKind == TypeKind.Interface;
 
@@ -72,7 +72,7 @@ internal sealed class ClosedType
     public bool IsConcrete => Symbol is { TypeKind: TypeKind.Class or TypeKind.Struct, IsAbstract: false, IsStatic: false };
 
     /// <summary>True for a type of the base class library.</summary>
-    public bool IsSystem => !IsSource && !IsMissing && (Symbol.TypeKind == TypeKind.Array || IsInNamespace(nameof(System)));
+    public bool IsSystem => !IsSource && !IsMissing && (Symbol.TypeKind == TypeKind.Array || IsInRootNamespace(nameof(System)));
 
     /// <summary>True for a type whose values contain no object that the analysis tracks, such as a string or a number.</summary>
     public bool IsScalar
@@ -118,15 +118,15 @@ internal sealed class ClosedType
     }
 
     /// <summary>Returns true if the outermost namespace of the type has the given name.</summary>
-    public bool IsInNamespace(string root)
+    public bool IsInRootNamespace(string root)
     {
-        var space = Symbol.ContainingNamespace;
-        while (space?.ContainingNamespace is { IsGlobalNamespace: false } outer)
+        var currentNamespace = Symbol.ContainingNamespace;
+        while (currentNamespace?.ContainingNamespace is { IsGlobalNamespace: false } outer)
         {
-            space = outer;
+            currentNamespace = outer;
         }
 
-        return space?.Name == root;
+        return currentNamespace?.Name == root;
     }
 
     /// <summary>
@@ -138,8 +138,8 @@ internal sealed class ClosedType
     /// <summary>Returns true if two types are the same, apart from unbound type parameters and omitted arguments.</summary>
     public bool Matches(ClosedType other) =>
         this == other
-        || IsParameter
-        || other.IsParameter
+        || IsTypeParameter
+        || other.IsTypeParameter
         || (
             HasSameDefinitionAs(other)
             && Arguments.Zip(other.Arguments, (first, second) => first.Matches(second)).All(same => same)
@@ -172,29 +172,29 @@ internal sealed class ClosedType
         return named.TypeParameters.All(parameter =>
             (parameter.Variance, Arguments[parameter.Ordinal], other.Arguments[parameter.Ordinal]) switch
             {
-                (VarianceKind.Out, var own, var wanted) => own.Supertypes.Any(wanted.Matches),
-                (VarianceKind.In, var own, var wanted) => wanted.Supertypes.Any(own.Matches),
-                var (_, own, wanted) => own.Matches(wanted),
+                (VarianceKind.Out, var argument, var otherArgument) => argument.Supertypes.Any(otherArgument.Matches),
+                (VarianceKind.In, var argument, var otherArgument) => otherArgument.Supertypes.Any(argument.Matches),
+                var (_, argument, otherArgument) => argument.Matches(otherArgument),
             }
         );
     }
 
     private ClosedType[] FindSupertypes()
     {
-        var all = new List<ClosedType>();
-        for (var type = this; type is not null && !all.Contains(type); type = type.BaseType)
+        var supertypes = new List<ClosedType>();
+        for (var type = this; type is not null && !supertypes.Contains(type); type = type.BaseType)
         {
-            all.Add(type);
+            supertypes.Add(type);
         }
 
         // AllInterfaces omits the interfaces that could not be resolved.
-        for (var index = 0; index < all.Count && all.Count < InterpreterLimits.MaxTypeSize; index++)
+        for (var index = 0; index < supertypes.Count && supertypes.Count < InterpreterLimits.MaxTypeSize; index++)
         {
-            var type = all[index];
+            var type = supertypes[index];
             var interfaces = type.Symbol.Interfaces.Select(contract => _table.Close(contract, type.Bindings));
-            all.AddRange([.. interfaces.OfType<ClosedType>().Except(all)]);
+            supertypes.AddRange([.. interfaces.OfType<ClosedType>().Except(supertypes)]);
         }
 
-        return [.. all];
+        return [.. supertypes];
     }
 }

@@ -93,27 +93,27 @@ internal sealed class MemberLookup(TypeTable types)
 
     private ClosedMethod? Dispatch(ClosedType type, IMethodSymbol method, ClosedType? declaringType)
     {
-        var slot =
+        var declaredMethod =
             method.ContainingType.TypeKind == TypeKind.Interface ? FindImplementation(type, method, declaringType) : method;
-        if (slot is null || FindOwner(type, slot) is not { } inherited)
+        if (declaredMethod is null || FindOwner(type, declaredMethod) is not { } inherited)
         {
             return null;
         }
 
-        if (!IsOverridable(slot))
+        if (!IsOverridable(declaredMethod))
         {
             return inherited;
         }
 
         // Signatures with missing types do not match across projects, so the compiler does not always link an override.
-        var candidates = FindByName(type, slot.Name).ToList();
-        return candidates.Find(candidate => Overrides(candidate.Method, slot))
-            ?? candidates.Find(candidate => IsUnlinkedOverride(candidate.Method, slot))
+        var candidates = FindByName(type, declaredMethod.Name).ToList();
+        return candidates.Find(candidate => Overrides(candidate.Method, declaredMethod))
+            ?? candidates.Find(candidate => IsUnlinkedOverride(candidate.Method, declaredMethod))
             ?? inherited;
     }
 
-    private static bool IsUnlinkedOverride(IMethodSymbol method, IMethodSymbol slot) =>
-        method is { IsOverride: true, OverriddenMethod: null } && method.Parameters.Length == slot.Parameters.Length;
+    private static bool IsUnlinkedOverride(IMethodSymbol method, IMethodSymbol baseMethod) =>
+        method is { IsOverride: true, OverriddenMethod: null } && method.Parameters.Length == baseMethod.Parameters.Length;
 
     private IMethodSymbol? FindImplementation(ClosedType type, IMethodSymbol method, ClosedType? declaringType)
     {

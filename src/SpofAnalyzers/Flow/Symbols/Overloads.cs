@@ -39,13 +39,13 @@ internal static class Overloads
     /// <summary>Returns true if an extension method can apply to a receiver whose type is missing or unknown.</summary>
     public static bool MayExtend(IMethodSymbol method, EvaluatedCall call, TypeTable types)
     {
-        var extended = types.Close(method.Parameters[0].Type, bindings: null);
-        if (extended is null || call.ReceiverType is { IsSystem: true })
+        var extendedType = types.Close(method.Parameters[0].Type, bindings: null);
+        if (extendedType is null || call.ReceiverType is { IsSystem: true })
         {
             return false;
         }
 
-        if (extended.IsParameter || call.ReceiverType?.IsSubtypeOf(extended) == true)
+        if (extendedType.IsTypeParameter || call.ReceiverType?.IsSubtypeOf(extendedType) == true)
         {
             return true;
         }
@@ -55,7 +55,7 @@ internal static class Overloads
             return false;
         }
 
-        return instance.Type?.IsSubtypeOf(extended) == true || (!extended.IsSource && !extended.IsScalar);
+        return instance.Type?.IsSubtypeOf(extendedType) == true || (!extendedType.IsSource && !extendedType.IsScalar);
     }
 
     /// <summary>
@@ -71,7 +71,9 @@ internal static class Overloads
                 continue;
             }
 
-            var match = argument?.Supertypes.FirstOrDefault(type => parameter.IsParameter || type.HasSameDefinitionAs(parameter));
+            var match = argument?.Supertypes.FirstOrDefault(type =>
+                parameter.IsTypeParameter || type.HasSameDefinitionAs(parameter)
+            );
             if (match is not null)
             {
                 TypeTable.TryUnify(parameter, match, ref bindings);
@@ -107,7 +109,7 @@ internal static class Overloads
     /// </summary>
     private static bool? IsArgumentCompatible(ClosedType? parameter, ClosedType? argument)
     {
-        if (parameter is null || argument is null || parameter.IsParameter)
+        if (parameter is null || argument is null || parameter.IsTypeParameter)
         {
             return null;
         }

@@ -105,11 +105,13 @@ internal sealed class SourceProgram
             return [];
         }
 
-        var all = _mutations.GetOrAdd(member.Name, FindMutations);
+        var mutations = _mutations.GetOrAdd(member.Name, FindMutations);
         var writer = (member as IPropertySymbol)?.SetMethod ?? member;
         return writer.DeclaredAccessibility != Accessibility.Private
-            ? all
-            : all.Where(assignment => member.ContainingType.Locations.Any(part => part.SourceTree == assignment.SyntaxTree));
+            ? mutations
+            : mutations.Where(assignment =>
+                member.ContainingType.Locations.Any(location => location.SourceTree == assignment.SyntaxTree)
+            );
     }
 
     private static SemanticModel GetModel(Compilation compilation, SyntaxTree tree) =>

@@ -35,7 +35,7 @@ internal sealed class TypeTable
     /// </summary>
     public static bool TryUnify(ClosedType pattern, ClosedType type, ref TypeBinding? bindings)
     {
-        if (pattern.IsParameter)
+        if (pattern.IsTypeParameter)
         {
             if (bindings?.Find(pattern.Name) is { } bound)
             {
@@ -46,7 +46,7 @@ internal sealed class TypeTable
             return true;
         }
 
-        var matches = type.IsParameter || pattern.HasSameDefinitionAs(type);
+        var matches = type.IsTypeParameter || pattern.HasSameDefinitionAs(type);
         for (var index = 0; matches && index < Math.Min(pattern.Arguments.Length, type.Arguments.Length); index++)
         {
             matches = TryUnify(pattern.Arguments[index], type.Arguments[index], ref bindings);
@@ -147,10 +147,10 @@ internal sealed class TypeTable
             .Distinct();
 
     /// <summary>Closes a generic class so that it is a subtype of another type. Returns null if that is not possible.</summary>
-    public ClosedType? CloseAs(ClosedType open, ClosedType supertype) =>
-        open
+    public ClosedType? CloseAs(ClosedType openType, ClosedType supertype) =>
+        openType
             .Supertypes.Where(type => type.HasSameDefinitionAs(supertype))
-            .Select(type => CloseByUnification(open, type, supertype))
+            .Select(type => CloseByUnification(openType, type, supertype))
             .FirstOrDefault(closed => closed is not null);
 
     private static bool ContainsTypeParameter(ITypeSymbol? type) =>
@@ -183,7 +183,7 @@ internal sealed class TypeTable
     /// </summary>
     private IEnumerable<ClosedType> GetCandidates(string name, ClosedType? firstArgument)
     {
-        if (firstArgument is null or { IsParameter: true })
+        if (firstArgument is null or { IsTypeParameter: true })
         {
             return GetSubclasses(name);
         }
@@ -202,10 +202,10 @@ internal sealed class TypeTable
             return entries.ToLookup(entry => entry.Key, entry => entry.Type, StringComparer.Ordinal);
         }
 
-        static string GetKey(ClosedType argument) => argument.IsParameter ? TypeParameterKey : argument.Name;
+        static string GetKey(ClosedType argument) => argument.IsTypeParameter ? TypeParameterKey : argument.Name;
     }
 
-    private ClosedType? CloseByUnification(ClosedType open, ClosedType? pattern, ClosedType type)
+    private ClosedType? CloseByUnification(ClosedType openType, ClosedType? pattern, ClosedType type)
     {
         TypeBinding? bindings = null;
         if (pattern is null || !TryUnify(pattern, type, ref bindings))
@@ -213,14 +213,16 @@ internal sealed class TypeTable
             return null;
         }
 
-        var satisfiesConstraints = GetTypeParameters(open.Symbol)
+        var satisfiesConstraints = GetTypeParameters(openType.Symbol)
             .All(parameter =>
-                bindings?.Find(parameter.Name) is not { IsParameter: false, IsMissing: false } argument
+                bindings?.Find(parameter.Name) is not { IsTypeParameter: false, IsMissing: false } argument
                 || parameter.ConstraintTypes.All(constraint =>
-                    Close(constraint, bindings) is not { } wanted || MaySatisfyConstraint(argument, wanted)
+                    Close(constraint, bindings) is not { } constraintType || MaySatisfyConstraint(argument, constraintType)
                 )
             );
-        return satisfiesConstraints ? Construct(open, open.Arguments.Select(argument => Substitute(argument, bindings))) : null;
+        return satisfiesConstraints
+            ? Construct(openType, openType.Arguments.Select(argument => Substitute(argument, bindings)))
+            : null;
     }
 
     /// <summary>
@@ -230,7 +232,7 @@ internal sealed class TypeTable
         argument.IsSubtypeOf(constraint) || (!constraint.IsSource && argument.Supertypes.Any(type => type.IsMissing));
 
     private static ClosedType Substitute(ClosedType argument, TypeBinding? bindings) =>
-        argument.IsParameter ? bindings?.Find(argument.Name) ?? argument : argument;
+        argument.IsTypeParameter ? bindings?.Find(argument.Name) ?? argument : argument;
 
     private ClosedType? Create(ITypeSymbol symbol, TypeBinding? bindings) =>
         symbol switch

@@ -35,12 +35,14 @@ internal abstract record Value
         };
 
     /// <summary>Returns the alternatives of a <see cref="Union"/>, or the value itself.</summary>
-    public IReadOnlyList<GuardedValue> GetOptions() =>
-        this is Union union ? union.Options : [new GuardedValue(this, Condition.True)];
+    public IReadOnlyList<GuardedValue> GetAlternatives() =>
+        this is Union union ? union.Alternatives : [new GuardedValue(this, Condition.True)];
 
     /// <summary>Applies a function to each alternative and keeps its condition.</summary>
     public Value Map(Func<Value, Value> map) =>
-        this is Union union ? Union.Create(union.Options.Select(option => option with { Value = map(option.Value) })) : map(this);
+        this is Union union
+            ? Union.Create(union.Alternatives.Select(option => option with { Value = map(option.Value) }))
+            : map(this);
 }
 
 /// <summary>A value that equals only itself and has no content.</summary>
@@ -109,7 +111,7 @@ internal sealed record SymbolicBoolean(Condition WhenTrue, Condition WhenFalse) 
             Constant { Content: bool constant } => From(constant ? Condition.True : Condition.False),
             Setting setting => From(setting.CreateValueTest("true")),
             Union union => union
-                .Options.Select(option => From(option.Value).When(option.Condition))
+                .Alternatives.Select(option => From(option.Value).RestrictTo(option.Condition))
                 .Aggregate((first, second) => new(first.WhenTrue.Or(second.WhenTrue), first.WhenFalse.Or(second.WhenFalse))),
             _ => Undecided,
         };
@@ -131,14 +133,14 @@ internal sealed record SymbolicBoolean(Condition WhenTrue, Condition WhenFalse) 
         return WhenTrue.Equals(WhenFalse) ? Unknown : this;
     }
 
-    private SymbolicBoolean When(Condition condition) => new(WhenTrue.And(condition), WhenFalse.And(condition));
+    private SymbolicBoolean RestrictTo(Condition condition) => new(WhenTrue.And(condition), WhenFalse.And(condition));
 }
 
 /// <summary>A value with the condition under which it applies.</summary>
 internal readonly record struct GuardedValue(Value Value, Condition Condition);
 
 /// <summary>One of at least two values, none of which is a union.</summary>
-internal sealed record Union(ValueList<GuardedValue> Options) : Value
+internal sealed record Union(ValueList<GuardedValue> Alternatives) : Value
 {
     public static Value Create(Value first, Value second) =>
         first.Equals(second) ? first : Create([new(first, Condition.True), new(second, Condition.True)]);
@@ -149,7 +151,7 @@ internal sealed record Union(ValueList<GuardedValue> Options) : Value
         var merged = new List<GuardedValue>();
         foreach (var (value, condition) in options)
         {
-            foreach (var inner in value.GetOptions())
+            foreach (var inner in value.GetAlternatives())
             {
                 var isFull = merged.Count >= InterpreterLimits.MaxUnionSize && IsPlainData(inner.Value);
                 Add(merged, isFull ? new(Unknown, Condition.True) : inner with { Condition = inner.Condition.And(condition) });
@@ -203,7 +205,7 @@ internal sealed record Closure(MethodBody Body, Value This, TypeBinding? Types, 
     /// <summary>Returns the largest <see cref="Depth"/> among values; 0 if none is a closure.</summary>
     public static int GetDepth(IEnumerable<Value> values) =>
         values
-            .SelectMany(value => value.GetOptions())
+            .SelectMany(value => value.GetAlternatives())
             .Select(option => (option.Value as Closure)?.Depth ?? 0)
             .DefaultIfEmpty()
             .Max();

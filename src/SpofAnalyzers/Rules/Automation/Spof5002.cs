@@ -61,16 +61,16 @@ internal sealed class Spof5002() : OperationRule(Rule)
             return null;
         }
 
-        var all = HealthMappings.FindAll(context, cancellationToken).ToArray();
-        var choice = DevelopmentOnlyCode.FindEnclosingEnvironmentCheck(mapping)?.Syntax;
-        var scope = choice ?? mapping.Syntax.FirstAncestorOrSelf<MemberDeclarationSyntax>();
+        var allMappings = HealthMappings.FindAll(context, cancellationToken).ToArray();
+        var environmentCheck = DevelopmentOnlyCode.FindEnclosingEnvironmentCheck(mapping)?.Syntax;
+        var scope = environmentCheck ?? mapping.Syntax.FirstAncestorOrSelf<MemberDeclarationSyntax>();
         // Only the first mapping under each environment check is reported.
-        var hasEarlierMapping = all.Any(other =>
+        var hasEarlierMapping = allMappings.Any(other =>
             other.Syntax.SpanStart < mapping.Syntax.SpanStart && ContainsNode(scope, other.Syntax)
         );
         if (
             hasEarlierMapping
-            || all.Any(m => !HealthMappings.IsDevelopmentOnly(m, context, cancellationToken))
+            || allMappings.Any(m => !HealthMappings.IsDevelopmentOnly(m, context, cancellationToken))
             || CustomHealthEndpoints.MayExist(context, cancellationToken)
         )
         {
@@ -79,7 +79,7 @@ internal sealed class Spof5002() : OperationRule(Rule)
 
         var subject = HealthMappings.GetPath(mapping) is { } path ? $"'{path}' is mapped" : "The health check endpoint is mapped";
         var finding = CreateFinding(mapping.GetNameLocation(), Fix, subject);
-        return choice is IfStatementSyntax branch
+        return environmentCheck is IfStatementSyntax branch
             ? finding with
             {
                 AdditionalLocations = ImmutableArray.Create(branch.Condition.GetLocation()),

@@ -22,18 +22,18 @@ internal sealed class Spof5004Worker() : TypeRule(Spof5004.Rule)
     /// <summary>Returns the catch clause that silently ends the loop and the method, or null.</summary>
     private static ICatchClauseOperation? FindSwallowingCatch(IBlockOperation body)
     {
-        ITryOperation? last = null;
+        ITryOperation? trailingTry = null;
         foreach (var statement in body.Operations)
         {
             switch (statement)
             {
-                case ITryOperation { Finally: null } next when last is null:
-                    last = next;
+                case ITryOperation { Finally: null } tryStatement when trailingTry is null:
+                    trailingTry = tryStatement;
                     break;
                 case IReturnOperation:
                     break;
                 default:
-                    if (last is not null)
+                    if (trailingTry is not null)
                     {
                         return null; // A later statement may report the failure.
                     }
@@ -43,9 +43,9 @@ internal sealed class Spof5004Worker() : TypeRule(Spof5004.Rule)
         }
 
         var hasUnprotectedLoop =
-            last is not null && last.Body.Operations.OfType<ILoopOperation>().Any(loop => !ContainsCatchAll(loop));
+            trailingTry is not null && trailingTry.Body.Operations.OfType<ILoopOperation>().Any(loop => !ContainsCatchAll(loop));
         return hasUnprotectedLoop
-            ? last!.Catches.FirstOrDefault(clause => CatchesAll(clause) && DoesNothing(clause.Handler))
+            ? trailingTry!.Catches.FirstOrDefault(clause => CatchesAll(clause) && DoesNothing(clause.Handler))
             : null;
     }
 

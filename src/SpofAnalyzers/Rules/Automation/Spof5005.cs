@@ -64,10 +64,10 @@ internal sealed class Spof5005() : OperationRule(Rule)
         );
     }
 
-    private RuleFinding? AnalyzeShutdownTimeout(IOperation time) =>
-        IsLessThanOneSecond(time) && !DevelopmentOnlyCode.IsDevelopmentOnly(time)
+    private RuleFinding? AnalyzeShutdownTimeout(IOperation timeout) =>
+        IsLessThanOneSecond(timeout) && !DevelopmentOnlyCode.IsDevelopmentOnly(timeout)
             ? CreateFinding(
-                time.Syntax.GetLocation(),
+                timeout.Syntax.GetLocation(),
                 ShutdownTimeoutFix,
                 "The shutdown timeout is less than one second",
                 "Keep the default of 30 seconds"

@@ -78,7 +78,7 @@ internal sealed class Spof5006() : OperationRule(Rule)
             var isInSwitchedBranch =
                 ancestor is IConditionalOperation choice
                 && child != choice.Condition
-                && DevelopmentOnlyCode.IsTrueInDevelopmentOnly(choice.Condition) is null
+                && DevelopmentOnlyCode.ClassifyDevelopmentCondition(choice.Condition) is null
                 && !QueriesDatabaseStatus(choice.Condition);
             if (isInSwitchedBranch || ancestor is ISwitchCaseOperation or ISwitchExpressionArmOperation)
             {

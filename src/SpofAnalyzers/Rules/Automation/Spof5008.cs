@@ -37,7 +37,7 @@ internal sealed class Spof5008() : FactRule(Rule)
         type
             .DeclaringSyntaxReferences.Select(r => r.GetSyntax(cancellationToken))
             .OfType<TypeDeclarationSyntax>()
-            .SelectMany(part => part.Members.OfType<MethodDeclarationSyntax>().Append<SyntaxNode>(part))
+            .SelectMany(declaration => declaration.Members.OfType<MethodDeclarationSyntax>().Append<SyntaxNode>(declaration))
             .SelectMany(node => CreateFindingsForEntryPoint(node, context, cancellationToken));
 
     private IEnumerable<RuleFinding> CreateFindingsForEntryPoint(
@@ -89,8 +89,8 @@ internal sealed class Spof5008() : FactRule(Rule)
             .ToLookup(result => result.Entry.Location);
     }
 
-    private static string DescribeDependencyStrength(EntryDependency need) =>
-        need switch
+    private static string DescribeDependencyStrength(EntryDependency dependency) =>
+        dependency switch
         {
             { Strength: CallDependencyStrength.Hard, RequiredSettings: [] } => "requires",
             { Strength: CallDependencyStrength.Hard, RequiredSettings: [var choice, ..] } =>

@@ -33,7 +33,7 @@ internal sealed class Spof5009() : TypeRule(Rule)
             return null;
         }
 
-        var work = new UnhandledRemoteCallFinder(context, cancellationToken);
+        var finder = new UnhandledRemoteCallFinder(context, cancellationToken);
         var loops = body.GetOperationsInSameFunction()
             .Where(o =>
                 o
@@ -41,7 +41,7 @@ internal sealed class Spof5009() : TypeRule(Rule)
                         or IForEachLoopOperation { IsAsynchronous: true }
                         or IForLoopOperation { Condition: null }
             );
-        if (loops.Select(work.FindUnhandledRemoteCall).FirstOrDefault(c => c is not null) is not { } call)
+        if (loops.Select(finder.FindUnhandledRemoteCall).FirstOrDefault(c => c is not null) is not { } call)
         {
             return null;
         }

@@ -107,9 +107,9 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
     {
         foreach (var finding in findings)
         {
-            if (finding?.RelocateInto(facts.Compilation) is { DependsOnDeployment: false } own)
+            if (finding?.RelocateInto(facts.Compilation) is { DependsOnDeployment: false } relocated)
             {
-                report(own.ToDiagnostic(facts.Compilation));
+                report(relocated.ToDiagnostic(facts.Compilation));
             }
         }
     }

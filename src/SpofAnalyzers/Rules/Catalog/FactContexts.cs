@@ -27,20 +27,21 @@ internal static class FactContexts
         }
 
         var kind = ProjectKindDetector.GetApplicationKind(compilation, reader);
-        var catalogues = ParsedCatalog.ReadInPrecedenceOrder(ReadAdditionalFiles(options));
-        var models = LibraryModels.BuiltIn.With(catalogues.SelectMany(c => c.Libraries));
-        var isLayer = kind == ApplicationKind.Library && ProjectKindDetector.IsServerLayerLibrary(compilation, reader, models);
-        var ownDomains = reader.GetList(OptionKeys.InternalDomains) is null
+        var catalogs = ParsedCatalog.ReadInPrecedenceOrder(ReadAdditionalFiles(options));
+        var models = LibraryModels.BuiltIn.WithAdditionalLibraries(catalogs.SelectMany(c => c.Libraries));
+        var isServerLibrary =
+            kind == ApplicationKind.Library && ProjectKindDetector.IsServerLayerLibrary(compilation, reader, models);
+        var inferredInternalDomains = reader.GetList(OptionKeys.InternalDomains) is null
             ? OwnedDomainInference.Infer(compilation, reader)
             : [];
         var defaults = FactOptions.Default with
         {
-            ApplicationKind = isLayer ? ApplicationKind.Server : kind,
-            IsServerLibrary = isLayer,
+            ApplicationKind = isServerLibrary ? ApplicationKind.Server : kind,
+            IsServerLibrary = isServerLibrary,
             Models = models,
-            Hosts = new HostClassifierOptions(ownDomains, [], []),
+            Hosts = new HostClassifierOptions(inferredInternalDomains, [], []),
         };
-        var settings = FactOptionsReader.Read(reader, catalogues, defaults);
+        var settings = FactOptionsReader.Read(reader, catalogs, defaults);
         return new FactContext(
             compilation,
             ConfigurationView.FromFiles(ReadAdditionalFiles(options), settings.IgnoredEnvironments),

@@ -62,7 +62,7 @@ internal sealed record RuleFinding(
     /// warns.
     /// </summary>
     public RuleFinding WarnIfInSettings() =>
-        AdditionalLocations.Any(place => place.Kind == LocationKind.ExternalFile)
+        AdditionalLocations.Any(location => location.Kind == LocationKind.ExternalFile)
             ? this with
             {
                 Severity = DiagnosticSeverity.Warning,
@@ -88,13 +88,13 @@ internal sealed record RuleFinding(
             return this;
         }
 
-        var own = AdditionalLocations.FirstOrDefault(l => ContainsLocation(compilation, l));
-        return own is null
+        var locationInCompilation = AdditionalLocations.FirstOrDefault(l => ContainsLocation(compilation, l));
+        return locationInCompilation is null
             ? null
             : this with
             {
-                Location = own,
-                AdditionalLocations = AdditionalLocations.Replace(own, Location),
+                Location = locationInCompilation,
+                AdditionalLocations = AdditionalLocations.Replace(locationInCompilation, Location),
             };
     }
 

@@ -6,7 +6,7 @@ internal sealed class RuleTable
     private readonly Dictionary<string, OperationRule[]> _calls;
     private readonly Dictionary<string, OperationRule[]> _creations;
     private readonly Dictionary<string, OperationRule[]> _assignments;
-    private readonly Dictionary<string, TypeRule[]> _bases;
+    private readonly Dictionary<string, TypeRule[]> _rulesByBaseType;
 
     public RuleTable(IReadOnlyList<CodeRule> rules, LibraryModels models)
     {
@@ -14,7 +14,7 @@ internal sealed class RuleTable
         _calls = IndexByName(operations, r => r.CalledMethodNames.Union(r.GetModeledCalls(models)));
         _creations = IndexByName(operations, r => r.CreatedTypeNames.Union(r.GetModeledCreations(models)));
         _assignments = IndexByName(operations, r => r.AssignedMemberNames.Union(r.GetModeledAssignments(models)));
-        _bases = IndexByName(rules.OfType<TypeRule>(), r => r.BaseTypeNames);
+        _rulesByBaseType = IndexByName(rules.OfType<TypeRule>(), r => r.BaseTypeNames);
         SettingsRules = [.. rules.OfType<SettingsRule>()];
     }
 
@@ -32,7 +32,7 @@ internal sealed class RuleTable
 
     public bool HasAssignmentRules => _assignments.Count > 0;
 
-    public bool HasTypeRules => _bases.Count > 0;
+    public bool HasTypeRules => _rulesByBaseType.Count > 0;
 
     public OperationRule[] GetRulesForCall(string method) => _calls.TryGetValue(method, out var rules) ? rules : [];
 
@@ -44,9 +44,9 @@ internal sealed class RuleTable
     public IEnumerable<TypeRule> GetRulesForType(INamedTypeSymbol type)
     {
         HashSet<TypeRule>? found = null;
-        for (var at = type.BaseType; at is { SpecialType: SpecialType.None }; at = at.BaseType)
+        for (var baseType = type.BaseType; baseType is { SpecialType: SpecialType.None }; baseType = baseType.BaseType)
         {
-            Add(at.Name);
+            Add(baseType.Name);
         }
 
         foreach (var contract in type.AllInterfaces)
@@ -58,7 +58,7 @@ internal sealed class RuleTable
 
         void Add(string name)
         {
-            if (_bases.TryGetValue(name, out var rules))
+            if (_rulesByBaseType.TryGetValue(name, out var rules))
             {
                 (found ??= []).UnionWith(rules);
             }

@@ -53,7 +53,7 @@ internal sealed class Spof1001() : FactRule(Rule)
             return null;
         }
 
-        if (!IsFixedHost(classification.Class, sink) || HasAlternatives(sink))
+        if (!IsFixedHost(classification.Class, sink) || HasFailover(sink))
         {
             return null;
         }
@@ -93,7 +93,7 @@ internal sealed class Spof1001() : FactRule(Rule)
     /// Returns true if the client fails over without a new build: to a SQL Server failover partner, through an availability group
     /// listener, or to the next endpoint of a list.
     /// </summary>
-    private static bool HasAlternatives(EndpointSink sink)
+    private static bool HasFailover(EndpointSink sink)
     {
         var node = sink.Address.Location.SourceTree?.GetRoot().FindNode(sink.Address.Location.SourceSpan);
         var item = node?.FirstAncestorOrSelf<BaseObjectCreationExpressionSyntax>();

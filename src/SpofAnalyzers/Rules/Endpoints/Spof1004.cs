@@ -95,7 +95,7 @@ internal sealed class Spof1004() : OperationRule(Rule)
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (FindRegionSetting(operation, context) is not var (owner, value))
+        if (FindRegionSetting(operation, context) is not var (clientTypeName, value))
         {
             return null;
         }
@@ -115,7 +115,7 @@ internal sealed class Spof1004() : OperationRule(Rule)
             return null;
         }
 
-        return CreateFinding(region.Location, Fix, owner, region.Name)
+        return CreateFinding(region.Location, Fix, clientTypeName, region.Name)
             .WithAdditionalLocations(operation.Syntax.GetLocation())
             .WithProperty("dependencyKind", "cloud");
     }

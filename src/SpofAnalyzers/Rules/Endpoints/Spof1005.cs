@@ -54,7 +54,7 @@ internal sealed class Spof1005() : OperationRule(Rule)
     {
         foreach (var (type, member, provider) in ServerListMembers)
         {
-            var list = operation switch
+            var serverList = operation switch
             {
                 IObjectCreationOperation creation when context.IsType(creation.Type, type) => creation.Arguments.FindArgument(
                     member
@@ -63,13 +63,13 @@ internal sealed class Spof1005() : OperationRule(Rule)
                     when property.Name == member && context.IsType(property.ContainingType, type) => assignment.Value,
                 _ => null,
             };
-            if (list is null)
+            if (serverList is null)
             {
                 continue;
             }
 
             if (
-                SingleEndpointList.Read(list, provider, context, cancellationToken) is not { } endpoint
+                SingleEndpointList.Read(serverList, provider, context, cancellationToken) is not { } endpoint
                 || (type == LdapIdentifierTypeName && IsDirectoryDomainName(endpoint.Host))
                 || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
             )

@@ -13,8 +13,8 @@ internal sealed class Spof1005Settings() : SettingsRule(Spof1005.Rule)
         foreach (var (key, value) in context.Configuration.GetValuesInFile(path))
         {
             if (
-                ServiceDiscoveryConfiguration.GetEndpointListKey(key) is not { } list
-                || !IsOnlyListEntry(key, list, value, context)
+                ServiceDiscoveryConfiguration.GetEndpointListKey(key) is not { } listKey
+                || !IsOnlyListEntry(key, listKey, value, context)
             )
             {
                 continue;
@@ -25,7 +25,7 @@ internal sealed class Spof1005Settings() : SettingsRule(Spof1005.Rule)
                 && SingleEndpointList.IsSingleMachine(host, context)
             )
             {
-                yield return CreateFinding(value.Location, Spof1005.FixText, list, host)
+                yield return CreateFinding(value.Location, Spof1005.FixText, listKey, host)
                     .WithProperty("host", host)
                     .WithProperty("configKey", key);
             }

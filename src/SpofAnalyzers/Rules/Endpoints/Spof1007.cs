@@ -132,9 +132,9 @@ internal sealed class Spof1007() : OperationRule(Rule)
             return null;
         }
 
-        foreach (var member in BuilderChain.FindCalls(call, context, cancellationToken))
+        foreach (var builderCall in BuilderChain.FindCalls(call, context, cancellationToken))
         {
-            if (member.IsCutShort || MayChangeRouting(member.Call, context, cancellationToken))
+            if (builderCall.IsCutShort || MayChangeRouting(builderCall.Call, context, cancellationToken))
             {
                 return null;
             }

@@ -21,7 +21,7 @@ internal static class FactOptionsReader
                 ],
                 [.. defaults.Hosts.ManagedSuffixes, .. reader.GetList(OptionKeys.ManagedSuffixes) ?? []]
             ),
-            Models = defaults.Models.With(catalogs.SelectMany(c => c.Libraries)),
+            Models = defaults.Models.WithAdditionalLibraries(catalogs.SelectMany(c => c.Libraries)),
             ApplicationKind = reader.GetEnum<ApplicationKind>(OptionKeys.ApplicationKind) ?? defaults.ApplicationKind,
             ResilienceMethods =
             [

@@ -76,10 +76,10 @@ internal static class ProjectKindDetector
 
     private static bool HasUserInterface(Compilation compilation, OptionReader options)
     {
-        var output = options.GetBuildProperty("OutputType");
+        var outputType = options.GetBuildProperty("OutputType");
         if (
             compilation.Options.OutputKind == OutputKind.WindowsApplication
-            || string.Equals(output, "WinExe", StringComparison.OrdinalIgnoreCase)
+            || string.Equals(outputType, "WinExe", StringComparison.OrdinalIgnoreCase)
         )
         {
             return true;

@@ -29,7 +29,7 @@ internal sealed class PollyWrappedSdkIndex
 
     private static PollyWrappedSdkIndex Build(FactContext context, CancellationToken cancellationToken)
     {
-        var pipelines = new PollyWrappedSdkIndex();
+        var index = new PollyWrappedSdkIndex();
         foreach (var tree in context.Compilation.SyntaxTrees)
         {
             var wordFilter = FileWordFilter.Get(tree, cancellationToken);
@@ -47,14 +47,14 @@ internal sealed class PollyWrappedSdkIndex
                     {
                         if (SourceOperations.Get(context).GetDelegateBody(argument.Value, cancellationToken) is { } body)
                         {
-                            pipelines.AddVendors(body, context, cancellationToken);
+                            index.AddVendors(body, context, cancellationToken);
                         }
                     }
                 }
             }
         }
 
-        return pipelines;
+        return index;
     }
 
     private void AddVendors(IOperation body, FactContext context, CancellationToken cancellationToken)

@@ -8,7 +8,7 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class ProviderCallFinder(FactContext context, CancellationToken cancellationToken)
 {
-    private readonly CallFailureAnalysis _surroundings = new(context, cancellationToken);
+    private readonly CallFailureAnalysis _failureAnalysis = new(context, cancellationToken);
     private readonly UnhandledRemoteCallFinder _remoteCallFinder = new(context, cancellationToken);
     private readonly Callees _callees = Callees.Get(context);
 
@@ -33,7 +33,7 @@ internal sealed class ProviderCallFinder(FactContext context, CancellationToken 
         {
             // The provider may be stored or injected, so every call of its method must lack a handler.
             var calls = Callers.Get(context).FindInvocations(method, cancellationToken).ToList();
-            if (calls.Count > 0 && calls.TrueForAll(_surroundings.IsNeverHandled))
+            if (calls.Count > 0 && calls.TrueForAll(_failureAnalysis.IsNeverHandled))
             {
                 return calls[0];
             }
@@ -46,8 +46,8 @@ internal sealed class ProviderCallFinder(FactContext context, CancellationToken 
     {
         var alternatives = branches.Select(FindRemoteInstanceCall).OfType<IInvocationOperation>().ToList();
         var hasSeveralProviders = alternatives.Select(call => call.Instance!.Syntax.ToString()).Distinct().Count() > 1;
-        var areExplicit = alternatives.TrueForAll(call => call.Instance is not IInstanceReferenceOperation);
-        return hasSeveralProviders && areExplicit && alternatives.TrueForAll(_surroundings.IsNeverHandled)
+        var areCallsOnOtherObjects = alternatives.TrueForAll(call => call.Instance is not IInstanceReferenceOperation);
+        return hasSeveralProviders && areCallsOnOtherObjects && alternatives.TrueForAll(_failureAnalysis.IsNeverHandled)
             ? alternatives[0]
             : null;
     }

@@ -67,7 +67,7 @@ internal static class RetryHandlerClassifier
     private static bool DependsOnRequest(IOperation selector) =>
         selector.Descendants().OfType<IParameterReferenceOperation>().Any(p => p.Parameter.Type.Name == "HttpRequestMessage");
 
-    private static bool HandlesTransientErrors(IOperation part) =>
-        part is IInvocationOperation { TargetMethod: { Name: "HandleTransientHttpError" } method }
+    private static bool HandlesTransientErrors(IOperation operation) =>
+        operation is IInvocationOperation { TargetMethod: { Name: "HandleTransientHttpError" } method }
         && method.ContainingType.IsInNamespace("Polly");
 }

@@ -4,11 +4,11 @@ using SpofAnalyzers.Resilience;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>Describes how a Polly policy or pipeline is used, as far as the code near its definition shows.</summary>
-/// <param name="IsKnown">True if the code that executes the policy, or the client that receives it, was found.</param>
+/// <param name="IsUseFound">True if the code that executes the policy, or the client that receives it, was found.</param>
 /// <param name="IsBackground">True if it runs outside of requests: in a hosted service, in a consumer or during startup.</param>
 /// <param name="IsBounded">True if a circuit breaker or a timeout may wrap the same calls.</param>
 /// <param name="ClientName">The name of the client that receives the policy, or null if there is none.</param>
-internal sealed record RetryPolicyUsage(bool IsKnown, bool IsBackground, bool IsBounded, string? ClientName)
+internal sealed record RetryPolicyUsage(bool IsUseFound, bool IsBackground, bool IsBounded, string? ClientName)
 {
     private static readonly string[] BackgroundWorkerInterfaceNames =
     [
@@ -37,7 +37,7 @@ internal sealed record RetryPolicyUsage(bool IsKnown, bool IsBackground, bool Is
     private static IEnumerable<IOperation> GetNextUse(IOperation policy, FactContext context, CancellationToken cancellationToken)
     {
         var outermost = GetOutermostWrapper(policy);
-        var uses = MayBeBounded(outermost, context, cancellationToken)
+        var uses = MayWrapWithCircuitBreakerOrTimeout(outermost, context, cancellationToken)
             ? null
             : ValueFlow.GetDestinations(outermost, context, cancellationToken);
         return uses is [_] or [ILocalReferenceOperation, ..] ? [uses[0]] : [];
@@ -46,9 +46,9 @@ internal sealed record RetryPolicyUsage(bool IsKnown, bool IsBackground, bool Is
     private static RetryPolicyUsage Classify(IOperation policy, FactContext context, CancellationToken cancellationToken)
     {
         var outermost = GetOutermostWrapper(policy);
-        if (MayBeBounded(outermost, context, cancellationToken))
+        if (MayWrapWithCircuitBreakerOrTimeout(outermost, context, cancellationToken))
         {
-            return new(IsKnown: true, IsBackground: false, IsBounded: true, ClientName: null);
+            return new(IsUseFound: true, IsBackground: false, IsBounded: true, ClientName: null);
         }
 
         switch (outermost.GetParentSkippingConversions())
@@ -56,7 +56,7 @@ internal sealed record RetryPolicyUsage(bool IsKnown, bool IsBackground, bool Is
             case IInvocationOperation { TargetMethod: { Name: var name } } execution
                 when name.StartsWith("Execute", StringComparison.Ordinal):
                 return new(
-                    IsKnown: true,
+                    IsUseFound: true,
                     IsInBackground(execution, context, cancellationToken),
                     IsBounded: false,
                     ClientName: null
@@ -92,7 +92,7 @@ internal sealed record RetryPolicyUsage(bool IsKnown, bool IsBackground, bool Is
                 CallTimeouts.GetInvocation(c, context, cancellationToken) is { } call
                 && IsInBackground(call, context, cancellationToken)
             );
-        return new(IsKnown: true, isBackground, IsBounded: client?.Resilience.HasCircuitBreaker == true, client?.Name);
+        return new(IsUseFound: true, isBackground, IsBounded: client?.Resilience.HasCircuitBreaker == true, client?.Name);
     }
 
     /// <summary>
@@ -100,7 +100,7 @@ internal sealed record RetryPolicyUsage(bool IsKnown, bool IsBackground, bool Is
     /// worker type.
     /// </summary>
     private static RetryPolicyUsage CreateUnknownUsage(IOperation policy) =>
-        new(IsKnown: false, IsBackgroundType(policy.GetEnclosingSymbol()?.ContainingType), IsBounded: false, ClientName: null);
+        new(IsUseFound: false, IsBackgroundType(policy.GetEnclosingSymbol()?.ContainingType), IsBounded: false, ClientName: null);
 
     private static bool IsBackgroundType(INamedTypeSymbol? type) =>
         CodePhase.IsHostedService(type)
@@ -112,15 +112,15 @@ internal sealed record RetryPolicyUsage(bool IsKnown, bool IsBackground, bool Is
         var current = policy;
         while (true)
         {
-            var user = current.GetParentSkippingConversions();
-            while (user is IArrayInitializerOperation or IArrayCreationOperation)
+            var consumer = current.GetParentSkippingConversions();
+            while (consumer is IArrayInitializerOperation or IArrayCreationOperation)
             {
-                user = user.GetParentSkippingConversions();
+                consumer = consumer.GetParentSkippingConversions();
             }
 
-            var wrapper = user is IArgumentOperation { Parent: IInvocationOperation receivingCall }
+            var wrapper = consumer is IArgumentOperation { Parent: IInvocationOperation receivingCall }
                 ? receivingCall
-                : user as IInvocationOperation;
+                : consumer as IInvocationOperation;
             if (wrapper is null || !IsPolicyWrapperMethod(wrapper.TargetMethod))
             {
                 return current;
@@ -142,7 +142,11 @@ internal sealed record RetryPolicyUsage(bool IsKnown, bool IsBackground, bool Is
             || method.Name == "WithPolicyKey";
     }
 
-    private static bool MayBeBounded(IOperation outermost, FactContext context, CancellationToken cancellationToken) =>
+    private static bool MayWrapWithCircuitBreakerOrTimeout(
+        IOperation outermost,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         outermost is IInvocationOperation { TargetMethod.Name: var name }
         && name.StartsWith("Wrap", StringComparison.Ordinal)
         && PolicyReader.Read(outermost, context, cancellationToken) is not { HasCircuitBreaker: false, HasTimeout: false };

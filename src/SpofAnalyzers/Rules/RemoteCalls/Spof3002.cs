@@ -65,22 +65,23 @@ internal sealed class Spof3002() : OperationRule(Rule)
 
                 if (
                     call is { Outcome: CallOutcome.Substitutes, IsInResiliencePipeline: false }
-                    && ThirdPartyDestination.FindForCall(client, call, context) is { } guarded
-                    && FindUncaughtPipelineFailures(client, call, context, cancellationToken) is [var (_, attempt), ..] uncaught
+                    && ThirdPartyDestination.FindForCall(client, call, context) is { } guardedDestination
+                    && FindUncaughtPipelineFailures(client, call, context, cancellationToken)
+                        is [var (_, tryStatement), ..] uncaught
                 )
                 {
                     var names = DiagnosticMessageFormatter.ListNames(
                         uncaught.Select(u => u.Failure.FirstExceptionName).Distinct()
                     );
-                    var handler = attempt
+                    var handler = tryStatement
                         .Tree.GetRoot(cancellationToken)
-                        .FindToken(attempt.Start)
+                        .FindToken(tryStatement.Start)
                         .Parent!.FirstAncestorOrSelf<TryStatementSyntax>()!
                         .Catches[0];
                     return CreateFallbackFinding(
                         client,
                         call,
-                        guarded,
+                        guardedDestination,
                         handler.CatchKeyword.GetLocation(),
                         CatchPollyExceptionsFixText,
                         $" for {names}"
@@ -162,14 +163,14 @@ internal sealed class Spof3002() : OperationRule(Rule)
             return [];
         }
 
-        var surroundings = new CallFailureAnalysis(context, cancellationToken);
+        var failureAnalysis = new CallFailureAnalysis(context, cancellationToken);
         var timeoutFailure = client.Resilience.HasTimeout == true ? CallFailureMode.PollyTimeout : null;
         var circuitBreakerFailure = client.Resilience.HasCircuitBreaker == true ? CallFailureMode.OpenCircuit : null;
         CallFailureMode?[] thrown = [timeoutFailure, circuitBreakerFailure];
         return
         [
             .. from failure in thrown.OfType<CallFailureMode>()
-            from attempt in surroundings.FindBypassedTryStatements(call, failure)
+            from attempt in failureAnalysis.FindBypassedTryStatements(call, failure)
             select (failure, attempt),
         ];
     }

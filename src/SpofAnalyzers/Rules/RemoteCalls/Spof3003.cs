@@ -171,7 +171,7 @@ internal sealed class Spof3003() : OperationRule(Rule)
         FactContext context,
         CancellationToken cancellationToken
     ) =>
-        ChainResilience.Read(call, isReadable: false, context, cancellationToken).AddedResilience switch
+        ChainResilience.Read(call, isBodyAnalyzed: false, context, cancellationToken).AddedResilience switch
         {
             { RetryRatio: 0 } => "'RetryRatio' is 0",
             { Retries: 0 } => "it rejects 'MaxRetryAttempts = 0', so every call throws",

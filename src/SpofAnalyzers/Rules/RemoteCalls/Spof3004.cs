@@ -92,7 +92,10 @@ internal sealed class Spof3004() : OperationRule(Rule)
 
     private RuleFinding CreateStackedHandlersFinding(string clientName, HandlerStep inner, HandlerStep outer, bool isOuterDefault)
     {
-        var product = inner.MaxAttempts is { } a && outer.MaxAttempts is { } b ? $" (up to {a * b} requests instead of {b})" : "";
+        var requestCountText =
+            inner.MaxAttempts is { } innerAttempts && outer.MaxAttempts is { } outerAttempts
+                ? $" (up to {innerAttempts * outerAttempts} requests instead of {outerAttempts})"
+                : "";
         return CreateFinding(
                 inner.Call.GetNameLocation(),
                 FixText,
@@ -100,7 +103,7 @@ internal sealed class Spof3004() : OperationRule(Rule)
                 clientName,
                 outer.MethodName,
                 isOuterDefault ? "the default " : "",
-                product
+                requestCountText
             )
             .WithAdditionalLocations(outer.Call.GetNameLocation())
             .WithProperty("dependencyKind", "http")

@@ -118,9 +118,9 @@ internal sealed class Spof3006() : OperationRule(Rule)
         switch (creation.GetParentSkippingConversions())
         {
             case IFieldInitializerOperation { InitializedFields: [var field, ..] }:
-                return GetNameIfLongLived(field, context, cancellationToken);
+                return GetMemberNameIfLongLived(field, context, cancellationToken);
             case IPropertyInitializerOperation { InitializedProperties: [var property, ..] }:
-                return GetNameIfLongLived(property, context, cancellationToken);
+                return GetMemberNameIfLongLived(property, context, cancellationToken);
             case ISimpleAssignmentOperation
             {
                 Target: IMemberReferenceOperation
@@ -129,7 +129,7 @@ internal sealed class Spof3006() : OperationRule(Rule)
                     Member: IFieldSymbol or IPropertySymbol
                 } target
             }:
-                return GetNameIfLongLived(target.Member, context, cancellationToken);
+                return GetMemberNameIfLongLived(target.Member, context, cancellationToken);
             case IArgumentOperation { Parent: IInvocationOperation call }:
                 return IsSingletonRegistration(call) ? "HttpClient" : null;
             case IReturnOperation { Parent: IBlockOperation { Parent: IAnonymousFunctionOperation factory } }:
@@ -169,7 +169,7 @@ internal sealed class Spof3006() : OperationRule(Rule)
             _ => false,
         };
 
-    private static string? GetNameIfLongLived(ISymbol member, FactContext context, CancellationToken cancellationToken) =>
+    private static string? GetMemberNameIfLongLived(ISymbol member, FactContext context, CancellationToken cancellationToken) =>
         member.IsStatic || StateIndex.GetOrCreate(context).GetSingletonTypes(member.ContainingType, cancellationToken).Count > 0
             ? member.Name
             : null;

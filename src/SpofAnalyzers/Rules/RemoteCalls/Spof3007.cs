@@ -150,18 +150,18 @@ internal sealed class Spof3007() : OperationRule(Rule)
     /// <summary>Returns true if the timeout value is infinite or at least 24 hours.</summary>
     private static bool IsEffectivelyInfinite(IOperation value)
     {
-        var core = value.UnwrapConversionsAndAwaits();
-        if (core is IMemberReferenceOperation { Member.Name: "InfiniteTimeSpan" or "MaxValue" })
+        var unwrappedValue = value.UnwrapConversionsAndAwaits();
+        if (unwrappedValue is IMemberReferenceOperation { Member.Name: "InfiniteTimeSpan" or "MaxValue" })
         {
             return true;
         }
 
-        if (core.ConstantValue is { HasValue: true, Value: -1 or int.MaxValue })
+        if (unwrappedValue.ConstantValue is { HasValue: true, Value: -1 or int.MaxValue })
         {
             return true;
         }
 
-        return IsTimeSpanOfMinusOne(core) || core.GetConstantSeconds() >= 24 * 3600;
+        return IsTimeSpanOfMinusOne(unwrappedValue) || unwrappedValue.GetConstantSeconds() >= 24 * 3600;
     }
 
     private static bool IsTimeSpanOfMinusOne(IOperation value)

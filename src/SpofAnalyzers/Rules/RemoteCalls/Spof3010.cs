@@ -213,7 +213,7 @@ internal sealed class Spof3010() : OperationRule(Rule)
                 : reportedOperation.Syntax.GetLocation();
         return CreateFinding(location, FixText, subject) with
         {
-            Severity = usage.IsKnown ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
+            Severity = usage.IsUseFound ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
             Properties = ImmutableDictionary<string, string?>.Empty.Add("clientName", usage.ClientName),
         };
     }

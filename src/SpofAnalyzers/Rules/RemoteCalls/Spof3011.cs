@@ -22,13 +22,13 @@ internal sealed class Spof3011() : OperationRule(Rule)
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        var found = operation switch
+        var clientWithoutRetries = operation switch
         {
             ISimpleAssignmentOperation assignment => DescribeRetriesDisabledByAssignment(assignment, context),
             IObjectCreationOperation creation => DescribeRetriesDisabledByConstructor(creation, context),
             _ => null,
         };
-        if (found is not { } sdk || DevelopmentOnlyCode.IsDevelopmentOnly(operation))
+        if (clientWithoutRetries is not { } sdk || DevelopmentOnlyCode.IsDevelopmentOnly(operation))
         {
             return null;
         }

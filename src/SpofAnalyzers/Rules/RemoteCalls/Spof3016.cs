@@ -24,7 +24,7 @@ internal sealed class Spof3016() : OperationRule(Rule)
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IObjectCreationOperation { Type: INamedTypeSymbol { TypeArguments: [var value] } type } lazy)
+        if (operation is not IObjectCreationOperation { Type: INamedTypeSymbol { TypeArguments: [var valueType] } type } lazy)
         {
             return null;
         }
@@ -35,7 +35,7 @@ internal sealed class Spof3016() : OperationRule(Rule)
         }
 
         // 'PublicationOnly' does not cache an exception, but it does cache a faulted task.
-        if (!CallProtection.IsTask(value) && IsPublicationOnly(lazy))
+        if (!CallProtection.IsTask(valueType) && IsPublicationOnly(lazy))
         {
             return null;
         }

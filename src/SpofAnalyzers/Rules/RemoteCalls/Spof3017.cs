@@ -20,8 +20,8 @@ internal sealed class Spof3017() : OperationRule(Rule)
 
     public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken)
     {
-        var summary = FileWordFilter.Get(node.SyntaxTree, cancellationToken);
-        return summary.MayMention("Random") || summary.MayMention("RandomNumberGenerator");
+        var fileWords = FileWordFilter.Get(node.SyntaxTree, cancellationToken);
+        return fileWords.MayMention("Random") || fileWords.MayMention("RandomNumberGenerator");
     }
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
@@ -31,9 +31,11 @@ internal sealed class Spof3017() : OperationRule(Rule)
             return null;
         }
 
-        var choices = new FlowSearch<IOperation>([call], GetDependents).GetNodes();
+        var randomlyChosenOperations = new FlowSearch<IOperation>([call], GetDependentOperations).GetNodes();
         var finder = new ProviderCallFinder(context, cancellationToken);
-        var remoteCall = choices.Select(finder.FindCallWithoutFailover).FirstOrDefault(found => found is not null);
+        var remoteCall = randomlyChosenOperations
+            .Select(finder.FindCallWithoutFailover)
+            .FirstOrDefault(found => found is not null);
         if (remoteCall is null || DevelopmentOnlyCode.IsDevelopmentOnly(call))
         {
             return null;
@@ -47,7 +49,7 @@ internal sealed class Spof3017() : OperationRule(Rule)
         context.IsType(type, "System.Random") || context.IsType(type, "System.Security.Cryptography.RandomNumberGenerator");
 
     /// <summary>Returns the operations whose result or selected branch depends on the value.</summary>
-    private static IEnumerable<IOperation> GetDependents(IOperation value) =>
+    private static IEnumerable<IOperation> GetDependentOperations(IOperation value) =>
         value.Parent switch
         {
             IConversionOperation or IBinaryOperation or IUnaryOperation or IArrayElementReferenceOperation => [value.Parent],

@@ -21,8 +21,8 @@ internal static class TcpReads
             switch (operation)
             {
                 case IInvocationOperation { TargetMethod.Name: "GetStream", Instance: { } owner }
-                    when owner.UnwrapConversionsAndAwaits() is ILocalReferenceOperation opened
-                        && SymbolEqualityComparer.Default.Equals(opened.Local, local):
+                    when owner.UnwrapConversionsAndAwaits() is ILocalReferenceOperation receiverReference
+                        && SymbolEqualityComparer.Default.Equals(receiverReference.Local, local):
                     getsStream = true;
                     break;
                 case IInvocationOperation { TargetMethod.Name: "CancelAfter" or "WaitAsync" or "WhenAny" or "Poll" }:

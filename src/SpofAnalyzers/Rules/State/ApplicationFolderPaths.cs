@@ -28,12 +28,12 @@ internal static class ApplicationFolderPaths
     /// <summary>Describes the root of a path under the application's folder. Returns null for other or temporary paths.</summary>
     public static string? DescribeApplicationRoot(IOperation path, FactContext context, CancellationToken cancellationToken)
     {
-        if (ValueFlow.SplitPath(path, context, cancellationToken) is not [_, ..] parts || parts.Any(IsTemporaryPathSegment))
+        if (ValueFlow.SplitPath(path, context, cancellationToken) is not [_, ..] segments || segments.Any(IsTemporaryPathSegment))
         {
             return null;
         }
 
-        return parts[0] switch
+        return segments[0] switch
         {
             IPropertyReferenceOperation
             {
@@ -66,9 +66,9 @@ internal static class ApplicationFolderPaths
             ? "wwwroot"
             : segment.ConstantValue.Value as string;
 
-    private static bool IsTemporaryPathSegment(IOperation part)
+    private static bool IsTemporaryPathSegment(IOperation segment)
     {
-        var text = part switch
+        var text = segment switch
         {
             { ConstantValue: { HasValue: true, Value: string constant } } => constant,
             IMemberReferenceOperation member => member.Member.Name,

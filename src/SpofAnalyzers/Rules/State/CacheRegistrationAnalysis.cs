@@ -106,7 +106,7 @@ internal static class CacheRegistrationAnalysis
     }
 
     /// <summary>Returns true if a condition chooses between the in-memory cache and others, so production may use it.</summary>
-    public static bool IsConditionalAlternative(
+    public static bool IsConditionalAlternativeToSharedCache(
         SyntaxNode memoryCacheCall,
         FactContext context,
         CancellationToken cancellationToken
@@ -144,7 +144,9 @@ internal static class CacheRegistrationAnalysis
         var cacheWrites = new[] { "SetAsync", "SetStringAsync" }
             .SelectMany(name => CallSearch.FindCallsByName(name, context, cancellationToken))
             .Where(IsDistributedCacheCall);
-        return cacheWrites.Any(write => !IsInCachingType(write) && AwaitsOnlyCacheCalls(Callbacks.GetScope(write)));
+        return cacheWrites.Any(write =>
+            !IsInCachingType(write) && AwaitsOnlyCacheCalls(Callbacks.GetEnclosingExecutionUnit(write))
+        );
     }
 
     private static bool IsInCachingType(IOperation operation) =>

@@ -32,7 +32,7 @@ internal static class DelegateQueueAnalysis
             return null;
         }
 
-        if (FindWorkItem(call, context, cancellationToken) is not var (item, enqueueLocation))
+        if (FindWorkItemType(call, context, cancellationToken) is not var (item, enqueueLocation))
         {
             return null;
         }
@@ -46,7 +46,7 @@ internal static class DelegateQueueAnalysis
     }
 
     /// <summary>Returns the domain type used by a lambda that is passed to the call or to its enclosing method.</summary>
-    private static (INamedTypeSymbol Item, Location EnqueueLocation)? FindWorkItem(
+    private static (INamedTypeSymbol Item, Location EnqueueLocation)? FindWorkItemType(
         IInvocationOperation call,
         FactContext context,
         CancellationToken cancellationToken

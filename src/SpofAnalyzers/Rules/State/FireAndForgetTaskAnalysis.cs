@@ -61,9 +61,9 @@ internal static class FireAndForgetTaskAnalysis
 
     private static bool InheritsFromRequestHandlerType(INamedTypeSymbol type)
     {
-        for (var t = type.BaseType; t is not null; t = t.BaseType)
+        for (var baseType = type.BaseType; baseType is not null; baseType = baseType.BaseType)
         {
-            if (t.Name is "ControllerBase" or "Hub" or "PageModel")
+            if (baseType.Name is "ControllerBase" or "Hub" or "PageModel")
             {
                 return true;
             }

@@ -39,15 +39,17 @@ internal static class MachineLocalLocks
             arguments.FindArgument("share")
                 is not { ConstantValue: { HasValue: true, Value: 0 } }
             || arguments.FindArgument("path") is not { } path
-            || GetConstantPathEnd(path, context, cancellationToken) is not { } part
+            || GetConstantPathEnd(path, context, cancellationToken) is not { } pathEnd
         )
         {
             return null;
         }
 
-        var name = part.Substring(part.LastIndexOfAny(['/', '\\']) + 1);
-        return IsLockFileName(name) && !RegeneratedFileWords.Any(w => part.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0)
-            ? $"The lock file '{name}'"
+        var fileName = pathEnd.Substring(pathEnd.LastIndexOfAny(['/', '\\']) + 1);
+        return
+            IsLockFileName(fileName)
+            && !RegeneratedFileWords.Any(w => pathEnd.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0)
+            ? $"The lock file '{fileName}'"
             : null;
     }
 

@@ -102,20 +102,20 @@ internal sealed class Spof4001() : FactRule(Rule)
             .Any(call => !DevelopmentOnlyCode.IsDevelopmentOnly(call))
         && !CallSearch.ContainsAnyIdentifier(context, CancellationToken.None, "AddDistributedMemoryCache");
 
-    private static bool IsIgnored(StateFact fact, IReadOnlyCollection<string> names)
+    private static bool IsIgnored(StateFact fact, IReadOnlyCollection<string> ignoredTypeNames)
     {
-        if (names.Count == 0)
+        if (ignoredTypeNames.Count == 0)
         {
             return false;
         }
 
         var element = fact.ElementDescription;
-        if (names.Any(name => name == element || name.EndsWith("." + element, StringComparison.Ordinal)))
+        if (ignoredTypeNames.Any(name => name == element || name.EndsWith("." + element, StringComparison.Ordinal)))
         {
             return true;
         }
 
         var owner = fact.Member.ContainingType;
-        return names.Contains(owner.Name) || names.Contains(owner.ToDisplayString());
+        return ignoredTypeNames.Contains(owner.Name) || ignoredTypeNames.Contains(owner.ToDisplayString());
     }
 }

@@ -40,8 +40,8 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
             return null;
         }
 
-        var item = StateIndex.GetOrCreate(context).DomainTypes.FindDomainType(type) ?? (isUnrecoverable ? type : null);
-        if (item is null || context.Options.IgnoredStateTypes.Contains(item.Name))
+        var itemType = StateIndex.GetOrCreate(context).DomainTypes.FindDomainType(type) ?? (isUnrecoverable ? type : null);
+        if (itemType is null || context.Options.IgnoredStateTypes.Contains(itemType.Name))
         {
             return null;
         }
@@ -53,7 +53,7 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
 
         if (
             DevelopmentOnlyCode.IsDevelopmentOnly(operation)
-            || WriteThroughDetector.ContainsPersistenceCall(Callbacks.GetScope(operation))
+            || WriteThroughDetector.ContainsPersistenceCall(Callbacks.GetEnclosingExecutionUnit(operation))
         )
         {
             return null;
@@ -68,7 +68,7 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
         var cache = call.GetReceiver();
         var cacheName = cache?.Syntax.ToString() ?? "cache";
         var cacheField = (cache?.UnwrapConversionsAndAwaits() as IFieldReferenceOperation)?.Field;
-        return CreateFinding(call.GetNameLocation(), Spof4001.FixText, cacheName, item.Name) with
+        return CreateFinding(call.GetNameLocation(), Spof4001.FixText, cacheName, itemType.Name) with
         {
             Severity = severity,
             AdditionalLocations = cacheField?.Locations ?? ImmutableArray<Location>.Empty,
@@ -98,7 +98,7 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
 
         if (
             key?.UnwrapConversionsAndAwaits() is not { ConstantValue.HasValue: false }
-            || ReadsFromCache(Callbacks.GetScope(call))
+            || ReadsFromCache(Callbacks.GetEnclosingExecutionUnit(call))
         )
         {
             return false;
@@ -131,7 +131,7 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
         var removals = CallSearch
             .FindCallsByName("Remove", context, cancellationToken)
             .Where(removal => IsCacheCall(removal, "Remove") && AreInSameType(removal.Syntax, call.Syntax));
-        return removals.Select(Callbacks.GetScope).Any(ReadsCacheWithoutStoring);
+        return removals.Select(Callbacks.GetEnclosingExecutionUnit).Any(ReadsCacheWithoutStoring);
     }
 
     private static bool AreInSameType(SyntaxNode first, SyntaxNode second) =>

@@ -64,7 +64,7 @@ internal sealed class Spof4001Numbers() : OperationRule(Spof4001.Rule)
         }
 
         var typeName = call.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText ?? "";
-        return IsDocumentNumber(fieldName.Identifier.ValueText, typeName);
+        return IsBusinessDocumentNumber(fieldName.Identifier.ValueText, typeName);
     }
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
@@ -127,7 +127,7 @@ internal sealed class Spof4001Numbers() : OperationRule(Spof4001.Rule)
         };
     }
 
-    private static bool IsDocumentNumber(string fieldName, string ownerTypeName) =>
+    private static bool IsBusinessDocumentNumber(string fieldName, string ownerTypeName) =>
         (ContainsAnyWord(fieldName, BusinessDocumentWords) || ContainsAnyWord(ownerTypeName, BusinessDocumentWords))
         && !ContainsAnyWord(fieldName, StatisticWords)
         && !ContainsAnyWord(ownerTypeName, StatisticWords);

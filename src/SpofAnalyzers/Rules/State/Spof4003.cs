@@ -39,22 +39,25 @@ internal sealed class Spof4003() : OperationRule(Rule)
         }
 
         // 'AddSession' stores nothing unless 'UseSession' also adds the session middleware.
-        var hasSession =
+        var usesSessions =
             CallSearch.ContainsAnyIdentifier(context, cancellationToken, "AddSession")
             && CallSearch.ContainsAnyIdentifier(context, cancellationToken, "UseSession");
-        var isSession = type.Name == CacheRegistrationAnalysis.SessionExtensionsTypeName;
-        if (!isSession && CacheRegistrationAnalysis.IsConditionalAlternative(call.Syntax, context, cancellationToken))
+        var isAddSessionCall = type.Name == CacheRegistrationAnalysis.SessionExtensionsTypeName;
+        if (
+            !isAddSessionCall
+            && CacheRegistrationAnalysis.IsConditionalAlternativeToSharedCache(call.Syntax, context, cancellationToken)
+        )
         {
-            return CreateConditionalCacheFinding(call, hasSession);
+            return CreateConditionalCacheFinding(call, usesSessions);
         }
 
         // An application with sessions is reported at 'AddSession', and one without them at 'AddDistributedMemoryCache'.
-        if (isSession != hasSession || CacheRegistrationAnalysis.MayHaveSharedCache(context, cancellationToken))
+        if (isAddSessionCall != usesSessions || CacheRegistrationAnalysis.MayHaveSharedCache(context, cancellationToken))
         {
             return null;
         }
 
-        if (!isSession)
+        if (!isAddSessionCall)
         {
             var cacheFinding = CreateInMemoryCacheFinding(call, CacheEntriesText, qualifier: "") with
             {

@@ -84,9 +84,9 @@ internal sealed class Spof4004() : OperationRule(Rule)
         )
         {
             // The methods have distinctive names, so a call into a missing package counts too.
-            var isOfLibrary =
+            var isTokenServerCall =
                 operation is IInvalidOperation or { Type.Name: "IIdentityServerBuilder" or "OpenIddictServerBuilder" };
-            return isOfLibrary && MayRunInProduction(operation) ? CreateTokenKeyFinding(operation) : null;
+            return isTokenServerCall && MayRunInProduction(operation) ? CreateTokenKeyFinding(operation) : null;
         }
 
         if (operation is not IInvocationOperation { TargetMethod: { ContainingType.Name: var type, Name: var name } } call)

@@ -45,7 +45,7 @@ internal sealed class Spof4005() : OperationRule(Rule)
                     or "ServerRazorComponentsBuilderExtensions"
                 )
             || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
-            || HasBackplane(context, cancellationToken)
+            || MayHaveBackplane(context, cancellationToken)
         )
         {
             return null;
@@ -66,7 +66,7 @@ internal sealed class Spof4005() : OperationRule(Rule)
         return isHub ? finding.WithMultiReplicaImpact("clients miss messages") : finding.WithInfoSeverity();
     }
 
-    private static bool HasBackplane(FactContext context, CancellationToken cancellationToken)
+    private static bool MayHaveBackplane(FactContext context, CancellationToken cancellationToken)
     {
         var mentionsBackplane = CallSearch.ContainsAnyIdentifier(
             context,

@@ -232,11 +232,12 @@ internal sealed class Spof4006() : OperationRule(Rule)
     /// <summary>Returns true if there is at least one job and the name of every job indicates a cache refresh.</summary>
     private static bool HasOnlyCacheRefreshJobs(FactContext context, CancellationToken cancellationToken)
     {
-        var jobs = new[] { "AddJob", "ScheduleJob", "Schedule" }
+        var jobTypeNames = new[] { "AddJob", "ScheduleJob", "Schedule" }
             .SelectMany(name => CallSearch.FindCallsByName(name, context, cancellationToken))
             .SelectMany(c => c.TargetMethod.TypeArguments)
             .Select(t => t.Name)
             .ToArray();
-        return jobs.Length > 0 && jobs.All(j => CacheRefreshJobWords.Any(w => j.IndexOf(w, StringComparison.Ordinal) >= 0));
+        return jobTypeNames.Length > 0
+            && jobTypeNames.All(j => CacheRefreshJobWords.Any(w => j.IndexOf(w, StringComparison.Ordinal) >= 0));
     }
 }

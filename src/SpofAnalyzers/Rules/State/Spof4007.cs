@@ -50,10 +50,12 @@ internal sealed class Spof4007() : OperationRule(Rule)
             return null;
         }
 
-        return MayBeReplaced(call, provider, context, cancellationToken) ? null : CreateProviderFinding(call, provider);
+        return MayUseProductionProviderInstead(call, provider, context, cancellationToken)
+            ? null
+            : CreateProviderFinding(call, provider);
     }
 
-    private static bool MayBeReplaced(
+    private static bool MayUseProductionProviderInstead(
         IInvocationOperation call,
         OrleansDevelopmentProvider provider,
         FactContext context,

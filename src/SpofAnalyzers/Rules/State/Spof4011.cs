@@ -64,7 +64,7 @@ internal sealed class Spof4011() : OperationRule(Rule)
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        var (name, path) = operation switch
+        var (apiName, path) = operation switch
         {
             IInvocationOperation call when context.IsType(call.TargetMethod.ContainingType, "System.IO.File") => (
                 "File." + call.TargetMethod.Name,
@@ -96,7 +96,7 @@ internal sealed class Spof4011() : OperationRule(Rule)
             return null;
         }
 
-        return CreateFinding(operation.GetNameLocation(), FixText, name, root)
+        return CreateFinding(operation.GetNameLocation(), FixText, apiName, root)
             .WithProperty("dependencyKind", "localDisk")
             .WithMultiReplicaImpact(
                 "each sees only its own files",

@@ -106,7 +106,7 @@ internal static class WorkChannelAnalysis
     /// <summary>Returns true if the enclosing function writes to a store before the operation.</summary>
     public static bool HasPrecedingStoreWrite(IOperation operation) =>
         Callbacks
-            .GetScope(operation)
+            .GetEnclosingExecutionUnit(operation)
             .Descendants()
             .OfType<IInvocationOperation>()
             .Any(c =>

@@ -61,27 +61,27 @@ internal static class ConnectionStringRuleEvaluator
 
         var resultsWithSameFix = results.Where(v => v.Issue!.Fix == worst.Issue!.Fix);
         var affectedValues = resultsWithSameFix.Select(v => v.Source).OfType<ConfigurationValue>().ToArray();
-        var result = worst.Issue!;
+        var issue = worst.Issue!;
         if (affectedValues.Length > 0)
         {
             var sourceNames = DiagnosticMessageFormatter.ListNames(affectedValues.Select(ConnectionValues.DescribeSource));
-            result = use.Analyze(rule.Id, worst.Text, sourceNames)!;
+            issue = use.Analyze(rule.Id, worst.Text, sourceNames)!;
         }
 
         var valueLocations = affectedValues.Select(v => v.Location).DefaultIfEmpty(address.Location);
-        finding = finding.WithProperty("host", result.Host).WithAdditionalLocations([.. valueLocations]) with
+        finding = finding.WithProperty("host", issue.Host).WithAdditionalLocations([.. valueLocations]) with
         {
-            Fix = result.Fix,
-            Severity = result.IsWarning ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
-            Arguments = result.Arguments.ToImmutableArray(),
+            Fix = issue.Fix,
+            Severity = issue.IsWarning ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
+            Arguments = issue.Arguments.ToImmutableArray(),
         };
-        if (result.Edit is not var (kind, value))
+        if (issue.Edit is not var (editPropertyKey, editValue))
         {
             return finding;
         }
 
         var isEditable = affectedValues.Length > 0 || address.Location.SourceTree == location.SourceTree;
-        return isEditable ? finding.WithProperty(kind, value) : finding;
+        return isEditable ? finding.WithProperty(editPropertyKey, editValue) : finding;
     }
 
     /// <summary>Creates a finding that identifies the connection, but has no message arguments or fix yet.</summary>

@@ -51,24 +51,27 @@ internal static class ExecutionStrategyFinder
         CancellationToken cancellationToken
     )
     {
-        var type = ConnectionNames.FindDbContextType(call, context);
+        var dbContextType = ConnectionNames.FindDbContextType(call, context);
         var strategies = StrategyMethodNames.SelectMany(name => CallSearch.FindCallsByName(name, context, cancellationToken));
         return strategies.Any(ConfiguresSameOptions);
 
         bool ConfiguresSameOptions(IInvocationOperation strategy)
         {
             var enclosingCalls = strategy.GetAncestors().OfType<IInvocationOperation>();
-            var provider = enclosingCalls.FirstOrDefault(outer =>
+            var providerCall = enclosingCalls.FirstOrDefault(outer =>
                 context.Options.Models.FindConnectionApi(outer.TargetMethod) is not null
             );
-            if (provider is not null && Spof2003.HasConnectionStringOrDataSource(provider))
+            if (providerCall is not null && Spof2003.HasConnectionStringOrDataSource(providerCall))
             {
                 return false;
             }
 
-            if (type is not null && ConnectionNames.FindDbContextType(provider ?? strategy, context) is { } otherType)
+            if (
+                dbContextType is not null
+                && ConnectionNames.FindDbContextType(providerCall ?? strategy, context) is { } otherType
+            )
             {
-                return SymbolEqualityComparer.Default.Equals(type, otherType);
+                return SymbolEqualityComparer.Default.Equals(dbContextType, otherType);
             }
 
             return strategy.GetRootOperation().Syntax == call.GetRootOperation().Syntax;

@@ -50,13 +50,10 @@ internal static class MongoAddressResolver
                     Name: "Create" or "FromConnectionString" or "FromUrl",
                     ContainingType.Name: "MongoUrl" or "MongoClientSettings"
                 },
-                Arguments: [var from, ..]
-            } => ResolveArgument(from.Value, context, cancellationToken),
-            IObjectCreationOperation { Type.Name: "MongoUrl" or "MongoUrlBuilder", Arguments: [var from, ..] } => ResolveArgument(
-                from.Value,
-                context,
-                cancellationToken
-            ),
+                Arguments: [var source, ..]
+            } => ResolveArgument(source.Value, context, cancellationToken),
+            IObjectCreationOperation { Type.Name: "MongoUrl" or "MongoUrlBuilder", Arguments: [var source, ..] } =>
+                ResolveArgument(source.Value, context, cancellationToken),
             _ => null,
         };
 }

@@ -22,10 +22,14 @@ internal static class RedisConnectFailureConsequences
             .Get(context)
             .SearchOnlyCallers(connect, cancellationToken)
             .GetNodes()
-            .Select(site => GetConsequenceAt(site, context, cancellationToken))
+            .Select(site => GetConsequenceAtCallSite(site, context, cancellationToken))
             .FirstOrDefault(text => text is not null);
 
-    private static string? GetConsequenceAt(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    private static string? GetConsequenceAtCallSite(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         if (operation.GetAncestors().OfType<IAnonymousFunctionOperation>().FirstOrDefault() is { } lambda)
         {

@@ -14,7 +14,7 @@ internal abstract class SingleEndpointRule(DiagnosticDescriptor descriptor) : Op
     /// Returns the only cluster member in a server list. Returns null if the list is unknown, has several entries, is ignored, or
     /// has a host that does not look like a single machine.
     /// </summary>
-    protected static SingleEndpointList? ReadSingleMember(
+    protected static SingleEndpointList? ReadSingleClusterMember(
         IOperation value,
         ConnectionProvider provider,
         FactContext context,

@@ -189,17 +189,17 @@ internal sealed class Spof2002() : OperationRule(Rule)
             .Select(a => ((IPropertyReferenceOperation)a.Target).Property.Name)
             .ToList();
         var hasRegion = assignedProperties.Contains("ApplicationRegion");
-        var hasPreferred = assignedProperties.Contains("ApplicationPreferredRegions");
+        var hasPreferredRegions = assignedProperties.Contains("ApplicationPreferredRegions");
         string settingToRemove;
         if (
-            (hasRegion || hasPreferred)
+            (hasRegion || hasPreferredRegions)
             && assignedProperties.Contains("LimitToEndpoint")
             && IsConstantTrue(creation, "LimitToEndpoint")
         )
         {
             settingToRemove = "LimitToEndpoint";
         }
-        else if (hasRegion && hasPreferred)
+        else if (hasRegion && hasPreferredRegions)
         {
             settingToRemove = "ApplicationRegion";
         }
@@ -208,7 +208,7 @@ internal sealed class Spof2002() : OperationRule(Rule)
             return null;
         }
 
-        var conflictingSetting = hasPreferred ? "ApplicationPreferredRegions" : "ApplicationRegion";
+        var conflictingSetting = hasPreferredRegions ? "ApplicationPreferredRegions" : "ApplicationRegion";
         return CreateFinding(
                 creation.GetNameLocation(),
                 "Remove '" + settingToRemove + "'.",

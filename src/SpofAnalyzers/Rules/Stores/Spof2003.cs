@@ -81,11 +81,11 @@ internal sealed class Spof2003() : OperationRule(Rule)
             return null;
         }
 
-        var name = ConnectionNames.FindDbContextType(operation, context)?.Name;
+        var contextName = ConnectionNames.FindDbContextType(operation, context)?.Name;
         var finding = operation is IInvocationOperation call
-            ? AnalyzeCall(call, name, context, cancellationToken)
-            : AnalyzeUnboundCall(operation, name, context, cancellationToken);
-        finding = finding?.WithProperty("dependencyKind", "database").WithProperty("clientName", name);
+            ? AnalyzeCall(call, contextName, context, cancellationToken)
+            : AnalyzeUnboundCall(operation, contextName, context, cancellationToken);
+        finding = finding?.WithProperty("dependencyKind", "database").WithProperty("clientName", contextName);
         return finding is not null && CompilationIdentifiers.Get(context).ContainsAny(ExplicitTransactionNames, cancellationToken)
             ? finding.WithProperty(TransactionsPropertyKey, "true")
             : finding;
@@ -121,22 +121,22 @@ internal sealed class Spof2003() : OperationRule(Rule)
             return null;
         }
 
-        var match = UnboundNameMatcher.CreateIfEnabled(context, cancellationToken);
-        if (match is null || !context.Options.Models.DbContextProviderMethods.Contains(method))
+        var nameMatcher = UnboundNameMatcher.CreateIfEnabled(context, cancellationToken);
+        if (nameMatcher is null || !context.Options.Models.DbContextProviderMethods.Contains(method))
         {
             return null;
         }
 
         var api = context.Options.Models.GetMethodModels(method)[0];
         if (
-            !match.IsLibraryReferenced(api.Library.Packages, api.Library.Namespaces, call)
+            !nameMatcher.IsLibraryReferenced(api.Library.Packages, api.Library.Namespaces, call)
             || CompilationIdentifiers.Get(context).ContainsAny(ExecutionStrategyFinder.StrategyMethodNames, cancellationToken)
         )
         {
             return null;
         }
 
-        return ReportMissingRetry(operation, contextName, api.Server, [], context, cancellationToken);
+        return AnalyzeMissingRetry(operation, contextName, api.Server, [], context, cancellationToken);
     }
 
     private RuleFinding? AnalyzeCall(
@@ -158,12 +158,12 @@ internal sealed class Spof2003() : OperationRule(Rule)
             return null;
         }
 
-        var retries = ExecutionStrategyFinder.FindStrategyCalls(call, context, cancellationToken).ToList();
+        var strategyCalls = ExecutionStrategyFinder.FindStrategyCalls(call, context, cancellationToken).ToList();
 
         // A null element stands for unavailable code. That code, like a custom strategy, may retry.
         if (
-            retries.Exists(retry => retry is not { TargetMethod.Name: "EnableRetryOnFailure" })
-            || (retries.Count == 0 && ExecutionStrategyFinder.IsStrategySetSeparately(call, context, cancellationToken))
+            strategyCalls.Exists(retry => retry is not { TargetMethod.Name: "EnableRetryOnFailure" })
+            || (strategyCalls.Count == 0 && ExecutionStrategyFinder.IsStrategySetSeparately(call, context, cancellationToken))
         )
         {
             return null;
@@ -179,19 +179,19 @@ internal sealed class Spof2003() : OperationRule(Rule)
             server == Server.PostgreSql
             && connectionStrings.Exists(text => EndpointParser.Parse(text, server.ConnectionStringFormat).Endpoints.Count > 1);
         var finding = hasHostList
-            ? ReportHostList(call, contextName, server)
-            : ReportMissingRetry(call, contextName, server, retries!, context, cancellationToken);
-        finding = finding?.WithAdditionalLocations([.. retries.Select(retry => retry!.Syntax.GetLocation())]);
+            ? CreateHostListFinding(call, contextName, server)
+            : AnalyzeMissingRetry(call, contextName, server, strategyCalls!, context, cancellationToken);
+        finding = finding?.WithAdditionalLocations([.. strategyCalls.Select(retry => retry!.Syntax.GetLocation())]);
         var isMinor =
             DefaultAddressGuards.RunsOnlyIfUnset(call)
-            || (connectionStrings is [var only] && HasNoFailover(only, address!, server));
+            || (connectionStrings is [var only] && IsTemplateOrLocalDatabase(only, address!, server));
         return isMinor ? finding?.WithInfoSeverity() : finding;
     }
 
     /// <summary>
     /// Returns true for a project template's default database, and for a hard-coded server on the local machine.
     /// </summary>
-    private static bool HasNoFailover(string connectionString, AddressFact address, Server server) =>
+    private static bool IsTemplateOrLocalDatabase(string connectionString, AddressFact address, Server server) =>
         LocalDatabaseFileCheck.IsTemplateDefault(connectionString)
         || (
             address.Source == AddressSource.Literal
@@ -204,7 +204,7 @@ internal sealed class Spof2003() : OperationRule(Rule)
     /// Reports an Npgsql host list without a custom strategy. Npgsql does not consider "no suitable host" transient (versions
     /// 8.0.11 to 10.0.3).
     /// </summary>
-    private RuleFinding ReportHostList(IInvocationOperation call, string? contextName, Server server) =>
+    private RuleFinding CreateHostListFinding(IInvocationOperation call, string? contextName, Server server) =>
         CreateFinding(
                 call.GetNameLocation(),
                 "Set an execution strategy that derives from 'NpgsqlRetryingExecutionStrategy' and also retries an 'NpgsqlException' that is not a 'PostgresException'. "
@@ -220,7 +220,7 @@ internal sealed class Spof2003() : OperationRule(Rule)
     /// Reports a context that does not retry. If its strategy omits only the error for a lost connection, the finding is
     /// informational, because most failovers are retried.
     /// </summary>
-    private RuleFinding? ReportMissingRetry(
+    private RuleFinding? AnalyzeMissingRetry(
         IOperation call,
         string? contextName,
         Server server,
@@ -229,8 +229,10 @@ internal sealed class Spof2003() : OperationRule(Rule)
         CancellationToken cancellationToken
     )
     {
-        var number = server.Driver?.UnretriedConnectionErrorNumber?.ToString(CultureInfo.InvariantCulture);
-        var remedy = number is null ? "EnableRetryOnFailure()" : $"EnableRetryOnFailure(errorNumbersToAdd: new[] {{ {number} }})";
+        var errorNumber = server.Driver?.UnretriedConnectionErrorNumber?.ToString(CultureInfo.InvariantCulture);
+        var remedy = errorNumber is null
+            ? "EnableRetryOnFailure()"
+            : $"EnableRetryOnFailure(errorNumbersToAdd: new[] {{ {errorNumber} }})";
         if (retries.Count == 0)
         {
             return Report("does not retry transient faults");
@@ -240,7 +242,7 @@ internal sealed class Spof2003() : OperationRule(Rule)
             retries.TrueForAll(retry => LostConnectionRetries.AreExcluded(retry, server))
             && !CompilationIdentifiers.Get(context).ContainsAny(WindowsHostingMethodNames, cancellationToken);
         return omitsLostConnection
-            ? Report($"does not retry error {number} (connection lost on Linux)").WithInfoSeverity()
+            ? Report($"does not retry error {errorNumber} (connection lost on Linux)").WithInfoSeverity()
             : null;
 
         RuleFinding Report(string problem) =>
@@ -252,7 +254,7 @@ internal sealed class Spof2003() : OperationRule(Rule)
                     server.Product!,
                     "Call " + remedy
                 )
-                .WithProperty(ErrorNumberPropertyKey, number);
+                .WithProperty(ErrorNumberPropertyKey, errorNumber);
     }
 
     /// <summary>

@@ -45,7 +45,7 @@ internal sealed class Spof2004() : OperationRule(Rule)
         }
 
         var retryingContexts = RetryingDbContexts.GetOrCreate(context, cancellationToken);
-        if (retryingContexts.IsRetryCertain(type) is not { } isCertain)
+        if (retryingContexts.IsRetryCertain(type) is not { } isRetryCertain)
         {
             return null;
         }
@@ -57,7 +57,7 @@ internal sealed class Spof2004() : OperationRule(Rule)
 
         return CreateFinding(operation.GetNameLocation(), FixText, type.Name) with
         {
-            Severity = isCertain ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
+            Severity = isRetryCertain ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
             AdditionalLocations = retryingContexts.GetRetryLocations(type),
             Properties = ImmutableDictionary<string, string?>
                 .Empty.Add("dependencyKind", "database")

@@ -30,7 +30,7 @@ internal sealed class Spof2006() : OperationRule(Rule)
             return null;
         }
 
-        var isMemory = method.ContainingType.Name switch
+        var isInMemory = method.ContainingType.Name switch
         {
             "InMemoryDbContextOptionsExtensions" => true,
             "SqliteDbContextOptionsBuilderExtensions" => UsesInMemorySqlite(call, context, cancellationToken)
@@ -38,7 +38,7 @@ internal sealed class Spof2006() : OperationRule(Rule)
             _ => false,
         };
         if (
-            !isMemory
+            !isInMemory
             || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
             || !UnconditionalCode.AlwaysRuns(operation, context, cancellationToken)
             || IsInUnusedContext(operation, context, cancellationToken)
@@ -81,8 +81,8 @@ internal sealed class Spof2006() : OperationRule(Rule)
         var connectionString = call.Arguments.FindArgument("connectionString")
             ?? FindConnectionStringArgument(call.Arguments.FindArgument("connection"));
         return connectionString is not null
-            && ValueFlow.GetText(connectionString, context, cancellationToken) is { } known
-            && SqliteConnectionString.IsInMemory(known);
+            && ValueFlow.GetConstantText(connectionString, context, cancellationToken) is { } connectionStringText
+            && SqliteConnectionString.IsInMemory(connectionStringText);
     }
 
     private static IOperation? FindConnectionStringArgument(IOperation? connection) =>

@@ -109,7 +109,7 @@ internal sealed class Spof2011() : SingleEndpointRule(Rule)
             ? null
             : CreateSingleEndpointFinding(
                 creation,
-                ReadSingleMember(nodes, ConnectionProvider.Unknown, context, cancellationToken),
+                ReadSingleClusterMember(nodes, ConnectionProvider.Unknown, context, cancellationToken),
                 FixText,
                 creation.Type!.Name,
                 UseNodePoolAdvice
@@ -132,7 +132,7 @@ internal sealed class Spof2011() : SingleEndpointRule(Rule)
             return null;
         }
 
-        var endpoint = ReadSingleMember(uri, ConnectionProvider.Unknown, context, cancellationToken);
+        var endpoint = ReadSingleClusterMember(uri, ConnectionProvider.Unknown, context, cancellationToken);
         if (endpoint is not { Endpoint.Scheme: { } scheme } || !scheme.StartsWith("bolt", StringComparison.Ordinal))
         {
             return null;
@@ -157,7 +157,7 @@ internal sealed class Spof2011() : SingleEndpointRule(Rule)
         if (
             !call.TargetMethod.Name.StartsWith("AddContactPoint", StringComparison.Ordinal)
             || call.Arguments is not [{ Value: var points }]
-            || ReadSingleMember(points, ConnectionProvider.Unknown, context, cancellationToken) is not { } endpoint
+            || ReadSingleClusterMember(points, ConnectionProvider.Unknown, context, cancellationToken) is not { } endpoint
         )
         {
             return null;
@@ -185,7 +185,7 @@ internal sealed class Spof2011() : SingleEndpointRule(Rule)
     {
         if (
             connectionString is null
-            || ReadSingleMember(connectionString, ConnectionProvider.Unknown, context, cancellationToken) is not { } node
+            || ReadSingleClusterMember(connectionString, ConnectionProvider.Unknown, context, cancellationToken) is not { } node
         )
         {
             return null;

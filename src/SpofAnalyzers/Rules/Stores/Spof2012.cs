@@ -121,7 +121,7 @@ internal sealed class Spof2012() : OperationRule(Rule)
 
         var settings = ObjectPropertyValues.FromExpression(creation);
         var name = settings["Name"] ?? (settings.Origin as IObjectCreationOperation)?.Arguments.FindArgument("name");
-        return name is null ? null : ValueFlow.GetText(name, context, cancellationToken);
+        return name is null ? null : ValueFlow.GetConstantText(name, context, cancellationToken);
     }
 
     private static bool IsConstantOne(IOperation value) =>

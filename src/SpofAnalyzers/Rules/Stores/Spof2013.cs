@@ -34,9 +34,9 @@ internal sealed class Spof2013() : SingleEndpointRule(Rule)
         IOperation operation,
         FactContext context,
         CancellationToken cancellationToken
-    ) => FindSingleBroker(operation, context, cancellationToken)?.WarnIfInSettings();
+    ) => AnalyzeBrokerClient(operation, context, cancellationToken)?.WarnIfInSettings();
 
-    private RuleFinding? FindSingleBroker(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+    private RuleFinding? AnalyzeBrokerClient(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         operation switch
         {
             IObjectCreationOperation creation => AnalyzeRabbitMqConnection(
@@ -58,7 +58,7 @@ internal sealed class Spof2013() : SingleEndpointRule(Rule)
                 when context.IsType(target.Property.ContainingType, "Confluent.Kafka.ClientConfig") =>
                 CreateSingleEndpointFinding(
                     assignment,
-                    ReadSingleMember(assignment.Value, ConnectionProvider.Kafka, context, cancellationToken),
+                    ReadSingleClusterMember(assignment.Value, ConnectionProvider.Kafka, context, cancellationToken),
                     FixText,
                     "The Kafka client",
                     "List more bootstrap servers"
@@ -147,7 +147,7 @@ internal sealed class Spof2013() : SingleEndpointRule(Rule)
             return null;
         }
 
-        var endpoint = ReadSingleMember(server, ConnectionProvider.Unknown, context, cancellationToken);
+        var endpoint = ReadSingleClusterMember(server, ConnectionProvider.Unknown, context, cancellationToken);
         return CreateSingleEndpointFinding(
             call,
             endpoint,

@@ -62,7 +62,7 @@ internal sealed class Spof2015() : OperationRule(Rule)
         }
 
         var isExplicitlyClassic = SelectsClassicQueueType(call);
-        var (state, consequence) = GetConstantBoolArgument(call, "durable") switch
+        var (problem, consequence) = GetConstantBoolArgument(call, "durable") switch
         {
             false => ("not durable", "lost when the broker node restarts"),
             true when isExplicitlyClassic || HasNoQueueTypeArgument(call, cancellationToken) => (
@@ -72,14 +72,14 @@ internal sealed class Spof2015() : OperationRule(Rule)
             _ => default,
         };
 
-        if (state is null || DevelopmentOnlyCode.IsDevelopmentOnly(call))
+        if (problem is null || DevelopmentOnlyCode.IsDevelopmentOnly(call))
         {
             return null;
         }
 
         // The broker's default queue type applies only to durable queues.
         var isTransient = GetConstantBoolArgument(call, "durable") == false;
-        var finding = CreateFinding(call.GetNameLocation(), FixText, queue, state, consequence!)
+        var finding = CreateFinding(call.GetNameLocation(), FixText, queue, problem, consequence!)
             .WithProperty("dependencyKind", "queue")
             .WithProperty("destination", queue)
             .WithProperty("server", Server.RabbitMq.Name)

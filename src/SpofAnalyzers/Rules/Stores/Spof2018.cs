@@ -46,41 +46,48 @@ internal sealed class Spof2018() : OperationRule(Rule)
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (
-            operation is not IInvocationOperation { TargetMethod.DeclaringSyntaxReferences.IsEmpty: true } read
-            || !IsCacheCall(read)
-            || HasObviousHandler(read, context)
+            operation is not IInvocationOperation { TargetMethod.DeclaringSyntaxReferences.IsEmpty: true } cacheRead
+            || !IsCacheCall(cacheRead)
+            || HasCatchThatSwallowsFailure(cacheRead, context)
         )
         {
             return null;
         }
 
-        var function = read.GetAncestors().FirstOrDefault(a => a is IAnonymousFunctionOperation or ILocalFunctionOperation)
-            ?? read.GetRootOperation();
+        var function = cacheRead.GetAncestors().FirstOrDefault(a => a is IAnonymousFunctionOperation or ILocalFunctionOperation)
+            ?? cacheRead.GetRootOperation();
         var laterCalls = function
             .GetOperationsInSameFunction()
             .OfType<IInvocationOperation>()
-            .Where(c => c.Syntax.SpanStart >= read.Syntax.Span.End)
+            .Where(c => c.Syntax.SpanStart >= cacheRead.Syntax.Span.End)
             .ToList();
-        var write = laterCalls.Find(c => IsCacheCall(c) && MethodNameVerbs.StartsWithWord(c.TargetMethod.Name, CacheWriteVerbs));
-        if (write is null)
-        {
-            return null;
-        }
-
-        var source = laterCalls.Find(c =>
-            c.Syntax.SpanStart < write.Syntax.Span.End && IsDataSourceCall(c) && RunsOnlyOnCacheMiss(c, read, function)
+        var cacheWrite = laterCalls.Find(c =>
+            IsCacheCall(c) && MethodNameVerbs.StartsWithWord(c.TargetMethod.Name, CacheWriteVerbs)
         );
-        if (source is null || IsFailureHandled(read, context, cancellationToken) || DevelopmentOnlyCode.IsDevelopmentOnly(read))
+        if (cacheWrite is null)
         {
             return null;
         }
 
-        var sourceName = SyntaxNameIndex.GetSimpleName((InvocationExpressionSyntax)source.Syntax) ?? source.TargetMethod.Name;
+        var dataSourceCall = laterCalls.Find(c =>
+            c.Syntax.SpanStart < cacheWrite.Syntax.Span.End && IsDataSourceCall(c) && RunsOnlyOnCacheMiss(c, cacheRead, function)
+        );
+        if (
+            dataSourceCall is null
+            || IsFailureHandled(cacheRead, context, cancellationToken)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(cacheRead)
+        )
+        {
+            return null;
+        }
+
+        var sourceName = SyntaxNameIndex.GetSimpleName((InvocationExpressionSyntax)dataSourceCall.Syntax)
+            ?? dataSourceCall.TargetMethod.Name;
         var registrations = DistributedCaches
             .FindRegistrations(context, cancellationToken)
             .Select(call => call.GetNameLocation());
-        return CreateFinding(read.GetNameLocation(), FixText, read.TargetMethod.Name, sourceName)
-            .WithAdditionalLocations([source.GetNameLocation(), write.GetNameLocation(), .. registrations])
+        return CreateFinding(cacheRead.GetNameLocation(), FixText, cacheRead.TargetMethod.Name, sourceName)
+            .WithAdditionalLocations([dataSourceCall.GetNameLocation(), cacheWrite.GetNameLocation(), .. registrations])
             .WithProperty("dependencyKind", "cache");
     }
 
@@ -90,7 +97,7 @@ internal sealed class Spof2018() : OperationRule(Rule)
     /// Returns true if a catch clause around the read catches the cache client's exception and only logs it or does nothing. This is
     /// a quick check for the common case: the full exception analysis would cost the editor several milliseconds per read.
     /// </summary>
-    private static bool HasObviousHandler(IInvocationOperation read, FactContext context)
+    private static bool HasCatchThatSwallowsFailure(IInvocationOperation read, FactContext context)
     {
         var catchClauses = LocalExceptionFlow.GetTryStatements(read).SelectMany(statement => statement.Catches);
         return catchClauses.Any(clause =>

@@ -74,7 +74,7 @@ internal sealed record ConnectionUse(
         {
             "SPOF2001" => SingleHostChecks.AnalyzeRelationalConnection(connectionString, locationSuffix, this),
             "SPOF2002" => AnalyzeFailoverConflicts(connectionString, locationSuffix),
-            "SPOF2005" => LocalDatabaseFileCheck.Analyze(connectionString, isConfigured: location is not null, this),
+            "SPOF2005" => LocalDatabaseFileCheck.Analyze(connectionString, isFromConfiguration: location is not null, this),
             "SPOF2007" => SingleHostChecks.AnalyzeMongoConnection(connectionString, locationSuffix, this),
             "SPOF2008" => RedisConfigurationChecks.AnalyzeAbortOnConnect(connectionString, this),
             "SPOF2009" => RedisConfigurationChecks.AnalyzeSingleEndpoint(connectionString, locationSuffix, this),

@@ -153,10 +153,10 @@ internal sealed record FailoverConflict(
 
     private static FailoverConflict? FindUnsupportedSpelling(string text)
     {
-        for (var at = 0; at < text.Length; )
+        for (var position = 0; position < text.Length; )
         {
             if (
-                ConnectionKeywords.ReadNextPair(text, ref at) is var (key, _)
+                ConnectionKeywords.ReadNextPair(text, ref position) is var (key, _)
                 && LegacySqlClientSpellings.TryGetValue(key, out var acceptedSpelling)
             )
             {
@@ -212,23 +212,25 @@ internal sealed record FailoverConflict(
         }
 
         var parsed = EndpointParser.Parse("Host=" + hosts, ConnectionProvider.PostgreSql);
-        var isReader = ReadOnlyConnectionWords.Any(w => (use.Key + use.Name).IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
+        var hasReadOnlyName = ReadOnlyConnectionWords.Any(w =>
+            (use.Key + use.Name).IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0
+        );
 
         // Connection poolers and multi-writer databases listen on other ports.
-        var writes =
+        var writesToPostgreSqlDirectly =
             use.Options.Contains(ConnectionUse.WritesDataOption)
             && keywords["port"] is null or "5432"
             && parsed.Endpoints.All(e => e.Port is null or 5432);
-        if (role is "standby" or "prefer-standby" or "read-only" && !isReader)
+        if (role is "standby" or "prefer-standby" or "read-only" && !hasReadOnlyName)
         {
             return new(
                 "'Target Session Attributes' selects a standby. Every write fails there. Select the primary unless the connection only reads",
                 "Set 'Target Session Attributes=primary', unless this connection only reads.",
-                IsCertain: writes && use.Options.Contains(ConnectionUse.OnlyConnectionOption)
+                IsCertain: writesToPostgreSqlDirectly && use.Options.Contains(ConnectionUse.OnlyConnectionOption)
             );
         }
 
-        if (role is not null || isReader)
+        if (role is not null || hasReadOnlyName)
         {
             return null;
         }
@@ -240,7 +242,7 @@ internal sealed record FailoverConflict(
 
         return CreateMissingRoleConflict(isRoleInCode) with
         {
-            IsCertain = writes || keywords.IsTrue("loadbalancehosts"),
+            IsCertain = writesToPostgreSqlDirectly || keywords.IsTrue("loadbalancehosts"),
         };
     }
 

@@ -30,7 +30,7 @@ internal static class LocalDatabaseFileCheck
         "local",
     };
 
-    public static ConnectionStringIssue? Analyze(string connectionString, bool isConfigured, ConnectionUse use)
+    public static ConnectionStringIssue? Analyze(string connectionString, bool isFromConfiguration, ConnectionUse use)
     {
         var isEmbedded = use.Driver == ConnectionDriver.Embedded;
         var path = isEmbedded ? GetEmbeddedDatabasePath(connectionString) : GetAttachedDatabasePath(connectionString);
@@ -39,7 +39,7 @@ internal static class LocalDatabaseFileCheck
             return null;
         }
 
-        var isWarning = (isEmbedded || isConfigured) && !IsTemplateDefault(connectionString);
+        var isWarning = (isEmbedded || isFromConfiguration) && !IsTemplateDefault(connectionString);
         return new(Fix, isWarning, use.Name, DescribeDatabaseFile(path, isEmbedded));
     }
 

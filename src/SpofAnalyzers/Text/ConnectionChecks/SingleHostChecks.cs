@@ -25,7 +25,7 @@ internal static class SingleHostChecks
         var role = parsed
             .Options.FirstOrDefault(o => o.StartsWith("targetSessionAttributes=", StringComparison.Ordinal))
             ?.Split('=')[1];
-        var isReader =
+        var isReadOnlyConnection =
             role is "standby" or "read-only" or "prefer-standby" || parsed.Options.Contains("applicationIntent=readOnly");
 
         if (parsed is not { Form: not AddressForm.None, Endpoints: [{ Host: var host }] } || parsed.Options.Any(IsFailoverOption))
@@ -34,13 +34,20 @@ internal static class SingleHostChecks
         }
 
         // Any other target role with a single host is a conflict that SPOF2002 reports.
-        var hasCompatibleRole = isReader || role is null or "any";
+        var hasCompatibleRole = isReadOnlyConnection || role is null or "any";
         if (!hasCompatibleRole || !IsSingleMachine(host, use.ExemptHosts))
         {
             return null;
         }
 
-        return new(RelationalFailoverAdvice, IsWarning: !isReader, use.Name, host, locationSuffix, GetFailoverAdvice(server, use))
+        return new(
+            RelationalFailoverAdvice,
+            IsWarning: !isReadOnlyConnection,
+            use.Name,
+            host,
+            locationSuffix,
+            GetFailoverAdvice(server, use)
+        )
         {
             Host = host,
         };
