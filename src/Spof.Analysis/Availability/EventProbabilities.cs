@@ -94,7 +94,7 @@ internal sealed class EventProbabilities
     {
         if (_components[component].Breakdown is { } breakdown)
         {
-            // This value consists of process and host failures only, so there is no zone or region contribution to subtract.
+            // The breakdown covers only process and host failures, so it contains no zone or region failures to subtract.
             return
                 unnamedDomainKinds.Contains(FailureDomainKind.Host)
                 || _index.Distributions[component].GetLayouts(FailureDomainKind.Host).Length > 0

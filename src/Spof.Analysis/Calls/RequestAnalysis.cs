@@ -6,8 +6,8 @@ namespace Spof.Analysis.Calls;
 internal static class RequestAnalysis
 {
     /// <summary>
-    /// Analyzes each entry point in time linear in its calls. The result is empty when no client has known retry or timeout
-    /// settings.
+    /// Computes how retries multiply and timeouts nest along the calls of each entry point. The result is empty if no client
+    /// has known retry or timeout settings.
     /// </summary>
     public static ImmutableArray<EntryPointCallAnalysis> AnalyzeRequests(TargetIndex index, CancellationToken cancellation)
     {

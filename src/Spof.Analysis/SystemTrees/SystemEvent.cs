@@ -23,7 +23,9 @@ internal enum SystemEventKind
 
 /// <summary>Represents a basic event in the fault tree of a system. Callers supply its probability separately.</summary>
 /// <param name="Kind">The kind of the event.</param>
-/// <param name="Failure">The failure as it appears in cut sets. Its count is added to the order of a cut set.</param>
+/// <param name="Failure">
+/// The failure as it appears in cut sets. It can stand for several failures, such as the loss of two instances.
+/// </param>
 /// <param name="NodeIndex">The index of the component or of the named domain.</param>
 /// <param name="InstanceStep">
 /// For <see cref="SystemEventKind.Instances"/>, the number of failed instances and the size of the pool.

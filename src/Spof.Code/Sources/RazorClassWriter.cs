@@ -16,7 +16,7 @@ internal sealed class RazorClassWriter
     private const string TaskTypeName = "global::System.Threading.Tasks.Task";
 
     /// <summary>The limit for the generated text, in characters. It is twice the limit for a source file.</summary>
-    private const int MaxLength = 16 * 1024 * 1024;
+    private const int MaxGeneratedLength = 16 * 1024 * 1024;
 
     /// <summary>Methods without a body. Their calls record what the markup renders and which events it handles.</summary>
     private const string MarkerMethodDeclarations =
@@ -82,7 +82,7 @@ internal sealed class RazorClassWriter
         foreach (var fragment in _document.Fragments)
         {
             WriteFragment(fragment);
-            if (_output.Length > MaxLength)
+            if (_output.Length > MaxGeneratedLength)
             {
                 return null;
             }

@@ -62,10 +62,10 @@ internal sealed class ConnectionOutageAnalysis
 
     private bool? GetOrAnalyzeCalls(ServerCalls calls, CancellationToken cancellationToken) =>
         _resultsByCalls.GetOrAdd(string.Join(" ", [.. calls.ReceiverTypeNames, .. calls.MethodNames]), _ =>
-            AnalyzeCalls(calls, cancellationToken)
+            HasCallWithoutFallback(calls, cancellationToken)
         );
 
-    private bool? AnalyzeCalls(ServerCalls calls, CancellationToken cancellationToken)
+    private bool? HasCallWithoutFallback(ServerCalls calls, CancellationToken cancellationToken)
     {
         var analyzedUseCount = 0;
         var hasUnknownOutcome = false;

@@ -108,7 +108,7 @@ internal sealed partial class DeploymentScript
             var path = ExpandVariables(word, assignment).Replace('\\', '/');
             if (path.Contains('$'))
             {
-                return MatchWildcardPath(word, path, assignment, candidates);
+                return MatchPathWithVariables(word, path, assignment, candidates);
             }
 
             string[] baseFolders = [File.Folder, ""];
@@ -127,7 +127,7 @@ internal sealed partial class DeploymentScript
 
     /// <summary>Matches a path that contains variables against the candidates. A leading variable represents a folder.</summary>
     /// <remarks>The working directory of the command is unknown, so only the end of a candidate must match.</remarks>
-    private static IEnumerable<ScriptPathResolution> MatchWildcardPath(
+    private static IEnumerable<ScriptPathResolution> MatchPathWithVariables(
         string word,
         string path,
         ScriptPathResolution resolution,

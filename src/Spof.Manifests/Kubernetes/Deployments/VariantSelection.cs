@@ -172,7 +172,10 @@ internal sealed class VariantSelection
         return clusters;
     }
 
-    /// <summary>Returns whether a deployment differs from its selected alternatives and is as likely to be deployed.</summary>
+    /// <summary>
+    /// Returns true if a variant, such as an overlay for another region, differs from the variants that are already selected for
+    /// analysis and is as likely to be in production.
+    /// </summary>
     private bool IsAsLikelyAsSelected(RenderedDeployment deployment)
     {
         var alternatives = SelectedDeployments.FindAll(deployment.IsAlternativeTo);
