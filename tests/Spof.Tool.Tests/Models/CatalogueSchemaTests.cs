@@ -81,7 +81,7 @@ public sealed partial class CatalogueSchemaTests
         Assert.Equal(servers, listed.GetValues<string>());
     }
 
-    [GeneratedRegex("""(?:fields\.Get\w*\(|\(fields, )"(\w+)["]""")]
+    [GeneratedRegex("""(?:fields\.Get\w*\(\s*|\(fields, )"(\w+)["]""")]
     private static partial Regex GetPropertyReadRegex();
 
     [GeneratedRegex("""Register\(\s*new\("(\w+)["]""")]
