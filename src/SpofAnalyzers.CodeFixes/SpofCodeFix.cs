@@ -10,6 +10,9 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
 {
     public sealed override ImmutableArray<string> FixableDiagnosticIds { get; } = ImmutableArray.Create(rules);
 
+    /// <summary>Returns true for an action that the user must complete or review, and that must not be applied in bulk.</summary>
+    public static bool NeedsReview(CodeAction action) => action.EquivalenceKey == SpofFixAllProvider.SingleUseEquivalenceKey;
+
     /// <summary>
     /// Returns the Fix All provider. Fixes that must not be applied in bulk override this method to return null.
     /// </summary>
