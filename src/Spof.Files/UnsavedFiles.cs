@@ -3,7 +3,8 @@ using System.Text;
 namespace Spof.Files;
 
 /// <summary>
-/// Holds the text of the files that are open in an editor. Within <see cref="RunAsync"/>, <see cref="RegularFile"/> returns
+/// Holds the text of the files that are open in an editor, or that a fix would change. Within
+/// <see cref="RunAsync"/>, <see cref="RegularFile"/> returns
 /// this text instead of the content on disk. A file that does not exist on disk is not part of a scan.
 /// </summary>
 internal sealed class UnsavedFiles
@@ -22,6 +23,19 @@ internal sealed class UnsavedFiles
             _contentsByPath[path] = content;
             _contentsByPath.TryAdd(SymbolicLinkResolver.Resolve(path) ?? path, content);
         }
+    }
+
+    /// <summary>Takes a snapshot of texts that replace or add to those that the current work reads.</summary>
+    /// <param name="textsByPath">The text of each file, by its full path.</param>
+    public static UnsavedFiles Extend(IEnumerable<KeyValuePair<string, string>> textsByPath)
+    {
+        var extended = new UnsavedFiles(textsByPath);
+        foreach (var (path, content) in Current.Value?._contentsByPath ?? [])
+        {
+            extended._contentsByPath.TryAdd(path, content);
+        }
+
+        return extended;
     }
 
     /// <summary>Opens the editor's text of a file as UTF-8, or returns null if the file is read from disk.</summary>

@@ -53,8 +53,10 @@ public static class ManifestReader
             ConfiguredDeployments = options.ConfiguredDeployments,
             Models = DeploymentModels.Read(files, options.Catalogs),
             AreWorkloadChecksEnabled = options.AreWorkloadChecksEnabled,
+            Editor = options.Editor,
             Cancellation = cancellation,
         };
+        options.Editor?.Attach(scanContext);
         scanContext.AddGaps(gaps.Concat(scanContext.Models.Gaps));
 
         // Runs on one thread. The parsers of YamlDotNet 18.1.0 share one buffer pool, so two threads use twice the CPU time and

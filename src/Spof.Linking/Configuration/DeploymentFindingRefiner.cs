@@ -86,7 +86,9 @@ internal static class DeploymentFindingRefiner
             from finding in run.Projects.SelectMany(p => deferredFindings[p.Id])
             where BlocksScaleOut(finding, run)
             select (run.Graph.FindComponent(run.Workload.Id)!.Id, Blocker: DescribeBlocker(finding.Finding, run));
-        var blockersById = blockers.Distinct().ToLookup(b => b.Id, b => b.Blocker, StringComparer.Ordinal);
+        var blockersById = blockers
+            .DistinctBy(b => (b.Id, b.Blocker.Name))
+            .ToLookup(b => b.Id, b => b.Blocker, StringComparer.Ordinal);
         return target with { Components = [.. target.Components.Select(AddBlockers)] };
 
         bool BlocksScaleOut(DeferredFinding finding, RunningProgram run)
@@ -107,7 +109,7 @@ internal static class DeploymentFindingRefiner
     private static ScaleOutBlocker DescribeBlocker(CodeFinding finding, RunningProgram program)
     {
         var type = NodeNameResolver.GetLastSegment(finding.NodeId);
-        return finding.RuleId switch
+        ScaleOutBlocker blocker = finding.RuleId switch
         {
             "SPOF2005" => new("the database file"),
             "SPOF4003" => new("the in-memory cache"),
@@ -118,6 +120,7 @@ internal static class DeploymentFindingRefiner
             "SPOF4011" => new("the local files"),
             _ => new(program.Projects.SelectMany(p => p.State).FirstOrDefault(s => s.Id == finding.NodeId)?.Name ?? type),
         };
+        return blocker with { At = finding.Evidence.FirstOrDefault()?.At, RuleId = finding.RuleId };
     }
 
     /// <summary>Returns true for a queue without an explicit type if every RabbitMQ broker replicates it.</summary>

@@ -156,7 +156,10 @@ internal sealed class MergedGraphBuilder
         workload with
         {
             Routes = [.. workload.Routes.Union(hostedComponents.SelectMany(c => c.Routes))],
-            ScaleOutBlockers = [.. workload.ScaleOutBlockers.Union(hostedComponents.SelectMany(c => c.ScaleOutBlockers))],
+            ScaleOutBlockers =
+            [
+                .. workload.ScaleOutBlockers.UnionBy(hostedComponents.SelectMany(c => c.ScaleOutBlockers), b => b.Name),
+            ],
         };
 
     private void AddEdges(string repository, DeploymentTarget target)

@@ -80,6 +80,14 @@ internal sealed class AspireTargetBuilder(AppModel model, ManifestScanContext sc
             !ShouldInclude(deployment.Published, referencedHosts)
             && files.FindPublishedWorkload(deployment.Published.Resource) is null
         );
+        foreach (var (published, workload) in deployments)
+        {
+            if (scanContext.Editor is { } editor && published.CreateEditor() is { } projectEditor)
+            {
+                editor.AddWorkload(baseTarget.Id, workload.Id, projectEditor);
+            }
+        }
+
         var workloadIdsByHost = deployments.ToDictionary(
             deployment => deployment.Published.Resource.Host,
             deployment => deployment.Workload.Id

@@ -120,6 +120,12 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         }
     }
 
+    /// <summary>Creates the editor of the replica count; null unless the resource is a project whose count is published.</summary>
+    public Editing.AspireProjectEditor? CreateEditor() =>
+        resource.Kind == ResourceKind.Project && (publisher.SupportsReplicas || !ExplicitReplicas.IsNull)
+            ? new(resource.At, Replicas)
+            : null;
+
     /// <summary>Converts the resource to the cloud resource that is deployed for it, or returns null if there is none.</summary>
     public CloudResource? ToCloudResource()
     {

@@ -24,6 +24,12 @@ internal sealed record CloudResource(string Key, string Id, string Type, string 
     /// <summary>Gets a function that returns the region of the resource's provider or stack.</summary>
     public Func<Value> GetRegion { get; init; } = () => Value.Null;
 
+    /// <summary>
+    /// Gets a function that returns the module calls that lead to the resource, innermost first. A module is given by its folder
+    /// in Terraform, and by its file in Bicep.
+    /// </summary>
+    public Func<IEnumerable<(string? Module, SourcePosition At)>> GetModuleCalls { get; init; } = () => [];
+
     /// <summary>Gets the resource group, which distinguishes resources that have the same key.</summary>
     public string? ResourceGroup { get; init; }
 

@@ -31,6 +31,9 @@ internal sealed partial class CloudTargetBuilder
 
     public CloudContainerMapper ContainerMapper { get; }
 
+    /// <summary>Gets the resources that are components, with their workload IDs.</summary>
+    public IEnumerable<(string Id, CatalogResource Resource)> Components => _components.Select(c => (c.Value.Id, c.Key));
+
     /// <summary>
     /// Gets the scope in which the host names generated for the resources resolve. It stays specific to this deployment, even after
     /// the deployment is merged with another.

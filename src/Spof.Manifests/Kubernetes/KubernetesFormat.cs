@@ -41,9 +41,9 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         var applied = new AppliedManifests(scanContext);
         var retiredFolders = new RetiredFolders(scanContext.Files, applied);
         var leftovers = new LeftoverSelection(scanContext, applied);
-        var rendered = deploymentFinder
-            .FindAndRenderAll(manifestFiles)
-            .ToLookup(d => d.Origin == DeploymentOrigin.User ? "" : GetSourceGroup(d.Root.At.Path));
+        var deployments = deploymentFinder.FindAndRenderAll(manifestFiles);
+        scanContext.Editor?.AddChartsAndOverlays(deployments);
+        var rendered = deployments.ToLookup(d => d.Origin == DeploymentOrigin.User ? "" : GetSourceGroup(d.Root.At.Path));
         var plainFilesByIsUnused = manifestFiles
             .Where(f => !deploymentFinder.UsedPaths.Contains(f.Path))
             .ToLookup(f => IsInKustomizeFolder(f, scanContext.Files));
@@ -263,6 +263,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             .Concat(operators.Select(o => o.Workload))
             .OrderBy(w => w.Id, StringComparer.Ordinal)
             .ToImmutableArray();
+        scanContext.Editor?.AddKubernetesWorkloads(content, workloadDeclarations, objects);
         var exposures = services
             .Exposures.Concat(ingresses.Exposures)
             .Concat(openShiftRoutes.Exposures)

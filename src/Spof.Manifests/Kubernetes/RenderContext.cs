@@ -26,6 +26,12 @@ internal sealed class RenderContext(ManifestScanContext scanContext, string form
     /// <summary>Gets the paths of the files that were opened.</summary>
     public HashSet<string> OpenedPaths { get; } = [];
 
+    /// <summary>Gets the paths of the Helm values files in the order in which they were read.</summary>
+    public List<string> ValuesFiles { get; } = [];
+
+    /// <summary>Gets or sets the name of the Helm release; null if no chart was rendered.</summary>
+    public string? ReleaseName { get; set; }
+
     /// <summary>Opens a scanned file and records it as an input. Returns null if the file does not exist.</summary>
     public ManifestFile? Open(string? path)
     {
@@ -110,10 +116,12 @@ internal sealed class RenderContext(ManifestScanContext scanContext, string form
 
     /// <summary>Reads and merges Helm values files. Later files override earlier ones.</summary>
     /// <exception cref="EvaluationException">A file is not among the scanned files.</exception>
-    public Value ReadValuesFiles(string folder, params IEnumerable<Value> paths) =>
-        ReplacementTokens.MarkUnknown(
-            Helm.HelmValues.Merge(paths.SelectMany(path => ReadDocuments(Open(folder, path), isHelm: true)))
-        );
+    public Value ReadValuesFiles(string folder, params IEnumerable<Value> paths)
+    {
+        var files = paths.Select(path => Open(folder, path)).ToList();
+        ValuesFiles.AddRange(files.Select(file => file.Path));
+        return ReplacementTokens.MarkUnknown(Helm.HelmValues.Merge(files.SelectMany(file => ReadDocuments(file, isHelm: true))));
+    }
 
     /// <summary>Applies the values files and <c>--set</c> options from the command line to the values of a release.</summary>
     public Value ApplyCommandLineValues(Value values, string chart)

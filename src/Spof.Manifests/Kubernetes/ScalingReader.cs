@@ -28,20 +28,28 @@ internal sealed class ScalingReader
         "redis-streams",
     ];
 
-    private readonly Dictionary<(string Kind, string Namespace, string Name), KubernetesObject> _autoscalersByTarget = [];
+    private readonly Dictionary<(string Kind, string Namespace, string Name), KubernetesObject> _autoscalersByTarget;
     private readonly ReplicaChanges _changes;
 
-    public ScalingReader(KubernetesObjectSet objects, ReplicaChanges changes)
+    public ScalingReader(KubernetesObjectSet objects, ReplicaChanges changes) =>
+        (_autoscalersByTarget, _changes) = (IndexAutoscalers(objects), changes);
+
+    /// <summary>Returns the autoscaler of each workload that has one.</summary>
+    public static Dictionary<(string Kind, string Namespace, string Name), KubernetesObject> IndexAutoscalers(
+        KubernetesObjectSet objects
+    )
     {
-        _changes = changes;
+        var autoscalers = new Dictionary<(string Kind, string Namespace, string Name), KubernetesObject>();
         foreach (var scaler in objects.GetByKind("HorizontalPodAutoscaler").Concat(objects.GetByKind("ScaledObject")))
         {
             var target = scaler.Spec?["scaleTargetRef"];
             if (target?["name"]?.Text is { } name)
             {
-                _autoscalersByTarget.TryAdd((target["kind"]?.Text ?? "Deployment", scaler.Namespace, name), scaler);
+                autoscalers.TryAdd((target["kind"]?.Text ?? "Deployment", scaler.Namespace, name), scaler);
             }
         }
+
+        return autoscalers;
     }
 
     /// <summary>Returns a gap for each autoscaler whose target workload is not declared.</summary>

@@ -30,6 +30,11 @@ public sealed record ManifestReaderOptions
     /// <summary>Gets the work budget of the enclosing scan, or null to use a new budget with the default step limit.</summary>
     public Files.ScanBudget? Budget { get; init; }
 
+    /// <summary>
+    /// Gets a new editor that the reader fills, or null. It keeps the evaluated templates of all environments in memory.
+    /// </summary>
+    public Editing.ManifestEditor? Editor { get; init; }
+
     /// <summary>Gets the maximum file size in bytes. A larger file is reported as a gap.</summary>
     public long MaxFileSize { get; init; } = 10 * 1024 * 1024;
 }

@@ -40,6 +40,9 @@ internal sealed class ManifestScanContext(ScannedFiles files, string environment
     /// <inheritdoc cref="ManifestReaderOptions.AreWorkloadChecksEnabled"/>
     public bool AreWorkloadChecksEnabled { get; init; }
 
+    /// <inheritdoc cref="ManifestReaderOptions.Editor"/>
+    public Editing.ManifestEditor? Editor { get; init; }
+
     public CancellationToken Cancellation { get; init; }
 
     /// <summary>Gets whether any Kubernetes target has workloads.</summary>

@@ -402,6 +402,10 @@ public sealed record Finding
     /// <summary>True if the risk is accepted and the acceptance has not expired.</summary>
     public bool IsAccepted => Acceptance?.State == AcceptanceState.Accepted;
 
+    /// <summary>The confirmed edit that resolves the finding; null if there is none, or if edits were not requested.</summary>
+    [JsonIgnore]
+    public FindingFix? Edit { get; init; }
+
     /// <summary>The priority, from 0 to 100. Findings are sorted by it, highest first.</summary>
     public double Rank { get; init; }
 

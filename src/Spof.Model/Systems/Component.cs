@@ -218,7 +218,16 @@ public sealed record Component
 /// <param name="IsTimer">
 /// True for periodic work that every instance would repeat; false for data that instances would not share.
 /// </param>
-public sealed record ScaleOutBlocker(string Name, bool IsTimer = false);
+public sealed record ScaleOutBlocker(string Name, bool IsTimer = false)
+{
+    /// <summary>The location in the code; null if it is unknown, or in a result read from a file.</summary>
+    [JsonIgnore]
+    public SourcePosition? At { get; init; }
+
+    /// <summary>The code rule that reports it; null if there is none, or in a result read from a file.</summary>
+    [JsonIgnore]
+    public string? RuleId { get; init; }
+}
 
 /// <summary>Specifies the kind of a failure domain.</summary>
 public enum FailureDomainKind

@@ -335,9 +335,13 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
             {
                 ExistenceUncertainty = existenceUncertainty,
                 ResourceGroup = _call.ResourceGroupName.Text,
+                GetModuleCalls = GetModuleCalls,
             }
         );
     }
+
+    private IEnumerable<(string? Module, SourcePosition At)> GetModuleCalls() =>
+        _call is { Caller: { } caller, At: { } at } ? caller.GetModuleCalls().Prepend((_call.Template.Path, at)) : [];
 
     private Value EvaluateResourceId(string function, Value[] arguments)
     {

@@ -99,6 +99,11 @@ internal sealed class CloudSystemFormat : IManifestFormat
                 .ToList();
             var targetBuilder = new CloudTargetBuilder(cloudResources, evaluation);
             target = targetBuilder.Build(target) with { TaggedEnvironment = FindEnvironmentTag(cloudResources) };
+            foreach (var (id, resource) in targetBuilder.Components)
+            {
+                scanContext.Editor?.AddWorkload(target.Id, id, new Editing.CloudResourceEditor(resource, deployments));
+            }
+
             foreach (var deployment in deployments.Where(_ => !isVariant))
             {
                 var converter = new TerraformKubernetesConverter(targetBuilder.ContainerMapper, deployment.Root, evaluation);

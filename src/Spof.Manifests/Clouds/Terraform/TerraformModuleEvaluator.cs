@@ -430,11 +430,15 @@ internal class TerraformModuleEvaluator : ExpressionEvaluator
             {
                 ExistenceUncertainty = existenceUncertainty ?? _call.ExistenceUncertainty,
                 GetRegion = () => GetProviderRegion(provider),
+                GetModuleCalls = GetModuleCalls,
                 MustMatchPlan = _call.Folder is not null && !ignoresChanges,
             }
         );
         return body;
     }
+
+    private IEnumerable<(string? Module, SourcePosition At)> GetModuleCalls() =>
+        _call is { Caller: { } caller, CallBlock.At: { } at } ? caller.GetModuleCalls().Prepend((_call.Folder, at)) : [];
 
     /// <summary>
     /// Returns the display name of a resource instance. A generic name such as <c>this</c> is replaced with the name of the

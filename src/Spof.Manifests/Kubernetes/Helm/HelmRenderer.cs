@@ -24,6 +24,7 @@ internal sealed partial class HelmRenderer(HelmRelease release, RenderContext re
     /// <summary>Renders the chart in a folder. A template that fails is recorded as a gap and skipped.</summary>
     public List<Value> Render(string folder)
     {
+        rendering.ReleaseName = release.Name;
         ChartScope? root = null;
         rendering.RunStep(HelmChart.GetStart(folder), () =>
         {

@@ -1,0 +1,168 @@
+using System.Text.RegularExpressions;
+using Spof.Manifests.Kubernetes;
+using Spof.Manifests.Kubernetes.Deployments;
+using Spof.Manifests.Scanning;
+
+namespace Spof.Manifests.Editing;
+
+/// <summary>
+/// Proposes edits to the manifests that one scan has read. It writes no files, and does not check the effect of an edit: the
+/// caller scans the edited text for that. This type is not thread-safe.
+/// </summary>
+public sealed partial class ManifestEditor
+{
+    private readonly List<(string TargetId, string WorkloadId, IWorkloadEditor Editor)> _editors = [];
+    private IReadOnlyList<RenderedDeployment> _chartsAndOverlays = [];
+    private ManifestScanContext? _scanContext;
+
+    /// <summary>Gets the objects that all charts, overlays and cloud templates deploy, in all environments.</summary>
+    public ImmutableHashSet<RenderedObject> RenderedObjects =>
+        field ??= [
+            .. _chartsAndOverlays.SelectMany(deployment => Renderings.Enumerate(deployment, _scanContext!.Environment)),
+            .. _scanContext!.Clouds.Analyzed.Concat(_scanContext.Clouds.Variants).SelectMany(Renderings.Enumerate),
+        ];
+
+    /// <summary>Returns the ways to make a change, in order of preference; none if the format has no such edit.</summary>
+    /// <param name="targetId">The deployment target. It selects among workloads with the same ID.</param>
+    /// <param name="ids">The IDs of a component, of which one is its <see cref="WorkloadDeclaration.Id"/>.</param>
+    /// <param name="kind">The change.</param>
+    /// <param name="readText">Returns the text of a file by its path relative to the scanned folder, or null.</param>
+    public IEnumerable<ProposedEdit> Propose(
+        string targetId,
+        IReadOnlyList<string> ids,
+        EditKind kind,
+        Func<string, string?> readText
+    ) =>
+        _editors
+            .Where(entry => ids.Contains(entry.WorkloadId))
+            .OrderBy(entry => entry.TargetId != targetId)
+            .Take(1)
+            .Select(entry => entry.Editor.Propose(kind, readText))
+            .OfType<EditAlternatives>()
+            .SelectMany(edit => CreateEdits(edit, readText));
+
+    /// <summary>Returns the edit that sets an option in a connection string; none if the line holds no such string.</summary>
+    /// <param name="setting">The position of the setting or environment variable.</param>
+    /// <param name="option">The option, as <c>name=value</c>.</param>
+    /// <param name="separator">The character between two options.</param>
+    /// <param name="readText">Returns the text of a file by its path relative to the scanned folder, or null.</param>
+    public IEnumerable<ProposedEdit> ProposeConnectionOption(
+        SourcePosition setting,
+        string option,
+        char separator,
+        Func<string, string?> readText
+    )
+    {
+        var at = setting.ValuePosition ?? setting;
+        var description = new ProposedEdit($"set {option} in the connection string")
+        {
+            ChangesCode = ManifestFileExtensions.IsJson(at.Path),
+        };
+        return CreateEdits(
+            new(
+                description,
+                [
+                    [new(at, text => SetOption(new(text), at.Line, option, separator))],
+                ]
+            ),
+            readText
+        );
+    }
+
+    /// <summary>Starts to record a scan, and forgets any earlier one.</summary>
+    internal void Attach(ManifestScanContext scanContext)
+    {
+        _scanContext = scanContext;
+        _editors.Clear();
+    }
+
+    internal void AddWorkload(string targetId, string workloadId, IWorkloadEditor editor) =>
+        _editors.Add((targetId, workloadId, editor));
+
+    internal void AddChartsAndOverlays(IReadOnlyList<RenderedDeployment> deployments) => _chartsAndOverlays = deployments;
+
+    internal void AddKubernetesWorkloads(
+        ClusterContent content,
+        IEnumerable<WorkloadDeclaration> workloads,
+        KubernetesObjectSet objects
+    )
+    {
+        var placement = new KubernetesPlacement(content.Rendered, _chartsAndOverlays);
+        foreach (var workload in workloads)
+        {
+            AddWorkload(content.Id, workload.Id, new KubernetesWorkloadEditor(workload, objects, placement));
+        }
+    }
+
+    private static string? SetOption(SourceLines lines, int line, string option, char separator)
+    {
+        if (lines[line + 1].TrimStart().StartsWith("value:", StringComparison.Ordinal))
+        {
+            line++;
+        }
+
+        var existing = Regex.Match(lines[line], $@"\b{Regex.Escape(option.Split('=')[0])} *= *\w+", RegexOptions.IgnoreCase);
+        if (existing.Success)
+        {
+            return lines.Replace(line, existing.Index, existing.Length, option).ToString();
+        }
+
+        if (GetSettingRegex().Match(lines[line]).Groups["value"] is not { Success: true } value)
+        {
+            return null;
+        }
+
+        var added = value.Value.EndsWith(separator) ? option : separator + option;
+        return lines.Replace(line, value.Index + value.Length, 0, added).ToString();
+    }
+
+    /// <summary>Matches a line of YAML, JSON, HCL or an environment file that assigns one string.</summary>
+    [GeneratedRegex(
+        """^[^#]*?[:=]\s*(?:"(?<value>(?:[^"\\]|\\.)+)"|'(?<value>[^']+)'|(?<value>[^"'\s|>].*?)["']?),?\s*(?:\s(?:#|//).*)?$""",
+        RegexOptions.NonBacktracking
+    )]
+    private static partial Regex GetSettingRegex();
+
+    private static ImmutableArray<FileChange> Apply(TextEdit[] edits, Func<string, string?> readText)
+    {
+        var changes = new List<FileChange>();
+        foreach (var edit in edits.OrderByDescending(edit => edit.At))
+        {
+            var path = edit.At.Path;
+            var text = changes.FindLast(earlier => earlier.Path == path)?.After ?? readText(path);
+            if (FileChange.Create(path, text, edit.Apply) is not { } change)
+            {
+                return [];
+            }
+
+            changes.Add(change);
+        }
+
+        return FileChange.Combine(changes);
+    }
+
+    private IEnumerable<ProposedEdit> CreateEdits(EditAlternatives edit, Func<string, string?> readText)
+    {
+        if (edit.Description.Refusal is not null)
+        {
+            yield return edit.Description;
+        }
+
+        foreach (var edits in edit.Alternatives)
+        {
+            if (Array.Find(edits, IsInPipeline) is { } command)
+            {
+                yield return ProposedEdit.Refuse("A pipeline or script sets the value. Change it there.", command.At);
+            }
+            else if (Apply(edits, readText) is { IsEmpty: false } changes)
+            {
+                yield return edit.Description with
+                {
+                    Changes = changes,
+                };
+            }
+        }
+    }
+
+    private bool IsInPipeline(TextEdit edit) => _scanContext!.Pipelines.Steps.Any(step => step.At.Path == edit.At.Path);
+}

@@ -1,0 +1,76 @@
+using System.Security.Cryptography;
+using System.Text;
+using Spof.Manifests.Clouds;
+using Spof.Manifests.Expressions;
+using Spof.Manifests.Kubernetes;
+using Spof.Manifests.Kubernetes.Deployments;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Editing;
+
+/// <summary>Lists what a deployment renders, in a form that can be compared before and after an edit.</summary>
+internal static class Renderings
+{
+    /// <summary>A resource can refer to other resources as a whole, and they can refer back to it.</summary>
+    private const int MaxResourceDepth = 8;
+
+    public static string GetName(string? kind, string? name) => $"{kind} {name}";
+
+    public static string GetName(CloudResource resource, SymbolicValueTable symbols) => symbols.GetDisplayName(resource.Id);
+
+    public static IEnumerable<RenderedObject> Enumerate(RenderedDeployment deployment, string analyzedEnvironment) =>
+        deployment.Objects.Select(node => new RenderedObject(
+            GetEnvironment(deployment.Variant, analyzedEnvironment),
+            $"{deployment.At.Path} {deployment.Folder}",
+            GetName(node["kind"]?.Text, node.Find("metadata", "name")?.Text),
+            KubernetesObjectReader.IsControllerKind(node["kind"]?.Text ?? ""),
+            Hash(Describe(YamlValueConverter.Default.ToValue(node), int.MaxValue, text => text))
+        ));
+
+    public static IEnumerable<RenderedObject> Enumerate(CloudDeployment deployment)
+    {
+        var (evaluation, root) = (deployment.Evaluation, deployment.Root);
+        var variant = deployment.Variant ?? EnvironmentNames.FindEnvironmentName(root.Name, deployment.Environment);
+        foreach (var resource in deployment.Resources)
+        {
+            // Placeholders are numbered in the order of evaluation, which an edit can change.
+            var fields = evaluation.EvaluateOrNull(() =>
+                Describe(resource.Properties, MaxResourceDepth, evaluation.Symbols.GetDisplayName)
+            );
+            yield return new(
+                GetEnvironment(variant, deployment.Environment),
+                $"{root.Path} {deployment.Parameters.Variant}",
+                GetName(resource, evaluation.Symbols),
+                IsWorkload: true,
+                Hash(fields?.Text ?? "")
+            );
+        }
+    }
+
+    /// <summary>Returns the same name for all variants of the analyzed environment, such as "prod-eu" and "production".</summary>
+    public static string GetEnvironment(string? variant, string analyzedEnvironment)
+    {
+        var name = EnvironmentNames.FindEnvironmentName(variant ?? "", analyzedEnvironment) ?? variant ?? "";
+        return EnvironmentNames.AreEquivalent(name, analyzedEnvironment) ? analyzedEnvironment : name;
+    }
+
+    private static string Hash(string text) => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+
+    private static string Describe(Value value, int depth, Func<string, string> normalize)
+    {
+        if (value.Text is { } text)
+        {
+            return $"\"{normalize(text)}\"";
+        }
+
+        if (depth == 0)
+        {
+            return "";
+        }
+
+        var members = value.IsObject
+            ? value.AsMap.SortedEntries.Select(entry => $"{normalize(entry.Key)}:{Describe(entry.Value, depth - 1, normalize)}")
+            : value.Items.Select(item => Describe(item, depth - 1, normalize));
+        return $"({string.Join(',', members)})";
+    }
+}

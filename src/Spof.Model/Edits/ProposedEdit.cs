@@ -1,0 +1,95 @@
+namespace Spof.Model;
+
+/// <summary>Specifies what an edit changes in the declaration of a workload.</summary>
+public enum EditKind
+{
+    /// <summary>Run a second instance of a program, or a standby of a managed data store.</summary>
+    AddInstance,
+
+    SpreadOverHosts,
+
+    SpreadOverZones,
+
+    /// <summary>Let an existing standby replace the primary automatically.</summary>
+    EnableFailover,
+
+    /// <summary>Let a PodDisruptionBudget evict one instance.</summary>
+    AllowEviction,
+
+    /// <summary>Add or extend a startup probe.</summary>
+    AllowLongerStartup,
+}
+
+/// <summary>The whole text of a file before and after an edit. It may contain secrets.</summary>
+/// <param name="Path">The path relative to the scanned folder, with forward slashes.</param>
+/// <param name="Before">The text before the edit. A byte order mark is its first character.</param>
+/// <param name="After">The text after the edit.</param>
+public sealed record FileChange(string Path, string Before, string After)
+{
+    private const char ByteOrderMark = '\uFEFF';
+
+    /// <summary>Edits the text of a file, and keeps its byte order mark.</summary>
+    /// <param name="path">The path of the file.</param>
+    /// <param name="text">The current text; null if the file cannot be read.</param>
+    /// <param name="edit">Receives the text without the mark. Returns the new text, or null if it does not apply.</param>
+    /// <returns>The change; null if there is no text or the edit does not apply.</returns>
+    public static FileChange? Create(string path, string? text, Func<string, string?> edit)
+    {
+        if (text is null || edit(text.TrimStart(ByteOrderMark)) is not { } edited)
+        {
+            return null;
+        }
+
+        return new(path, text, text.StartsWith(ByteOrderMark) ? ByteOrderMark + edited : edited);
+    }
+
+    /// <summary>Combines consecutive changes into one change per file, ordered by path. Omits unchanged files.</summary>
+    public static ImmutableArray<FileChange> Combine(IEnumerable<FileChange> changes) =>
+        [
+            .. changes
+                .GroupBy(change => change.Path, (path, steps) => new FileChange(path, steps.First().Before, steps.Last().After))
+                .Where(change => change.Before != change.After)
+                .OrderBy(change => change.Path, StringComparer.Ordinal),
+        ];
+}
+
+/// <summary>The reason why an edit is not made.</summary>
+/// <param name="Reason">One or more sentences.</param>
+/// <param name="At">The line that causes the refusal; null if there is none.</param>
+public sealed record Refusal(string Reason, SourcePosition? At = null);
+
+/// <summary>An edit that may resolve a finding. It is offered only after a scan of the edited files confirms that.</summary>
+/// <param name="Summary">The change as a short imperative phrase, such as "run 2 replicas".</param>
+public sealed record ProposedEdit(string Summary)
+{
+    public ImmutableArray<FileChange> Changes { get; init; } = [];
+
+    /// <summary>The names of the <see cref="RenderedObject"/> items that the edit may change; empty for any.</summary>
+    public ImmutableArray<string> ObjectNames { get; init; } = [];
+
+    /// <summary>True if the edit changes an input of the C# analysis.</summary>
+    public bool ChangesCode { get; init; }
+
+    /// <summary>The cost or risk to know about, in sentences; null if there is none.</summary>
+    public string? Caution { get; init; }
+
+    /// <summary>The reason why the edit needs the user's explicit consent, in sentences; null if it does not.</summary>
+    public string? UnsafeReason { get; init; }
+
+    /// <summary>What the user must still fill in, in sentences; null if the edit is complete.</summary>
+    public string? RemainingWork { get; init; }
+
+    /// <summary>The reason why the edit would do harm or is impossible; null if it can be tried.</summary>
+    public Refusal? Refusal { get; init; }
+
+    /// <summary>Creates an edit that is refused.</summary>
+    public static ProposedEdit Refuse(string reason, SourcePosition? at) => new("") { Refusal = new(reason, at) };
+}
+
+/// <summary>A Kubernetes object or cloud resource as one environment deploys it. Comparing these shows what an edit changes.</summary>
+/// <param name="Environment">The name of the environment; empty for the default values of a chart or template.</param>
+/// <param name="Source">The chart, overlay or root module, with the place that selects it.</param>
+/// <param name="Name">The kind and name of the object, or the address of the resource.</param>
+/// <param name="IsWorkload">True if the object runs programs or is billed.</param>
+/// <param name="Digest">A hash of all its fields.</param>
+public sealed record RenderedObject(string Environment, string Source, string Name, bool IsWorkload, string Digest);
