@@ -12,12 +12,13 @@ internal sealed class CriticalStateFinder(IEnumerable<CodeProject> projects)
     private readonly ILookup<string, CodeProject> _projectsById = projects.ToLookup(p => p.Id, StringComparer.Ordinal);
     private readonly ProjectReferenceGraph _projectReferences = new([.. projects]);
 
+    /// <summary>Returns the projects that a component runs, and the projects that they reference.</summary>
+    public CodeProject[] GetProjects(Component component) =>
+        [.. component.Projects.SelectMany(id => _projectsById[id]).SelectMany(_projectReferences.GetProjectAndReferences)];
+
     public StateHolder[] FindStateHolders(Component component)
     {
-        CodeProject[] projectsWithReferences =
-        [
-            .. component.Projects.SelectMany(id => _projectsById[id]).SelectMany(_projectReferences.GetProjectAndReferences),
-        ];
+        var projectsWithReferences = GetProjects(component);
         return
         [
             .. projectsWithReferences
@@ -38,8 +39,8 @@ internal sealed class CriticalStateFinder(IEnumerable<CodeProject> projects)
         return
         [
             .. FindStateHolders(component)
-                .Select(s => new ScaleOutBlocker(s.Name))
-                .Union(component.ScaleOutBlockers)
+                .Select(s => new ScaleOutBlocker(s.Name) { At = s.Evidence.FirstOrDefault()?.At })
+                .UnionBy(component.ScaleOutBlockers, blocker => blocker.Name)
                 .Concat(volume),
         ];
     }
