@@ -8,6 +8,7 @@ using Spof.Code.Mapping;
 using Spof.Code.Projects;
 using Spof.Code.References;
 using Spof.Code.Sources;
+using SpofAnalyzers.Rules;
 
 namespace Spof.Code;
 
@@ -114,11 +115,40 @@ internal sealed class CodeAnalysisRun
             .ThenBy(g => g.Reason, StringComparer.Ordinal);
 
     /// <summary>Finds, evaluates and parses the projects, and creates their compilations without binding them.</summary>
-    public async Task LoadAsync()
+    public async Task<ProjectDependencyOrder> LoadAsync()
     {
         var discovery = new ProjectDiscovery(_root, _isExcluded);
         var discovered = await discovery.FindAsync(_root.GetTargetPath(_options.TargetPath), _parallelOptions.CancellationToken);
-        await LoadAsync(discovery, discovered);
+        return await LoadAsync(discovery, discovered);
+    }
+
+    /// <summary>Runs the rules only on the projects that contain a file, and returns one of their findings; or null.</summary>
+    public async Task<(ProjectAnalysisState Project, RuleFinding Finding)?> LoadFindingAsync(string ruleId, SourcePosition at)
+    {
+        var order = await LoadAsync();
+        MarkServerProjects(order);
+        var libraryConsumers = new LibraryConsumerIndex(order, _projects);
+        foreach (var project in _projects.Values.Where(ContainsFile))
+        {
+            RunProjectPhase(project.File, "analyzing the code of a project", token =>
+                project.ExtractFactsAndFindings(_options, libraryConsumers.GetConsumers(project), token)
+            );
+            if (
+                project.RuleFindings.FirstOrDefault(f =>
+                    f.Rule.Id == ruleId && EvidenceMapper.ToEvidence(f.Location)?.At == at
+                ) is
+                { } finding
+            )
+            {
+                return (project, finding);
+            }
+        }
+
+        return null;
+
+        bool ContainsFile(ProjectAnalysisState project) =>
+            project.Sources.HandwrittenTrees.Any(tree => tree.FilePath == at.Path)
+            || project.Configuration.Texts.Any(file => file.Path == at.Path);
     }
 
     private async Task<ProjectDependencyOrder> LoadAsync(ProjectDiscovery discovery, IReadOnlyList<DiscoveredProject> discovered)

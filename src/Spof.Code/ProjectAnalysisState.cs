@@ -6,6 +6,7 @@ using Spof.Code.References;
 using Spof.Code.Sources;
 using Spof.Libraries;
 using SpofAnalyzers.Facts;
+using SpofAnalyzers.Rules;
 
 namespace Spof.Code;
 
@@ -46,6 +47,9 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
 
     /// <summary>The findings that can be confirmed or dismissed only once the deployment is known.</summary>
     public ImmutableArray<DeferredFinding> DeferredFindings { get; private set; } = [];
+
+    /// <inheritdoc cref="ProjectSummary.RuleFindings"/>
+    public ImmutableArray<RuleFinding> RuleFindings => _summary.RuleFindings;
 
     /// <summary>The rule id of each finding that is suppressed in code or disabled by configuration.</summary>
     public ImmutableArray<string> SuppressedRuleIds => _summary.SuppressedRuleIds;

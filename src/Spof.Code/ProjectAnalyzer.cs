@@ -94,6 +94,7 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
                 .. reported.Where((f, i) => afterSuppression[i] is null && !f.DependsOnDeployment).Select(f => f.Rule.Id),
             ],
             Findings = [.. mapped.Where(f => !f.Original.DependsOnDeployment).Select(f => f.Finding)],
+            RuleFindings = [.. mapped.Select(f => f.Original)],
             DeferredFindings = [.. mapped.Select(f => mapper.ToDeferredFinding(f.Original, f.Finding)).OfType<DeferredFinding>()],
         };
     }

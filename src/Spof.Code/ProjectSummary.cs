@@ -1,5 +1,6 @@
 using Spof.Libraries;
 using SpofAnalyzers.Facts;
+using SpofAnalyzers.Rules;
 
 namespace Spof.Code;
 
@@ -15,6 +16,9 @@ internal sealed record ProjectSummary
     public ImmutableArray<StateHolder> State { get; init; } = [];
 
     public ImmutableArray<CodeFinding> Findings { get; init; } = [];
+
+    /// <summary>The findings in the form that code fixes need, including those that depend on the deployment.</summary>
+    public ImmutableArray<RuleFinding> RuleFindings { get; init; } = [];
 
     public ImmutableArray<DeferredFinding> DeferredFindings { get; init; } = [];
 

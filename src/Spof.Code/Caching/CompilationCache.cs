@@ -14,18 +14,23 @@ namespace Spof.Code.Caching;
 public sealed class CompilationCache
 {
     private readonly ConcurrentDictionary<Key, Entry>? _entries;
+    private readonly CompilationCache? _parent;
     private int _currentScan;
 
     /// <summary>Initializes an empty cache.</summary>
     public CompilationCache()
         : this(entries: new()) { }
 
-    private CompilationCache(ConcurrentDictionary<Key, Entry>? entries) => _entries = entries;
+    private CompilationCache(ConcurrentDictionary<Key, Entry>? entries, CompilationCache? parent = null) =>
+        (_entries, _parent) = (entries, parent);
 
     /// <summary>Gets a cache that keeps nothing, for a process that scans only once.</summary>
     public static CompilationCache None { get; } = new(entries: null);
 
     internal bool IsEnabled => _entries is not null;
+
+    /// <summary>Creates a cache that also finds the values of this one, but neither adds to them nor removes them.</summary>
+    public CompilationCache CreateChild() => new(entries: new(), parent: this);
 
     /// <summary>Returns the value of type <typeparamref name="T"/> for the inputs, and creates it if there is none.</summary>
     /// <param name="inputs">Everything that the value depends on. The items are compared with <c>Equals</c>.</param>
@@ -38,7 +43,9 @@ public sealed class CompilationCache
             return create();
         }
 
-        var entry = _entries.GetOrAdd(new(typeof(T), inputs), _ => new(create()));
+        var entry = _entries.GetOrAdd(new(typeof(T), inputs), key =>
+            new(_parent?._entries?.GetValueOrDefault(key)?.Value ?? create())
+        );
         entry.LastScan = _currentScan;
         return (T)entry.Value;
     }

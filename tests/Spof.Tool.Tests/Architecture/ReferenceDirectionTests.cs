@@ -17,7 +17,7 @@ public sealed class ReferenceDirectionTests
         ["Spof.Model"] = [],
         ["Spof.Files"] = ["Spof.Model"],
         ["Spof.Libraries"] = [],
-        ["Spof.Code"] = ["SpofAnalyzers", "Spof.Model", "Spof.Files", "Spof.Libraries"],
+        ["Spof.Code"] = ["SpofAnalyzers", "SpofAnalyzers.CodeFixes", "Spof.Model", "Spof.Files", "Spof.Libraries"],
         ["Spof.Manifests"] = ["Spof.Model", "Spof.Files"],
         ["Spof.Linking"] = ["Spof.Model"],
         ["Spof.Analysis"] = ["Spof.Model"],

@@ -1,0 +1,81 @@
+using Microsoft.CodeAnalysis.CodeFixes;
+using SpofAnalyzers.CodeFixes;
+
+namespace Spof.Code.Fixing;
+
+/// <summary>Describes how the tool uses a code fix of the analyzer package.</summary>
+/// <param name="Provider">The code fix. The tool applies the first action that it registers.</param>
+internal sealed record CodeFixEntry(CodeFixProvider Provider)
+{
+    /// <summary>Gets the package that the fixed code needs; null for none.</summary>
+    public string? Package { get; init; }
+
+    /// <inheritdoc cref="ProposedEdit.Caution"/>
+    public string? Caution { get; init; }
+
+    /// <inheritdoc cref="ProposedEdit.UnsafeReason"/>
+    public string? UnsafeReason { get; init; }
+
+    /// <inheritdoc cref="ProposedEdit.RemainingWork"/>
+    public string? RemainingWork { get; init; }
+}
+
+/// <summary>Lists all code fixes of the analyzer package, with the conditions under which the tool may write them.</summary>
+internal static class CodeFixCatalog
+{
+    private const string ResiliencePackage = "Microsoft.Extensions.Http.Resilience";
+    private const string ResilienceRisk =
+        "The handler cancels a call after 10 s, and the code does not show how long its calls take.";
+
+    public static ImmutableArray<CodeFixEntry> Entries { get; } =
+    [
+        new(new Spof1001CodeFix()),
+        new(new Spof1004CodeFix()),
+        new(new Spof1006CodeFix()),
+        new(new Spof1006SettingsCodeFix()),
+        new(new Spof2002CodeFix()),
+        new(new Spof2003CodeFix()) { Caution = "A transaction that starts outside the execution strategy then throws." },
+        new(new Spof2004CodeFix()),
+        new(new Spof2007CodeFix()),
+        new(new Spof2008CodeFix()),
+        new(new Spof2010CodeFix()),
+        new(new Spof2011CodeFix()) { RemainingWork = "Add the addresses of the other nodes." },
+        new(new Spof2012CodeFix()) { UnsafeReason = "The request fails in an environment with fewer than three nodes." },
+        new(new Spof2014CodeFix()),
+        new(new Spof2015CodeFix()) { UnsafeReason = "The broker rejects the declaration until the existing queue is deleted." },
+        new(new Spof2018CodeFix()) { Caution = "While the cache is down, the source of its data carries the full load." },
+        new(new Spof3001CodeFix()) { Package = ResiliencePackage, UnsafeReason = ResilienceRisk },
+        new(new Spof3002CodeFix()) { RemainingWork = "Write the response of the fallback." },
+        new(new Spof3003CodeFix()) { Package = ResiliencePackage, UnsafeReason = ResilienceRisk },
+        new(new Spof3004CodeFix()),
+        new(new Spof3005CodeFix()),
+        new(new Spof3006CodeFix()),
+        new(new Spof3008CodeFix()),
+        new(new Spof3010CodeFix()) { Caution = "The caller now gets an exception when the retries are used up." },
+        new(new Spof4001CodeFix())
+        {
+            RemainingWork = "Register a distributed cache that keeps the entries, and check concurrent updates.",
+        },
+        new(new Spof4003CodeFix())
+        {
+            Package = "Microsoft.Extensions.Caching.StackExchangeRedis",
+            Caution = "Sessions then require Redis.",
+        },
+        new(new Spof4004CodeFix())
+        {
+            Package = "Microsoft.AspNetCore.DataProtection.StackExchangeRedis",
+            Caution = "Users are signed out once. Redis then holds the keys unencrypted, and must persist them.",
+        },
+        new(new Spof4005CodeFix())
+        {
+            Package = "Microsoft.AspNetCore.SignalR.StackExchangeRedis",
+            Caution = "The hubs then require Redis.",
+        },
+        new(new Spof5001CodeFix()),
+        new(new Spof5002CodeFix()) { UnsafeReason = "The health check endpoints become reachable in production." },
+        new(new Spof5003CodeFix()),
+    ];
+
+    public static IEnumerable<CodeFixEntry> Find(string ruleId) =>
+        Entries.Where(entry => entry.Provider.FixableDiagnosticIds.Contains(ruleId));
+}
