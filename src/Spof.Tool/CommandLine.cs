@@ -107,6 +107,7 @@ internal static class CommandLine
             ScanCommand.Create(output, error),
             FailCommand.Create(output, error),
             AdviseCommand.Create(output, error),
+            FixCommand.Create(output, error),
             RoutesCommand.Create(output, error),
             ExplainCommand.Create(output, error),
             DoctorCommand.Create(output, error),

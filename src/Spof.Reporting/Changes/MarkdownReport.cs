@@ -186,7 +186,19 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
         $"<details><summary>Evidence and fix: <code>{WebUtility.HtmlEncode(SafeText.MakeSafe(finding.NodeName))}</code></summary>\n\n"
         + DescribeServices(finding)
         + string.Concat(finding.Chain.Take(8).Select(FormatEvidence))
-        + $"\n**Fix.** {Escape(finding.Fix)}\n\n**Or accept it.** {FormatCode(DisplayText.FormatAcceptCommand(finding, assessment.System))} · [{finding.RuleId}]({RuleBook.GetHelpLink(finding.RuleId)})\n\n</details>\n\n";
+        + $"\n**Fix.** {Escape(finding.Fix)}\n\n{FormatEdit(finding.Edit)}**Or accept it.** {FormatCode(DisplayText.FormatAcceptCommand(finding, assessment.System))} · [{finding.RuleId}]({RuleBook.GetHelpLink(finding.RuleId)})\n\n</details>\n\n";
+
+    private string FormatEdit(FindingFix? fix)
+    {
+        if (fix is null)
+        {
+            return "";
+        }
+
+        // No line can close the code block, because each one starts with a sign or is a header with a marker.
+        var lines = FixPreview.FormatLines(fix, run.PathPrefix).Select(line => line[0] is '-' or '+' ? line : $"@@ {line} @@");
+        return $"**Suggested edit**, which `spof fix --write` makes. {Escape(FixPreview.Describe(fix))}\n\n```diff\n{string.Join('\n', lines)}\n```\n\n";
+    }
 
     private string FormatEvidence(Evidence evidence)
     {

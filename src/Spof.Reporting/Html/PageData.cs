@@ -81,9 +81,13 @@ internal sealed record PageFinding(
     string ImpactLabel,
     string[] Services,
     string Fix,
+    PageEdit? Edit,
     string Basis,
     PageEvidence[] Chain
 );
+
+/// <summary>Holds a confirmed edit: its description, and its headers and changed lines.</summary>
+internal sealed record PageEdit(string Text, string[] Lines);
 
 internal sealed record PageEvidence(string Layer, string At, string Text, bool IsInferred, string? Whose);
 

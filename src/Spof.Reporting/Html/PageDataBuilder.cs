@@ -71,6 +71,7 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
             ImpactText.GetVerb(finding),
             [.. routes],
             finding.Fix,
+            finding.Edit is { } edit ? new(FixPreview.Describe(edit), [.. FixPreview.FormatLines(edit)]) : null,
             string.Join("; ", unknowns.Prepend(finding.LevelReason)),
             [.. evidence]
         );

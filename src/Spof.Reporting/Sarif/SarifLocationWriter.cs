@@ -18,10 +18,7 @@ internal sealed class SarifLocationWriter(Utf8JsonWriter json, SarifOptions opti
     {
         position = position.ToRepositoryRelative(options.PathPrefix);
         json.WriteStartObject("physicalLocation");
-        json.WriteStartObject("artifactLocation");
-        json.WriteString("uri", string.Join('/', position.Path.Split('/').Select(Uri.EscapeDataString)));
-        json.WriteString("uriBaseId", RootUriBaseId);
-        json.WriteEndObject();
+        WriteArtifactLocation(position.Path);
         json.WriteStartObject("region");
         json.WriteNumber("startLine", position.Line);
         json.WriteNumber("startColumn", position.Column);
@@ -36,6 +33,31 @@ internal sealed class SarifLocationWriter(Utf8JsonWriter json, SarifOptions opti
         json.WriteEndObject();
     }
 
+    /// <summary>Writes an <c>artifactChange</c> object for the replacements in one file.</summary>
+    public void WriteArtifactChange(IReadOnlyList<TextReplacement> replacements)
+    {
+        json.WriteStartObject();
+        WriteArtifactLocation(replacements[0].Start.ToRepositoryRelative(options.PathPrefix).Path);
+        json.WriteStartArray("replacements");
+        foreach (var (start, end, text) in replacements)
+        {
+            json.WriteStartObject();
+            json.WriteStartObject("deletedRegion");
+            json.WriteNumber("startLine", start.Line);
+            json.WriteNumber("startColumn", start.Column);
+            json.WriteNumber("endLine", end.Line);
+            json.WriteNumber("endColumn", end.Column);
+            json.WriteEndObject();
+            json.WriteStartObject("insertedContent");
+            json.WriteString("text", text);
+            json.WriteEndObject();
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+        json.WriteEndObject();
+    }
+
     /// <summary>Returns the code scanning fingerprint of a line, or null if the file cannot be read.</summary>
     public string? GetLineHash(SourcePosition position)
     {
@@ -43,5 +65,13 @@ internal sealed class SarifLocationWriter(Utf8JsonWriter json, SarifOptions opti
             options.ReadFile?.Invoke(position.Path) is { } text ? LineHashes.HashLines(text) : []
         );
         return position.Line >= 1 && position.Line <= hashes.Count ? hashes[position.Line - 1] : null;
+    }
+
+    private void WriteArtifactLocation(string path)
+    {
+        json.WriteStartObject("artifactLocation");
+        json.WriteString("uri", string.Join('/', path.Split('/').Select(Uri.EscapeDataString)));
+        json.WriteString("uriBaseId", RootUriBaseId);
+        json.WriteEndObject();
     }
 }

@@ -34,6 +34,7 @@ internal sealed class SarifResultWriter(Utf8JsonWriter json, SarifLocationWriter
         json.WriteEndArray();
         WriteRelatedLocations(related);
         WriteCodeFlow(finding);
+        WriteFix(finding.Edit);
         json.WriteStartObject("partialFingerprints");
         if (primary is not null && locationWriter.GetLineHash(primary.At) is { } hash)
         {
@@ -58,6 +59,27 @@ internal sealed class SarifResultWriter(Utf8JsonWriter json, SarifLocationWriter
 
         json.WriteEndObject();
         json.WriteEndObject();
+    }
+
+    private void WriteFix(FindingFix? fix)
+    {
+        if (fix is null || TextHunk.ListReplacements(fix.Changes) is not { } replacements)
+        {
+            return;
+        }
+
+        json.WriteStartArray("fixes");
+        json.WriteStartObject();
+        json.WriteMessage("description", Escape(FixPreview.Describe(fix)));
+        json.WriteStartArray("artifactChanges");
+        foreach (var inFile in replacements.GroupBy(replacement => replacement.Start.Path))
+        {
+            locationWriter.WriteArtifactChange([.. inFile]);
+        }
+
+        json.WriteEndArray();
+        json.WriteEndObject();
+        json.WriteEndArray();
     }
 
     private void WriteServices(Finding finding)

@@ -31,6 +31,10 @@ public sealed record FollowUpCommands(string? Path, string? ResultFile, Immutabl
     /// <summary>Returns the <c>spof advise</c> command, which ranks the fixes.</summary>
     public string FormatAdviseCommand() => JoinArguments(["spof", "advise", .. GetInputArguments()]);
 
+    /// <summary>Returns the <c>spof fix</c> command. It always scans, because a result file does not contain the scanned text.</summary>
+    public string FormatFixCommand(params string[] arguments) =>
+        JoinArguments(["spof", "fix", .. arguments, .. (this with { ResultFile = null }).GetInputArguments()]);
+
     /// <summary>Returns the <c>spof doctor</c> command, preceded by <see cref="SaveResultCommand"/> if that is needed.</summary>
     public string FormatDoctorCommand() =>
         (SaveResultCommand is { } saveCommand ? saveCommand + "; " : "")

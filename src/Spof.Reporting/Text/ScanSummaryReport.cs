@@ -106,6 +106,11 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
             lines.AddRange(WrappedText.Wrap("Fix first: ", fix.ToString(), screen.Width));
         }
 
+        if (findings.Where(f => f.Edit is not null).Select(f => f.NodeName).Distinct().ToList() is [_, ..] fixable)
+        {
+            lines.AddRange(WrappedText.Wrap("Fixable with spof fix: ", Phrases.FormatList(fixable) + ".", screen.Width));
+        }
+
         if (MissingInput.FindRequest(assessment) is { } request)
         {
             lines.AddRange(WrappedText.Wrap("To learn more: ", request + ".", screen.Width));

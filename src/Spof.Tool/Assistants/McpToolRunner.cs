@@ -18,7 +18,10 @@ internal sealed record McpToolParameter(
     string? Default = null
 )
 {
-    public bool IsRequired => Option is null && Default is null;
+    /// <summary>True for an argument of the command that can be omitted.</summary>
+    public bool IsOptional { get; init; }
+
+    public bool IsRequired => Option is null && Default is null && !IsOptional;
 }
 
 /// <summary>Describes an MCP tool. Each tool runs a CLI command, so an assistant gets the same output as a user.</summary>
@@ -119,6 +122,15 @@ internal sealed class McpToolRunner(string path)
             "spof_fixes",
             "Lists the recommended changes, the most effective first, with the SPOFs that each one fixes, its cost and the remaining risk.",
             ["advise"]
+        ),
+        new(
+            "spof_edits",
+            "Previews the edits that resolve findings, each confirmed by a scan, and gives the reason or an example for the other findings. Writes nothing.",
+            ["fix"],
+            new McpToolParameter("name", null, "A component or a rule ID. Default: all errors and warnings.")
+            {
+                IsOptional = true,
+            }
         ),
         new(
             "spof_graph",

@@ -34,6 +34,13 @@ internal static class CommandHelp
             ("spof advise", "List the most effective changes"),
             ("spof advise --budget 5", "Recommend a set of changes that costs at most 5"),
         ],
+        ["fix"] =
+        [
+            ("spof fix", "Show the edits that resolve errors and warnings"),
+            ("spof fix --write", "Make these edits"),
+            ("spof fix orders-db", "Show the edit or an example for one component"),
+            ("spof fix SPOF7001 --format diff", "Write a patch for one rule"),
+        ],
         ["routes"] =
         [
             ("spof routes", "List the dependencies of each route, consumer and job"),

@@ -4,6 +4,7 @@ using System.Globalization;
 using Spof.Analysis;
 using Spof.Code.Caching;
 using Spof.Files;
+using Spof.Tool.Fixing;
 using Spof.Tool.Output;
 using Spof.Tool.Scanning;
 
@@ -50,8 +51,14 @@ internal static class ScanCommand
                 result.AddError("--order must be a number from 2 to 10.");
             }
         });
+        var fixes = new Option<ReportFixScope?>("--fixes")
+        {
+            HelpName = "scope",
+            Description =
+                "The edits of 'spof fix' to include: manifests, all, none. Default: manifests for SARIF, HTML and Markdown, else none.",
+        }.AcceptOnlyFromAmong("manifests", "all", "none");
         var command = new Command("scan", "Find single points of failure and write reports");
-        foreach (var option in (Option[])[.. outputs.FileOutputOptions, failOn, strict, .. baselines.All, order])
+        foreach (var option in (Option[])[.. outputs.FileOutputOptions, failOn, strict, .. baselines.All, order, fixes])
         {
             command.Options.Add(option);
         }
@@ -117,17 +124,23 @@ internal static class ScanCommand
 
                 async Task<(RenderedReports, GateResult)> ScanAndRenderAsync(CancellationToken timeoutToken)
                 {
+                    var defaultFixScope = targets.Any(t => t.CanShowEdits) ? ReportFixScope.Manifests : ReportFixScope.None;
+                    var fixScope = parsed.GetValue(fixes) ?? defaultFixScope;
                     var request = options.CreateRequest(parsed) with
                     {
                         MaxCutSetOrder = parsed.GetValue(order) ?? AnalysisOptions.Default.MaxOrder,
-                        Compilations = baselines.MayScanCommit(parsed) ? new() : CompilationCache.None,
+                        Compilations =
+                            baselines.MayScanCommit(parsed) || fixScope == ReportFixScope.All ? new() : CompilationCache.None,
                     };
                     var failOnSeverity = parsed.GetValue(failOn) is { } text
                         ? Enum.Parse<FindingLevel>(text, ignoreCase: true)
                         : request.Settings.FailOnSeverity ?? FindingLevel.Error;
                     var baseline = await baselines.LoadAsync(parsed, request, timeoutToken);
                     budget = request.CreateBudget();
-                    var assessment = await ScanPipeline.RunAsync(request, budget, progress, timeoutToken);
+                    var assessment =
+                        fixScope == ReportFixScope.None
+                            ? await ScanPipeline.RunAsync(request, budget, progress, timeoutToken)
+                            : await ReportFixes.ScanAsync(request, budget, progress, fixScope, timeoutToken);
                     assessment = baseline is null ? assessment : await baseline.CompareAsync(assessment, request, timeoutToken);
                     isComplete = !assessment.System.Gaps.Any(gap => gap.IsOverLimit);
                     using var monitored = budget.StartMonitoring("preparing the reports");

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Spof.Files;
 using Spof.Tool.Output;
 using Spof.Tool.Risks;
 
@@ -27,12 +26,9 @@ internal sealed class AcceptRiskActions(Workspace workspace, EditorClient client
             return [];
         }
 
-        var uri = DocumentUri.FromPath(path);
         var actions =
-            from located in result.Findings
-            where ScanRoot.PathComparer.Equals(located.Uri, uri) && located.Finding!.Acceptance is null
-            let line = located.Diagnostic.Range.Start.Line
-            where line >= range.Start.Line && line <= range.End.Line
+            from located in result.GetFindings(path, range)
+            where located.Finding!.Acceptance is null
             select Create(result, located.Finding!, located.Diagnostic);
         return [.. actions.OfType<CodeAction>()];
     }

@@ -102,10 +102,21 @@ internal sealed class EditorSession : IDisposable
         return _workspace.Result is { } result ? await result.GetCodeLensesAsync(path) : [];
     }
 
-    public CodeAction[] GetCodeActions(CodeActionParams parameters) =>
-        _workspace.FindPath(parameters.TextDocument.Uri) is { } path
-            ? new AcceptRiskActions(_workspace, _client).List(path, parameters.Range)
-            : [];
+    public async Task<CodeAction[]> GetCodeActionsAsync(CodeActionParams parameters, CancellationToken cancellationToken)
+    {
+        if (_workspace.FindPath(parameters.TextDocument.Uri) is not { } path)
+        {
+            return [];
+        }
+
+        // An edit has line numbers, so it is valid only for the text that was scanned.
+        await _workspace.WaitForLatestAsync(cancellationToken);
+        var fixes =
+            _workspace.Result is { } result && result.Documents.HasSameEditsAs(_workspace.Documents)
+                ? await result.QuickFixes.ListAsync(path, parameters.Range, cancellationToken)
+                : [];
+        return [.. fixes, .. new AcceptRiskActions(_workspace, _client).List(path, parameters.Range)];
+    }
 
     /// <summary>Runs a command. Returns the path of the report for <c>spof.createReport</c>, and otherwise null.</summary>
     /// <exception cref="UserError">The command does not exist, or there is no result to report.</exception>

@@ -22,7 +22,7 @@ internal sealed class LimitedScan : IMonitoredProcess
     /// <param name="process">The process to measure; null to limit only the steps.</param>
     /// <param name="cancellationToken">Cancels the scan.</param>
     /// <exception cref="UserError">The scan exceeded its limit on CPU time or memory.</exception>
-    public static async Task<Assessment> RunAsync(
+    public static async Task<EditableScan> RunAsync(
         ScanRequest request,
         IMonitoredProcess? process,
         CancellationToken cancellationToken
@@ -30,7 +30,7 @@ internal sealed class LimitedScan : IMonitoredProcess
     {
         if (process is null)
         {
-            return await ScanPipeline.RunAsync(request, null, cancellationToken);
+            return await ScanPipeline.RunEditableAsync(request, request.CreateBudget(), null, cancellationToken);
         }
 
         // The source is not disposed, because the monitor's thread can cancel it just after the scan ends.
@@ -39,7 +39,7 @@ internal sealed class LimitedScan : IMonitoredProcess
         var scan = new LimitedScan(process, stop.Cancel);
         try
         {
-            return await ScanPipeline.RunAsync(request, new ScanBudget(request.LimitFactor, scan), null, stop.Token);
+            return await ScanPipeline.RunEditableAsync(request, new ScanBudget(request.LimitFactor, scan), null, stop.Token);
         }
         catch (Exception) when (scan._failure is { } failure)
         {

@@ -34,8 +34,8 @@ internal sealed class LspServer : IDisposable
         AddMethod("textDocument/codeLens", (TextDocumentParams p, CancellationToken token) =>
             ServerErrors.RespondAsync(() => Session.GetCodeLensesAsync(p, token))
         );
-        AddMethod("textDocument/codeAction", (CodeActionParams p) =>
-            ServerErrors.RespondAsync(() => Task.FromResult(Session.GetCodeActions(p)))
+        AddMethod("textDocument/codeAction", (CodeActionParams p, CancellationToken token) =>
+            ServerErrors.RespondAsync(() => Session.GetCodeActionsAsync(p, token))
         );
         AddMethod("workspace/executeCommand", (ExecuteCommandParams p, CancellationToken token) =>
             ServerErrors.RespondAsync(() => Session.ExecuteAsync(p, token))

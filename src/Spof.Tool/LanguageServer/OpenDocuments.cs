@@ -23,6 +23,10 @@ internal sealed class OpenDocuments
 
     public bool IsEdited(string path) => _documents.GetValueOrDefault(path).IsEdited;
 
+    /// <summary>Returns true if each document that was edited in another snapshot has the same text in this one.</summary>
+    public bool HasSameEditsAs(OpenDocuments other) =>
+        other._documents.All(document => !document.Value.IsEdited || Read(document.Key) == document.Value.Text);
+
     /// <summary>Returns the text in the editor, or else on disk; null if the file cannot be read.</summary>
     /// <param name="path">A full path that the caller has checked to be inside the root.</param>
     public string? Read(string path)

@@ -107,8 +107,8 @@ internal sealed class Workspace : IDisposable
     {
         // The cache on disk would grow with every edit, and a hit at startup would leave the compilations to the first edit.
         var request = _createRequest() with { CacheFolder = null, Compilations = _compilations };
-        var assessment = await LimitedScan.RunAsync(request, CurrentProcess.MonitoredInstance, cancellationToken);
-        return new WorkspaceResult(request, assessment, documents);
+        var scan = await LimitedScan.RunAsync(request, CurrentProcess.MonitoredInstance, cancellationToken);
+        return new WorkspaceResult(request, scan, documents);
     }
 
     private async Task ShowAsync(WorkspaceResult result, OpenDocuments documents)

@@ -11,15 +11,16 @@ internal sealed class WorkspaceResult
 
     /// <summary>Prepares a result.</summary>
     /// <param name="request">The request of the scan.</param>
-    /// <param name="assessment">The result of the scan.</param>
+    /// <param name="scan">The result of the scan.</param>
     /// <param name="documents">The documents that the scan read.</param>
-    public WorkspaceResult(ScanRequest request, Assessment assessment, OpenDocuments documents)
+    public WorkspaceResult(ScanRequest request, EditableScan scan, OpenDocuments documents)
     {
-        (Request, Assessment) = (request, assessment);
+        (Request, Assessment, Documents) = (request, scan.Assessment, documents);
+        QuickFixes = new(this, new(request, scan));
         _root = new ScanRoot(request.Root, request.Folder);
         var locations = new EditorLocations(_root, documents);
-        Findings = locations.Locate(EditorProblemList.ListFindings(assessment));
-        InputProblems = locations.Locate(EditorProblemList.ListInputProblems(assessment.System));
+        Findings = locations.Locate(EditorProblemList.ListFindings(Assessment));
+        InputProblems = locations.Locate(EditorProblemList.ListInputProblems(Assessment.System));
         _codeLensesByUri = new(() => LargeStackThread.Start(() => CreateCodeLenses(locations)));
     }
 
@@ -27,10 +28,25 @@ internal sealed class WorkspaceResult
 
     public Assessment Assessment { get; }
 
+    /// <summary>The documents that the scan read.</summary>
+    public OpenDocuments Documents { get; }
+
+    public QuickFixActions QuickFixes { get; }
+
     public LocatedDiagnostic[] Findings { get; }
 
     /// <summary>The invalid inputs and the settings that have no effect.</summary>
     public LocatedDiagnostic[] InputProblems { get; }
+
+    /// <summary>Returns the findings that start on the lines of a range.</summary>
+    public IEnumerable<LocatedDiagnostic> GetFindings(string path, TextRange range)
+    {
+        var uri = DocumentUri.FromPath(path);
+        return from located in Findings
+            let line = located.Diagnostic.Range.Start.Line
+            where ScanRoot.PathComparer.Equals(located.Uri, uri) && line >= range.Start.Line && line <= range.End.Line
+            select located;
+    }
 
     /// <summary>Returns the first invalid input that was valid in an earlier result, or null.</summary>
     public Gap? FindNewlyInvalidInput(WorkspaceResult earlier) =>

@@ -44,6 +44,9 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
     /// <summary>The lowercase names of all formats, separated by commas.</summary>
     public static string FormatNames => string.Join(", ", Enum.GetNames<OutputFormat>()).ToLowerInvariant();
 
+    /// <summary>Whether the format shows the edit that resolves a finding.</summary>
+    public bool CanShowEdits => Format is OutputFormat.Sarif or OutputFormat.Html or OutputFormat.Md or OutputFormat.Comment;
+
     /// <summary>Whether this is a JSON file that later commands can read. A device cannot be read back.</summary>
     public bool IsReadableJsonFile =>
         Format == OutputFormat.Json

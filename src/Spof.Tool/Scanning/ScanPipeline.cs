@@ -3,9 +3,13 @@ using Spof.Code;
 using Spof.Files;
 using Spof.Linking;
 using Spof.Manifests;
+using Spof.Manifests.Editing;
 using Spof.Tool.Settings;
 
 namespace Spof.Tool.Scanning;
+
+/// <summary>The result of a scan, with the inputs that are needed to propose and check edits.</summary>
+internal sealed record EditableScan(Assessment Assessment, CodeModel Code, ManifestEditor Manifests);
 
 /// <summary>
 /// Runs a scan: reads code and deployment manifests in parallel, links them into one dependency graph, analyzes that graph and
@@ -30,8 +34,37 @@ internal static class ScanPipeline
         CancellationToken cancellationToken
     )
     {
-        var system = await ReadAndLinkAsync(request, budget, progress, Linker.Link, linked => linked, cancellationToken);
-        return budget.Run("analyzing the system", () =>
+        var system = await ReadAndLinkAsync(request, budget, progress, Linker.Link, linked => linked, null, cancellationToken);
+        return Analyze(system, request, budget, cancellationToken);
+    }
+
+    /// <summary>Runs a scan that keeps its inputs in memory.</summary>
+    public static async Task<EditableScan> RunEditableAsync(
+        ScanRequest request,
+        ScanBudget budget,
+        IProgress<CodeProgress>? progress,
+        CancellationToken cancellationToken
+    )
+    {
+        var editor = new ManifestEditor();
+        var (code, system) = await ReadAndLinkAsync(
+            request,
+            budget,
+            progress,
+            (code, manifests, options) => (Code: code, System: Linker.Link(code, manifests, options)),
+            linked => linked.System,
+            editor,
+            cancellationToken
+        );
+        return new(Analyze(system, request, budget, cancellationToken), code, editor);
+    }
+
+    private static Assessment Analyze(
+        SystemModel system,
+        ScanRequest request,
+        ScanBudget budget,
+        CancellationToken cancellationToken
+    ) => budget.Run("analyzing the system", () =>
         {
             var assessment = SystemAnalyzer.Analyze(
                 system,
@@ -40,7 +73,6 @@ internal static class ScanPipeline
             );
             return SystemAnalyzer.ApplySettings(assessment, request.Settings, request.Risks, request.Today);
         });
-    }
 
     /// <summary>Reads a repository and links it as one part of a larger system, leaving external references unresolved.</summary>
     public static Task<PartialSystem> ReadPartialSystemAsync(
@@ -48,7 +80,7 @@ internal static class ScanPipeline
         ScanBudget budget,
         IProgress<CodeProgress>? progress,
         CancellationToken cancellationToken
-    ) => ReadAndLinkAsync(request, budget, progress, Linker.LinkAsFragment, linked => linked.System, cancellationToken);
+    ) => ReadAndLinkAsync(request, budget, progress, Linker.LinkAsFragment, linked => linked.System, null, cancellationToken);
 
     /// <summary>
     /// Reads and links the inputs. The input models are not returned, so their memory is freed before the analysis.
@@ -59,13 +91,14 @@ internal static class ScanPipeline
         IProgress<CodeProgress>? progress,
         Func<CodeModel, ManifestModel, LinkOptions, T> link,
         Func<T, SystemModel> getSystem,
+        ManifestEditor? editor,
         CancellationToken cancellationToken
     )
     {
         using var monitored = budget.StartMonitoring("reading the files");
-        var manifestOptions = CreateManifestReaderOptions(request, budget);
+        var manifestOptions = CreateManifestReaderOptions(request, budget) with { Editor = editor };
         var manifests = Task.Run(() => ManifestReader.Read(manifestOptions, cancellationToken), cancellationToken);
-        var code = await ReadCodeAsync(request, budget, progress, cancellationToken);
+        var code = request.Code ?? await ReadCodeAsync(request, budget, progress, cancellationToken);
         var manifestModel = await manifests;
         if (!code.PackageCatalogues.IsEmpty)
         {
@@ -181,7 +214,7 @@ internal static class ScanPipeline
         }
     }
 
-    private static CodeReaderOptions CreateCodeReaderOptions(ScanRequest request, ScanBudget budget) =>
+    public static CodeReaderOptions CreateCodeReaderOptions(ScanRequest request, ScanBudget budget) =>
         new()
         {
             RootPath = request.Root,

@@ -60,6 +60,9 @@ internal sealed record ScanRequest
     /// <summary>The cache that this scan shares with others in the same process.</summary>
     public CompilationCache Compilations { get; init; } = CompilationCache.None;
 
+    /// <summary>The result of an earlier analysis of the same code; null to analyze the code.</summary>
+    public CodeModel? Code { get; init; }
+
     /// <summary>The full path of an MSBuild binary log; null for none.</summary>
     public string? BinaryLog { get; init; }
 

@@ -86,7 +86,8 @@ public sealed class ProtocolTests : IDisposable
     public async Task The_server_watches_the_files_if_the_editor_cannot()
     {
         await using var editor = await TestEditor.StartAsync(_shop.Folder, capabilities: "{}");
-        Assert.Empty((await editor.RequestAtAsync("textDocument/codeAction", App, WebReplicasLine))!.AsArray());
+        var actions = (await editor.RequestAtAsync("textDocument/codeAction", App, WebReplicasLine))!.AsArray();
+        Assert.DoesNotContain(actions, action => $"{action!["title"]}".StartsWith("Accept", StringComparison.Ordinal));
 
         _shop.Write("deploy/app.log", ShopFixture.CreateManifestWithWebReplicas(3));
         File.Move(_shop.GetPath("deploy/app.log"), _shop.GetPath(App), overwrite: true);
@@ -100,7 +101,7 @@ public sealed class ProtocolTests : IDisposable
     {
         await using var editor = await TestEditor.StartAsync(_shop.Folder);
         Assert.Empty((await editor.RequestAtAsync("textDocument/codeAction", App, line: 1))!.AsArray());
-        var action = (await editor.RequestAtAsync("textDocument/codeAction", App, WebReplicasLine))![0]!;
+        var action = (await editor.RequestAtAsync("textDocument/codeAction", App, WebReplicasLine))!.AsArray()[^1]!;
         var changes = action["edit"]!["documentChanges"]!;
         var entry = $"{changes[1]!["edits"]![0]!["newText"]}";
         var cursor = action["command"]!["arguments"]![0]!["range"]!["start"]!;
@@ -117,6 +118,23 @@ public sealed class ProtocolTests : IDisposable
         await editor.EditAsync(Risks, entry.Replace("owner: ''", "owner: shop").Replace("reason: ''", "reason: moves in May"));
         Assert.Empty(editor.GetDiagnostics(App, SingleWeb));
         Assert.Empty(editor.GetDiagnostics(Risks));
+    }
+
+    [Fact]
+    public async Task A_quick_fix_edits_the_unsaved_text()
+    {
+        await using var editor = await TestEditor.StartAsync(_shop.Folder);
+        await editor.OpenAsync(App);
+        await editor.EditAsync(App, "# A new first line\n" + ShopFixture.Manifest);
+
+        var action = (await editor.RequestAtAsync("textDocument/codeAction", App, WebReplicasLine + 1))![0]!;
+
+        var edit = action["edit"]!["changes"]![editor.GetUri(App)]![0]!;
+        Assert.StartsWith("Fix 'web': run 2 replicas", (string?)action["title"], StringComparison.Ordinal);
+        Assert.Equal(
+            (5, 12, "2"),
+            ((int)edit["range"]!["start"]!["line"]!, (int)edit["range"]!["start"]!["character"]!, (string?)edit["newText"])
+        );
     }
 
     [Fact]

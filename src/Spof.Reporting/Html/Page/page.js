@@ -220,7 +220,9 @@ const createFindingRow = (finding, isOpen) => h('details', { open: isOpen ? '' :
   h('div.evidence',
     h('ol.chain', finding.chain.map(hop => h(hop.isInferred ? 'li.inferred' : 'li', h('small', `${hop.layer} · ${hop.at}${hop.isInferred ? ' · inferred' : ''}${hop.whose ? ` · ${hop.whose}` : ''}`), h('code', hop.text)))),
     h('div', finding.services.length > 0 && [h('h3', finding.impactLabel), h('ul.plain', finding.services.map(service => h('li', addWordBreaks(service))))],
-      h('h3', 'Fix'), h('p', finding.fix), h('h3', `Severity of ${finding.rule}`), h('p.faint', finding.basis),
+      h('h3', 'Fix'), h('p', finding.fix),
+      finding.edit && [h('h3', 'Edit of spof fix'), h('p', finding.edit.text), h('pre.edit', finding.edit.lines.join('\n'))],
+      h('h3', `Severity of ${finding.rule}`), h('p.faint', finding.basis),
       h('h3', 'To accept it'), h('code', finding.accept),
       target.nodes.has(finding.node) && h('div.row.actions.controls', createButton(undefined, 'Simulate failure', () => simulateFailure(finding.node), { class: 'primary' })))));
 

@@ -1,0 +1,90 @@
+using DiffPlex;
+using DiffPlex.Chunkers;
+using Spof.Text;
+
+namespace Spof.Reporting;
+
+/// <summary>A replacement of characters in a file. Lines and columns are one-based, and the end is exclusive.</summary>
+/// <param name="Start">The first replaced character.</param>
+/// <param name="End">The character after the last replaced one. It equals the start for an insertion.</param>
+/// <param name="Text">The new text.</param>
+public sealed record TextReplacement(SourcePosition Start, SourcePosition End, string Text);
+
+/// <summary>Adjacent lines that an edit changes. Each line includes its line ending.</summary>
+/// <param name="Path">The path of the file relative to the scanned folder.</param>
+/// <param name="Line">The one-based number of the first removed line, or of the line that follows an insertion.</param>
+/// <param name="Removed">The lines before the edit.</param>
+/// <param name="Added">The lines after the edit.</param>
+public sealed record TextHunk(string Path, int Line, string[] Removed, string[] Added)
+{
+    /// <summary>Returns the hunks of a change from top to bottom.</summary>
+    public static List<TextHunk> FromChange(FileChange change)
+    {
+        var (before, after) = (SplitLines(change.Before), SplitLines(change.After));
+        var diff = Differ.Instance.CreateDiffs(change.Before, change.After, false, false, new CustomFunctionChunker(SplitLines));
+        var hunks = new List<TextHunk>();
+        foreach (var (index, block) in diff.DiffBlocks.Index())
+        {
+            // Lines that are added to a list can match the lines of the previous item. Moving the insertion down keeps it whole.
+            var (oldStart, newStart) = (block.DeleteStartA, block.InsertStartB);
+            var limit = diff.DiffBlocks.ElementAtOrDefault(index + 1)?.DeleteStartA - 1 ?? before.Length;
+            while (block.DeleteCountA == 0 && oldStart < limit && before[oldStart] == after[newStart])
+            {
+                (oldStart, newStart) = (oldStart + 1, newStart + 1);
+            }
+
+            hunks.Add(
+                new(change.Path, oldStart + 1, before[oldStart..][..block.DeleteCountA], after[newStart..][..block.InsertCountB])
+            );
+        }
+
+        return hunks;
+    }
+
+    /// <summary>Returns the replacements that make a change, or null if the new text would show a secret.</summary>
+    public static List<TextReplacement>? ListReplacements(IEnumerable<FileChange> changes)
+    {
+        var replacements = changes.SelectMany(FromChange).Select(hunk => hunk.ToReplacement()).ToList();
+        return replacements.Exists(item => SplitLines(item.Text).Any(line => MayHoldSecret(item.Start.Path, line)))
+            ? null
+            : replacements;
+    }
+
+    /// <summary>Returns the hunk without the characters that stay the same at its start and end.</summary>
+    public TextReplacement ToReplacement()
+    {
+        var (before, after) = (string.Concat(Removed).TrimStart('\uFEFF'), string.Concat(Added).TrimStart('\uFEFF'));
+        var start = before.AsSpan().CommonPrefixLength(after);
+        var commonEnd = before[start..]
+            .Reverse()
+            .Zip(after[start..].Reverse())
+            .TakeWhile(pair => pair.First == pair.Second)
+            .Count();
+        return new(GetPosition(start), GetPosition(before.Length - commonEnd), after[start..^commonEnd]);
+
+        SourcePosition GetPosition(int offset) =>
+            new(Path, Line + before.AsSpan(0, offset).Count('\n'), offset - before.AsSpan(0, offset).LastIndexOf('\n'));
+    }
+
+    internal static string[] SplitLines(string text)
+    {
+        var lines = text.Split('\n');
+        string[] complete = [.. lines[..^1].Select(line => line + "\n")];
+        return lines[^1].Length == 0 ? complete : [.. complete, lines[^1]];
+    }
+
+    /// <summary>Returns true if redaction would change a line, or if it assigns a value to a name such as "password".</summary>
+    internal static bool MayHoldSecret(string path, string line)
+    {
+        var text = line.Trim();
+        if (path.EndsWith(".cs", StringComparison.Ordinal))
+        {
+            return Redaction.RedactCodeLine(text) != text;
+        }
+
+        var assignment = text.Split([':', '='], 2, StringSplitOptions.TrimEntries);
+        var isSecretSetting =
+            assignment is [var key, not ("" or "{" or "[")] && Redaction.IsSecretKey(key.Trim('-', ' ', '"', '\''));
+        return isSecretSetting || Redaction.RedactText(text) != text;
+    }
+}

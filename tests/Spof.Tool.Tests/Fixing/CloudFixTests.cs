@@ -1,0 +1,211 @@
+namespace Spof.Tool.Tests.Fixing;
+
+public sealed class CloudFixTests
+{
+    private const string Database = """
+        resource "aws_db_instance" "orders" {
+          identifier = "orders"
+          engine     = "postgres"
+          multi_az   = var.multi_az
+        }
+
+        variable "multi_az" {
+          type    = bool
+          default = false
+        }
+
+        """;
+
+    private const string BicepPlan = """
+        param count int = 1
+
+        resource plan 'Microsoft.Web/serverfarms@2023-12-01' = {
+          name: 'plan'
+          location: 'westeurope'
+          sku: {
+            name: 'S1'
+            capacity: count
+          }
+        }
+
+        resource web 'Microsoft.Web/sites@2023-12-01' = {
+          name: 'web'
+          location: 'westeurope'
+          properties: {
+            serverFarmId: plan.id
+          }
+        }
+
+        """;
+
+    [Fact]
+    public async Task A_variable_is_set_in_the_file_of_the_environment()
+    {
+        using var folder = new FixFolder(
+            ("main.tf", Database),
+            ("prod.tfvars", "# Production\n"),
+            ("dev.tfvars", "# Development\n")
+        );
+
+        await folder.WriteAsync("SPOF6002");
+
+        Assert.Equal(["prod.tfvars"], folder.ChangedPaths);
+        Assert.Equal("# Production\nmulti_az = true\n", folder.Read("prod.tfvars"));
+    }
+
+    [Fact]
+    public async Task The_default_changes_in_a_root_with_one_environment()
+    {
+        using var folder = new FixFolder(("main.tf", Database));
+
+        await folder.WriteAsync("SPOF6002");
+
+        Assert.Equal(Database.Replace("false", "true"), folder.Read("main.tf"));
+    }
+
+    [Fact]
+    public async Task The_caller_of_a_module_gets_an_argument_and_the_default_stays()
+    {
+        const string Call = "module \"db\" {\n  source = \"../../modules/db\"\n}\n";
+        using var folder = new FixFolder(
+            ("modules/db/main.tf", Database),
+            ("envs/prod/main.tf", Call),
+            ("envs/dev/main.tf", Call)
+        );
+
+        await folder.WriteAsync("SPOF6002");
+
+        Assert.Equal(["envs/prod/main.tf"], folder.ChangedPaths);
+        Assert.Equal(Call.Replace("}", "\n  multi_az = true\n}"), folder.Read("envs/prod/main.tf"));
+        await folder.RunProgramAsync("tofu", "fmt", "-check", "-recursive");
+    }
+
+    [Fact]
+    public async Task A_literal_that_all_environments_share_is_not_changed()
+    {
+        using var folder = new FixFolder(
+            ("main.tf", Database.Replace("var.multi_az", "false")),
+            ("prod.tfvars", "multi_az = false\n"),
+            ("dev.tfvars", "multi_az = false\n")
+        );
+
+        await folder.AssertBlockedAsync("several environments", "SPOF6002");
+    }
+
+    [Fact]
+    public async Task The_branch_of_the_analyzed_environment_changes()
+    {
+        var main = Database.Replace("var.multi_az", "var.env != \"prod\" ? false : false") + "variable \"env\" {}\n";
+        using var folder = new FixFolder(
+            ("main.tf", main),
+            ("prod.tfvars", "env = \"prod\"\n"),
+            ("dev.tfvars", "env = \"dev\"\n")
+        );
+
+        await folder.WriteAsync("SPOF6002");
+
+        Assert.Equal(main.Replace("false : false", "false : true"), folder.Read("main.tf"));
+    }
+
+    [Fact]
+    public async Task An_edit_that_replaces_a_resource_needs_consent()
+    {
+        const string Account = """
+            resource "azurerm_storage_account" "files" {
+              name                     = "files"
+              location                 = "westeurope"
+              account_replication_type = "GRS"
+            }
+            """;
+        using var folder = new FixFolder(("main.tf", Account));
+
+        await folder.AssertBlockedAsync("replaces the account", "--notes");
+        await folder.WriteAsync("--notes", "--unsafe");
+
+        Assert.Equal(Account.Replace("GRS", "GZRS"), folder.Read("main.tf"));
+    }
+
+    [Fact]
+    public async Task A_Bicep_parameter_is_set_in_the_parameter_file()
+    {
+        const string Using = "using 'main.bicep'\n";
+        using var folder = new FixFolder(("main.bicep", BicepPlan), ("prod.bicepparam", Using), ("dev.bicepparam", Using));
+
+        await folder.WriteAsync();
+
+        Assert.Equal(["prod.bicepparam"], folder.ChangedPaths);
+        Assert.Equal(Using + "param count = 2\n", folder.Read("prod.bicepparam"));
+        await folder.RunProgramAsync("bicep", "build-params", "prod.bicepparam", "--stdout");
+    }
+
+    [Fact]
+    public async Task A_Bicep_module_gets_a_parameter_from_its_caller()
+    {
+        const string Main = "module app 'app.bicep' = {\n  name: 'app'\n}\n";
+        using var folder = new FixFolder(("main.bicep", Main), ("app.bicep", BicepPlan));
+
+        await folder.WriteAsync();
+
+        Assert.Equal(["main.bicep"], folder.ChangedPaths);
+        Assert.Equal(Main.Replace("}", "  params: {\n    count: 2\n  }\n}"), folder.Read("main.bicep"));
+        await folder.RunProgramAsync("bicep", "build", "main.bicep", "--stdout");
+    }
+
+    [Fact]
+    public async Task A_tier_without_scale_out_blocks_the_fix()
+    {
+        using var folder = new FixFolder(("main.bicep", BicepPlan.Replace("S1", "F1")));
+
+        await folder.AssertBlockedAsync("Free and Shared tiers", "--unsafe");
+    }
+
+    [Fact]
+    public async Task A_missing_property_is_added_to_an_ARM_template()
+    {
+        const string Template = """
+            {
+              "$schema": "https://schema.management.azure.com/schemas/2019-04-01/deploymentTemplate.json#",
+              "resources": [
+                {
+                  "type": "Microsoft.Web/serverfarms",
+                  "name": "plan",
+                  "sku": {
+                    "name": "S1"
+                  }
+                },
+                {
+                  "type": "Microsoft.Web/sites",
+                  "name": "web",
+                  "properties": { "serverFarmId": "[resourceId('Microsoft.Web/serverfarms', 'plan')]" }
+                }
+              ]
+            }
+            """;
+        using var folder = new FixFolder(("azuredeploy.json", Template));
+
+        await folder.WriteAsync();
+
+        Assert.Equal(
+            Template.Replace("\"name\": \"S1\"", "\"capacity\": 2,\n        \"name\": \"S1\""),
+            folder.Read("azuredeploy.json")
+        );
+    }
+
+    [Fact]
+    public async Task A_missing_property_is_added_to_a_CloudFormation_template()
+    {
+        const string Template = """
+            Resources:
+              Orders:
+                Type: AWS::RDS::DBInstance
+                Properties:
+                  Engine: postgres # 17
+
+            """;
+        using var folder = new FixFolder(("template.yaml", Template));
+
+        await folder.WriteAsync("SPOF6002");
+
+        Assert.Equal(Template + "      MultiAZ: true\n", folder.Read("template.yaml"));
+    }
+}

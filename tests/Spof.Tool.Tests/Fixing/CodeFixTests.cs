@@ -1,0 +1,241 @@
+using static Spof.Tool.Tests.Fixing.FixFolder;
+
+namespace Spof.Tool.Tests.Fixing;
+
+public sealed class CodeFixTests
+{
+    private const string ProgramPath = "Web/Program.cs";
+    private const string ProjectPath = "Web/Web.csproj";
+
+    private const string Project = """
+        <Project Sdk="Microsoft.NET.Sdk.Web">
+          <PropertyGroup>
+            <TargetFramework>net10.0</TargetFramework>
+            <ImplicitUsings>enable</ImplicitUsings>
+          </PropertyGroup>
+          <ItemGroup>
+            <PackageReference Include="Microsoft.Extensions.Caching.StackExchangeRedis" Version="10.0.0" />
+          </ItemGroup>
+        </Project>
+        """;
+
+    private const string Cookies = "builder.Services.AddAuthentication().AddCookie();";
+
+    private const string RedisCache =
+        "builder.Services.AddStackExchangeRedisCache(o => o.Configuration = builder.Configuration.GetConnectionString(\"Cache\"));";
+
+    private static FixFolder Create(string services, string routes = "app.MapGet(\"/\", () => 1);") =>
+        new(
+            (ProjectPath, Project),
+            (
+                ProgramPath,
+                $"var builder = WebApplication.CreateBuilder(args);\n{services}\nvar app = builder.Build();\n{routes}\napp.Run();\n"
+            ),
+            ("web.yaml", Deployment),
+            ("service.yaml", Service)
+        );
+
+    [Fact]
+    public async Task A_program_without_state_gets_a_second_replica_without_a_caveat_about_its_code()
+    {
+        using var folder = Create("");
+
+        var fix = Assert.Single(await folder.WriteAsync())!;
+
+        Assert.Equal(["web.yaml"], folder.ChangedPaths);
+        Assert.DoesNotContain("not scanned", $"{fix["cautions"]}", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Local_keys_block_a_second_replica_if_there_is_no_store_for_them()
+    {
+        using var folder = Create(Cookies);
+
+        await folder.AssertBlockedAsync("would not share the Data Protection keys", "--unsafe");
+    }
+
+    [Fact]
+    public async Task The_keys_are_shared_before_a_second_replica_runs()
+    {
+        using var folder = Create($"{RedisCache}\n{Cookies}")
+            .Add("Web/appsettings.json", """{ "ConnectionStrings": { "Cache": "cache,abortConnect=false" } }""")
+            .Add(
+                "cache.yaml",
+                $"{Deployment}---\n{Service}"
+                    .Replace("registry.example.com/web:1", "redis:8")
+                    .Replace("web", "cache")
+                    .Replace("LoadBalancer", "ClusterIP")
+                    .Replace("80", "6379")
+            );
+
+        var fix = (await folder.WriteAsync("web"))[0]!;
+
+        Assert.Matches("^store the Data Protection keys in Redis .*, then run 2 replicas", $"{fix["summary"]}");
+        Assert.Equal([ProgramPath, ProjectPath, "web.yaml"], folder.ChangedPaths);
+        Assert.Contains(
+            "Include=\"Microsoft.AspNetCore.DataProtection.StackExchangeRedis\" Version=\"10.",
+            folder.Read(ProjectPath),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task A_package_version_goes_into_the_central_file()
+    {
+        const string Versions = """
+            <Project>
+              <PropertyGroup>
+                <ManagePackageVersionsCentrally>true</ManagePackageVersionsCentrally>
+              </PropertyGroup>
+              <ItemGroup>
+                <PackageVersion Include="Microsoft.Extensions.Caching.StackExchangeRedis" Version="10.0.0" />
+              </ItemGroup>
+            </Project>
+            """;
+        const string Client =
+            "builder.Services.AddHttpClient(\"orders\", c => c.BaseAddress = new Uri(builder.Configuration[\"Orders\"]!));";
+        using var folder = Create(
+                Client,
+                "app.MapGet(\"/\", (IHttpClientFactory f) => f.CreateClient(\"orders\").GetStringAsync(\"/\"));"
+            )
+            .Add("Web/appsettings.json", """{ "Orders": "http://orders" }""")
+            .Add(ProjectPath, Project.Replace(" Version=\"10.0.0\"", ""))
+            .Add("Directory.Packages.props", Versions);
+
+        await folder.AssertBlockedAsync("cancels a call after 10 s", "SPOF3015");
+        await folder.WriteAsync("SPOF3015", "--unsafe");
+
+        Assert.Contains(".AddStandardResilienceHandler(", folder.Read(ProgramPath), StringComparison.Ordinal);
+        Assert.Contains(
+            "    <PackageReference Include=\"Microsoft.Extensions.Http.Resilience\" />\n  </ItemGroup>",
+            folder.Read(ProjectPath),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "<PackageVersion Include=\"Microsoft.Extensions.Http.Resilience\" Version=",
+            folder.Read("Directory.Packages.props"),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task A_fix_that_leaves_something_to_fill_in_is_shown_and_not_written()
+    {
+        using var folder = Create(
+            "builder.Services.AddDistributedMemoryCache();\nbuilder.Services.AddSession();",
+            "app.UseSession();\napp.MapGet(\"/\", (HttpContext c) => c.Session.SetString(\"a\", \"b\"));"
+        );
+
+        var output = await folder.RunAsync("fix", "SPOF4003", "--write", "--unsafe");
+
+        Assert.Contains("+ builder.Services.AddStackExchangeRedisCache(", output, StringComparison.Ordinal);
+        Assert.Empty(folder.ChangedPaths);
+    }
+
+    [Theory]
+    [InlineData("db.Database.BeginTransaction();", false)]
+    [InlineData("", true)]
+    public async Task Retries_are_not_enabled_for_a_context_with_explicit_transactions(string statement, bool isWritten)
+    {
+        using var folder = Create(
+                "builder.Services.AddDbContext<DbContext>(o => o.UseNpgsql(builder.Configuration.GetConnectionString(\"Db\")));",
+                $"app.MapPost(\"/\", (DbContext db) => {{ {statement} db.SaveChanges(); }});"
+            )
+            .Add("Web/Usings.cs", "global using Microsoft.EntityFrameworkCore;")
+            .Add(
+                ProjectPath,
+                Project.Replace("Microsoft.Extensions.Caching.StackExchangeRedis", "Npgsql.EntityFrameworkCore.PostgreSQL")
+            );
+
+        Assert.NotEmpty(await folder.WriteAsync("SPOF2003"));
+
+        Assert.Equal(isWritten, folder.Read(ProgramPath).Contains("EnableRetryOnFailure", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_connection_string_gets_its_option_and_its_password_reaches_no_output()
+    {
+        const string Password = "s3cr3t-Pa55word";
+        const string Settings = $$"""
+            {
+              "ConnectionStrings": {
+                "Cache": "cache:6379,password={{Password}}"
+              }
+            }
+            """;
+        using var folder = Create(
+                "builder.Services.AddSingleton(StackExchange.Redis.ConnectionMultiplexer.Connect(builder.Configuration.GetConnectionString(\"Cache\")!));"
+            )
+            .Add("Web/appsettings.json", Settings);
+
+        foreach (var format in new[] { "text", "json", "diff" })
+        {
+            Assert.DoesNotContain(
+                Password,
+                await folder.RunAsync("fix", "--notes", "--format", format),
+                StringComparison.Ordinal
+            );
+        }
+
+        Assert.DoesNotContain(
+            Password,
+            await folder.RunAsync("scan", "--format", "sarif", "--fixes", "all"),
+            StringComparison.Ordinal
+        );
+        await folder.WriteAsync("--notes");
+        Assert.Equal(Settings.Replace(Password, Password + ",abortConnect=false"), folder.Read("Web/appsettings.json"));
+    }
+
+    [Fact]
+    public async Task A_program_that_migrates_at_startup_gets_a_startup_probe()
+    {
+        const string Probe = "/web:1\n          livenessProbe:\n            httpGet: { path: /health, port: 8080 }";
+        using var folder = Create(
+                "builder.Services.AddHealthChecks();",
+                "Microsoft.EntityFrameworkCore.RelationalDatabaseFacadeExtensions.Migrate(new Microsoft.EntityFrameworkCore.DbContext(null!).Database);\napp.MapHealthChecks(\"/health\");\napp.MapGet(\"/\", () => 1);"
+            )
+            .Add(
+                ProjectPath,
+                Project.Replace("Microsoft.Extensions.Caching.StackExchangeRedis", "Npgsql.EntityFrameworkCore.PostgreSQL")
+            )
+            .Add("web.yaml", Deployment.Replace("/web:1", Probe));
+
+        await folder.WriteAsync("SPOF7016");
+
+        Assert.Contains(
+            "startupProbe:\n            httpGet:\n              path: /health\n              port: 8080\n            failureThreshold: 30\n          livenessProbe:",
+            folder.Read("web.yaml"),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task An_Aspire_project_gets_replicas_and_a_container_does_not()
+    {
+        const string AppHost = """
+            var builder = DistributedApplication.CreateBuilder(args);
+            builder.AddAzureContainerAppEnvironment("env");
+            var db = builder.AddPostgres("db");
+            builder.AddProject<Projects.Web>("web")
+                .WithReference(db)
+                .WithExternalHttpEndpoints();
+            builder.Build().Run();
+            """;
+        using var folder = new FixFolder(
+            (ProjectPath, Project),
+            (ProgramPath, "var app = WebApplication.Create(args);\napp.MapGet(\"/\", () => 1);\napp.Run();\n"),
+            ("Host/AppHost.cs", AppHost),
+            (
+                "Host/Host.csproj",
+                """<Project Sdk="Aspire.AppHost.Sdk/13.0.0"><ItemGroup><ProjectReference Include="../Web/Web.csproj" /></ItemGroup></Project>"""
+            )
+        );
+
+        await folder.WriteAsync("--notes", "SPOF7001");
+
+        Assert.Equal(
+            AppHost.Replace("    .WithReference", "    .WithReplicas(2)\n    .WithReference"),
+            folder.Read("Host/AppHost.cs")
+        );
+    }
+}
