@@ -18,6 +18,13 @@ internal static class ThirdPartyNotices
         Nerdbank.MessagePack, Nerdbank.Streams: MIT. © Andrew Arnott. All rights reserved; PolyType: MIT. Eirik Tsarpalis;
         MessagePack, MessagePack.Annotations: MIT. © Yoshifumi Kawai and contributors. All rights reserved;
         Newtonsoft.Json: MIT. Copyright © James Newton-King 2008;
+        Microsoft.CodeAnalysis.Workspaces, Microsoft.CodeAnalysis.CSharp.Workspaces, System.Composition.AttributedModel,
+        System.Composition.Convention, System.Composition.Hosting, System.Composition.Runtime, System.Composition.TypedParts,
+        Microsoft.Extensions.Configuration, Microsoft.Extensions.Configuration.Abstractions, Microsoft.Extensions.Configuration.FileExtensions,
+        Microsoft.Extensions.Configuration.Json, Microsoft.Extensions.Configuration.UserSecrets, Microsoft.Extensions.FileProviders.Abstractions,
+        Microsoft.Extensions.FileProviders.Physical, Microsoft.Extensions.FileSystemGlobbing, Microsoft.Extensions.Primitives,
+        Microsoft.OpenApi: MIT. © Microsoft Corporation. All rights reserved; Humanizer: MIT. Copyright © .NET Foundation and Contributors;
+        DiffPlex: Apache-2.0. Matthew Manela; JsonPath.Net, Json.More: MIT. Greg Dennis;
         Markdig: BSD-2-Clause. Copyright (c) Alexandre Mutel.
         """;
 

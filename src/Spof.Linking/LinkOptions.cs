@@ -17,6 +17,9 @@ public sealed record LinkOptions
     /// <summary>The ID or name of the only deployment to analyze, or null to select the deployments automatically.</summary>
     public string? AnalyzedTarget { get; init; }
 
+    /// <summary>The remarks about inputs that were applied before linking.</summary>
+    public ImmutableArray<SettingRemark> Remarks { get; init; } = [];
+
     /// <summary>Whether the repository is one part of a system, so that other repositories may resolve its addresses.</summary>
     internal bool IsFragment { get; init; }
 }

@@ -96,7 +96,7 @@ public static class Linker
                     .Select(selection.DowngradeIfOutOfScope)
                     .OrderBy(g => g.At),
             ],
-            Remarks = [.. overlay.GetUnmatchedSettingRemarks(linkedTargets).OrderBy(r => r.At)],
+            Remarks = [.. overlay.GetUnmatchedSettingRemarks(linkedTargets).Concat(options.Remarks).OrderBy(r => r.At)],
             Suppressions = manifests.Suppressions,
             Assumptions = [.. DeploymentAssumptions.Collect(linkedTargets, manifests.Targets), .. code.Assumptions],
             Projects = code.Projects,

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Reflection;
+using Spof.Proving;
 using Spof.Tool.Commands;
 using Spof.Tool.Scanning;
 
@@ -69,7 +70,8 @@ internal static class CommandLine
             await WriteErrorAsync(error, problem.Message);
             return (int)ExitCode.NothingToAnalyze;
         }
-        catch (Exception problem) when (problem is UserError or SettingsException or IOException or UnauthorizedAccessException)
+        catch (Exception problem)
+            when (problem is UserError or SettingsException or ProofException or IOException or UnauthorizedAccessException)
         {
             await WriteErrorAsync(error, problem.Message);
             return (int)ExitCode.Failure;
@@ -108,6 +110,7 @@ internal static class CommandLine
             FailCommand.Create(output, error),
             AdviseCommand.Create(output, error),
             FixCommand.Create(output, error),
+            ProveCommand.Create(output, error),
             RoutesCommand.Create(output, error),
             ExplainCommand.Create(output, error),
             DoctorCommand.Create(output, error),

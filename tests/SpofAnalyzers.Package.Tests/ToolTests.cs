@@ -7,18 +7,34 @@ namespace SpofAnalyzers.Package.Tests;
 public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClassFixture<PackedTool>
 {
     private const string Assemblies = """
+        DiffPlex.dll
+        Humanizer.dll
+        Json.More.dll
+        JsonPath.Net.dll
         Markdig.dll
         MessagePack.Annotations.dll
         MessagePack.dll
         Microsoft.Build.Framework.dll
         Microsoft.Build.Locator.dll
         Microsoft.Build.Utilities.Core.dll
+        Microsoft.CodeAnalysis.CSharp.Workspaces.dll
         Microsoft.CodeAnalysis.CSharp.dll
+        Microsoft.CodeAnalysis.Workspaces.dll
         Microsoft.CodeAnalysis.dll
         Microsoft.Extensions.AI.Abstractions.dll
+        Microsoft.Extensions.Configuration.Abstractions.dll
+        Microsoft.Extensions.Configuration.FileExtensions.dll
+        Microsoft.Extensions.Configuration.Json.dll
+        Microsoft.Extensions.Configuration.UserSecrets.dll
+        Microsoft.Extensions.Configuration.dll
         Microsoft.Extensions.DependencyInjection.Abstractions.dll
+        Microsoft.Extensions.FileProviders.Abstractions.dll
+        Microsoft.Extensions.FileProviders.Physical.dll
+        Microsoft.Extensions.FileSystemGlobbing.dll
         Microsoft.Extensions.Logging.Abstractions.dll
+        Microsoft.Extensions.Primitives.dll
         Microsoft.NET.StringTools.dll
+        Microsoft.OpenApi.dll
         Microsoft.VisualStudio.SolutionPersistence.dll
         Microsoft.VisualStudio.Threading.dll
         Microsoft.VisualStudio.Validation.dll
@@ -35,11 +51,18 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
         Spof.Linking.dll
         Spof.Manifests.dll
         Spof.Model.dll
+        Spof.Proving.dll
         Spof.Reporting.dll
+        SpofAnalyzers.CodeFixes.dll
         SpofAnalyzers.dll
         StreamJsonRpc.dll
         StructuredLogger.dll
         System.CommandLine.dll
+        System.Composition.AttributedModel.dll
+        System.Composition.Convention.dll
+        System.Composition.Hosting.dll
+        System.Composition.Runtime.dll
+        System.Composition.TypedParts.dll
         System.IO.Pipelines.dll
         System.Text.Encodings.Web.dll
         System.Text.Json.dll

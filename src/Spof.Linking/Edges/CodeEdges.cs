@@ -263,6 +263,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             AddressPath = endpoints[0].Path,
             BasePath = basePath,
             Client = ClientSettings.Resolve(dependency, setting),
+            AddressSetting = setting,
             Evidence = evidenceChain,
             Unknowns = strength == DependencyStrength.Unknown ? dependency.Unknowns : [],
         };

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using System.Text.RegularExpressions;
 
 namespace Spof.Model;
 
@@ -19,7 +20,7 @@ public sealed record ConfigurationFile(
 );
 
 /// <summary>A configuration or environment value with its parsed endpoints. The raw text is never displayed or stored.</summary>
-public sealed record Setting
+public sealed partial record Setting
 {
     /// <summary>The configuration key with ':' separators, or the name of the environment variable.</summary>
     public required string Key { get; init; }
@@ -61,8 +62,16 @@ public sealed record Setting
     [JsonIgnore]
     public int? MaxPoolSize => ConnectionPools.ReadMaxSize(RawConnectionString);
 
+    /// <summary>The numeric timeouts of a connection string, each as <c>name=value</c>.</summary>
+    [JsonIgnore]
+    public ImmutableArray<string> TimeoutOptions =>
+        [.. TimeoutOption.Matches(RawConnectionString ?? "").Select(match => $"{match.Groups["name"]}={match.Groups["value"]}")];
+
     /// <summary>
     /// The locations of the value, starting where it is used: the environment entry, then the ConfigMap, Secret or file.
     /// </summary>
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
+
+    [GeneratedRegex(@"[;,]\s?(?<name>[a-z ]{0,20}timeout)\s?=\s?(?<value>\d{1,9})(?=\s?([;,]|$))", RegexOptions.IgnoreCase)]
+    private static partial Regex TimeoutOption { get; }
 }

@@ -144,4 +144,8 @@ public sealed record UnknownFact(string What, string Reason, SourcePosition? At 
 /// <summary>An assumption that the analysis makes because no input provides the fact.</summary>
 /// <param name="Id">A stable identifier in kebab case.</param>
 /// <param name="Text">The assumption in one sentence.</param>
-public sealed record Assumption(string Id, string Text);
+public sealed record Assumption(string Id, string Text)
+{
+    /// <summary>The ID of the assumptions that come from an observation of <c>spof prove</c>.</summary>
+    public const string ObservedId = "observed";
+}

@@ -246,6 +246,10 @@ public sealed record Dependency
 
     public Resilience? Client { get; init; }
 
+    /// <summary>The setting that supplies the address; null if there is none, or in a result read from a file.</summary>
+    [JsonIgnore]
+    public Setting? AddressSetting { get; init; }
+
     /// <summary>
     /// For a call that may go to another repository, the URL path of its address; null if it has none. It is set only in a
     /// <see cref="RepositoryFragment"/>.

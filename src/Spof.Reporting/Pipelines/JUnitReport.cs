@@ -14,9 +14,14 @@ public static class JUnitReport
         var gateFailure =
             run.ExitCode == 0 ? null : new XElement("failure", new XAttribute("message", MakeSafeForXml(run.Gate ?? "")));
         XElement[] cases = [CreateTestCase("spof", "gate", gateFailure), .. CreateFindingTestCases(assessment, run)];
+        WriteSuite(output, assessment.System.Name, cases);
+    }
+
+    internal static void WriteSuite(TextWriter output, string name, XElement[] cases)
+    {
         var suite = new XElement(
             "testsuite",
-            new XAttribute("name", MakeSafeForXml(assessment.System.Name)),
+            new XAttribute("name", MakeSafeForXml(name)),
             new XAttribute("tests", cases.Length),
             new XAttribute("failures", cases.Elements("failure").Count()),
             new XAttribute("errors", 0),
@@ -52,7 +57,7 @@ public static class JUnitReport
         );
     }
 
-    private static XElement CreateTestCase(string className, string name, XElement? outcome) =>
+    internal static XElement CreateTestCase(string className, string name, XElement? outcome) =>
         new(
             "testcase",
             new XAttribute("classname", MakeSafeForXml(className)),

@@ -111,6 +111,11 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
             lines.AddRange(WrappedText.Wrap("Fixable with spof fix: ", Phrases.FormatList(fixable) + ".", screen.Width));
         }
 
+        if (assessment.System.Assumptions.Count(assumption => assumption.Id == Assumption.ObservedId) is > 0 and var observed)
+        {
+            lines.AddRange(Wrap($"Observed by spof prove: {Phrases.FormatCount(observed, "dependency", "dependencies")}."));
+        }
+
         if (MissingInput.FindRequest(assessment) is { } request)
         {
             lines.AddRange(WrappedText.Wrap("To learn more: ", request + ".", screen.Width));

@@ -41,6 +41,13 @@ internal static class CommandHelp
             ("spof fix orders-db", "Show the edit or an example for one component"),
             ("spof fix SPOF7001 --format diff", "Write a patch for one rule"),
         ],
+        ["prove"] =
+        [
+            ("spof prove init", "Write the settings and requests for you to complete"),
+            ("spof prove --trace", "Show which dependencies each request calls"),
+            ("spof prove orders-db", "Test the claims about an outage of orders-db"),
+            ("spof prove --since origin/main --yes", "Test the routes that this branch changes"),
+        ],
         ["routes"] =
         [
             ("spof routes", "List the dependencies of each route, consumer and job"),
@@ -89,7 +96,7 @@ internal static class CommandHelp
     /// <summary>The groups of the overview. Every command must be in one of them.</summary>
     private static readonly (string Heading, string[] Commands)[] CommandGroups =
     [
-        ("Everyday commands:", ["scan", "fail", "explain", "advise", "routes", "doctor"]),
+        ("Everyday commands:", ["scan", "fail", "explain", "advise", "fix", "prove", "routes", "doctor"]),
         ("Changes and CI:", ["init", "diff", "watch", "baseline", "risk"]),
         ("Export and integration:", ["report", "graph", "faulttree", "lsp", "mcp"]),
         ("Multiple repositories:", ["fragment", "merge", "fleet"]),

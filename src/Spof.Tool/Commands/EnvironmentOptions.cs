@@ -36,6 +36,12 @@ internal static class EnvironmentOptions
             return false;
         }
 
+        // The consent to run programs and to call remote hosts must be on the command line.
+        if (option.Name is ProveCommand.AllowOptionName or ProveCommand.YesOptionName)
+        {
+            return false;
+        }
+
         return parsed.CommandResult.Command is not RootCommand && parsed.GetResult(option) is null or { Implicit: true };
     }
 

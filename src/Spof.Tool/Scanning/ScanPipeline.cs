@@ -4,6 +4,7 @@ using Spof.Files;
 using Spof.Linking;
 using Spof.Manifests;
 using Spof.Manifests.Editing;
+using Spof.Proving.Observations;
 using Spof.Tool.Settings;
 
 namespace Spof.Tool.Scanning;
@@ -114,8 +115,10 @@ internal static class ScanPipeline
         }
 
         ThrowIfEnvironmentIsUnknown(request, code, manifestModel);
+        (code, var remarks) = request.UsesObservations ? ObservationApplier.Apply(code, request.ReadFile) : (code, []);
         var options = new LinkOptions
         {
+            Remarks = [.. remarks],
             SystemName = GetSystemName(request, code),
             Settings = request.Settings,
             Environment = request.Environment,

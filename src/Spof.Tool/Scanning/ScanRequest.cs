@@ -63,6 +63,9 @@ internal sealed record ScanRequest
     /// <summary>The result of an earlier analysis of the same code; null to analyze the code.</summary>
     public CodeModel? Code { get; init; }
 
+    /// <summary>Whether <c>.spof/observed.json</c> decides the dependencies that the code leaves unknown.</summary>
+    public bool UsesObservations { get; init; } = true;
+
     /// <summary>The full path of an MSBuild binary log; null for none.</summary>
     public string? BinaryLog { get; init; }
 

@@ -30,6 +30,7 @@ internal sealed record Server(
     public static readonly Server SqlServer = Register(
         new("SqlServer", "SQL Server", ServerKind.Database, ConnectionProvider.SqlServer)
         {
+            DefaultPort = 1433,
             Driver = new("SqlClient 5.2.2, 6.1.7 and 7.1.2 with EF Core 8.0.0 and 10.0.15")
             {
                 CommandTimeout = (30, "SqlCommand.CommandTimeout"),
@@ -41,6 +42,7 @@ internal sealed record Server(
     public static readonly Server PostgreSql = Register(
         new("PostgreSql", "PostgreSQL", ServerKind.Database, ConnectionProvider.PostgreSql)
         {
+            DefaultPort = 5432,
             Driver = new("Npgsql 10.0.3")
             {
                 CommandTimeout = (30, "Npgsql Command Timeout"),
@@ -52,6 +54,7 @@ internal sealed record Server(
     public static readonly Server MySql = Register(
         new("MySql", "MySQL", ServerKind.Database, ConnectionProvider.MySql)
         {
+            DefaultPort = 3306,
             Driver = new("MySqlConnector 3.0.0")
             {
                 CommandTimeout = (30, "MySqlCommand.CommandTimeout"),
@@ -63,6 +66,7 @@ internal sealed record Server(
     public static readonly Server Redis = Register(
         new("Redis", "Redis", ServerKind.Cache, ConnectionProvider.Redis)
         {
+            DefaultPort = 6379,
             Driver = new("StackExchange.Redis 3.4.35")
             {
                 CommandTimeout = (5, "StackExchange.Redis syncTimeout"),
@@ -74,6 +78,7 @@ internal sealed record Server(
         new("RabbitMq", "RabbitMQ", ServerKind.Broker, ConnectionProvider.RabbitMq)
         {
             CompatibleServerNames = ["Mqtt"],
+            DefaultPort = 5672,
             Driver = new("RabbitMQ.Client 7.2.2") { ConnectTimeout = (45, "RequestedConnectionTimeout") },
         }
     );
@@ -81,6 +86,7 @@ internal sealed record Server(
         new("MongoDb", "MongoDB", ServerKind.Database, ConnectionProvider.MongoDb)
         {
             HasMemberDiscovery = true,
+            DefaultPort = 27017,
             Driver = new("MongoDB.Driver 3.14.0")
             {
                 CommandTimeout = (30, "MongoDB.Driver serverSelectionTimeout"),
@@ -89,7 +95,7 @@ internal sealed record Server(
         }
     );
     public static readonly Server Kafka = Register(
-        new("Kafka", "Kafka", ServerKind.Broker, ConnectionProvider.Kafka) { HasMemberDiscovery = true }
+        new("Kafka", "Kafka", ServerKind.Broker, ConnectionProvider.Kafka) { DefaultPort = 9092, HasMemberDiscovery = true }
     );
     public static readonly Server Elasticsearch = Register(
         new("Elasticsearch", "Elasticsearch", ServerKind.SearchEngine) { CompatibleServerNames = ["OpenSearch"] }
@@ -122,6 +128,7 @@ internal sealed record Server(
         {
             CompatibleServerNames = ["Mqtt"],
             HasMemberDiscovery = true,
+            DefaultPort = 4222,
             Driver = new("NATS.Net 3.4.0")
             {
                 CommandTimeout = (double.PositiveInfinity, "NATS.Net"),
@@ -191,6 +198,9 @@ internal sealed record Server(
 
     /// <summary>The behavior of its usual client during an outage, or null if unknown.</summary>
     public DriverBehavior? Driver { get; init; }
+
+    /// <summary>The TCP port that its usual client uses if the address has none, or null if unknown.</summary>
+    public int? DefaultPort { get; init; }
 
     /// <summary>True if clients discover the other cluster members from the first one that they reach.</summary>
     public bool HasMemberDiscovery { get; init; }

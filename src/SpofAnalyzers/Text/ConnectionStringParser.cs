@@ -5,7 +5,8 @@ namespace Spof.Text;
 /// <summary>Infers the provider of a connection string from its keywords, and parses the hosts as that provider does.</summary>
 internal static class ConnectionStringParser
 {
-    private static readonly string[] ServerKeys =
+    /// <summary>The keywords that name the server, in lower case and without separators.</summary>
+    public static readonly string[] ServerKeys =
     [
         "server",
         "datasource",

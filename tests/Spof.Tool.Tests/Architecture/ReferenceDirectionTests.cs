@@ -21,6 +21,8 @@ public sealed class ReferenceDirectionTests
         ["Spof.Manifests"] = ["Spof.Model", "Spof.Files"],
         ["Spof.Linking"] = ["Spof.Model"],
         ["Spof.Analysis"] = ["Spof.Model"],
+        ["Spof.Proving"] = ["Spof.Model", "Spof.Files", "Spof.Analysis", "Spof.Proving.Guard"],
+        ["Spof.Proving.Guard"] = [],
         ["Spof.Reporting"] = ["Spof.Model", "Spof.Analysis"],
         ["Spof.Tool"] =
         [
@@ -30,6 +32,7 @@ public sealed class ReferenceDirectionTests
             "Spof.Manifests",
             "Spof.Linking",
             "Spof.Analysis",
+            "Spof.Proving",
             "Spof.Reporting",
         ],
     };

@@ -107,7 +107,8 @@ public sealed class KubernetesFixTests
     )]
     [InlineData(
         "/web:1",
-        "/web:1\n          volumeMounts: [{ name: data, mountPath: /data }]\n      volumes: [{ name: data, persistentVolumeClaim: { claimName: files } }]",
+        "/web:1\n          volumeMounts: [{ name: data, mountPath: /data }]\n      volumes: [{ name: data, persistentVolumeClaim: { claimName: files } }]"
+            + "\n---\n{ apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: files }, spec: { accessModes: [ReadWriteMany] } }",
         "the files on the volume 'data'"
     )]
     [InlineData("kind: Deployment", "kind: StatefulSet", "--unsafe")]

@@ -201,7 +201,8 @@ public sealed class FormatTests : IDisposable
     [Fact]
     public async Task A_saved_result_renders_the_same_as_the_original_scan()
     {
-        var (_, page, _) = await _shop.ScanAsync("--format", "html", "-o", _shop.GetPath("spof.json"));
+        // A saved result has no source text, and therefore no edits.
+        var (_, page, _) = await _shop.ScanAsync("--format", "html", "--fixes", "none", "-o", _shop.GetPath("spof.json"));
         Assert.Equal(page, (await ShopFixture.RunAsync("report", _shop.GetPath("spof.json"), "--format", "html")).Out);
     }
 

@@ -1,0 +1,148 @@
+namespace Spof.Model;
+
+/// <summary>Specifies the situation that a claim is about.</summary>
+public enum ProofPhase
+{
+    /// <summary>The dependency refuses new connections and resets open ones.</summary>
+    Refused,
+
+    /// <summary>The dependency accepts connections and does not respond.</summary>
+    Silent,
+
+    /// <summary>The program starts while the dependency refuses connections.</summary>
+    RefusedAtStartup,
+
+    /// <summary>The program starts while the dependency does not respond.</summary>
+    SilentAtStartup,
+
+    /// <summary>The dependency is available again.</summary>
+    Recovery,
+}
+
+/// <summary>Specifies what a scan predicts for a route or program.</summary>
+public enum Prediction
+{
+    Works,
+    Fails,
+    Unknown,
+}
+
+/// <summary>Specifies the result of testing a claim, in the order of reports.</summary>
+public enum ClaimVerdict
+{
+    Refuted,
+
+    /// <summary>The scan made no prediction, and the test has an outcome.</summary>
+    Observed,
+
+    NotTested,
+    Confirmed,
+}
+
+public enum OutcomeKind
+{
+    Succeeded,
+    Failed,
+
+    /// <summary>The response did not arrive within the time limit.</summary>
+    NoResponse,
+}
+
+/// <summary>The result of a request, a startup or a recovery. It contains no header or body.</summary>
+/// <param name="Kind">Whether it succeeded.</param>
+/// <param name="Description">A short text, such as "201", "gRPC status 14" or "exited with code 0".</param>
+/// <param name="Seconds">The time that it took.</param>
+public sealed record Outcome(OutcomeKind Kind, string Description, double Seconds)
+{
+    public bool IsSuccess => Kind == OutcomeKind.Succeeded;
+}
+
+/// <summary>Specifies how often a request calls a dependency while everything is available.</summary>
+public enum CallFrequency
+{
+    Never,
+
+    /// <summary>Only some repetitions call it, for example because of a cache.</summary>
+    Sometimes,
+
+    Always,
+}
+
+/// <summary>A prediction of the scan about one route or program during one outage, with the result of its test.</summary>
+/// <param name="Dependency">The name of the unavailable component.</param>
+/// <param name="Program">The name of the service.</param>
+/// <param name="Subject">The route, consumer or job, or <see cref="StartupSubject"/> or <see cref="ProcessSubject"/>.</param>
+/// <param name="Phase">The situation.</param>
+/// <param name="Prediction">The prediction.</param>
+public sealed record Claim(string Dependency, string Program, string Subject, ProofPhase Phase, Prediction Prediction)
+{
+    /// <summary>The subject of the claim that a new instance starts and serves what a running instance serves.</summary>
+    public const string StartupSubject = "startup";
+
+    /// <summary>The subject of the claim that a program keeps running and reconnects.</summary>
+    public const string ProcessSubject = "process";
+
+    public ClaimVerdict Verdict { get; init; } = ClaimVerdict.NotTested;
+
+    /// <summary>The outcome; null if nothing was measured.</summary>
+    public Outcome? Outcome { get; init; }
+
+    /// <summary>The reason why the claim was not tested; otherwise null.</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>How often the request calls the dependency.</summary>
+    public CallFrequency Calls { get; init; }
+
+    /// <summary>The call that the claim is about, or else the declaration of the route; null if neither is known.</summary>
+    public SourcePosition? At { get; init; }
+
+    /// <summary>The location of the request in an <c>.http</c> file; null for a default request.</summary>
+    public SourcePosition? RequestAt { get; init; }
+
+    /// <summary>True if the scan predicted that it works, and it does not.</summary>
+    public bool IsFalseAllClear => this is { Verdict: ClaimVerdict.Refuted, Prediction: Prediction.Works };
+}
+
+/// <summary>A dependency that a request called.</summary>
+/// <param name="Dependency">The name of the component.</param>
+/// <param name="Frequency">How often the request called it.</param>
+/// <param name="IsPredicted">False if the scan found no path from the route to the dependency.</param>
+public sealed record TracedCall(string Dependency, CallFrequency Frequency, bool IsPredicted);
+
+/// <summary>The behavior of one request while all dependencies are available.</summary>
+/// <param name="Program">The name of the service.</param>
+/// <param name="Route">The route.</param>
+/// <param name="Outcome">The outcome. A request that does not succeed is left out of all outages.</param>
+/// <param name="Calls">The dependencies that it called, directly or through other programs.</param>
+/// <param name="RequestAt">The location of the request in an <c>.http</c> file; null for a default request.</param>
+public sealed record RequestTrace(
+    string Program,
+    string Route,
+    Outcome Outcome,
+    ImmutableArray<TracedCall> Calls,
+    SourcePosition? RequestAt
+);
+
+/// <summary>The result of <c>spof prove</c>.</summary>
+/// <param name="Traces">One trace for each request.</param>
+/// <param name="Claims">The claims; empty if only the requests were traced.</param>
+/// <param name="Warnings">Sentences about programs that did not start and hosts that were blocked.</param>
+public sealed record ProofResult(
+    ImmutableArray<RequestTrace> Traces,
+    ImmutableArray<Claim> Claims,
+    ImmutableArray<string> Warnings
+);
+
+public static class ProofPhaseExtensions
+{
+    /// <summary>Returns the name of a phase in messages, such as "silent at startup".</summary>
+    public static string Describe(this ProofPhase phase) =>
+        phase switch
+        {
+            ProofPhase.Refused => "refused",
+            ProofPhase.Silent => "silent",
+            ProofPhase.RefusedAtStartup => "refused at startup",
+            ProofPhase.SilentAtStartup => "silent at startup",
+            _ => "recovery",
+        };
+}

@@ -1,0 +1,99 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Configuration.UserSecrets;
+using Spof.Files;
+using Spof.Text;
+
+namespace Spof.Proving.Planning;
+
+/// <summary>
+/// The configuration that a program has on this machine: its appsettings files, user secrets, first launch profile, and
+/// <c>prove.yml</c>. The values may be secrets. They go only to the program.
+/// </summary>
+internal sealed partial class LocalConfiguration
+{
+    private readonly Dictionary<string, string> _values = new(StringComparer.OrdinalIgnoreCase);
+    private readonly List<(string Key, string Value)> _variables = [];
+
+    /// <summary>Reads the configuration.</summary>
+    /// <param name="root">The repository.</param>
+    /// <param name="projectFile">The full path of the project file.</param>
+    /// <param name="environment">The environment name.</param>
+    /// <param name="overrides">The values from <c>prove.yml</c>, lowest precedence first.</param>
+    /// <exception cref="ProofException">A file is not valid JSON or is outside the repository.</exception>
+    public LocalConfiguration(
+        ScanRoot root,
+        string projectFile,
+        string environment,
+        IEnumerable<KeyValuePair<string, string>> overrides
+    )
+    {
+        Environment = environment;
+        var folder = Path.GetDirectoryName(projectFile)!;
+        AddFile(ReadRepositoryFile(root, Path.Join(folder, "appsettings.json")));
+        AddFile(ReadRepositoryFile(root, Path.Join(folder, $"appsettings.{environment}.json")));
+        var secretsId = UserSecretsId.Match(RegularFile.ReadText(projectFile));
+        if (secretsId.Success && environment.Equals("Development", StringComparison.OrdinalIgnoreCase))
+        {
+            AddFile(ReadJson(PathHelper.GetSecretsPathFromSecretsId(secretsId.Groups[1].Value), "the user secrets"));
+        }
+
+        var profiles = ReadRepositoryFile(root, Path.Join(folder, "Properties", "launchSettings.json"))
+            .GetSection("profiles")
+            .GetChildren()
+            .Where(profile => profile["commandName"] == "Project")
+            .ToList();
+        var urls = profiles.SelectMany(profile => (profile["applicationUrl"] ?? "").Split(';'));
+        LaunchPorts = [.. urls.SelectMany(url => EndpointParser.Parse(url).Endpoints).Select(url => url.Port).OfType<int>()];
+        var launchVariables = profiles.Take(1).SelectMany(profile => profile.GetSection("environmentVariables").GetChildren());
+        _variables.AddRange(launchVariables.Select(variable => (variable.Key, variable.Value ?? "")));
+        _variables.AddRange(overrides.Select(setting => (setting.Key, setting.Value)));
+        _variables.ForEach(variable => _values[ConfigurationKey.Normalize(variable.Key)] = variable.Value);
+    }
+
+    public string Environment { get; }
+
+    /// <summary>Gets the ports on which <c>dotnet run</c> starts the program. Other programs and .http files refer to them.</summary>
+    public ImmutableArray<int> LaunchPorts { get; }
+
+    /// <summary>Gets all values, by key with ':' separators.</summary>
+    public IReadOnlyDictionary<string, string> Values => _values;
+
+    /// <summary>Gets the values that the program does not read from a file, lowest precedence first.</summary>
+    public IReadOnlyList<(string Key, string Value)> Variables => _variables;
+
+    [GeneratedRegex(@"<UserSecretsId>\s*(\w[\w.-]*)\s*</UserSecretsId>")]
+    private static partial Regex UserSecretsId { get; }
+
+    /// <summary>Returns the value of a key or environment variable; null if it is missing or empty.</summary>
+    public string? Find(string key) => _values.GetValueOrDefault(ConfigurationKey.Normalize(key)) is [_, ..] value ? value : null;
+
+    private static IConfiguration ReadRepositoryFile(ScanRoot root, string path) =>
+        root.Contains(path)
+            ? ReadJson(path, root.GetRelativePath(path))
+            : throw new ProofException($"{root.GetRelativePath(path)} leads outside the repository.");
+
+    private static IConfiguration ReadJson(string path, string displayName)
+    {
+        var text = File.Exists(path) ? RegularFile.ReadText(path) : "{}";
+        try
+        {
+            return new ConfigurationBuilder().AddJsonStream(new MemoryStream(Encoding.UTF8.GetBytes(text))).Build();
+        }
+        catch (Exception error) when (error is JsonException or FormatException)
+        {
+            var line = (error as JsonException)?.LineNumber ?? 0;
+            throw new ProofException($"{displayName}:{line + 1}: The file is not a valid JSON configuration.");
+        }
+    }
+
+    private void AddFile(IConfiguration file)
+    {
+        foreach (var (key, value) in file.AsEnumerable().Where(setting => setting.Value is not null))
+        {
+            _values[key] = value!;
+        }
+    }
+}

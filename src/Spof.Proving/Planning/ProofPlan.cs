@@ -1,0 +1,113 @@
+using System.Net;
+using Spof.Proving.Network;
+
+namespace Spof.Proving.Planning;
+
+/// <summary>A component that the programs call, and that a test can make unavailable.</summary>
+/// <param name="name">The name of the component.</param>
+/// <param name="componentIds">
+/// The components that fail together, such as a Redis server and its Sentinels; empty if the scan found none.
+/// </param>
+internal sealed class PlannedDependency(string name, ImmutableArray<string> componentIds)
+{
+    public string Name { get; } = name;
+
+    public ImmutableArray<string> ComponentIds { get; } = componentIds;
+
+    /// <summary>The program that runs it; null for a server or a stub.</summary>
+    public PlannedProgram? Program { get; init; }
+
+    /// <summary>The responses of its stub; null if it is not replaced by a stub.</summary>
+    public ImmutableArray<StubResponse>? Stub { get; init; }
+
+    /// <summary>True if it is a message broker, whose consumers keep a connection open.</summary>
+    public bool IsBroker { get; init; }
+
+    /// <summary>The reason why relays cannot make it unavailable; null if they can.</summary>
+    public string? UntestableReason { get; set; }
+}
+
+/// <summary>One address through which a program calls a dependency. Each gets its own relay.</summary>
+/// <param name="Dependency">The called component.</param>
+/// <param name="Server">The address of the user's server; null if a program or a stub answers.</param>
+internal sealed record PlannedConnection(PlannedDependency Dependency, DnsEndPoint? Server)
+{
+    /// <summary>The port on which the relay must listen, because no setting changes it; 0 for any port.</summary>
+    public int FixedPort { get; init; }
+
+    /// <summary>True if only the host can be set, so that the relay needs a loopback address of its own.</summary>
+    public bool NeedsOwnAddress { get; init; }
+
+    /// <summary>The host name that the program's HTTP proxy leads to the relay; null if there is none.</summary>
+    public string? ProxiedHost { get; init; }
+
+    /// <summary>Returns the configuration values that lead the program to a relay.</summary>
+    public Func<IPEndPoint, IEnumerable<(string Key, string Value)>> CreateSettings { get; init; } = _ => [];
+}
+
+/// <summary>A program to build and start.</summary>
+/// <param name="component">The workload that runs it in production.</param>
+/// <param name="project">The project, with the dependencies of the projects that it references.</param>
+/// <param name="projectFile">The full path of the project file.</param>
+/// <param name="configuration">Its configuration on this machine.</param>
+internal sealed class PlannedProgram(
+    Component component,
+    CodeProject project,
+    string projectFile,
+    LocalConfiguration configuration
+)
+{
+    public string Name { get; } = component.Name;
+
+    public string ComponentId { get; } = component.Id;
+
+    public CodeProject Project { get; } = project;
+
+    public string ProjectFile { get; } = projectFile;
+
+    public LocalConfiguration Configuration { get; } = configuration;
+
+    public List<PlannedConnection> Connections { get; } = [];
+
+    /// <summary>The dependency that each client in the code calls, by the ID of the <see cref="CodeDependency"/>.</summary>
+    public Dictionary<string, PlannedDependency> DependenciesByClient { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The keys that hold the address of a server and have no local value.</summary>
+    public List<string> MissingKeys { get; } = [];
+
+    public bool IsWebServer => Project.Kind == ProjectKind.Web || Project.WebServer is not null;
+
+    /// <summary>Determines whether an address in another program's settings refers to this program.</summary>
+    public bool HasAddress(string host, int? port) =>
+        Loopback.Contains(host)
+            ? Configuration.LaunchPorts.Contains(port ?? 0)
+            : host.Equals(Name, StringComparison.OrdinalIgnoreCase);
+
+    public bool Calls(PlannedDependency dependency) => Connections.Exists(connection => connection.Dependency == dependency);
+}
+
+/// <summary>Everything that a run starts and connects to. Creating a plan runs no code of the repository.</summary>
+/// <param name="System">The scanned system.</param>
+/// <param name="Target">The deployment whose claims are tested.</param>
+/// <param name="Programs">The programs.</param>
+/// <param name="Dependencies">The components that the programs call.</param>
+/// <param name="AllowedHosts">The hosts besides loopback that the command line allows.</param>
+/// <param name="Errors">The problems that prevent the run, as sentences.</param>
+internal sealed record ProofPlan(
+    SystemModel System,
+    DeploymentTarget Target,
+    ImmutableArray<PlannedProgram> Programs,
+    ImmutableArray<PlannedDependency> Dependencies,
+    ImmutableArray<string> AllowedHosts,
+    ImmutableArray<string> Errors
+)
+{
+    /// <summary>Returns the addresses of the user's servers for a dependency.</summary>
+    public IEnumerable<DnsEndPoint> GetServers(PlannedDependency dependency) =>
+        Programs
+            .SelectMany(program => program.Connections)
+            .Where(connection => connection.Dependency == dependency)
+            .Select(connection => connection.Server)
+            .OfType<DnsEndPoint>()
+            .Distinct();
+}

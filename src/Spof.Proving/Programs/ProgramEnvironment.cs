@@ -1,0 +1,104 @@
+using System.Net;
+using Spof.Files;
+using Spof.Proving.Planning;
+using Spof.Text;
+
+namespace Spof.Proving.Programs;
+
+/// <summary>Creates the environment variables of the started programs.</summary>
+internal sealed class ProgramEnvironment : IDisposable
+{
+    private const string GuardFileName = "Spof.Proving.Guard.dll";
+
+    /// <summary>The only variables that a program inherits. Others may hold the credentials or addresses of real systems.</summary>
+    private static readonly string[] InheritedVariables =
+    [
+        "PATH",
+        "HOME",
+        "USER",
+        "LANG",
+        "TZ",
+        "TMPDIR",
+        "LD_LIBRARY_PATH",
+        "DOTNET_ROOT",
+        "DOTNET_ROLL_FORWARD",
+        "DOTNET_SYSTEM_GLOBALIZATION_INVARIANT",
+        "APPDATA",
+        "LOCALAPPDATA",
+        "ProgramData",
+        "ProgramFiles",
+        "SystemRoot",
+        "TEMP",
+        "TMP",
+        "USERPROFILE",
+    ];
+
+    private readonly ScratchFolder _folder = new("spof-prove-");
+    private readonly string _allowedAddresses;
+
+    /// <summary>Writes the files that the variables refer to.</summary>
+    /// <param name="stubCertificate">The public certificate of the stubs, in PEM format.</param>
+    /// <param name="allowedAddresses">The addresses besides loopback that the programs may connect to.</param>
+    public ProgramEnvironment(string stubCertificate, IEnumerable<IPAddress> allowedAddresses)
+    {
+        _allowedAddresses = string.Join(',', allowedAddresses);
+        File.WriteAllText(CertificateFile, stubCertificate);
+        using var guard = File.Create(GuardFile);
+        typeof(ProgramEnvironment).Assembly.GetManifestResourceStream(GuardFileName)!.CopyTo(guard);
+    }
+
+    private string CertificateFile => Path.Join(_folder.Path, "stubs.pem");
+
+    private string GuardFile => Path.Join(_folder.Path, GuardFileName);
+
+    /// <summary>Returns all variables of a program.</summary>
+    /// <param name="program">The program.</param>
+    /// <param name="endPoint">The endpoint on which it listens.</param>
+    /// <param name="proxy">Its HTTP proxy.</param>
+    /// <param name="redirects">The settings that lead it to its relays.</param>
+    public Dictionary<string, string> CreateVariables(
+        PlannedProgram program,
+        IPEndPoint endPoint,
+        IPEndPoint proxy,
+        IEnumerable<(string Key, string Value)> redirects
+    )
+    {
+        var inherited = InheritedVariables.Select(name => (Key: name, Value: Environment.GetEnvironmentVariable(name)!));
+        (string Key, string Value)[] settings =
+        [
+            .. inherited.Where(variable => variable.Value is not null),
+            .. program.Configuration.Variables,
+            .. redirects,
+            .. CreateListenerSettings(program.Configuration, endPoint),
+            ("ASPNETCORE_ENVIRONMENT", program.Configuration.Environment),
+            ("DOTNET_ENVIRONMENT", program.Configuration.Environment),
+            ("HTTP_PROXY", $"http://{proxy}"),
+            ("HTTPS_PROXY", $"http://{proxy}"),
+            ("NO_PROXY", "localhost,127.0.0.1,::1"),
+            ("SSL_CERT_FILE", CertificateFile),
+            ("DOTNET_STARTUP_HOOKS", GuardFile),
+            (GuardProtocol.ParentVariable, $"{Environment.ProcessId}"),
+            (GuardProtocol.AllowedAddressesVariable, _allowedAddresses),
+        ];
+
+        // Of two spellings of one key, only the later one may remain.
+        return settings
+            .Reverse()
+            .DistinctBy(setting => ConfigurationKey.Normalize(setting.Key), StringComparer.OrdinalIgnoreCase)
+            .ToDictionary(setting => setting.Key.Replace(":", "__", StringComparison.Ordinal), setting => setting.Value);
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    /// <summary>Moves all listeners to loopback. Endpoints in the Kestrel section take precedence over the URLs.</summary>
+    private static IEnumerable<(string, string)> CreateListenerSettings(LocalConfiguration configuration, IPEndPoint endPoint)
+    {
+        var url = $"http://{endPoint}";
+        var kestrelKeys = configuration.Values.Keys.Where(key =>
+            key.StartsWith("Kestrel:Endpoints:", StringComparison.OrdinalIgnoreCase)
+            && key.EndsWith(":Url", StringComparison.OrdinalIgnoreCase)
+        );
+        var kestrelUrls = kestrelKeys.Select((key, index) => (key, index == 0 ? url : "http://127.0.0.1:0"));
+        return [("ASPNETCORE_URLS", url), ("Urls", url), .. kestrelUrls];
+    }
+}

@@ -1,0 +1,217 @@
+using System.Buffers.Binary;
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Net;
+using System.Text;
+using Spof.Files;
+using Spof.Proving.Planning;
+
+namespace Spof.Proving.Requests;
+
+/// <summary>Sends requests to the started programs. It follows no redirect and uses no proxy, so it stays on loopback.</summary>
+/// <param name="root">The repository, which contains the files that requests send.</param>
+/// <param name="getEndPoint">Returns the endpoint of a program.</param>
+internal sealed class RequestSender(ScanRoot root, Func<PlannedProgram, IPEndPoint> getEndPoint) : IDisposable
+{
+    /// <summary>The time limit for requests that prepare others.</summary>
+    private static readonly TimeSpan PreparationLimit = TimeSpan.FromSeconds(30);
+
+    private readonly HttpClient _client = new(
+        new SocketsHttpHandler
+        {
+            AllowAutoRedirect = false,
+            UseProxy = false,
+            UseCookies = false,
+            AutomaticDecompression = DecompressionMethods.All,
+        }
+    )
+    {
+        Timeout = Timeout.InfiniteTimeSpan,
+    };
+    private readonly ConcurrentDictionary<string, SavedResponse> _responses = new();
+    private CookieCollection _cookies = [];
+
+    /// <summary>Sends the <c>@before</c> requests for one repetition of a request. They need their dependencies.</summary>
+    /// <returns>A function that sends the request itself, with a time limit.</returns>
+    public async Task<Func<TimeSpan, Task<Outcome>>> PrepareAsync(PlannedRequest request, CancellationToken cancellationToken)
+    {
+        var scope = new VariableScope(_responses, _cookies);
+        if (await SendPreparationsAsync(request, scope, cancellationToken) is { } failure)
+        {
+            return _ => Task.FromResult(failure);
+        }
+
+        return async limit =>
+        {
+            var outcome = await SendAsync(request, scope, limit, cancellationToken);
+            if (outcome.IsSuccess)
+            {
+                Remember(request.Definition, scope);
+            }
+
+            return outcome;
+        };
+    }
+
+    public void Dispose() => _client.Dispose();
+
+    /// <summary>Keeps the first successful response, so that the data of later requests does not depend on an outage.</summary>
+    private void Remember(RequestDefinition request, VariableScope scope)
+    {
+        if (request.Name is { } name)
+        {
+            _responses.TryAdd(name, scope.Responses[name]);
+        }
+
+        if (request.IsSetup)
+        {
+            _cookies = scope.Cookies.GetAllCookies();
+        }
+    }
+
+    /// <returns>The outcome of the first preparation that fails; null if all succeed.</returns>
+    private async Task<Outcome?> SendPreparationsAsync(
+        PlannedRequest request,
+        VariableScope scope,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var before in request.Before)
+        {
+            var outcome = await SendPreparationsAsync(before, scope, cancellationToken)
+                ?? await SendAsync(before, scope, PreparationLimit, cancellationToken);
+            if (!outcome.IsSuccess)
+            {
+                return outcome with { Description = $"@before {before.Definition.Name}: {outcome.Description}" };
+            }
+        }
+
+        return null;
+    }
+
+    private async Task<Outcome> SendAsync(
+        PlannedRequest request,
+        VariableScope scope,
+        TimeSpan limit,
+        CancellationToken cancellationToken
+    )
+    {
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        timeout.CancelAfter(limit);
+        var watch = Stopwatch.StartNew();
+        int? status = null;
+        try
+        {
+            using var message = CreateMessage(request, scope);
+            using var response = await _client.SendAsync(message, HttpCompletionOption.ResponseHeadersRead, timeout.Token);
+            status = (int)response.StatusCode;
+            var body = Encoding.UTF8.GetString(await response.Content.ReadAsByteArrayAsync(timeout.Token));
+            SaveResponse(request.Definition, response, body, scope);
+            var expectedTexts = request.Definition.ExpectedTexts.Select(text => scope.Expand(text, request.Definition));
+            var (isSuccess, description) = ResponseCheck.Check(request.Definition, response, body, expectedTexts);
+            return CreateOutcome(isSuccess ? OutcomeKind.Succeeded : OutcomeKind.Failed, description);
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return CreateOutcome(OutcomeKind.NoResponse, $"no response in {limit.TotalSeconds:0} s");
+        }
+        catch (Exception error) when (error is HttpRequestException or IOException or InvalidDataException)
+        {
+            return CreateOutcome(OutcomeKind.Failed, status is null ? "connection failed" : $"{status} with a truncated body");
+        }
+        catch (ProofException error)
+        {
+            return CreateOutcome(OutcomeKind.Failed, error.Message);
+        }
+
+        Outcome CreateOutcome(OutcomeKind kind, string description) => new(kind, description, watch.Elapsed.TotalSeconds);
+    }
+
+    private HttpRequestMessage CreateMessage(PlannedRequest request, VariableScope scope)
+    {
+        var definition = request.Definition;
+        var url = new Uri($"http://{getEndPoint(request.Program)}{scope.Expand(request.Target, definition)}");
+        var headers = definition.Headers.Select(header => (header.Name, Value: scope.Expand(header.Value, definition))).ToList();
+        if (scope.Cookies.GetCookieHeader(url) is [_, ..] cookies)
+        {
+            headers.Add(("Cookie", cookies));
+        }
+
+        var message = new HttpRequestMessage(new HttpMethod(definition.Method), url);
+        var isGrpc = headers.Exists(header => ResponseCheck.IsGrpc(header.Value));
+        if (isGrpc || request.Program.Configuration.Find("Kestrel:EndpointDefaults:Protocols") == "Http2")
+        {
+            (message.Version, message.VersionPolicy) = (HttpVersion.Version20, HttpVersionPolicy.RequestVersionExact);
+        }
+
+        var body = ReadBody(definition, scope);
+        message.Content = new ByteArrayContent(isGrpc ? FrameGrpcMessage(body) : body);
+        foreach (var (name, value) in headers)
+        {
+            if (!message.Headers.TryAddWithoutValidation(name, value))
+            {
+                message.Content.Headers.TryAddWithoutValidation(name, value);
+            }
+        }
+
+        return message;
+    }
+
+    /// <summary>Returns the text of the body, or for <c>&lt; path</c> the bytes of that file.</summary>
+    private byte[] ReadBody(RequestDefinition request, VariableScope scope)
+    {
+        if (!request.Body.StartsWith("< ", StringComparison.Ordinal))
+        {
+            return Encoding.UTF8.GetBytes(scope.Expand(request.Body, request));
+        }
+
+        var path = Path.GetFullPath(
+            Path.Combine(root.Folder, Path.GetDirectoryName(request.At!.Path)!, request.Body[2..].Trim())
+        );
+        if (!root.Contains(path) || !File.Exists(path))
+        {
+            throw new ProofException("the body file is missing or outside the repository");
+        }
+
+        RegularFile.ThrowIfNotRegularFile(path);
+        return File.ReadAllBytes(path);
+    }
+
+    /// <summary>Adds the prefix of an uncompressed gRPC message: a zero byte and the length.</summary>
+    private static byte[] FrameGrpcMessage(byte[] message)
+    {
+        byte[] frame = [0, 0, 0, 0, 0, .. message];
+        BinaryPrimitives.WriteInt32BigEndian(frame.AsSpan(1), message.Length);
+        return frame;
+    }
+
+    private static void SaveResponse(RequestDefinition request, HttpResponseMessage response, string body, VariableScope scope)
+    {
+        foreach (var cookie in response.Headers.TryGetValues("Set-Cookie", out var cookies) ? cookies : [])
+        {
+            // Only the name and value are kept. The attributes would hold back secure cookies and those of other hosts.
+            if (cookie.Split(';')[0].Split('=', 2) is [[_, ..] name, var value])
+            {
+                AddCookie(scope.Cookies, name.Trim(), value.Trim(), response.RequestMessage!.RequestUri!.Host);
+            }
+        }
+
+        if (request.Name is { } requestName)
+        {
+            var headers = response.Headers.ToDictionary(h => h.Key, h => h.Value.First(), StringComparer.OrdinalIgnoreCase);
+            scope.Responses[requestName] = new(headers, body);
+        }
+    }
+
+    private static void AddCookie(CookieContainer cookies, string name, string value, string host)
+    {
+        try
+        {
+            cookies.Add(new Cookie(name, value, "/", host));
+        }
+        catch (CookieException)
+        {
+            // A browser ignores an invalid cookie too.
+        }
+    }
+}

@@ -1,0 +1,76 @@
+using System.Text.RegularExpressions;
+
+namespace Spof.Proving.Requests;
+
+/// <summary>The method and the path template of an HTTP route.</summary>
+internal sealed partial record RoutePattern(string Method, string Template)
+{
+    private const string AnyMethod = "ANY";
+
+    /// <summary>Gets the template without its optional parameters.</summary>
+    public string ShortestPath => "/" + OptionalSegment.Replace(Template, "").TrimStart('/');
+
+    /// <summary>Gets the method of a request for the route.</summary>
+    public string RequestMethod => Method == AnyMethod ? "GET" : Method;
+
+    /// <summary>Gets a value indicating whether a request needs no input and should not change data.</summary>
+    public bool IsSafeWithoutInput => Method is "GET" or "HEAD" && Template.StartsWith('/') && !ShortestPath.Contains('{');
+
+    [GeneratedRegex(@"/\{(\*[^/]*|[^/]*\?|\w+=[^/]*)\}")]
+    private static partial Regex OptionalSegment { get; }
+
+    [GeneratedRegex(@"\{\**(?<name>\w+)[^/]*?\}")]
+    private static partial Regex Parameter { get; }
+
+    /// <summary>Returns the pattern of a route or health check; null for any other entry.</summary>
+    public static RoutePattern? FromEntry(ProgramEntry entry) =>
+        entry.Kind is EntryKind.Route or EntryKind.Health && entry.Name.Split(' ', 2) is [var method, ['/', ..] template]
+            ? new(method, template)
+            : null;
+
+    /// <summary>Returns the most specific entry that serves a request; null if none does.</summary>
+    public static ProgramEntry? FindEntry(IEnumerable<ProgramEntry> entries, string method, string path) =>
+        entries
+            .Select(entry => (Entry: entry, Pattern: FromEntry(entry)))
+            .Where(item => item.Pattern?.Matches(method, path) ?? IsGrpcMethod(item.Entry, path))
+            .OrderBy(item => item.Entry.Name.Contains("{*", StringComparison.Ordinal))
+            .ThenBy(item => item.Entry.Name.Count('{'))
+            .ThenBy(item => item.Pattern?.Method == AnyMethod)
+            .Select(item => item.Entry)
+            .FirstOrDefault();
+
+    /// <summary>Returns the path with a <c>{{variable}}</c> for each required parameter.</summary>
+    public string FormatWithVariables() => Parameter.Replace(ShortestPath, "{{${name}}}");
+
+    private static bool IsGrpcMethod(ProgramEntry entry, string path) =>
+        entry.Kind == EntryKind.GrpcMethod
+        && path.Split('/') is ["", _, var method]
+        && entry.Name.EndsWith("/" + method, StringComparison.Ordinal);
+
+    private bool Matches(string method, string path)
+    {
+        if (Method != AnyMethod && !Method.Split(',', '|').Contains(method))
+        {
+            return false;
+        }
+
+        var segments = Template.Split('/', StringSplitOptions.RemoveEmptyEntries).Select(ConvertSegment);
+        return Regex.IsMatch(path, $"^{string.Concat(segments)}/?$", RegexOptions.IgnoreCase | RegexOptions.NonBacktracking);
+    }
+
+    private static string ConvertSegment(string segment)
+    {
+        if (segment.StartsWith("{*", StringComparison.Ordinal))
+        {
+            return "(/.*)?";
+        }
+
+        if (OptionalSegment.IsMatch("/" + segment))
+        {
+            return "(/[^/]+)?";
+        }
+
+        var literals = Parameter.Replace(segment, "\n").Split('\n').Select(Regex.Escape);
+        return "/" + string.Join("[^/]+", literals);
+    }
+}

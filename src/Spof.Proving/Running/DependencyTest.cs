@@ -1,0 +1,304 @@
+using System.Diagnostics;
+using Spof.Proving.Network;
+using Spof.Proving.Planning;
+using Spof.Proving.Programs;
+using Spof.Proving.Requests;
+
+namespace Spof.Proving.Running;
+
+/// <summary>The parts of a run that the tests of all dependencies share.</summary>
+/// <param name="Options">The options.</param>
+/// <param name="TestBed">The running programs.</param>
+/// <param name="Sender">The sender of requests.</param>
+/// <param name="Tracer">The sender of single, traced requests.</param>
+/// <param name="Requests">The requests that succeed. A request that stops working for good is removed.</param>
+/// <param name="ReportProgress">Shows a step to the user.</param>
+internal sealed record RunContext(
+    ProofOptions Options,
+    TestBed TestBed,
+    RequestSender Sender,
+    RequestTracer Tracer,
+    List<TracedRequest> Requests,
+    Action<string> ReportProgress
+);
+
+/// <summary>Makes one dependency unavailable in each way, sends the requests, and restores it.</summary>
+internal sealed class DependencyTest(
+    PlannedDependency dependency,
+    ScanPredictions predictions,
+    RunContext run,
+    CancellationToken cancellationToken
+)
+{
+    /// <summary>The first repetition meets a stale connection. A third one is sent only if the first two disagree.</summary>
+    private const int MaxRepetitions = 3;
+
+    /// <summary>The longest wait for a route that should work. The scan reports a route that waits longer as hanging.</summary>
+    private const double MaxWaitSeconds = 60;
+
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+
+    /// <summary>The time between the starts of two requests. A burst would starve the thread pool of a program.</summary>
+    private static readonly TimeSpan RequestSpacing = TimeSpan.FromMilliseconds(40);
+
+    private readonly List<Relay> _relays = run.TestBed.GetRelays(dependency);
+    private readonly List<RunningProgram> _programs =
+    [
+        .. run.TestBed.Programs.Where(p => !p.HasExited && p.Plan != dependency.Program),
+    ];
+    private readonly List<Claim> _claims = [];
+
+    /// <summary>The worst recovery of each program that calls the dependency or exited.</summary>
+    private readonly Dictionary<RunningProgram, Outcome> _recoveries = [];
+
+    private List<TracedRequest> Requests => run.Requests.FindAll(traced => traced.Request.Program != dependency.Program);
+
+    public async Task<List<Claim>> RunAsync()
+    {
+        await TestOutageAsync(ProofPhase.Refused);
+        await TestOutageAsync(ProofPhase.Silent);
+        if (run.Options.TestsStartup)
+        {
+            await TestOutageAsync(ProofPhase.RefusedAtStartup);
+            await TestOutageAsync(ProofPhase.SilentAtStartup);
+        }
+
+        foreach (var (program, outcome) in _recoveries)
+        {
+            var (prediction, at) = predictions.PredictRecovery(program.Plan);
+            var claim = new Claim(dependency.Name, program.Plan.Name, Claim.ProcessSubject, ProofPhase.Recovery, prediction)
+            {
+                At = at,
+            };
+            _claims.Add(ClaimEvaluator.Evaluate(claim, outcome));
+        }
+
+        return _claims;
+    }
+
+    private static bool IsSilent(ProofPhase phase) => phase is ProofPhase.Silent or ProofPhase.SilentAtStartup;
+
+    private static bool IsStartup(ProofPhase phase) => phase is ProofPhase.RefusedAtStartup or ProofPhase.SilentAtStartup;
+
+    private async Task TestOutageAsync(ProofPhase phase)
+    {
+        run.ReportProgress($"{dependency.Name}: {phase.Describe()}");
+        var consumers = _programs.FindAll(IsConnectedConsumer);
+        var restarted = _programs.FindAll(program => IsStartup(phase) && program.Plan.Calls(dependency));
+        var requests = Requests.FindAll(traced => !IsStartup(phase) || traced.Request.Program.Calls(dependency));
+        var repetitions = await PrepareAsync(requests);
+
+        _relays.ForEach(IsSilent(phase) ? relay => relay.Silence() : relay => relay.Refuse());
+        var startups = await Task.WhenAll(
+            restarted.Select(program => program.RestartAsync(run.Options.RecoveryLimit, cancellationToken))
+        );
+        var notStarted = restarted.Where((_, index) => !startups[index].IsSuccess).Select(program => program.Plan).ToList();
+        requests.RemoveAll(traced => notStarted.Any(program => IsServedBy(traced, program)));
+        var outcomes = await SendAllAsync(requests, repetitions, phase);
+        await Task.Delay(Pause, cancellationToken);
+        _relays.ForEach(relay => relay.Restore());
+
+        var isMachineBusy = requests.Exists(traced =>
+            IsControl(traced) && outcomes[traced].DistinctBy(o => o.IsSuccess).Count() > 1
+        );
+        _claims.AddRange(requests.Select(traced => EvaluateRequest(traced, phase, outcomes[traced], isMachineBusy)));
+        _claims.AddRange(restarted.Select((program, index) => EvaluateStartup(program, phase, startups[index])).ToList());
+        await RecoverAsync(consumers, recordsResults: !IsStartup(phase));
+    }
+
+    private async Task<Dictionary<TracedRequest, List<Func<TimeSpan, Task<Outcome>>>>> PrepareAsync(List<TracedRequest> requests)
+    {
+        var repetitions = requests.ToDictionary(traced => traced, _ => new List<Func<TimeSpan, Task<Outcome>>>());
+        foreach (var (traced, prepared) in repetitions)
+        {
+            while (prepared.Count < MaxRepetitions)
+            {
+                prepared.Add(await run.Sender.PrepareAsync(traced.Request, cancellationToken));
+            }
+        }
+
+        return repetitions;
+    }
+
+    private async Task<Dictionary<TracedRequest, List<Outcome>>> SendAllAsync(
+        List<TracedRequest> requests,
+        Dictionary<TracedRequest, List<Func<TimeSpan, Task<Outcome>>>> repetitions,
+        ProofPhase phase
+    )
+    {
+        var outcomes = requests.ToDictionary(traced => traced, _ => new List<Outcome>());
+        var parallelism = new ParallelOptions
+        {
+            MaxDegreeOfParallelism = run.Options.IsSequential ? 1 : 64,
+            CancellationToken = cancellationToken,
+        };
+        await Parallel.ForEachAsync(requests.Index(), parallelism, async (item, _) =>
+        {
+            var traced = item.Item;
+            await Task.Delay(run.Options.IsSequential ? TimeSpan.Zero : item.Index * RequestSpacing, cancellationToken);
+            var results = outcomes[traced];
+            foreach (var send in repetitions[traced])
+            {
+                results.Add(await send(GetTimeLimit(traced, phase)));
+                if (results is [.., var previous, var last] && previous.IsSuccess == last.IsSuccess)
+                {
+                    break;
+                }
+
+                await Task.Delay(Pause, cancellationToken);
+            }
+        });
+        return outcomes;
+    }
+
+    /// <summary>Returns the patience, plus the time for which the scan predicts that a working route waits.</summary>
+    private TimeSpan GetTimeLimit(TracedRequest traced, ProofPhase phase)
+    {
+        var route = Predict(traced, IsSilent(phase));
+        var wait = route.Prediction == Prediction.Fails ? 0 : Math.Min(route.WaitSeconds ?? MaxWaitSeconds, MaxWaitSeconds);
+        return run.Options.Patience + TimeSpan.FromSeconds(Math.Ceiling(wait));
+    }
+
+    private RoutePrediction Predict(TracedRequest traced, bool isSilent) =>
+        predictions.PredictRoute(traced.Request.Program, traced.Request.Entry, isSilent);
+
+    /// <summary>Determines whether neither the scan nor the trace connects a request with the dependency.</summary>
+    private bool IsControl(TracedRequest traced) =>
+        !traced.Calls.ContainsKey(dependency) && !Predict(traced, isSilent: false).IsDependent;
+
+    private static bool IsServedBy(TracedRequest traced, PlannedProgram program) =>
+        traced.Request.Program == program || traced.Calls.Keys.Any(called => called.Program == program);
+
+    private bool IsConnectedConsumer(RunningProgram program) =>
+        dependency.IsBroker
+        && run.TestBed.GetRelays(dependency, program.Plan).Exists(relay => relay.HasClients)
+        && program.Plan.Project.Entries.Any(entry => entry.Kind.IsBackground())
+        && program.Plan.Project.Messages.Any(message => !message.IsSent);
+
+    private Claim EvaluateRequest(TracedRequest traced, ProofPhase phase, List<Outcome> outcomes, bool isMachineBusy)
+    {
+        var (request, route) = (traced.Request, Predict(traced, IsSilent(phase)));
+
+        // The scan does not tell which routes of a program fail if its startup requires the dependency.
+        var dependsOnStartup = IsStartup(phase) && predictions.PredictStartup(request.Program).Prediction != Prediction.Works;
+        var prediction = dependsOnStartup && route.Prediction == Prediction.Works ? Prediction.Unknown : route.Prediction;
+        var claim = new Claim(dependency.Name, request.Program.Name, request.RouteName, phase, prediction)
+        {
+            Calls = traced.Calls.GetValueOrDefault(dependency),
+            At = route.At,
+            RequestAt = request.Definition.At,
+        };
+        return ClaimEvaluator.EvaluateRequest(claim, route.IsDependent, outcomes, isMachineBusy);
+    }
+
+    /// <summary>A new instance works if it starts, and serves the requests that a running instance served during the outage.</summary>
+    private Claim EvaluateStartup(RunningProgram program, ProofPhase phase, Outcome startup)
+    {
+        var runningPhase = IsSilent(phase) ? ProofPhase.Silent : ProofPhase.Refused;
+        var claims = _claims.FindAll(claim => claim.Program == program.Plan.Name);
+        var worked = claims
+            .Where(c => c.Phase == runningPhase && c.Outcome!.IsSuccess)
+            .Select(c => (c.Subject, c.RequestAt))
+            .ToList();
+        var broken = claims.Find(c => c.Phase == phase && !c.Outcome!.IsSuccess && worked.Contains((c.Subject, c.RequestAt)));
+        if (startup.IsSuccess && program.HasExited)
+        {
+            startup = startup with { Kind = OutcomeKind.Failed, Description = program.DescribeExit() };
+        }
+        else if (broken is { Verdict: not ClaimVerdict.NotTested })
+        {
+            startup = startup with { Kind = OutcomeKind.Failed, Description = $"started, but {broken.Subject} fails" };
+        }
+
+        var (prediction, at) = predictions.PredictStartup(program.Plan);
+        return ClaimEvaluator.Evaluate(
+            new(dependency.Name, program.Plan.Name, Claim.StartupSubject, phase, prediction) { At = at },
+            startup
+        );
+    }
+
+    /// <summary>Waits until all programs work as before, and restarts those that do not, so that the next outage starts clean.</summary>
+    private async Task RecoverAsync(List<RunningProgram> consumers, bool recordsResults)
+    {
+        var watch = Stopwatch.StartNew();
+
+        // A program that is called by others recovers first, so that its callers are not blamed.
+        foreach (var program in _programs.OrderBy(CountCalledPrograms))
+        {
+            var outcome = await WaitForRecoveryAsync(program, consumers.Contains(program), watch);
+            var isAffected = program.Plan.Calls(dependency) || !outcome.IsSuccess;
+            if (recordsResults && isAffected && _recoveries.GetValueOrDefault(program) is null or { IsSuccess: true })
+            {
+                _recoveries[program] = outcome;
+            }
+
+            if (!outcome.IsSuccess)
+            {
+                run.ReportProgress($"{program.Plan.Name}: {outcome.Description}; restarting it");
+                await program.RestartAsync(ProofRunner.StartupLimit, cancellationToken);
+                await RemoveBrokenRequestsAsync(program);
+                watch.Restart();
+            }
+        }
+    }
+
+    private int CountCalledPrograms(RunningProgram program) =>
+        Requests
+            .Where(traced => traced.Request.Program == program.Plan)
+            .SelectMany(traced => traced.Calls.Keys)
+            .Where(called => called.Program is not null)
+            .Distinct()
+            .Count();
+
+    private async Task<Outcome> WaitForRecoveryAsync(RunningProgram program, bool isConsumer, Stopwatch watch)
+    {
+        var pending = new Queue<TracedRequest>(Requests.Where(traced => traced.Request.Program == program.Plan));
+        while (!program.HasExited)
+        {
+            while (pending.TryPeek(out var traced) && await WorksAgainAsync(traced))
+            {
+                pending.Dequeue();
+            }
+
+            var isConnected = !isConsumer || IsConnectedConsumer(program);
+            if (pending.Count == 0 && isConnected)
+            {
+                return new(OutcomeKind.Succeeded, "recovered", watch.Elapsed.TotalSeconds);
+            }
+
+            if (watch.Elapsed > run.Options.RecoveryLimit)
+            {
+                var problem = isConnected ? $"{pending.Peek().Request.RouteName} did not recover" : "did not reconnect";
+                return new(
+                    OutcomeKind.Failed,
+                    $"{problem} in {run.Options.RecoveryLimit.TotalSeconds:0} s",
+                    watch.Elapsed.TotalSeconds
+                );
+            }
+
+            await Task.Delay(Pause / 2, cancellationToken);
+        }
+
+        return new(OutcomeKind.Failed, program.DescribeExit(), watch.Elapsed.TotalSeconds);
+    }
+
+    /// <summary>A request that still answers from its fallback, for example behind an open circuit breaker, has not recovered.</summary>
+    private async Task<bool> WorksAgainAsync(TracedRequest traced)
+    {
+        var (outcome, called) = await run.Tracer.SendAsync(traced.Request, run.Options.Patience);
+        return outcome.IsSuccess
+            && (traced.Calls.GetValueOrDefault(dependency) != CallFrequency.Always || called.Contains(dependency));
+    }
+
+    /// <summary>Removes the requests that fail even after a restart. Their failures in later outages would prove nothing.</summary>
+    private async Task RemoveBrokenRequestsAsync(RunningProgram program)
+    {
+        foreach (var traced in run.Requests.FindAll(traced => traced.Request.Program == program.Plan))
+        {
+            if (!(await run.Tracer.TraceAsync(traced.Request)).Outcome.IsSuccess)
+            {
+                run.Requests.Remove(traced);
+            }
+        }
+    }
+}

@@ -1,0 +1,148 @@
+using Spof.Files;
+using Spof.Proving.Planning;
+using Spof.Proving.Programs;
+using Spof.Proving.Requests;
+
+namespace Spof.Proving.Running;
+
+/// <summary>Runs a plan: builds and starts the programs, traces the requests, and tests each dependency in turn.</summary>
+internal sealed class ProofRunner(
+    ProofPlan plan,
+    ProofOptions options,
+    Action<string> reportProgress,
+    CancellationToken cancellationToken
+)
+{
+    /// <summary>The time that a program has to start while its dependencies are available.</summary>
+    public static readonly TimeSpan StartupLimit = TimeSpan.FromMinutes(2);
+
+    private readonly Dictionary<PlannedDependency, ScanPredictions> _predictions = plan.Dependencies.ToDictionary(
+        dependency => dependency,
+        dependency => new ScanPredictions(plan, dependency)
+    );
+    private readonly List<string> _warnings = [];
+
+    /// <summary>Runs the plan. All started processes have ended when the method returns or throws.</summary>
+    /// <exception cref="ProofException">A program does not build, or a relay cannot listen.</exception>
+    public async Task<ProofResult> RunAsync(ScanRoot root, ProgramBuilder builder, IReadOnlyList<PlannedRequest> requests)
+    {
+        var commands = new Dictionary<PlannedProgram, string[]>();
+        foreach (var program in plan.Programs)
+        {
+            reportProgress($"Building {program.Name}");
+            commands[program] = await builder.BuildAsync(program, cancellationToken);
+        }
+
+        using var testBed = new TestBed(plan);
+        await testBed.OpenAsync(commands, cancellationToken);
+        await StartProgramsAsync(testBed);
+
+        reportProgress($"Tracing {Phrases.FormatCount(requests.Count, "request", "requests")}");
+        using var sender = new RequestSender(root, program => testBed.GetProcess(program).EndPoint);
+        var tracer = new RequestTracer(testBed, sender, cancellationToken);
+        var traces = new List<TracedRequest>();
+        foreach (var request in requests)
+        {
+            traces.Add(await tracer.TraceAsync(request));
+        }
+
+        WarnAboutExitedPrograms(testBed);
+        var testable = traces.FindAll(traced =>
+            traced.Outcome.IsSuccess
+            && !traced.Request.Definition.IsSetup
+            && IsSelected(traced.Request.Program, traced.Request.RouteName)
+        );
+        var run = new RunContext(options, testBed, sender, tracer, testable, reportProgress);
+        var claims = new List<Claim>();
+        foreach (var dependency in options.IsTraceOnly ? [] : options.Dependencies)
+        {
+            claims.AddRange(await TestAsync(dependency, run));
+        }
+
+        return new([.. traces.Select(ConvertTrace)], [.. claims], [.. _warnings, .. testBed.BlockedCalls]);
+    }
+
+    /// <summary>Starts all programs together. One that exits is started once more, because it may need another one.</summary>
+    private async Task StartProgramsAsync(TestBed testBed)
+    {
+        reportProgress($"Starting {Phrases.FormatCount(plan.Programs.Length, "program", "programs")}");
+        var outcomes = await Task.WhenAll(
+            testBed.Programs.Select(program => program.RestartAsync(StartupLimit, cancellationToken))
+        );
+        foreach (var (program, first) in testBed.Programs.Zip(outcomes))
+        {
+            var shouldRetry = program.HasExited && program.Plan.Connections.Exists(c => c.Dependency.Program is not null);
+            var outcome = shouldRetry ? await program.RestartAsync(StartupLimit, cancellationToken) : first;
+            if (outcome.Kind == OutcomeKind.NoResponse)
+            {
+                _warnings.Add($"{program.Plan.Name} is {outcome.Description}. It must listen on the address in ASPNETCORE_URLS.");
+            }
+        }
+    }
+
+    private void WarnAboutExitedPrograms(TestBed testBed) =>
+        _warnings.AddRange(
+            from program in testBed.Programs
+            where program.HasExited
+            select $"{program.Plan.Name} {program.DescribeExit()}, before any outage."
+        );
+
+    private bool IsSelected(PlannedProgram program, string route) => options.Routes?.Contains(program, route) ?? true;
+
+    private async Task<IEnumerable<Claim>> TestAsync(PlannedDependency dependency, RunContext run)
+    {
+        var predicted = GetPredictedClaims(dependency).ToList();
+        if (
+            options.Routes is not null
+            && predicted.Count == 0
+            && !run.Requests.Exists(traced => traced.Calls.ContainsKey(dependency))
+        )
+        {
+            return [];
+        }
+
+        var reason = dependency.UntestableReason ?? FindRelayProblem(dependency, run.TestBed);
+        var tested = reason is null
+            ? await new DependencyTest(dependency, _predictions[dependency], run, cancellationToken).RunAsync()
+            : [];
+        var untested = predicted.Where(claim =>
+            !tested.Exists(other => (other.Program, other.Subject) == (claim.Program, claim.Subject))
+        );
+        return [.. tested, .. untested.Select(claim => claim with { Reason = reason ?? claim.Reason })];
+    }
+
+    private static string? FindRelayProblem(PlannedDependency dependency, TestBed testBed)
+    {
+        if (testBed.IsBypassed(dependency))
+        {
+            return $"a client connects to {dependency.Name} directly, which bypasses the relay";
+        }
+
+        return testBed.GetRelays(dependency).Exists(relay => relay.SentBytes > 0) ? null : $"nothing called {dependency.Name}";
+    }
+
+    /// <summary>Returns an untested claim for each route, consumer and job that the scan connects with a dependency.</summary>
+    private IEnumerable<Claim> GetPredictedClaims(PlannedDependency dependency) =>
+        from program in plan.Programs
+        where program != dependency.Program
+        from entry in program.Project.Entries
+        where entry.Kind != EntryKind.Startup && IsSelected(program, entry.Name)
+        let route = _predictions[dependency].PredictRoute(program, entry, isSilent: false)
+        where route.IsDependent
+        select new Claim(dependency.Name, program.Name, entry.Name, ProofPhase.Refused, route.Prediction)
+        {
+            At = route.At,
+            Reason = entry.Kind.IsBackground() ? "it runs in the background" : "no working request leads to it",
+        };
+
+    private RequestTrace ConvertTrace(TracedRequest traced)
+    {
+        var request = traced.Request;
+        var calls =
+            from call in traced.Calls
+            orderby call.Key.Name
+            let route = _predictions[call.Key].PredictRoute(request.Program, request.Entry, isSilent: false)
+            select new TracedCall(call.Key.Name, call.Value, route.IsDependent || route.Prediction == Prediction.Unknown);
+        return new(request.Program.Name, request.RouteName, traced.Outcome, [.. calls], request.Definition.At);
+    }
+}

@@ -1,0 +1,54 @@
+using System.Diagnostics;
+using Spof.Proving.Planning;
+using Spof.Proving.Programs;
+using Spof.Proving.Requests;
+
+namespace Spof.Proving.Running;
+
+/// <summary>A request with its behavior while all dependencies are available.</summary>
+internal sealed record TracedRequest(PlannedRequest Request, Outcome Outcome, Dictionary<PlannedDependency, CallFrequency> Calls);
+
+/// <summary>Sends one request at a time, so that the traffic of the relays shows what it calls.</summary>
+internal sealed class RequestTracer(TestBed testBed, RequestSender sender, CancellationToken cancellationToken)
+{
+    private static readonly TimeSpan ResponseLimit = TimeSpan.FromSeconds(30);
+
+    /// <summary>The time after the start in which requests are retried, because a migration may still be running.</summary>
+    private static readonly TimeSpan WarmUpTime = TimeSpan.FromSeconds(10);
+
+    private readonly Stopwatch _sinceStart = Stopwatch.StartNew();
+
+    /// <summary>Sends a request three times, or once if it is a setup request. It must succeed each time.</summary>
+    public async Task<TracedRequest> TraceAsync(PlannedRequest request)
+    {
+        var first = await SendAsync(request, ResponseLimit);
+        while (first.Outcome.Description.StartsWith('5') && _sinceStart.Elapsed < WarmUpTime)
+        {
+            await Task.Delay(TimeSpan.FromSeconds(1), cancellationToken);
+            first = await SendAsync(request, ResponseLimit);
+        }
+
+        List<(Outcome Outcome, HashSet<PlannedDependency> Called)> repetitions = [first];
+        while (repetitions.Count < 3 && repetitions[^1].Outcome.IsSuccess && !request.Definition.IsSetup)
+        {
+            repetitions.Add(await SendAsync(request, ResponseLimit));
+        }
+
+        // Heartbeats and polling also cause traffic, but rarely during every repetition.
+        var calls = repetitions
+            .SelectMany(repetition => repetition.Called)
+            .CountBy(dependency => dependency)
+            .ToDictionary(
+                item => item.Key,
+                item => item.Value == repetitions.Count ? CallFrequency.Always : CallFrequency.Sometimes
+            );
+        return new(request, repetitions[^1].Outcome, calls);
+    }
+
+    /// <summary>Sends a request once, and returns the dependencies that received data meanwhile.</summary>
+    public async Task<(Outcome Outcome, HashSet<PlannedDependency> Called)> SendAsync(PlannedRequest request, TimeSpan limit)
+    {
+        var send = await sender.PrepareAsync(request, cancellationToken);
+        return await testBed.TraceAsync(() => send(limit));
+    }
+}

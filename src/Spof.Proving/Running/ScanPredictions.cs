@@ -1,0 +1,132 @@
+using Spof.Analysis;
+using Spof.Proving.Planning;
+
+namespace Spof.Proving.Running;
+
+/// <summary>What the scan predicts for a route during an outage.</summary>
+/// <param name="Prediction">Whether the route works.</param>
+/// <param name="IsDependent">True if the route calls the dependency or may call it.</param>
+/// <param name="WaitSeconds">How long the route waits for a silent dependency; 0 if it does not wait, null if unknown.</param>
+/// <param name="At">The call, or else the declaration of the route.</param>
+internal sealed record RoutePrediction(Prediction Prediction, bool IsDependent, double? WaitSeconds, SourcePosition? At);
+
+/// <summary>Reads the claims about one dependency from the failure simulation that <c>spof fail</c> shows.</summary>
+internal sealed class ScanPredictions
+{
+    private readonly DeploymentTarget _target;
+    private readonly PlannedDependency _dependency;
+    private readonly FailureSimulationResult _refused;
+    private readonly FailureSimulationResult _silent;
+
+    public ScanPredictions(ProofPlan plan, PlannedDependency dependency)
+    {
+        _dependency = dependency;
+        _target = plan.Target with { Dependencies = plan.Target.Dependencies.RemoveAll(IsCausedByPlatform) };
+        var system = plan.System with { Targets = [_target] };
+        FailedNode[] failed = [.. dependency.ComponentIds.Select(id => new FailedNode(id))];
+        _refused = FailureSimulator.SimulateFailure(system, _target.Id, failed, FailureMode.Refused, fixIds: []);
+        _silent = FailureSimulator.SimulateFailure(system, _target.Id, failed, FailureMode.Silent, fixIds: []);
+    }
+
+    /// <summary>Returns the prediction for a route or health check. For a route that the scan did not find, it is unknown.</summary>
+    public RoutePrediction PredictRoute(PlannedProgram program, ProgramEntry? entry, bool isSilent)
+    {
+        if (entry is null)
+        {
+            return new(Prediction.Unknown, IsDependent: false, WaitSeconds: 0, At: null);
+        }
+
+        var call = entry.Needs.FirstOrDefault(need =>
+            program.DependenciesByClient.GetValueOrDefault(need.Dependency) == _dependency
+        );
+        var at = call?.Chain.LastOrDefault()?.At ?? entry.At?.At;
+        var outcome = GetRoutes(program, isSilent).FirstOrDefault(route => route.Route.Name == entry.Name);
+        if (outcome is null || _dependency.ComponentIds.IsEmpty)
+        {
+            return PredictFromCode(program, entry, call) with { At = at };
+        }
+
+        var prediction = outcome.State switch
+        {
+            RouteState.Down or RouteState.Hangs => Prediction.Fails,
+            RouteState.MayBeDown or RouteState.Unknown => Prediction.Unknown,
+            _ => Prediction.Works,
+        };
+
+        // The states about restarts apply to all routes of a program, and hide whether a route has a fallback.
+        var isDependent = outcome.State is RouteState.CannotRestart or RouteState.MayNotRestart
+            ? outcome.Wait is not null || call?.Level >= DependencyImpact.Soft
+            : outcome.State != RouteState.Up;
+        return new(prediction, isDependent, outcome.Wait is null ? 0 : outcome.Wait.Seconds, at);
+    }
+
+    /// <summary>Returns the prediction for a new instance of a program, with the call that it depends on.</summary>
+    public (Prediction Prediction, SourcePosition? At) PredictStartup(PlannedProgram program)
+    {
+        if (_dependency.ComponentIds.IsEmpty)
+        {
+            return (Prediction.Unknown, FindClient(program));
+        }
+
+        var calls = GetCalls(program).Where(call => call.Phase.HasFlag(UsagePhases.Startup)).ToList();
+        if (calls.Find(call => call.Strength == DependencyStrength.Hard) is { } required)
+        {
+            return (Prediction.Fails, required.Evidence.FirstOrDefault()?.At);
+        }
+
+        var isUnknown = calls.Exists(call => call.Strength == DependencyStrength.Unknown);
+        return (isUnknown ? Prediction.Unknown : Prediction.Works, FindClient(program));
+    }
+
+    /// <summary>Returns whether a program recovers after its connections were closed, with the client that decides it.</summary>
+    public (Prediction Prediction, SourcePosition? At) PredictRecovery(PlannedProgram program)
+    {
+        var recoveries = _refused.Recoveries.Where(recovery => recovery.CallerId == program.ComponentId).ToList();
+        if (recoveries.SelectMany(r => r.Delays).FirstOrDefault(d => d.After == RecoveryTrigger.Disconnect) is { } delay)
+        {
+            return (delay.IsCertain ? Prediction.Fails : Prediction.Unknown, delay.At?.At ?? FindClient(program));
+        }
+
+        var isKnown = !_dependency.ComponentIds.IsEmpty && recoveries.TrueForAll(recovery => recovery.IsKnown);
+        return (isKnown ? Prediction.Works : Prediction.Unknown, FindClient(program));
+    }
+
+    /// <summary>Returns true for the effects of probes, init containers and the like, which a local run does not have.</summary>
+    private static bool IsCausedByPlatform(Dependency call) =>
+        call.Mechanism is not null
+        || call.Weakness?.Kind is WeaknessKind.Liveness or WeaknessKind.ReadinessOfOptional or WeaknessKind.ReadinessOfSome;
+
+    /// <summary>Predicts an entry that is not in the dependency graph, such as a health check, from its own calls.</summary>
+    private static RoutePrediction PredictFromCode(PlannedProgram program, ProgramEntry entry, ProgramEntryDependency? call)
+    {
+        var mayCallIndirectly =
+            !entry.Unknowns.IsEmpty
+            || entry.Needs.Any(need =>
+                program.DependenciesByClient.GetValueOrDefault(need.Dependency) is null or { Program: not null }
+            );
+        var prediction = call?.Level switch
+        {
+            DependencyImpact.Hard => Prediction.Fails,
+            DependencyImpact.Unknown => Prediction.Unknown,
+            null when mayCallIndirectly => Prediction.Unknown,
+            _ => Prediction.Works,
+        };
+        return new(prediction, call?.Level >= DependencyImpact.Soft, call is null ? 0 : null, At: null);
+    }
+
+    private IEnumerable<RouteOutcome> GetRoutes(PlannedProgram program, bool isSilent) =>
+        (isSilent ? _silent : _refused).Services.Where(s => s.Service.Id == program.ComponentId).SelectMany(s => s.Routes);
+
+    private IEnumerable<Dependency> GetCalls(PlannedProgram program) =>
+        _target.Dependencies.Where(call =>
+            call.From == program.ComponentId
+            && call.CodeDependencyIds.Any(id => program.DependenciesByClient.GetValueOrDefault(id) == _dependency)
+        );
+
+    private SourcePosition? FindClient(PlannedProgram program) =>
+        program
+            .Project.Dependencies.Where(client => program.DependenciesByClient.GetValueOrDefault(client.Id) == _dependency)
+            .SelectMany(client => client.Evidence)
+            .FirstOrDefault()
+            ?.At;
+}

@@ -1,0 +1,227 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Xml.Linq;
+using static Spof.Reporting.SafeText;
+
+namespace Spof.Reporting;
+
+/// <summary>Writes the result of <c>spof prove</c>. The JSON form is documented in <c>docs/prove.md</c>.</summary>
+/// <param name="result">The result.</param>
+/// <param name="isTraceOnly">True if the run had no outages.</param>
+public sealed class ProofReport(ProofResult result, bool isTraceOnly)
+{
+    private const string Indent = "    ";
+
+    /// <summary>Writes the requests that failed, then the claims that were not confirmed, then the counts.</summary>
+    /// <param name="output">The writer to write to.</param>
+    /// <param name="screen">The width and color support of the terminal.</param>
+    /// <param name="showsConfirmed">True to list the confirmed claims too.</param>
+    public void WriteText(TextWriter output, TerminalStyle screen, bool showsConfirmed)
+    {
+        foreach (var warning in result.Warnings)
+        {
+            output.WriteWithHangingIndent("! ", warning, screen.Width);
+        }
+
+        foreach (var trace in result.Traces.Where(trace => isTraceOnly || !trace.Outcome.IsSuccess))
+        {
+            output.WriteWithHangingIndent(trace.Outcome.IsSuccess ? "  " : "! ", DescribeTrace(trace), screen.Width);
+        }
+
+        var listed = result.Claims.Where(claim => claim.Verdict != ClaimVerdict.NotTested).ToLookup(GetGroupKey);
+        foreach (var claims in listed.OrderBy(claims => claims.Min(claim => claim.Verdict)))
+        {
+            WriteClaims(output, screen, [.. claims], showsConfirmed);
+        }
+
+        foreach (
+            var claims in result.Claims.Where(c => c.Verdict == ClaimVerdict.NotTested).GroupBy(c => (c.Dependency, c.Reason))
+        )
+        {
+            var routes = Phrases.FormatList(
+                claims.Select(claim => $"{claim.Program} {claim.Subject}").Distinct(),
+                showsConfirmed ? 1000 : 3
+            );
+            output.WriteWithHangingIndent(
+                "? ",
+                $"Not tested without {claims.Key.Dependency}, because {claims.Key.Reason}: {routes}",
+                screen.Width
+            );
+        }
+
+        output.WriteLine(screen.FormatBold(Summarize()));
+    }
+
+    /// <summary>Writes one JSON document.</summary>
+    public void WriteJson(TextWriter output) =>
+        JsonReports.Write(
+            output,
+            new()
+            {
+                ["requests"] = result.Traces.ToJsonArray(ConvertTrace),
+                ["claims"] = result.Claims.ToJsonArray(ConvertClaim),
+                ["warnings"] = result.Warnings.ToJsonArray(warning => warning),
+            }
+        );
+
+    /// <summary>Writes JUnit XML with a test case for each claim. A case fails if something fails that should work.</summary>
+    public void WriteJUnit(TextWriter output)
+    {
+        var cases = result.Claims.Select(claim =>
+            JUnitReport.CreateTestCase(
+                $"{claim.Dependency}.{claim.Program}",
+                $"{claim.Subject} ({claim.Phase.Describe()})",
+                CreateJUnitOutcome(claim)
+            )
+        );
+        var isConclusive = isTraceOnly || result.Claims.Any(claim => claim.Verdict != ClaimVerdict.NotTested);
+        var inconclusive = isConclusive ? null : new XElement("failure", new XAttribute("message", "No claim was tested."));
+        JUnitReport.WriteSuite(output, "spof prove", [JUnitReport.CreateTestCase("spof", "prove", inconclusive), .. cases]);
+    }
+
+    private static (string, string, string, SourcePosition?) GetGroupKey(Claim claim) =>
+        (claim.Dependency, claim.Program, claim.Subject, claim.RequestAt);
+
+    private static string DescribeTrace(RequestTrace trace)
+    {
+        var request = $"{trace.Program} {trace.Route}";
+        if (!trace.Outcome.IsSuccess)
+        {
+            var location = trace.RequestAt is null ? "" : $" ({trace.RequestAt})";
+            return $"{request}{location} is left out, because it fails without an outage: {trace.Outcome.Description}";
+        }
+
+        return trace.Calls.IsEmpty
+            ? $"{request} calls nothing"
+            : $"{request} calls {string.Join(", ", trace.Calls.Select(DescribeCall))}";
+    }
+
+    private static string DescribeCall(TracedCall call) =>
+        call switch
+        {
+            { Frequency: CallFrequency.Sometimes } => $"{call.Dependency} (sometimes)",
+            { IsPredicted: false } => $"{call.Dependency} (not found by the scan)",
+            _ => call.Dependency,
+        };
+
+    private static void WriteClaims(TextWriter output, TerminalStyle screen, Claim[] claims, bool showsConfirmed)
+    {
+        var worst = claims.MinBy(claim => claim.Verdict)!;
+        var isUnremarkable =
+            worst
+            is { Verdict: ClaimVerdict.Confirmed }
+                or { Phase: ProofPhase.Recovery, Verdict: ClaimVerdict.Observed, Outcome.IsSuccess: true };
+        if (isUnremarkable && !showsConfirmed)
+        {
+            return;
+        }
+
+        var label = worst.Verdict switch
+        {
+            ClaimVerdict.Refuted => screen.FormatRed("refuted  "),
+            ClaimVerdict.Observed => screen.FormatYellow("observed "),
+            _ => screen.FormatGreen("confirmed"),
+        };
+        var relation = worst.Phase == ProofPhase.Recovery ? "after an outage of" : "without";
+        output.WriteLine($"{label} {MakeSafe($"{worst.Program} {worst.Subject} {relation} {worst.Dependency}")}");
+        foreach (var claim in claims)
+        {
+            output.WriteLine(Indent + MakeSafe($"{claim.Phase.Describe()}: {DescribeComparison(claim)}"));
+        }
+
+        if (worst.At is { } at)
+        {
+            output.WriteLine(Indent + MakeSafe($"{at}"));
+        }
+    }
+
+    private static string DescribeComparison(Claim claim)
+    {
+        var prediction = claim.Prediction switch
+        {
+            Prediction.Works => "predicted to work",
+            Prediction.Fails => "predicted to fail",
+            _ => "not predicted",
+        };
+        var outcome = claim.Outcome!;
+        var duration =
+            outcome.Kind == OutcomeKind.NoResponse || outcome.Seconds < 1
+                ? ""
+                : string.Create(CultureInfo.InvariantCulture, $" after {outcome.Seconds:0} s");
+        return $"{prediction}; {outcome.Description}{duration}";
+    }
+
+    private static XElement? CreateJUnitOutcome(Claim claim)
+    {
+        if (claim.Verdict == ClaimVerdict.Confirmed)
+        {
+            return null;
+        }
+
+        var message = MakeSafeForXml(claim.Reason ?? DescribeComparison(claim));
+        return new(
+            claim.IsFalseAllClear ? "failure" : "skipped",
+            new XAttribute("message", message),
+            MakeSafeForXml($"{claim.At}")
+        );
+    }
+
+    private static string FormatName<T>(T value)
+        where T : struct, Enum => JsonNamingPolicy.CamelCase.ConvertName(value.ToString());
+
+    private static JsonObject? ConvertOutcome(Outcome? outcome) =>
+        outcome is null
+            ? null
+            : new()
+            {
+                ["kind"] = FormatName(outcome.Kind),
+                ["description"] = outcome.Description,
+                ["seconds"] = Math.Round(outcome.Seconds, 1),
+            };
+
+    private static JsonObject ConvertTrace(RequestTrace trace) =>
+        new()
+        {
+            ["program"] = trace.Program,
+            ["route"] = trace.Route,
+            ["request"] = trace.RequestAt?.ToString(),
+            ["outcome"] = ConvertOutcome(trace.Outcome),
+            ["calls"] = trace.Calls.ToJsonArray(call => new JsonObject
+            {
+                ["dependency"] = call.Dependency,
+                ["frequency"] = FormatName(call.Frequency),
+                ["predicted"] = call.IsPredicted,
+            }),
+        };
+
+    private static JsonObject ConvertClaim(Claim claim) =>
+        new()
+        {
+            ["dependency"] = claim.Dependency,
+            ["program"] = claim.Program,
+            ["subject"] = claim.Subject,
+            ["phase"] = FormatName(claim.Phase),
+            ["prediction"] = FormatName(claim.Prediction),
+            ["verdict"] = FormatName(claim.Verdict),
+            ["outcome"] = ConvertOutcome(claim.Outcome),
+            ["calls"] = FormatName(claim.Calls),
+            ["reason"] = claim.Reason,
+            ["at"] = claim.At?.ToString(),
+            ["request"] = claim.RequestAt?.ToString(),
+        };
+
+    private string Summarize()
+    {
+        if (isTraceOnly)
+        {
+            return $"{result.Traces.Count(trace => trace.Outcome.IsSuccess)} of {Phrases.FormatCount(result.Traces.Length, "request", "requests")} traced.";
+        }
+
+        var observed = Count(ClaimVerdict.Observed) is > 0 and var count ? $", {count} observed without a prediction" : "";
+        var confirmed = Phrases.FormatCount(Count(ClaimVerdict.Confirmed), "claim", "claims");
+        return $"{confirmed} confirmed, {Count(ClaimVerdict.Refuted)} refuted{observed}, {Count(ClaimVerdict.NotTested)} not tested.";
+
+        int Count(ClaimVerdict verdict) => result.Claims.Count(claim => claim.Verdict == verdict);
+    }
+}

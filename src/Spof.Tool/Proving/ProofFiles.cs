@@ -1,0 +1,157 @@
+using Spof.Files;
+using Spof.Proving.Observations;
+using Spof.Proving.Planning;
+using Spof.Proving.Requests;
+using Spof.Tool.Baselines;
+using Spof.Tool.Output;
+using Spof.Tool.Scanning;
+using Spof.Tool.Settings;
+
+namespace Spof.Tool.Proving;
+
+/// <summary>Reads and writes the files of <c>spof prove</c> in the <c>.spof</c> folder of the scanned folder.</summary>
+internal sealed class ProofFiles(ScanRequest request)
+{
+    private const string RequestsFileName = ProofSettings.Folder + "/requests.http";
+
+    public ScanRoot Root { get; } = new(request.Root, request.Folder);
+
+    /// <exception cref="SettingsException">The file is invalid.</exception>
+    public ProofSettings ReadSettings() => ProofSettingsReader.Read(request.ReadFile(ProofSettings.FileName) ?? "");
+
+    /// <summary>Reads the <c>.http</c> files in <c>.spof</c>, by name, and then further files.</summary>
+    /// <exception cref="UserError">A file does not exist or is outside the repository.</exception>
+    /// <exception cref="SettingsException">A file is invalid.</exception>
+    public List<RequestDefinition> ReadRequests(IEnumerable<string> furtherFiles)
+    {
+        var folder = Path.Join(request.Folder, ProofSettings.Folder);
+        var ownFiles = Directory.Exists(folder) ? Directory.GetFiles(folder, "*.http") : [];
+        var paths = ownFiles.Order(StringComparer.Ordinal).Concat(furtherFiles.Select(Path.GetFullPath)).Distinct();
+        return [.. paths.Select(Root.GetRelativePath).SelectMany(path => HttpFileParser.Parse(path, ReadRequiredFile(path)))];
+    }
+
+    /// <summary>Updates <c>observed.json</c>. It is not created while there is nothing to record.</summary>
+    /// <returns>The number of observations in the file.</returns>
+    public int WriteObservations(ProofPlan plan, ProofResult result)
+    {
+        var text = request.ReadFile(ObservationFile.FileName);
+        var observations = ObservationFile.Update(ParseOrDiscard(text), plan, result, request.ReadFile);
+        if (text is not null || observations.Count > 0)
+        {
+            Write(ObservationFile.FileName, ObservationFile.Format(observations));
+        }
+
+        return observations.Count;
+    }
+
+    /// <summary>Writes the files for the user to complete, unless they exist.</summary>
+    /// <returns>A sentence for each file.</returns>
+    public IEnumerable<string> WriteSkeleton(ProofPlan plan)
+    {
+        var documents = plan.Programs.SelectMany(FindOpenApiTexts, (program, text) =>
+            (program, Document: RequestSkeleton.ParseOpenApi(text))
+        );
+        var requests = RequestSkeleton.Format(
+            plan.Programs,
+            documents.Where(item => item.Document is not null).ToLookup(item => item.program, item => item.Document!)
+        );
+        return [WriteIfMissing(ProofSettings.FileName, FormatSettingsSkeleton(plan)), WriteIfMissing(RequestsFileName, requests)];
+    }
+
+    /// <summary>Returns the files that differ from the commit at which this branch diverged from a Git ref.</summary>
+    public HashSet<string> FindChangedFiles(string reference, CancellationToken cancellationToken)
+    {
+        using var commit = GitCommitCopy.Create(request.Root, reference, fromMergeBase: true, cancellationToken);
+        var earlier = request with { Root = commit.Root, Folder = Path.Join(commit.Root, request.FolderPathPrefix) };
+        var currentPaths = Git.Run(request.Root, "ls-files", "-z", "--cached", "--others", "--exclude-standard") ?? "";
+        var earlierPaths = Git.Run(request.Root, "ls-tree", "-r", "-z", "--name-only", commit.Commit ?? "HEAD") ?? "";
+        return
+        [
+            .. $"{currentPaths}\0{earlierPaths}"
+                .Split('\0', StringSplitOptions.RemoveEmptyEntries)
+                .Distinct()
+                .Select(path => Root.GetRelativePath(Path.Join(request.Root, path)))
+                .Where(path => !path.StartsWith(ProofSettings.Folder + "/", StringComparison.Ordinal))
+                .Where(path => request.ReadFile(path)?.ReplaceLineEndings() != earlier.ReadFile(path)?.ReplaceLineEndings()),
+        ];
+    }
+
+    private static Observation[] ParseOrDiscard(string? text)
+    {
+        try
+        {
+            return ObservationFile.Parse(text ?? "[]");
+        }
+        catch (SettingsException)
+        {
+            return [];
+        }
+    }
+
+    private static string FormatSettingsSkeleton(ProofPlan plan)
+    {
+        List<string> lines =
+        [
+            "# Settings for 'spof prove'. Programs also read their appsettings files and user secrets.",
+            "",
+            "servers:",
+        ];
+        foreach (var dependency in plan.Dependencies.Where(dependency => dependency is { Program: null, Stub: null }))
+        {
+            var address = plan.GetServers(dependency).FirstOrDefault() is { } server
+                ? $"{server.Host}:{server.Port}"
+                : "localhost:PORT";
+            lines.Add($"  # {YamlValues.QuoteYamlString(dependency.Name)}: {address}");
+        }
+
+        lines.AddRange(["", "stubs:"]);
+        foreach (var dependency in plan.Dependencies.Where(dependency => dependency.Stub is not null))
+        {
+            lines.AddRange([
+                $"  {YamlValues.QuoteYamlString(dependency.Name)}:",
+                "    - { request: '*', status: 200, body: '{}' }",
+            ]);
+        }
+
+        lines.AddRange(["", "programs:"]);
+        foreach (var program in plan.Programs)
+        {
+            lines.Add($"  {YamlValues.QuoteYamlString(program.Name)}:");
+            lines.AddRange(
+                program.MissingKeys.Select(key => $"    {YamlValues.QuoteYamlString(key)}: '' # Set the local value.")
+            );
+        }
+
+        return string.Join('\n', lines) + "\n";
+    }
+
+    /// <summary>Returns the JSON files that may be OpenAPI documents: those next to the project, and those that its build wrote.</summary>
+    private IEnumerable<string> FindOpenApiTexts(PlannedProgram program)
+    {
+        var folder = Path.GetDirectoryName(program.ProjectFile)!;
+        var files = new[] { folder, Path.Join(folder, "obj") }
+            .Where(Directory.Exists)
+            .SelectMany(f => Directory.GetFiles(f, "*.json"));
+        return files
+            .Order(StringComparer.Ordinal)
+            .Select(request.ReadFile)
+            .OfType<string>()
+            .Where(text => text.Contains("\"paths\"", StringComparison.Ordinal));
+    }
+
+    private string ReadRequiredFile(string path) =>
+        request.ReadFile(path) ?? throw new UserError($"'{path}' does not exist or is outside the repository.");
+
+    private string WriteIfMissing(string path, string text)
+    {
+        if (File.Exists(Path.Join(request.Folder, path)))
+        {
+            return $"Kept {path}, which exists.";
+        }
+
+        Write(path, text);
+        return $"Wrote {path}.";
+    }
+
+    private void Write(string path, string text) => RepositoryFile.Write(request.Root, Path.Join(request.Folder, path), text);
+}

@@ -1,0 +1,95 @@
+using System.Collections.Immutable;
+using System.Net;
+using System.Text.RegularExpressions;
+using Spof.Manifests.Yaml;
+using Spof.Proving.Network;
+using Spof.Proving.Planning;
+using static Spof.Tool.Settings.YamlValues;
+
+namespace Spof.Tool.Proving;
+
+/// <summary>Parses <c>.spof/prove.yml</c>.</summary>
+internal static partial class ProofSettingsReader
+{
+    [GeneratedRegex(@"\$\{(?<name>\w+)\}")]
+    private static partial Regex EnvironmentVariable { get; }
+
+    [GeneratedRegex(@"^\w[\w.-]*$")]
+    private static partial Regex EnvironmentName { get; }
+
+    /// <exception cref="SettingsException">The text is invalid, or refers to an environment variable that is not set.</exception>
+    public static ProofSettings Read(string text)
+    {
+        var root = ParseSingleDocument(ProofSettings.FileName, text);
+        ValidateKeys(root, "the file", "environment", "servers", "stubs", "settings", "programs", "exclude");
+        var environment = GetOptionalString(root, "environment") ?? new ProofSettings().Environment;
+        if (!EnvironmentName.IsMatch(environment))
+        {
+            throw CreateInvalidValueError(root!["environment"]!, "environment", "a name such as Development");
+        }
+
+        var (servers, stubs, programs) = (
+            GetMappingEntries(root, "servers"),
+            GetMappingEntries(root, "stubs"),
+            GetMappingEntries(root, "programs")
+        );
+        var excluded = GetStrings(root, "exclude");
+        return new()
+        {
+            Environment = environment,
+            Servers = servers.ToImmutableDictionary(entry => entry.Key, ParseServer),
+            Stubs = stubs.ToImmutableDictionary(entry => entry.Key, ParseStub),
+            Settings = ParseValues(root, "settings"),
+            Programs = programs.ToImmutableDictionary(entry => entry.Key, entry => ParseValues(root!["programs"], entry.Key)),
+            Excluded = excluded,
+            UsedNames =
+            [
+                .. servers.Concat(stubs).Concat(programs).Select(entry => (entry.Key, entry.KeyPosition)),
+                .. excluded.Select(name => (name, root!["exclude"]!.At)),
+            ],
+        };
+    }
+
+    private static DnsEndPoint? ParseServer(YamlEntry entry)
+    {
+        var text = ReadText(entry);
+        if (text == "none")
+        {
+            return null;
+        }
+
+        return
+            Uri.TryCreate("tcp://" + text, UriKind.Absolute, out var url) && url is { Port: > 0, UserInfo: "", PathAndQuery: "/" }
+            ? new(url.IdnHost, url.Port)
+            : throw CreateInvalidValueError(entry.Value, entry.Key, "an address such as localhost:5432, or none");
+    }
+
+    private static ImmutableArray<StubResponse> ParseStub(YamlEntry entry) =>
+        [.. RequireList(entry.Value, $"'{entry.Key}'").Select(ParseResponse)];
+
+    private static StubResponse ParseResponse(YamlNode node)
+    {
+        ValidateKeys(node, "a response", "request", "status", "contentType", "body");
+        return new(
+            GetOptionalString(node, "request") ?? "*",
+            GetInteger(node, "status", 200, 599) ?? 200,
+            GetOptionalString(node, "contentType") ?? "application/json",
+            GetOptionalString(node, "body") ?? ""
+        );
+    }
+
+    private static ImmutableDictionary<string, string> ParseValues(YamlNode? parent, string key) =>
+        GetMappingEntries(parent, key).ToImmutableDictionary(entry => entry.Key, ReadText);
+
+    /// <summary>Returns a string with each <c>${NAME}</c> replaced by that environment variable.</summary>
+    private static string ReadText(YamlEntry entry) =>
+        EnvironmentVariable.Replace(
+            entry.Value.Text ?? throw CreateInvalidValueError(entry.Value, entry.Key, "a string"),
+            match =>
+                Environment.GetEnvironmentVariable(match.Groups["name"].Value)
+                ?? throw new SettingsException(
+                    entry.Value.At,
+                    $"the environment variable {match.Groups["name"].Value} is not set"
+                )
+        );
+}

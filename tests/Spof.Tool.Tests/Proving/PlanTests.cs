@@ -1,0 +1,240 @@
+using Spof.Proving.Planning;
+using Spof.Proving.Requests;
+using Spof.Tool.Proving;
+using Spof.Tool.Scanning;
+
+namespace Spof.Tool.Tests.Proving;
+
+/// <summary>Tests what <c>spof prove</c> decides before it runs any code of the repository.</summary>
+[Collection(nameof(ProcessState))]
+public sealed class PlanTests : IDisposable
+{
+    private const string Password = "not-a-real-password";
+
+    private readonly ProofFolder _folder = new(
+        """
+        builder.Services.AddSingleton(Npgsql.NpgsqlDataSource.Create(builder.Configuration.GetConnectionString("Orders")));
+        var app = builder.Build();
+        app.MapGet("/orders", (Npgsql.NpgsqlDataSource db) => db.CreateCommand("SELECT 1").ExecuteScalarAsync());
+        app.MapGet("/orders/{id}", (int id) => id);
+        app.MapPost("/orders", () => 1);
+        app.MapDelete("/orders", () => 1);
+        app.Run();
+        """,
+        "Npgsql/10.0.3"
+    );
+
+    public PlanTests()
+    {
+        SetLocalDatabase("Host=localhost;Port=1");
+        _folder.Add(
+            "deploy/shop.yaml",
+            """
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: shop }
+            spec:
+              selector: { matchLabels: { app: shop } }
+              template:
+                metadata: { labels: { app: shop } }
+                spec:
+                  containers:
+                    - name: shop
+                      image: shop:1
+                      env:
+                        - { name: ConnectionStrings__Orders, value: "Host=db;Database=live;Password=production;Command Timeout=3" }
+            ---
+            { apiVersion: v1, kind: Service, metadata: { name: shop }, spec: { type: LoadBalancer, selector: { app: shop }, ports: [{ port: 80 }] } }
+            ---
+            { apiVersion: v1, kind: Service, metadata: { name: db }, spec: { selector: { app: db }, ports: [{ port: 5432 }] } }
+            ---
+            { apiVersion: v1, kind: Pod, metadata: { name: db, labels: { app: db } }, spec: { containers: [{ name: db, image: "postgres:18" }] } }
+            """
+        );
+    }
+
+    [Fact]
+    public async Task The_plan_names_a_missing_server_and_nothing_is_built()
+    {
+        var error = await RunUntilErrorAsync("--yes");
+
+        Assert.Contains("missing db at localhost:1\n", error, StringComparison.Ordinal);
+        Assert.Contains("run     shop (Shop/Shop.csproj)", error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Shop/appsettings.Development.json", """{ "ConnectionStrings": { "Orders": "Host=db.invalid" } }""")]
+    [InlineData("Shop/appsettings.Development.json", """{ "Unused": { "Cache": "db.invalid:6379,ssl=true" } }""")]
+    [InlineData(
+        "Shop/Properties/launchSettings.json",
+        """{ "profiles": { "a": { "commandName": "Project", "environmentVariables": { "ConnectionStrings__Orders": "Host=db.invalid" } } } }"""
+    )]
+    [InlineData(".spof/prove.yml", "servers: { db: 'db.invalid:5432' }")]
+    [InlineData(".spof/prove.yml", "settings: { 'ConnectionStrings:Orders': 'Host=db.invalid' }")]
+    public async Task An_address_that_is_not_loopback_is_refused(string path, string text)
+    {
+        _folder.Add(path, text);
+
+        Assert.Contains("would connect to 'db.invalid'", await RunUntilErrorAsync("--yes"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_address_in_the_user_secrets_is_refused()
+    {
+        using var home = new TemporaryFolder().WithFile(
+            "Microsoft/UserSecrets/spof-test-shop/secrets.json",
+            $$"""{ "ConnectionStrings:Orders": "Host=db.invalid;Password={{Password}}" }"""
+        );
+
+        var (_, _, error) = await ProcessState.RunSpofAsync(["prove", "--path", _folder.Root], new() { ["APPDATA"] = home.Root });
+
+        Assert.Contains("would connect to 'db.invalid'", error, StringComparison.Ordinal);
+        Assert.DoesNotContain(Password, error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Only_the_command_line_allows_a_host_or_confirms_the_plan()
+    {
+        _folder.Add(
+            ".spof/prove.yml",
+            "servers: { db: none }\nsettings: { 'Other:Host': mail.invalid, 'ConnectionStrings:Orders': '' }"
+        );
+        Dictionary<string, string> environment = new() { ["SPOF_ALLOW"] = "mail.invalid", ["SPOF_YES"] = "true" };
+
+        var refused = await ProcessState.RunSpofAsync(["prove", "--path", _folder.Root], environment);
+        var allowed = await ProcessState.RunSpofAsync(["prove", "--path", _folder.Root, "--allow", "mail.invalid"], environment);
+
+        Assert.Contains("would connect to 'mail.invalid'", refused.Error, StringComparison.Ordinal);
+        Assert.EndsWith(
+            "Nothing was started. To run this plan without a terminal, add --yes.\n",
+            allowed.Error,
+            StringComparison.Ordinal
+        );
+        Assert.False(Directory.Exists(_folder["Shop/obj"]));
+    }
+
+    [Theory]
+    [InlineData("*")]
+    [InlineData("*.example.com")]
+    [InlineData("10.0.0.0/8")]
+    public async Task A_wildcard_is_not_allowed(string host) =>
+        Assert.Contains("--allow needs one host", await RunUntilErrorAsync("--allow", host), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("allow: [db.invalid]", "prove.yml:1: unknown key 'allow'")]
+    [InlineData("\nservers: { other: 'localhost:1' }", "prove.yml:2: there is no component 'other'")]
+    [InlineData("servers: { db: localhost }", "must be an address such as localhost:5432")]
+    [InlineData("environment: ../../other", "must be a name such as Development")]
+    [InlineData("settings: { A: '${SPOF_TEST_UNSET}' }", "the environment variable SPOF_TEST_UNSET is not set")]
+    public async Task Invalid_settings_are_an_error_with_their_line(string text, string message)
+    {
+        _folder.Add(".spof/prove.yml", text);
+
+        Assert.Contains(message, await RunUntilErrorAsync(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("GET https://shop.example.com/orders")]
+    [InlineData("GET http://localhost:9200/orders")]
+    [InlineData("@host = http://shop.example.com\nGET {{host}}/orders")]
+    [InlineData("@host = {{host}}\nGET {{host}}/orders")]
+    public async Task A_request_must_go_to_a_started_program(string request)
+    {
+        _folder.Add(".spof/requests.http", request);
+
+        Assert.Contains("the URL must start with a program: {{shop}}", await RunUntilErrorAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Only_the_timeouts_come_from_the_production_manifests()
+    {
+        var program = Assert.Single((await CreatePlanAsync()).Programs);
+
+        var (_, value) = Assert.Single(Assert.Single(program.Connections).CreateSettings(new(System.Net.IPAddress.Loopback, 7)));
+
+        Assert.Equal($"host=localhost;port=7;password={Password};Command Timeout=3", value);
+    }
+
+    [Fact]
+    public async Task Without_a_request_file_only_GET_routes_without_parameters_are_called()
+    {
+        var requests = RequestPlanner.CreateRequests((await CreatePlanAsync()).Programs, []);
+
+        Assert.Equal(["GET /orders"], requests.Select(request => request.RouteName));
+    }
+
+    [Fact]
+    public async Task Init_writes_a_skeleton_that_sends_nothing_new_and_keeps_existing_files()
+    {
+        _folder.Add(
+            "Shop/Shop.json",
+            """
+            { "openapi": "3.0.1", "info": { "title": "Shop", "version": "1" }, "paths": { "/orders": { "post": {
+                "parameters": [{ "name": "api-version", "in": "query", "required": true }],
+                "requestBody": { "content": { "application/json": { "schema": { "$ref": "#/components/schemas/Order" } } } } } } },
+              "components": { "schemas": { "Order": { "type": "object", "properties": {
+                "id": { "type": "string", "format": "uuid" }, "parent": { "$ref": "#/components/schemas/Order" } } } } } }
+            """
+        );
+
+        await _folder.RunAsync("prove", "init");
+        var second = await _folder.RunAsync("prove", "init");
+
+        var text = File.ReadAllText(_folder[".spof/requests.http"]);
+        Assert.Contains("# @skip\nPOST {{shop}}/orders?api-version={{api-version}}\n", text, StringComparison.Ordinal);
+        Assert.Contains("\"id\": \"{{$guid}}\"", text, StringComparison.Ordinal);
+        Assert.Contains("# @skip\nGET {{shop}}/orders/{{id}}\n", text, StringComparison.Ordinal);
+        Assert.Contains("1 request, repeatedly; 0 may change data", await RunUntilErrorAsync(), StringComparison.Ordinal);
+        Assert.StartsWith("Kept .spof/prove.yml", second.Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_change_outside_the_programs_starts_nothing()
+    {
+        await ExternalPrograms.CommitAsync(_folder.Root);
+        _folder.Add("README.md", "text");
+        var unrelated = await _folder.RunAsync("prove", "--since", "HEAD");
+        SetLocalDatabase("Host=localhost;Port=2");
+
+        Assert.Equal((0, "spof: The changes affect no route, so nothing was started.\n"), (unrelated.Code, unrelated.Error));
+        Assert.StartsWith("Plan:", await RunUntilErrorAsync("--since", "HEAD"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Only_the_prove_command_can_start_programs()
+    {
+        var users = Directory
+            .EnumerateFiles(Path.Join(Repository.Root, "src", "Spof.Tool"), "*.cs", SearchOption.AllDirectories)
+            .Where(path =>
+                System.Text.RegularExpressions.Regex.IsMatch(File.ReadAllText(path), @"Proving\.(Running|Programs)|""prove""")
+            );
+
+        Assert.Equal(["CommandHelp.cs", "ProveCommand.cs"], users.Select(Path.GetFileName).Order(StringComparer.Ordinal));
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    private void SetLocalDatabase(string address) =>
+        _folder.Add("Shop/appsettings.json", $$"""{ "ConnectionStrings": { "Orders": "{{address}};Password={{Password}}" } }""");
+
+    private async Task<string> RunUntilErrorAsync(params string[] args)
+    {
+        var (code, _, error) = await _folder.RunAsync(["prove", .. args]);
+        Assert.Equal(2, code);
+        Assert.DoesNotContain(Password, error, StringComparison.Ordinal);
+        Assert.False(Directory.Exists(_folder["Shop/obj"]));
+        return error;
+    }
+
+    private async Task<ProofPlan> CreatePlanAsync()
+    {
+        var request = new ScanRequest
+        {
+            Folder = _folder.Root,
+            Root = _folder.Root,
+            Settings = Spof.Model.SpofSettings.Default,
+        };
+        var assessment = await ScanPipeline.RunAsync(request, progress: null, TestContext.Current.CancellationToken);
+        return ProofPlanner.CreatePlan(assessment.System, new ProofFiles(request).Root, new(), allowedHosts: []);
+    }
+}

@@ -1,0 +1,110 @@
+using System.Net;
+using Spof.Model;
+using Spof.Proving.Observations;
+using Spof.Proving.Requests;
+using Spof.Proving.Running;
+
+namespace Spof.Tool.Tests.Proving;
+
+/// <summary>Tests the rules of <c>spof prove</c> that need no running program.</summary>
+public sealed class ProofRuleTests
+{
+    [Theory]
+    [InlineData(Prediction.Fails, CallFrequency.Always, "--", false, ClaimVerdict.Confirmed)]
+    [InlineData(Prediction.Fails, CallFrequency.Always, "+--", false, ClaimVerdict.Confirmed)]
+    [InlineData(Prediction.Fails, CallFrequency.Always, "++", false, ClaimVerdict.Refuted)]
+    [InlineData(Prediction.Fails, CallFrequency.Always, "-+-", false, ClaimVerdict.NotTested)]
+    [InlineData(Prediction.Fails, CallFrequency.Always, "--", true, ClaimVerdict.NotTested)]
+    [InlineData(Prediction.Fails, CallFrequency.Sometimes, "++", false, ClaimVerdict.NotTested)]
+    [InlineData(Prediction.Works, CallFrequency.Never, "++", false, ClaimVerdict.NotTested)]
+    [InlineData(Prediction.Works, CallFrequency.Never, "--", false, ClaimVerdict.Refuted)]
+    [InlineData(Prediction.Works, CallFrequency.Always, "++", true, ClaimVerdict.Confirmed)]
+    [InlineData(Prediction.Unknown, CallFrequency.Always, "++", false, ClaimVerdict.Observed)]
+    public void A_verdict_needs_two_equal_outcomes_that_the_outage_explains(
+        Prediction prediction,
+        CallFrequency calls,
+        string repetitions,
+        bool isMachineBusy,
+        ClaimVerdict expected
+    )
+    {
+        var claim = new Claim("db", "shop", "GET /", ProofPhase.Refused, prediction) { Calls = calls };
+        var outcomes = repetitions.Select(mark => new Outcome(mark == '+' ? OutcomeKind.Succeeded : OutcomeKind.Failed, "", 0));
+
+        Assert.Equal(expected, ClaimEvaluator.EvaluateRequest(claim, isDependent: true, [.. outcomes], isMachineBusy).Verdict);
+    }
+
+    [Theory]
+    [InlineData("0", true, "200")]
+    [InlineData("14", false, "gRPC status 14")]
+    [InlineData(null, false, "200 without a gRPC status")]
+    public void A_gRPC_call_succeeds_only_with_status_0_in_its_trailers(string? status, bool isSuccess, string description)
+    {
+        using var response = new HttpResponseMessage(HttpStatusCode.OK) { Content = new ByteArrayContent([]) };
+        response.Content.Headers.ContentType = new("application/grpc");
+        if (status is not null)
+        {
+            response.TrailingHeaders.Add("grpc-status", status);
+        }
+
+        Assert.Equal((isSuccess, description), ResponseCheck.Check(new("POST", ""), response, body: "", expectedTexts: []));
+    }
+
+    [Theory]
+    [InlineData("GET", "/items/by", "GET /items/by")]
+    [InlineData("GET", "/Items/{{id}}/", "GET /items/{id:int}")]
+    [InlineData("GET", "/items/1/files/a/b", "GET /items/{id}/files/{**path}")]
+    [InlineData("POST", "/Home/Index", "ANY /Home/Index/{id?}")]
+    [InlineData("POST", "/shop.Basket/Update", "grpc BasketService/Update")]
+    [InlineData("POST", "/items/by", null)]
+    public void A_request_belongs_to_the_most_specific_route(string method, string path, string? expected)
+    {
+        string[] routes = ["GET /items/{id:int}", "GET /items/by", "GET /items/{id}/files/{**path}", "ANY /Home/Index/{id?}"];
+        var entries = routes
+            .Select(name => new ProgramEntry(EntryKind.Route, name, [], null, []))
+            .Append(new(EntryKind.GrpcMethod, "grpc BasketService/Update", [], null, []));
+
+        Assert.Equal(expected, RoutePattern.FindEntry(entries, method, path)?.Name);
+    }
+
+    [Theory]
+    [InlineData(DependencyImpact.Unknown, DependencyImpact.Soft)]
+    [InlineData(DependencyImpact.Hard, DependencyImpact.Hard)]
+    public void An_observation_never_removes_a_dependency_that_the_code_shows(DependencyImpact scanned, DependencyImpact expected)
+    {
+        var entry = new ProgramEntry(EntryKind.Route, "GET /", [new("db", scanned, AccessModes.Both, null, [])], null, []);
+        var project = new CodeProject
+        {
+            Id = "code:Shop",
+            AssemblyName = "Shop",
+            RootNamespace = "",
+            Path = "",
+            Entries = [entry],
+        };
+
+        // The fingerprint is the hash of no files.
+        var file = ObservationFile.Format([new("code:Shop", "GET /", "db", "db", IsRequired: false, "e3b0c44298fc1c14")]);
+        var (code, remarks) = ObservationApplier.Apply(new() { Projects = [project] }, _ => file);
+
+        Assert.Empty(remarks);
+        Assert.Equal(expected, code.Projects[0].Entries[0].Needs[0].Level);
+    }
+
+    [Theory]
+    [InlineData("{")]
+    [InlineData("[null]")]
+    [InlineData("[{ \"project\": \"code:Shop\" }]")]
+    public void An_invalid_observation_file_is_reported(string text) =>
+        Assert.True(Assert.Single(ObservationApplier.Apply(CodeModel.Empty, _ => text).Remarks).IsError);
+
+    [Theory]
+    [InlineData("GET {{shop}}/\n{ \"a\": 1 }", "a.http:2: expected a header")]
+    [InlineData("\n\nshop/orders", "a.http:3: expected a request")]
+    [InlineData("# @status ok\nGET {{shop}}/", "a.http:1: @status must be")]
+    public void An_invalid_request_is_an_error_with_its_line(string text, string message) =>
+        Assert.StartsWith(
+            message,
+            Assert.Throws<SettingsException>(() => HttpFileParser.Parse("a.http", text)).Message,
+            StringComparison.Ordinal
+        );
+}
