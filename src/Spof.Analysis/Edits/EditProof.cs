@@ -38,12 +38,24 @@ public sealed class EditProof(Assessment before, Assessment after)
             return new($"The edit would change several environments: {Phrases.FormatList(environments)}.");
         }
 
+        if (edit.ObjectNames.IsEmpty)
+        {
+            return null;
+        }
+
         // A chart may add objects for a workload that has several replicas, such as a PodDisruptionBudget.
         var names = changed.Concat(results.Where(item => item.IsWorkload)).Select(item => item.Name);
         string[] others = [.. names.Except(edit.ObjectNames).Order(StringComparer.Ordinal)];
-        return others.Length > 0 && !edit.ObjectNames.IsEmpty
-            ? new($"The edit would also change {Phrases.FormatList(others)}.")
-            : null;
+        if (others.Length > 0)
+        {
+            return new($"The edit would also change {Phrases.FormatList(others)}.");
+        }
+
+        var resultsByName = results.ToLookup(item => (item.Source, item.Name));
+        return changed
+            .OrderBy(item => item.Name, StringComparer.Ordinal)
+            .Select(item => FindUnintendedChange(edit, item, [.. resultsByName[(item.Source, item.Name)]]))
+            .FirstOrDefault(refusal => refusal is not null);
 
         static string DescribeEnvironment(RenderedObject item) => item.Environment == "" ? "the defaults" : item.Environment;
     }
@@ -83,6 +95,25 @@ public sealed class EditProof(Assessment before, Assessment after)
             .Select(group => group.MaxBy(other => other.Level)!)
             .FirstOrDefault(other => !IsNextWeakness(other, changedIds));
         return raised is null ? null : new($"The edit would cause {raised.RuleId}: {raised.Message}", raised.PrimaryEvidence?.At);
+    }
+
+    /// <summary>Finds the other uses of an edited variable or YAML anchor, and objects of the same name in other namespaces.</summary>
+    private static Refusal? FindUnintendedChange(ProposedEdit edit, RenderedObject original, RenderedObject[] results)
+    {
+        if (results is not [var result])
+        {
+            return new($"The edit would not change exactly one {original.Name}.");
+        }
+
+        // Charts put checksums of their values into annotations.
+        var paths = original
+            .Values.Where(value => result.Values.GetValueOrDefault(value.Key) != value.Value)
+            .Select(value => value.Key)
+            .Where(path => !path.Contains("metadata.annotations.", StringComparison.Ordinal))
+            .ToList();
+        return paths.Count > edit.MaxChangedValues
+            ? new($"The edited value has other uses in {original.Name}. It would change {Phrases.FormatList(paths)}.")
+            : null;
     }
 
     private static FindingKey GetKey(Finding finding) => new(finding.RuleId, finding.NodeId, finding.TargetId);

@@ -98,6 +98,7 @@ internal sealed class CloudResourceEditor(CatalogResource component, IReadOnlyLi
         var description = new ProposedEdit(Evaluate(resource, rule, "summary").Text!)
         {
             ObjectNames = [Renderings.GetName(declared, deployment.Evaluation.Symbols)],
+            MaxChangedValues = changes.Count,
             Caution = Evaluate(resource, rule, "caution").Text,
             UnsafeReason = Evaluate(resource, rule, "unsafe").Text,
         };

@@ -48,7 +48,11 @@ internal sealed class KubernetesWorkloadEditor(
                 definitions.SelectMany(listChanges, (item, field) => placement.Place(item, field, source, readText))
             )
         );
-        return new(change.Description with { ObjectNames = [.. names] }, alternatives);
+        var maxChangedValues = change
+            .FieldSelectors.Select(listChanges => listChanges(change.Target).Count())
+            .DefaultIfEmpty()
+            .Max();
+        return new(change.Description with { ObjectNames = [.. names], MaxChangedValues = maxChangedValues }, alternatives);
     }
 
     private static ObjectChange Refuse(KubernetesObject source, string reason, SourcePosition at) =>
@@ -150,6 +154,11 @@ internal sealed class KubernetesWorkloadEditor(
                 "Its strategy is Recreate, which suggests that two instances must not run together.",
                 strategy.At
             );
+        }
+
+        if (source.Spec?.Find("template", "spec", "nodeName") is { Text.Length: > 0 } node)
+        {
+            return Refuse(source, "Its pods are bound to one node, where a second one may not be able to run.", node.At);
         }
 
         if (workload.ScaleToZero is { } idle)

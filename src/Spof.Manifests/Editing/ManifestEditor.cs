@@ -154,6 +154,10 @@ public sealed partial class ManifestEditor
             {
                 yield return ProposedEdit.Refuse("A pipeline or script sets the value. Change it there.", command.At);
             }
+            else if (Array.Find(edits, candidate => IsOnAnchoredLine(candidate, readText)) is { } anchored)
+            {
+                yield return ProposedEdit.Refuse("The value has a YAML anchor, so other values may refer to it.", anchored.At);
+            }
             else if (Apply(edits, readText) is { IsEmpty: false } changes)
             {
                 yield return edit.Description with
@@ -163,6 +167,12 @@ public sealed partial class ManifestEditor
             }
         }
     }
+
+    private static bool IsOnAnchoredLine(TextEdit edit, Func<string, string?> readText) =>
+        GetAnchoredScalarRegex().IsMatch(new SourceLines(readText(edit.At.Path) ?? "")[edit.At.Line]);
+
+    [GeneratedRegex(@": +&[\w-]+ +[^\s#]")]
+    private static partial Regex GetAnchoredScalarRegex();
 
     private bool IsInPipeline(TextEdit edit) => _scanContext!.Pipelines.Steps.Any(step => step.At.Path == edit.At.Path);
 }

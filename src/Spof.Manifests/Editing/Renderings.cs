@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using Spof.Manifests.Clouds;
 using Spof.Manifests.Expressions;
 using Spof.Manifests.Kubernetes;
@@ -24,7 +22,7 @@ internal static class Renderings
             $"{deployment.At.Path} {deployment.Folder}",
             GetName(node["kind"]?.Text, node.Find("metadata", "name")?.Text),
             KubernetesObjectReader.IsControllerKind(node["kind"]?.Text ?? ""),
-            Hash(Describe(YamlValueConverter.Default.ToValue(node), int.MaxValue, text => text))
+            Flatten(YamlValueConverter.Default.ToValue(node), int.MaxValue, text => text)
         ));
 
     public static IEnumerable<RenderedObject> Enumerate(CloudDeployment deployment)
@@ -34,15 +32,18 @@ internal static class Renderings
         foreach (var resource in deployment.Resources)
         {
             // Placeholders are numbered in the order of evaluation, which an edit can change.
-            var fields = evaluation.EvaluateOrNull(() =>
-                Describe(resource.Properties, MaxResourceDepth, evaluation.Symbols.GetDisplayName)
-            );
+            var values = ImmutableSortedDictionary<string, string>.Empty;
+            evaluation.EvaluateOrNull(() =>
+            {
+                values = Flatten(resource.Properties, MaxResourceDepth, evaluation.Symbols.GetDisplayName);
+                return Value.Null;
+            });
             yield return new(
                 GetEnvironment(variant, deployment.Environment),
                 $"{root.Path} {deployment.Parameters.Variant}",
                 GetName(resource, evaluation.Symbols),
                 IsWorkload: true,
-                Hash(fields?.Text ?? "")
+                values
             );
         }
     }
@@ -54,23 +55,25 @@ internal static class Renderings
         return EnvironmentNames.AreEquivalent(name, analyzedEnvironment) ? analyzedEnvironment : name;
     }
 
-    private static string Hash(string text) => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
-
-    private static string Describe(Value value, int depth, Func<string, string> normalize)
+    private static ImmutableSortedDictionary<string, string> Flatten(Value root, int maxDepth, Func<string, string> normalize)
     {
-        if (value.Text is { } text)
-        {
-            return $"\"{normalize(text)}\"";
-        }
+        var values = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
+        Add("", root, maxDepth);
+        return values.ToImmutable();
 
-        if (depth == 0)
+        void Add(string path, Value value, int depth)
         {
-            return "";
+            if (value.Text is { } text)
+            {
+                values[path.TrimStart('.')] = normalize(text);
+            }
+            else if (depth > 0)
+            {
+                var members = value.IsObject
+                    ? value.AsMap.SortedEntries.Select(entry => (Name: normalize(entry.Key), entry.Value))
+                    : value.Items.Select((item, index) => (Name: $"{index}", Value: item));
+                members.ToList().ForEach(member => Add($"{path}.{member.Name}", member.Value, depth - 1));
+            }
         }
-
-        var members = value.IsObject
-            ? value.AsMap.SortedEntries.Select(entry => $"{normalize(entry.Key)}:{Describe(entry.Value, depth - 1, normalize)}")
-            : value.Items.Select(item => Describe(item, depth - 1, normalize));
-        return $"({string.Join(',', members)})";
     }
 }

@@ -67,6 +67,9 @@ public sealed record ProposedEdit(string Summary)
     /// <summary>The names of the <see cref="RenderedObject"/> items that the edit may change; empty for any.</summary>
     public ImmutableArray<string> ObjectNames { get; init; } = [];
 
+    /// <summary>The number of existing values that the edit may change or remove in one of those objects.</summary>
+    public int MaxChangedValues { get; init; }
+
     /// <summary>True if the edit changes an input of the C# analysis.</summary>
     public bool ChangesCode { get; init; }
 
@@ -91,5 +94,17 @@ public sealed record ProposedEdit(string Summary)
 /// <param name="Source">The chart, overlay or root module, with the place that selects it.</param>
 /// <param name="Name">The kind and name of the object, or the address of the resource.</param>
 /// <param name="IsWorkload">True if the object runs programs or is billed.</param>
-/// <param name="Digest">A hash of all its fields.</param>
-public sealed record RenderedObject(string Environment, string Source, string Name, bool IsWorkload, string Digest);
+/// <param name="Values">Its scalar values, by path. They may be secrets.</param>
+public sealed record RenderedObject(
+    string Environment,
+    string Source,
+    string Name,
+    bool IsWorkload,
+    ImmutableSortedDictionary<string, string> Values
+)
+{
+    public bool Equals(RenderedObject? other) =>
+        (Environment, Source, Name) == (other?.Environment, other?.Source, other?.Name) && Values.SequenceEqual(other!.Values);
+
+    public override int GetHashCode() => HashCode.Combine(Environment, Source, Name);
+}

@@ -47,7 +47,18 @@ public static class GitPatch
         var isValueOfVariable = index > 0 && lines[index].TrimStart().StartsWith("value", StringComparison.Ordinal);
         var name = isValueOfVariable ? lines[index - 1].Split(':', '=')[^1].Trim() : "";
         return TextHunk.MayHoldSecret(path, lines[index])
-            || (isValueOfVariable && TextHunk.MayHoldSecret(path, $"{name}: value"));
+            || (isValueOfVariable && TextHunk.MayHoldSecret(path, $"{name}: value"))
+            || IsInBlockScalar(lines, index);
+    }
+
+    /// <summary>Determines whether a line is part of a multiline YAML string, whose key on an earlier line may name a secret.</summary>
+    private static bool IsInBlockScalar(string[] lines, int index)
+    {
+        var indent = CountIndent(lines[index]);
+        var parent = lines.Take(index).LastOrDefault(line => line.Trim().Length > 0 && CountIndent(line) < indent);
+        return parent?.TrimEnd().TrimEnd('+', '-') is [.., ' ', '|' or '>'];
+
+        static int CountIndent(string line) => line.Length - line.TrimStart(' ').Length;
     }
 
     private static void AppendHunks(StringBuilder patch, FileChange change)

@@ -1,0 +1,67 @@
+using static Spof.Tool.Tests.Fixing.FixFolder;
+
+namespace Spof.Tool.Tests.Fixing;
+
+public sealed class SideEffectTests
+{
+    [Fact]
+    public async Task A_variable_that_also_decides_another_property_is_not_changed()
+    {
+        using var folder = new FixFolder(
+            (
+                "main.tf",
+                """
+                variable "large" { default = false }
+                resource "aws_db_instance" "orders" {
+                  engine            = "postgres"
+                  instance_class    = "db.m5.large"
+                  multi_az          = var.large
+                  storage_encrypted = var.large
+                }
+                """
+            ),
+            ("prod.tfvars", "large = false\n")
+        );
+
+        await folder.AssertBlockedAsync("It would change multi_az, storage_encrypted");
+    }
+
+    [Fact]
+    public async Task A_value_with_a_YAML_anchor_is_not_changed()
+    {
+        var deployment = Deployment.Replace("replicas: 1 # enough so far", "replicas: &one 1\n  revisionHistoryLimit: *one");
+        using var folder = new FixFolder(("web.yaml", deployment), ("service.yaml", Service));
+
+        await folder.AssertBlockedAsync("anchor");
+    }
+
+    [Fact]
+    public async Task An_overlay_does_not_change_a_workload_of_the_same_name_in_another_namespace()
+    {
+        var other = Deployment
+            .Replace("replicas: 1", "replicas: 5")
+            .Replace("metadata:\n  name: web", "metadata:\n  name: web\n  namespace: b");
+        using var folder = new FixFolder(
+            ("base/web.yaml", $"{Deployment}---\n{Service}---\n{other}"),
+            ("base/kustomization.yaml", "resources:\n- web.yaml\n"),
+            ("overlays/prod/kustomization.yaml", "resources:\n- ../../base\n")
+        );
+
+        await folder.AssertBlockedAsync("exactly one Deployment web");
+    }
+
+    [Fact]
+    public async Task A_patch_does_not_show_the_end_of_a_multiline_secret()
+    {
+        using var folder = new FixFolder(
+            ("web/Chart.yaml", "apiVersion: v2\nname: web\nversion: 1.0.0\n"),
+            ("web/values.yaml", "password: >-\n  first\n  not-a-real-password\ncount: 1\n"),
+            ("web/templates/web.yaml", $"{Deployment.Replace("replicas: 1", "replicas: {{ .Values.count }}")}---\n{Service}")
+        );
+
+        var patch = await folder.RunAsync("fix", "--format", "diff");
+
+        Assert.Contains("+count: 2", patch, StringComparison.Ordinal);
+        Assert.DoesNotContain("not-a-real-password", patch, StringComparison.Ordinal);
+    }
+}
