@@ -99,8 +99,11 @@ public sealed record Claim(string Dependency, string Program, string Subject, Pr
     /// <summary>The location of the request in an <c>.http</c> file; null for a default request.</summary>
     public SourcePosition? RequestAt { get; init; }
 
-    /// <summary>True if the scan predicted that it works, and it does not.</summary>
-    public bool IsFalseAllClear => this is { Verdict: ClaimVerdict.Refuted, Prediction: Prediction.Works };
+    /// <summary>True if something fails that the scan predicted to work, or if a program unexpectedly does not recover.</summary>
+    public bool IsUnexpectedFailure =>
+        this
+            is { Verdict: ClaimVerdict.Refuted, Prediction: Prediction.Works }
+                or { Verdict: ClaimVerdict.Observed, Phase: ProofPhase.Recovery, Outcome.IsSuccess: false };
 }
 
 /// <summary>A dependency that a request called.</summary>
@@ -131,7 +134,25 @@ public sealed record ProofResult(
     ImmutableArray<RequestTrace> Traces,
     ImmutableArray<Claim> Claims,
     ImmutableArray<string> Warnings
-);
+)
+{
+    /// <summary>Returns why the run proves too little, as a sentence; null if it is conclusive.</summary>
+    /// <param name="isTraceOnly">True if the run had no outages.</param>
+    public string? FindInconclusiveReason(bool isTraceOnly)
+    {
+        if (Traces.FirstOrDefault(trace => trace is { RequestAt: not null, Outcome.IsSuccess: false }) is { } broken)
+        {
+            return $"The request at {broken.RequestAt} fails without an outage.";
+        }
+
+        if (isTraceOnly)
+        {
+            return Traces.IsEmpty || Traces.Any(trace => trace.Outcome.IsSuccess) ? null : "No request succeeded.";
+        }
+
+        return Claims.Any(claim => claim.Verdict != ClaimVerdict.NotTested) ? null : "No claim was tested.";
+    }
+}
 
 public static class ProofPhaseExtensions
 {

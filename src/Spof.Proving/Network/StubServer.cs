@@ -36,6 +36,8 @@ internal sealed class StubServer : IDisposable
 
     public IPEndPoint EndPoint { get; }
 
+    public bool HasUnmatchedRequests { get; private set; }
+
     /// <summary>Creates a self-signed certificate for one run. Only the started programs trust it.</summary>
     public static X509Certificate2 CreateCertificate(IEnumerable<string> hosts)
     {
@@ -83,6 +85,7 @@ internal sealed class StubServer : IDisposable
         var request = $"{head.Method} {head.Target.Split('?')[0]}";
         var response = _responses.FirstOrDefault(item => FileSystemName.MatchesSimpleExpression(item.Request, request))
             ?? NotFound;
+        HasUnmatchedRequests |= ReferenceEquals(response, NotFound);
         var body = Encoding.UTF8.GetBytes(response.Body);
         var responseHead =
             $"HTTP/1.1 {response.Status} Stub\r\nContent-Type: {response.ContentType}\r\nContent-Length: {body.Length}\r\nConnection: close\r\n\r\n";

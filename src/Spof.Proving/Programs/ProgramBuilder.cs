@@ -10,9 +10,13 @@ namespace Spof.Proving.Programs;
 /// <param name="shouldBuild">False to use the output of an earlier build.</param>
 internal sealed class ProgramBuilder(string dotnet, bool shouldBuild)
 {
-    /// <summary>Builds a program and returns the command that starts it.</summary>
+    public string Dotnet => dotnet;
+
+    public bool ShouldBuild => shouldBuild;
+
+    /// <summary>Builds a program and returns the full path of its assembly.</summary>
     /// <exception cref="ProofException">The build fails, or its output is missing.</exception>
-    public async Task<string[]> BuildAsync(PlannedProgram program, CancellationToken cancellationToken)
+    public async Task<string> BuildAsync(PlannedProgram program, CancellationToken cancellationToken)
     {
         // Build servers would outlive the command.
         string[] buildArguments = shouldBuild ? ["build", "--disable-build-servers", "-target:Build"] : ["msbuild"];
@@ -41,7 +45,7 @@ internal sealed class ProgramBuilder(string dotnet, bool shouldBuild)
             }
 
             return lines is [.., var assembly] && File.Exists(assembly)
-                ? [dotnet, assembly]
+                ? assembly
                 : throw new ProofException($"{program.Project.Path} is not built, or has several target frameworks.");
         }
     }

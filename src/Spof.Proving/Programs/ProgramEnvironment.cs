@@ -1,4 +1,6 @@
 using System.Net;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using Spof.Files;
 using Spof.Proving.Planning;
 using Spof.Text;
@@ -88,7 +90,40 @@ internal sealed class ProgramEnvironment : IDisposable
             .ToDictionary(setting => setting.Key.Replace(":", "__", StringComparison.Ordinal), setting => setting.Value);
     }
 
+    /// <summary>
+    /// Returns the command that starts an assembly with the guard. A project that is prepared for trimming turns off the runtime
+    /// features that the guard needs, so the command uses a copy of the runtime configuration that turns them on.
+    /// </summary>
+    /// <exception cref="ProofException">The runtime configuration of the assembly is missing or invalid.</exception>
+    public string[] CreateCommand(string dotnet, string assembly)
+    {
+        var original = Path.ChangeExtension(assembly, ".runtimeconfig.json");
+        if (ReadJson(original) is not JsonObject configuration || configuration["runtimeOptions"] is not JsonObject options)
+        {
+            throw new ProofException($"{Path.GetFileName(original)} is missing or invalid. Build the program again.");
+        }
+
+        var properties = options["configProperties"] ??= new JsonObject();
+        properties["System.StartupHookProvider.IsSupported"] = true;
+        properties["System.Diagnostics.Tracing.EventSource.IsSupported"] = true;
+        var copy = Path.Join(_folder.Path, $"{Guid.NewGuid():N}.runtimeconfig.json");
+        File.WriteAllText(copy, configuration.ToJsonString());
+        return [dotnet, "exec", "--runtimeconfig", copy, assembly];
+    }
+
     public void Dispose() => _folder.Dispose();
+
+    private static JsonNode? ReadJson(string path)
+    {
+        try
+        {
+            return JsonNode.Parse(RegularFile.ReadText(path));
+        }
+        catch (Exception error) when (error is JsonException or IOException)
+        {
+            return null;
+        }
+    }
 
     /// <summary>Moves all listeners to loopback. Endpoints in the Kestrel section take precedence over the URLs.</summary>
     private static IEnumerable<(string, string)> CreateListenerSettings(LocalConfiguration configuration, IPEndPoint endPoint)

@@ -14,6 +14,7 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
     private readonly List<(PlannedProgram Caller, PlannedConnection Connection, Relay Relay)> _relays = [];
     private readonly List<RunningProgram> _programs = [];
     private readonly ConcurrentDictionary<string, bool> _blockedCalls = new();
+    private Dictionary<PlannedDependency, StubServer> _stubs = [];
     private HashSet<int> _earlierClientPorts = [];
 
     /// <summary>The last byte of the loopback address for the next relay that needs its own.</summary>
@@ -21,14 +22,22 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
 
     public IReadOnlyList<RunningProgram> Programs => _programs;
 
-    /// <summary>Gets a sentence for each host that a program called and that its proxy refused.</summary>
-    public IEnumerable<string> BlockedCalls => _blockedCalls.Keys.Order(StringComparer.Ordinal);
+    /// <summary>Gets a sentence for each host that a proxy refused, and for each stub that lacked a response.</summary>
+    public IEnumerable<string> Warnings =>
+        _stubs
+            .Where(stub => stub.Value.HasUnmatchedRequests)
+            .Select(stub =>
+                $"The stub for {stub.Key.Name} answered 404, because {ProofSettings.FileName} has no matching response."
+            )
+            .Concat(_blockedCalls.Keys)
+            .Order(StringComparer.Ordinal);
 
     /// <summary>Opens the relays and prepares the processes, without starting them.</summary>
-    /// <param name="commands">The command that starts each program.</param>
+    /// <param name="dotnet">The full path of the <c>dotnet</c> executable.</param>
+    /// <param name="assemblies">The assembly of each program.</param>
     /// <param name="cancellationToken">Cancels the resolution of allowed hosts.</param>
     /// <exception cref="ProofException">A relay cannot listen on the port that it needs.</exception>
-    public async Task OpenAsync(Dictionary<PlannedProgram, string[]> commands, CancellationToken cancellationToken)
+    public async Task OpenAsync(string dotnet, Dictionary<PlannedProgram, string> assemblies, CancellationToken cancellationToken)
     {
         _earlierClientPorts = [.. GetOpenConnections().Select(connection => connection.LocalEndPoint.Port)];
         var proxiedHosts = plan.Programs.SelectMany(program => program.Connections).Select(connection => connection.ProxiedHost);
@@ -39,7 +48,7 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
 
         // The ports of the programs stay reserved until all relays have theirs.
         var reservations = plan.Programs.ToDictionary(program => program, _ => Own(Loopback.Bind(Loopback.AnyPort)));
-        var stubs = plan
+        _stubs = plan
             .Dependencies.Where(dependency => dependency.Stub is not null)
             .ToDictionary(dependency => dependency, dependency => Own(new StubServer(dependency.Stub!.Value, certificate)));
         foreach (var program in plan.Programs)
@@ -54,7 +63,8 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
             var redirects = relays.SelectMany(item => item.Connection.CreateSettings(item.Relay.EndPoint));
             var endPoint = (IPEndPoint)reservations[program].LocalEndPoint!;
             var variables = environment.CreateVariables(program, endPoint, proxy.EndPoint, redirects);
-            _programs.Add(Own(new RunningProgram(program, commands[program], endPoint, variables)));
+            var command = environment.CreateCommand(dotnet, assemblies[program]);
+            _programs.Add(Own(new RunningProgram(program, command, endPoint, variables)));
         }
 
         reservations.Values.ToList().ForEach(socket => socket.Dispose());
@@ -63,7 +73,7 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
         {
             var endPoint = dependency.Program is { } called
                 ? (IPEndPoint)reservations[called].LocalEndPoint!
-                : stubs[dependency].EndPoint;
+                : _stubs[dependency].EndPoint;
             return new($"{endPoint.Address}", endPoint.Port);
         }
     }

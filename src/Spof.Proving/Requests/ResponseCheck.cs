@@ -29,7 +29,8 @@ internal static class ResponseCheck
 
         if (!IsExpectedStatus(request, status))
         {
-            return (false, $"{status}");
+            var isUnexpectedRedirect = request.ExpectedStatus is null && status is >= 300 and < 400;
+            return (false, isUnexpectedRedirect ? $"{status}, a redirect without @status" : $"{status}");
         }
 
         if (grpcStatus is null && IsGrpc(response.Content.Headers.ContentType?.MediaType))

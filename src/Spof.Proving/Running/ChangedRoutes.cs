@@ -41,13 +41,20 @@ internal sealed class ChangedRoutes
 
     public bool Contains(PlannedProgram program, string route) => _routes.Contains((program, route));
 
+    /// <summary>Determines whether a file may affect the build or the test of every program.</summary>
+    private static bool IsSharedInput(string file) =>
+        Path.GetExtension(file) is ".props" or ".targets" or ".http"
+        || Path.GetFileName(file) is "global.json"
+        || file == ProofSettings.FileName;
+
     /// <summary>Determines whether a file is in a project of a program, or gives it an address.</summary>
     private static bool IsPartOf(ProofPlan plan, PlannedProgram program, string file)
     {
         var projects = new ProjectReferenceGraph(plan.System.Projects).GetProjectAndReferences(program.Project);
         var folders = projects.Select(project => project.Path[..(project.Path.LastIndexOf('/') + 1)]);
         var calls = plan.Target.Dependencies.Where(call => call.CodeDependencyIds.Any(program.DependenciesByClient.ContainsKey));
-        return folders.Any(folder => file.StartsWith(folder, StringComparison.Ordinal))
+        return IsSharedInput(file)
+            || folders.Any(folder => file.StartsWith(folder, StringComparison.Ordinal))
             || calls.SelectMany(call => call.Evidence).Any(step => step.At.Path == file);
     }
 }

@@ -30,7 +30,10 @@ internal sealed class DependencyTest(
     CancellationToken cancellationToken
 )
 {
-    /// <summary>The first repetition meets a stale connection. A third one is sent only if the first two disagree.</summary>
+    /// <summary>
+    /// The first repetition meets a stale connection. A third one is sent only if the first two disagree, or if the request
+    /// fails although it should not call the dependency.
+    /// </summary>
     private const int MaxRepetitions = 3;
 
     /// <summary>The longest wait for a route that should work. The scan reports a route that waits longer as hanging.</summary>
@@ -55,8 +58,9 @@ internal sealed class DependencyTest(
 
     public async Task<List<Claim>> RunAsync()
     {
-        await TestOutageAsync(ProofPhase.Refused);
+        // Silence comes first, because it should meet connections that are still intact.
         await TestOutageAsync(ProofPhase.Silent);
+        await TestOutageAsync(ProofPhase.Refused);
         if (run.Options.TestsStartup)
         {
             await TestOutageAsync(ProofPhase.RefusedAtStartup);
@@ -85,7 +89,7 @@ internal sealed class DependencyTest(
         run.ReportProgress($"{dependency.Name}: {phase.Describe()}");
         var consumers = _programs.FindAll(IsConnectedConsumer);
         var restarted = _programs.FindAll(program => IsStartup(phase) && program.Plan.Calls(dependency));
-        var requests = Requests.FindAll(traced => !IsStartup(phase) || traced.Request.Program.Calls(dependency));
+        var requests = Requests.FindAll(traced => !IsStartup(phase) || CanTestAtStartup(traced.Request));
         var repetitions = await PrepareAsync(requests);
 
         _relays.ForEach(IsSilent(phase) ? relay => relay.Silence() : relay => relay.Refuse());
@@ -98,8 +102,11 @@ internal sealed class DependencyTest(
         await Task.Delay(Pause, cancellationToken);
         _relays.ForEach(relay => relay.Restore());
 
+        var exited = _programs.FindAll(program => program.HasExited);
         var isMachineBusy = requests.Exists(traced =>
-            IsControl(traced) && outcomes[traced].DistinctBy(o => o.IsSuccess).Count() > 1
+            IsControl(traced)
+            && !exited.Exists(program => IsServedBy(traced, program.Plan))
+            && outcomes[traced].DistinctBy(o => o.IsSuccess).Count() > 1
         );
         _claims.AddRange(requests.Select(traced => EvaluateRequest(traced, phase, outcomes[traced], isMachineBusy)));
         _claims.AddRange(restarted.Select((program, index) => EvaluateStartup(program, phase, startups[index])).ToList());
@@ -140,7 +147,11 @@ internal sealed class DependencyTest(
             foreach (var send in repetitions[traced])
             {
                 results.Add(await send(GetTimeLimit(traced, phase)));
-                if (results is [.., var previous, var last] && previous.IsSuccess == last.IsSuccess)
+                if (
+                    results is [.., var previous, var last]
+                    && previous.IsSuccess == last.IsSuccess
+                    && (last.IsSuccess || !IsControl(traced))
+                )
                 {
                     break;
                 }
@@ -168,6 +179,9 @@ internal sealed class DependencyTest(
 
     private static bool IsServedBy(TracedRequest traced, PlannedProgram program) =>
         traced.Request.Program == program || traced.Calls.Keys.Any(called => called.Program == program);
+
+    /// <summary>A restart may lose what the <c>@before</c> requests have prepared.</summary>
+    private bool CanTestAtStartup(PlannedRequest request) => request.Program.Calls(dependency) && request.Before.Count == 0;
 
     private bool IsConnectedConsumer(RunningProgram program) =>
         dependency.IsBroker
@@ -220,6 +234,7 @@ internal sealed class DependencyTest(
     /// <summary>Waits until all programs work as before, and restarts those that do not, so that the next outage starts clean.</summary>
     private async Task RecoverAsync(List<RunningProgram> consumers, bool recordsResults)
     {
+        run.ReportProgress($"{dependency.Name}: {ProofPhase.Recovery.Describe()}");
         var watch = Stopwatch.StartNew();
 
         // A program that is called by others recovers first, so that its callers are not blamed.
@@ -227,7 +242,9 @@ internal sealed class DependencyTest(
         {
             var outcome = await WaitForRecoveryAsync(program, consumers.Contains(program), watch);
             var isAffected = program.Plan.Calls(dependency) || !outcome.IsSuccess;
-            if (recordsResults && isAffected && _recoveries.GetValueOrDefault(program) is null or { IsSuccess: true })
+            var earlier = _recoveries.GetValueOrDefault(program);
+            var isWorse = earlier is null || (earlier.IsSuccess && (!outcome.IsSuccess || outcome.Seconds > earlier.Seconds));
+            if (recordsResults && isAffected && isWorse)
             {
                 _recoveries[program] = outcome;
             }
@@ -270,7 +287,7 @@ internal sealed class DependencyTest(
             {
                 var problem = isConnected ? $"{pending.Peek().Request.RouteName} did not recover" : "did not reconnect";
                 return new(
-                    OutcomeKind.Failed,
+                    OutcomeKind.NoResponse,
                     $"{problem} in {run.Options.RecoveryLimit.TotalSeconds:0} s",
                     watch.Elapsed.TotalSeconds
                 );

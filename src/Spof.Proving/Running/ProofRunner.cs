@@ -26,15 +26,15 @@ internal sealed class ProofRunner(
     /// <exception cref="ProofException">A program does not build, or a relay cannot listen.</exception>
     public async Task<ProofResult> RunAsync(ScanRoot root, ProgramBuilder builder, IReadOnlyList<PlannedRequest> requests)
     {
-        var commands = new Dictionary<PlannedProgram, string[]>();
+        var assemblies = new Dictionary<PlannedProgram, string>();
         foreach (var program in plan.Programs)
         {
-            reportProgress($"Building {program.Name}");
-            commands[program] = await builder.BuildAsync(program, cancellationToken);
+            reportProgress($"{(builder.ShouldBuild ? "Building" : "Locating")} {program.Name}");
+            assemblies[program] = await builder.BuildAsync(program, cancellationToken);
         }
 
         using var testBed = new TestBed(plan);
-        await testBed.OpenAsync(commands, cancellationToken);
+        await testBed.OpenAsync(builder.Dotnet, assemblies, cancellationToken);
         await StartProgramsAsync(testBed);
 
         reportProgress($"Tracing {Phrases.FormatCount(requests.Count, "request", "requests")}");
@@ -59,7 +59,7 @@ internal sealed class ProofRunner(
             claims.AddRange(await TestAsync(dependency, run));
         }
 
-        return new([.. traces.Select(ConvertTrace)], [.. claims], [.. _warnings, .. testBed.BlockedCalls]);
+        return new([.. traces.Select(ConvertTrace)], [.. claims], [.. _warnings, .. testBed.Warnings]);
     }
 
     /// <summary>Starts all programs together. One that exits is started once more, because it may need another one.</summary>
@@ -84,7 +84,7 @@ internal sealed class ProofRunner(
         _warnings.AddRange(
             from program in testBed.Programs
             where program.HasExited
-            select $"{program.Plan.Name} {program.DescribeExit()}, before any outage."
+            select $"{program.Plan.Name} {program.DescribeExit()}, before any outage. To see its output, run it with 'dotnet run'."
         );
 
     private bool IsSelected(PlannedProgram program, string route) => options.Routes?.Contains(program, route) ?? true;

@@ -22,7 +22,7 @@ internal sealed class RequestTracer(TestBed testBed, RequestSender sender, Cance
     public async Task<TracedRequest> TraceAsync(PlannedRequest request)
     {
         var first = await SendAsync(request, ResponseLimit);
-        while (first.Outcome.Description.StartsWith('5') && _sinceStart.Elapsed < WarmUpTime)
+        while (!first.Outcome.IsSuccess && _sinceStart.Elapsed < WarmUpTime)
         {
             await Task.Delay(TimeSpan.FromSeconds(1), cancellationToken);
             first = await SendAsync(request, ResponseLimit);

@@ -14,6 +14,7 @@ internal sealed record RoutePrediction(Prediction Prediction, bool IsDependent, 
 internal sealed class ScanPredictions
 {
     private readonly DeploymentTarget _target;
+    private readonly ServiceMap _services;
     private readonly PlannedDependency _dependency;
     private readonly FailureSimulationResult _refused;
     private readonly FailureSimulationResult _silent;
@@ -22,6 +23,7 @@ internal sealed class ScanPredictions
     {
         _dependency = dependency;
         _target = plan.Target with { Dependencies = plan.Target.Dependencies.RemoveAll(IsCausedByPlatform) };
+        _services = new(_target);
         var system = plan.System with { Targets = [_target] };
         FailedNode[] failed = [.. dependency.ComponentIds.Select(id => new FailedNode(id))];
         _refused = FailureSimulator.SimulateFailure(system, _target.Id, failed, FailureMode.Refused, fixIds: []);
@@ -119,7 +121,7 @@ internal sealed class ScanPredictions
 
     private IEnumerable<Dependency> GetCalls(PlannedProgram program) =>
         _target.Dependencies.Where(call =>
-            call.From == program.ComponentId
+            _services.GetOwnerId(call.From) == program.ComponentId
             && call.CodeDependencyIds.Any(id => program.DependenciesByClient.GetValueOrDefault(id) == _dependency)
         );
 

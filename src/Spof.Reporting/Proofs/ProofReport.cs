@@ -13,6 +13,9 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
 {
     private const string Indent = "    ";
 
+    /// <summary>A recovery that takes this long is shown although it was predicted.</summary>
+    private const double SlowRecoverySeconds = 15;
+
     /// <summary>Writes the requests that failed, then the claims that were not confirmed, then the counts.</summary>
     /// <param name="output">The writer to write to.</param>
     /// <param name="screen">The width and color support of the terminal.</param>
@@ -51,6 +54,10 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
         }
 
         output.WriteLine(screen.FormatBold(Summarize()));
+        if (result.FindInconclusiveReason(isTraceOnly) is { } reason)
+        {
+            output.WriteLine(MakeSafe($"Inconclusive: {reason}"));
+        }
     }
 
     /// <summary>Writes one JSON document.</summary>
@@ -75,8 +82,8 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
                 CreateJUnitOutcome(claim)
             )
         );
-        var isConclusive = isTraceOnly || result.Claims.Any(claim => claim.Verdict != ClaimVerdict.NotTested);
-        var inconclusive = isConclusive ? null : new XElement("failure", new XAttribute("message", "No claim was tested."));
+        var reason = result.FindInconclusiveReason(isTraceOnly);
+        var inconclusive = reason is null ? null : new XElement("failure", new XAttribute("message", MakeSafeForXml(reason)));
         JUnitReport.WriteSuite(output, "spof prove", [JUnitReport.CreateTestCase("spof", "prove", inconclusive), .. cases]);
     }
 
@@ -108,11 +115,7 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
     private static void WriteClaims(TextWriter output, TerminalStyle screen, Claim[] claims, bool showsConfirmed)
     {
         var worst = claims.MinBy(claim => claim.Verdict)!;
-        var isUnremarkable =
-            worst
-            is { Verdict: ClaimVerdict.Confirmed }
-                or { Phase: ProofPhase.Recovery, Verdict: ClaimVerdict.Observed, Outcome.IsSuccess: true };
-        if (isUnremarkable && !showsConfirmed)
+        if (IsUnremarkable(worst) && !showsConfirmed)
         {
             return;
         }
@@ -125,7 +128,7 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
         };
         var relation = worst.Phase == ProofPhase.Recovery ? "after an outage of" : "without";
         output.WriteLine($"{label} {MakeSafe($"{worst.Program} {worst.Subject} {relation} {worst.Dependency}")}");
-        foreach (var claim in claims)
+        foreach (var claim in claims.OrderBy(claim => claim.Phase))
         {
             output.WriteLine(Indent + MakeSafe($"{claim.Phase.Describe()}: {DescribeComparison(claim)}"));
         }
@@ -135,6 +138,11 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
             output.WriteLine(Indent + MakeSafe($"{at}"));
         }
     }
+
+    private static bool IsUnremarkable(Claim claim) =>
+        claim is { Phase: ProofPhase.Recovery, Verdict: not ClaimVerdict.Refuted }
+            ? claim.Outcome is { IsSuccess: true, Seconds: < SlowRecoverySeconds }
+            : claim.Verdict == ClaimVerdict.Confirmed;
 
     private static string DescribeComparison(Claim claim)
     {
@@ -161,7 +169,7 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
 
         var message = MakeSafeForXml(claim.Reason ?? DescribeComparison(claim));
         return new(
-            claim.IsFalseAllClear ? "failure" : "skipped",
+            claim.IsUnexpectedFailure ? "failure" : "skipped",
             new XAttribute("message", message),
             MakeSafeForXml($"{claim.At}")
         );

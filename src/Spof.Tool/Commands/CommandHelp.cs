@@ -113,7 +113,7 @@ internal static class CommandHelp
     private static readonly (string Code, string Meaning)[] ExitCodes =
     [
         ("0", "Success. No finding reaches the --fail-on severity."),
-        ("1", "The gate failed (--fail-on, --expect)."),
+        ("1", "The gate failed (--fail-on, --expect), or prove saw an unexpected failure."),
         ("2", "An option, file or setting is invalid, or spof has an internal error."),
         ("3", "There is nothing to analyze."),
         ("4", "The result is inconclusive, for example because coverage is too low."),

@@ -168,15 +168,12 @@ internal sealed class ProveCommand
 
     private static ExitCode GetExitCode(ProofResult result, ProofOptions options)
     {
-        if (result.Claims.Any(claim => claim.IsFalseAllClear))
+        if (result.Claims.Any(claim => claim.IsUnexpectedFailure))
         {
             return ExitCode.GateFailed;
         }
 
-        var isConclusive = options.IsTraceOnly
-            ? result.Traces.Any(trace => trace.Outcome.IsSuccess)
-            : result.Claims.Any(claim => claim.Verdict != ClaimVerdict.NotTested);
-        return isConclusive ? ExitCode.Passed : ExitCode.Incomplete;
+        return result.FindInconclusiveReason(options.IsTraceOnly) is null ? ExitCode.Passed : ExitCode.Incomplete;
     }
 
     private static string FindDotnet()

@@ -71,7 +71,7 @@ internal sealed class ProofFiles(ScanRequest request)
                 .Split('\0', StringSplitOptions.RemoveEmptyEntries)
                 .Distinct()
                 .Select(path => Root.GetRelativePath(Path.Join(request.Root, path)))
-                .Where(path => !path.StartsWith(ProofSettings.Folder + "/", StringComparison.Ordinal))
+                .Where(path => path != ObservationFile.FileName)
                 .Where(path => request.ReadFile(path)?.ReplaceLineEndings() != earlier.ReadFile(path)?.ReplaceLineEndings()),
         ];
     }

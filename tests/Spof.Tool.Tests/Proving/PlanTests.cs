@@ -194,7 +194,7 @@ public sealed class PlanTests : IDisposable
         await ExternalPrograms.CommitAsync(_folder.Root);
         _folder.Add("README.md", "text");
         var unrelated = await _folder.RunAsync("prove", "--since", "HEAD");
-        SetLocalDatabase("Host=localhost;Port=2");
+        _folder.Add("Directory.Build.props", "<Project />");
 
         Assert.Equal((0, "spof: The changes affect no route, so nothing was started.\n"), (unrelated.Code, unrelated.Error));
         Assert.StartsWith("Plan:", await RunUntilErrorAsync("--since", "HEAD"), StringComparison.Ordinal);

@@ -27,6 +27,9 @@ public class ProofFolder : IDisposable
                 <InvariantGlobalization>true</InvariantGlobalization>
                 <UserSecretsId>spof-test-shop</UserSecretsId>
                 <NuGetAudit>false</NuGetAudit>
+                <!-- As in a project that is prepared for trimming. The guard must work anyway. -->
+                <StartupHookSupport>false</StartupHookSupport>
+                <EventSourceSupport>false</EventSourceSupport>
               </PropertyGroup>
               <ItemGroup>{string.Concat(references)}</ItemGroup>
             </Project>

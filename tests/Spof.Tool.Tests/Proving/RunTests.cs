@@ -82,7 +82,7 @@ public sealed class RunTests(RunTests.Shop shop) : IClassFixture<RunTests.Shop>
             "200 without the expected text",
             "200 with a Blazor error",
             "200 with a truncated body",
-            "302",
+            "302, a redirect without @status",
             "{{undefined}} has no value",
         ];
         Assert.Equal(expected, GetOutcomes(result)[..expected.Length]);
@@ -115,12 +115,12 @@ public sealed class RunTests(RunTests.Shop shop) : IClassFixture<RunTests.Shop>
         Assert.Equal(["200", "200", "connection failed"], GetOutcomes(result)[..3]);
         Assert.Equal(
             [
-                "Shop was stopped before it connected to 0.0.0.0:9, which is not loopback, before any outage.",
+                "Shop was stopped before it connected to 0.0.0.0:9, which is not loopback, before any outage. To see its output, run it with 'dotnet run'.",
                 "Shop called other.invalid, which was blocked because it is not loopback.",
             ],
             result["warnings"]!.AsArray().Select(warning => $"{warning}")
         );
-        Assert.Equal(0, code);
+        Assert.Equal(4, code);
     }
 
     [Theory]
