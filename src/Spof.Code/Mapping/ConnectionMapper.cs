@@ -52,7 +52,7 @@ internal static class ConnectionMapper
 
         yield return dependency with
         {
-            Id = dependency.Id + "@start",
+            Id = dependency.Id + CodeDependency.StartupIdSuffix,
             Strength = DependencyStrength.Hard,
             Phase = UsagePhases.Startup,
             Unknowns = [],

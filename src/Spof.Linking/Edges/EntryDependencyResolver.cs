@@ -35,7 +35,7 @@ internal sealed class EntryDependencyResolver
         var isRequiredAtStartup = isReadAtStartup || Array.Exists(uses, IsRequiredByNewInstance);
         var atStartup = dependency with
         {
-            Id = dependency.Id + "@start",
+            Id = dependency.Id + CodeDependency.StartupIdSuffix,
             Strength = DependencyStrength.Hard,
             Phase = UsagePhases.Startup,
             IsReadAtStartup = isReadAtStartup,

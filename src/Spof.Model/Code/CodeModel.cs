@@ -206,6 +206,9 @@ public sealed record CustomServer(string Product, ComponentKind Kind);
 /// <summary>A dependency in code: a client, a connection or a registration.</summary>
 public sealed record CodeDependency
 {
+    /// <summary>The suffix of the ID of a dependency that represents the use of a client at startup.</summary>
+    public const string StartupIdSuffix = "@start";
+
     /// <summary>The logical id: <c>code:&lt;assembly&gt;/&lt;client or type&gt;</c>.</summary>
     public required string Id { get; init; }
 

@@ -46,6 +46,9 @@ public enum OutcomeKind
 
     /// <summary>The response did not arrive within the time limit.</summary>
     NoResponse,
+
+    /// <summary>The request was not sent, because its preparation failed or a variable has no value.</summary>
+    NotSent,
 }
 
 /// <summary>The result of a request, a startup or a recovery. It contains no header or body.</summary>

@@ -98,7 +98,10 @@ internal sealed class ProofPlanner
     private List<Dependency> FindCalls(PlannedProgram program, CodeDependency client) =>
         [
             .. _target
-                .Dependencies.Where(call => call.Mechanism is null && call.CodeDependencyIds.Contains(client.Id))
+                .Dependencies.Where(call =>
+                    call.Mechanism is null
+                    && call.CodeDependencyIds.Any(id => id == client.Id || id == client.Id + CodeDependency.StartupIdSuffix)
+                )
                 .Where(call => _services.GetOwnerId(call.From) == program.ComponentId),
         ];
 
@@ -140,7 +143,7 @@ internal sealed class ProofPlanner
 
     /// <summary>An edge for a client and its fallbacks lists one target for each of them.</summary>
     private static ImmutableArray<string> GetTargetsOfClient(Dependency call, CodeDependency client) =>
-        call.CodeDependencyIds.Length > 1 && call.CodeDependencyIds.Length == call.Targets.Length
+        call.CodeDependencyIds.Length == call.Targets.Length && call.CodeDependencyIds.Contains(client.Id)
             ? [call.Targets[call.CodeDependencyIds.IndexOf(client.Id)]]
             : call.Targets;
 

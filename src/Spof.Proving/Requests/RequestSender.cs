@@ -82,7 +82,11 @@ internal sealed class RequestSender(ScanRoot root, Func<PlannedProgram, IPEndPoi
                 ?? await SendAsync(before, scope, PreparationLimit, cancellationToken);
             if (!outcome.IsSuccess)
             {
-                return outcome with { Description = $"@before {before.Definition.Name}: {outcome.Description}" };
+                return outcome with
+                {
+                    Kind = OutcomeKind.NotSent,
+                    Description = $"@before {before.Definition.Name}: {outcome.Description}",
+                };
             }
         }
 
@@ -121,7 +125,7 @@ internal sealed class RequestSender(ScanRoot root, Func<PlannedProgram, IPEndPoi
         }
         catch (ProofException error)
         {
-            return CreateOutcome(OutcomeKind.Failed, error.Message);
+            return CreateOutcome(OutcomeKind.NotSent, error.Message);
         }
 
         Outcome CreateOutcome(OutcomeKind kind, string description) => new(kind, description, watch.Elapsed.TotalSeconds);

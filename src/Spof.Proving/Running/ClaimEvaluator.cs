@@ -26,6 +26,7 @@ internal static class ClaimEvaluator
         var outcome = outcomes[^1];
         var reason = outcome switch
         {
+            _ when outcomes.Any(other => other.Kind == OutcomeKind.NotSent) => "the request could not be prepared",
             _ when outcome.IsSuccess != outcomes[^2].IsSuccess => "the repetitions had different outcomes",
             { IsSuccess: false } when isMachineBusy => "unrelated requests failed too, so the machine may be too busy",
             { IsSuccess: true } when isDependent && claim.Calls == CallFrequency.Never => "this request does not call it",

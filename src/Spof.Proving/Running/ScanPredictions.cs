@@ -122,7 +122,8 @@ internal sealed class ScanPredictions
     private IEnumerable<Dependency> GetCalls(PlannedProgram program) =>
         _target.Dependencies.Where(call =>
             _services.GetOwnerId(call.From) == program.ComponentId
-            && call.CodeDependencyIds.Any(id => program.DependenciesByClient.GetValueOrDefault(id) == _dependency)
+            && !call.CodeDependencyIds.IsEmpty
+            && call.Targets.Any(id => _dependency.ComponentIds.Contains(_services.GetOwnerId(id)))
         );
 
     private SourcePosition? FindClient(PlannedProgram program) =>

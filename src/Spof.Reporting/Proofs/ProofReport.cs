@@ -96,7 +96,8 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
         if (!trace.Outcome.IsSuccess)
         {
             var location = trace.RequestAt is null ? "" : $" ({trace.RequestAt})";
-            return $"{request}{location} is left out, because it fails without an outage: {trace.Outcome.Description}";
+            var problem = trace.Outcome.Kind == OutcomeKind.NotSent ? "cannot be sent" : "fails without an outage";
+            return $"{request}{location} is left out, because it {problem}: {trace.Outcome.Description}";
         }
 
         return trace.Calls.IsEmpty

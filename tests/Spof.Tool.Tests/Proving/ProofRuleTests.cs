@@ -34,6 +34,17 @@ public sealed class ProofRuleTests
         Assert.Equal(expected, ClaimEvaluator.EvaluateRequest(claim, isDependent: true, [.. outcomes], isMachineBusy).Verdict);
     }
 
+    [Fact]
+    public void A_request_that_was_not_sent_confirms_nothing()
+    {
+        var claim = new Claim("db", "shop", "GET /", ProofPhase.Refused, Prediction.Fails) { Calls = CallFrequency.Always };
+        var outcome = new Outcome(OutcomeKind.NotSent, "@before cart: 500", 0);
+
+        var evaluated = ClaimEvaluator.EvaluateRequest(claim, isDependent: true, [outcome, outcome], isMachineBusy: false);
+
+        Assert.Equal(ClaimVerdict.NotTested, evaluated.Verdict);
+    }
+
     [Theory]
     [InlineData("0", true, "200")]
     [InlineData("14", false, "gRPC status 14")]
