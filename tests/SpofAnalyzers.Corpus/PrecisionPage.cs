@@ -41,6 +41,15 @@ internal static class PrecisionPage
 
         In rounds 2 and 3, one more finding each was right, but its words did not match the recorded pattern. The analysis does not model the exhaustion of resources.
 
+        ## Claims tested on running systems
+
+        [`spof prove`](prove.md) tested the scan on two public systems that the analysis had not been fitted to. These are first tries. Package versions were updated so that they build.
+
+        | System | Confirmed | Refuted | Observed | Not tested | Cause of the refuted claims |
+        |---|---|---|---|---|---|
+        | evolutionary-architecture-by-example, chapter 2 | 13 | 0 | 0 | 0 | |
+        | dotnet-aspire-workshop, lesson 13, with `--start` | 49 | 6 | 3 | 8 | 4: a route that evicts from the output cache, corrected since; 2: a migration that runs only in Development |
+
         ## Blind rounds
 
         The weaknesses in public repositories were labeled before the rules ran on them. Only warnings count. The target is recall 0.80 and

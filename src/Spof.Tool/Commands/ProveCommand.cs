@@ -20,6 +20,7 @@ internal sealed class ProveCommand
     public const string AllowOptionName = "--allow";
     public const string YesOptionName = "--yes";
     private const string JUnitFormat = "junit";
+    private const string NextStep = "Next: complete them, start your servers, and run 'spof prove --trace'.";
 
     private readonly Argument<string[]> _names = new("dependency")
     {
@@ -96,7 +97,7 @@ internal sealed class ProveCommand
 
     private static Command CreateInitCommand(TextWriter stdout)
     {
-        var scan = new ScanOptions(new FormatOptions(FormatOptions.Text));
+        var scan = new ScanOptions();
         var command = new Command("init", "Write .spof/prove.yml and .spof/requests.http for you to complete");
         scan.AddTo(command);
         command.SetAction(
@@ -105,8 +106,16 @@ internal sealed class ProveCommand
                 var request = scan.CreateRequest(parsed);
                 var files = new ProofFiles(request);
                 var plan = await CreatePlanAsync(request, files, allowedHosts: [], progress: null, cancellationToken);
-                files.WriteSkeleton(plan).ToList().ForEach(stdout.WriteLine);
-                stdout.WriteLine("Next: complete them, start your servers, and run 'spof prove --trace'.");
+                List<string> steps = [.. files.WriteSkeleton(plan), NextStep];
+                if (scan.Output.IsJson(parsed))
+                {
+                    JsonReports.Write(stdout, new() { ["steps"] = steps.ToJsonArray(step => step) });
+                }
+                else
+                {
+                    steps.ForEach(stdout.WriteLine);
+                }
+
                 return (int)ExitCode.Passed;
             }
         );

@@ -68,6 +68,12 @@ public sealed class SharedOptionTests : IDisposable
     [MemberData(nameof(ExitingCommands))]
     public async Task The_JSON_output_is_one_document_without_color(string command)
     {
+        if (command == "prove init")
+        {
+            _shop.Write("Web.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web" />""");
+            _shop.Write("Program.cs", "WebApplication.Create(args).Run();");
+        }
+
         await PrepareAsync(command);
         var (code, text, error) = await ShopFixture.RunAsync([
             .. BuildArguments(command),
