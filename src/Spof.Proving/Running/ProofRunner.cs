@@ -102,6 +102,12 @@ internal sealed class ProofRunner(
         }
 
         var reason = dependency.UntestableReason ?? FindRelayProblem(dependency, run.TestBed);
+        if (reason is not null && predicted.Count == 0)
+        {
+            // No claim would carry the reason into the report.
+            _warnings.Add($"{dependency.Name} was not tested, because {reason}.");
+        }
+
         var tested = reason is null
             ? await new DependencyTest(dependency, _predictions[dependency], run, cancellationToken).RunAsync()
             : [];
