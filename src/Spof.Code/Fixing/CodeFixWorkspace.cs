@@ -1,7 +1,5 @@
 using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.CodeFixes;
-using Microsoft.CodeAnalysis.CSharp.Formatting;
-using Microsoft.CodeAnalysis.Host.Mef;
 using Microsoft.CodeAnalysis.Text;
 using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
@@ -11,11 +9,7 @@ namespace Spof.Code.Fixing;
 /// <summary>Presents one scanned project to a code fix provider, as an IDE would.</summary>
 internal sealed class CodeFixWorkspace : IDisposable
 {
-    private static readonly Lazy<MefHostServices> Host = new(() =>
-        MefHostServices.Create([typeof(Workspace).Assembly, typeof(CSharpFormattingOptions).Assembly])
-    );
-
-    private readonly AdhocWorkspace _workspace = new(Host.Value);
+    private readonly AdhocWorkspace _workspace = new(CodeFixHost.Services);
     private readonly Dictionary<SyntaxTree, DocumentId> _documentIds;
     private readonly Project _project;
 
