@@ -1,4 +1,0 @@
-var app = WebApplication.CreateBuilder(args).Build();
-app.MapGet("/healthz", () => Results.Ok());
-app.MapGet("/parcels", () => Results.Ok(Array.Empty<string>()));
-app.Run();

@@ -1,6 +1,0 @@
-name: licences
-services:
-  licences:
-    project: src/Licences
-    language: dotnet
-    host: appservice

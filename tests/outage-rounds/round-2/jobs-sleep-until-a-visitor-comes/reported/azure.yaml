@@ -1,6 +1,0 @@
-name: dues
-services:
-  dues:
-    project: src/Dues
-    language: dotnet
-    host: appservice
