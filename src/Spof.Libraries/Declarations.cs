@@ -15,7 +15,7 @@ internal static class Declarations
                 Path.GetFileNameWithoutExtension(source),
                 [CSharpSyntaxTree.ParseText(File.ReadAllText(source))],
                 references.Select(r => MetadataReference.CreateFromFile(r)),
-                new(OutputKind.DynamicallyLinkedLibrary)
+                new(OutputKind.DynamicallyLinkedLibrary, deterministic: true)
             )
             .Emit(path);
         if (!emitted.Success)

@@ -3,7 +3,7 @@ using System.Xml.Linq;
 
 namespace Spof.Libraries;
 
-/// <summary>Represents a package that was restored for this project.</summary>
+/// <summary>Represents a package that was restored for Spof.Libraries.Packages.</summary>
 /// <param name="Id">The package ID.</param>
 /// <param name="Version">The package version.</param>
 /// <param name="Folder">The full path of the package folder.</param>

@@ -249,6 +249,7 @@ public sealed class CacheTests
     }
 
     [Fact]
+    [EndToEnd]
     public async Task Different_options_use_another_cache_entry_and_an_exact_scan_uses_none()
     {
         using var repository = CreateShop();

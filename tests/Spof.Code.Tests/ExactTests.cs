@@ -8,6 +8,7 @@ namespace Spof.Code.Tests;
 /// <summary>
 /// Tests exact scans, which use the user's SDK: the additional information, the absence of side effects, and SDK failures.
 /// </summary>
+[EndToEnd]
 public sealed class ExactTests
 {
     private const string Client = """

@@ -6,13 +6,20 @@ namespace Spof.Code.Tests;
 /// Tests that this repository's projects are compiled with its own analyzers. Every rule that is enabled by default is a warning,
 /// and warnings are errors.
 /// </summary>
+[EndToEnd]
 public sealed class OwnAnalyzersTests
 {
     /// <summary>
-    /// The exempt projects. The analyzers cannot load themselves during their build, and the other two are packages without code
+    /// The exempt projects. The analyzers cannot load themselves during their build, and the others have no code
     /// to analyze.
     /// </summary>
-    private static readonly string[] Exempt = ["SpofAnalyzers", "SpofAnalyzers.Package", "SpofAnalyzers.Annotations"];
+    private static readonly string[] Exempt =
+    [
+        "SpofAnalyzers",
+        "SpofAnalyzers.Package",
+        "SpofAnalyzers.Annotations",
+        "Spof.Libraries.Packages",
+    ];
 
     [Fact]
     public async Task Every_product_project_is_analyzed_with_the_strict_preset()

@@ -167,6 +167,7 @@ public sealed class PackageCatalogueTests
     }
 
     [Fact]
+    [EndToEnd]
     public async Task An_exact_scan_reads_the_catalogs_that_the_build_names_in_any_folder()
     {
         using var shop = CreateShop(

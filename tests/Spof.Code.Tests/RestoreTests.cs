@@ -6,6 +6,7 @@ using Spof.Model;
 namespace Spof.Code.Tests;
 
 /// <summary>Tests restore on request. The feed is a folder, so no network is needed.</summary>
+[EndToEnd]
 public sealed class RestoreTests
 {
     private static string CreateProject(string version) =>

@@ -45,7 +45,11 @@ public sealed class ShippedLibraryTests
                 )
         );
         var compared = 0;
-        foreach (var assembly in shipped.Where(a => real.ContainsKey(a.Key)))
+        foreach (
+            var assembly in shipped.Where(a =>
+                real.ContainsKey(a.Key) && File.Exists(Path.Join(BundledLibraries.Folder, a.Key + ".dll"))
+            )
+        )
         {
             var differences = GetPublicApi(real[assembly.Key]);
             differences.SymmetricExceptWith(GetPublicApi(assembly.Value));

@@ -64,7 +64,7 @@ public sealed class SicknessTests
 
     [Theory]
     [InlineData(false)]
-    [InlineData(true)]
+    [InlineData(true, Traits = [EndToEndAttribute.Name, EndToEndAttribute.Value])]
     public async Task A_package_that_was_never_restored_is_reported(bool isExact)
     {
         using var repository = CreateWithHealthyProject(
@@ -87,7 +87,7 @@ public sealed class SicknessTests
 
     [Theory]
     [InlineData(false)]
-    [InlineData(true)]
+    [InlineData(true, Traits = [EndToEndAttribute.Name, EndToEndAttribute.Value])]
     public async Task A_missing_project_SDK_is_reported(bool isExact)
     {
         using var repository = CreateWithHealthyProject(CreateProject(sdk: "Acme.Build.Sdk/1.2.3"));
@@ -130,6 +130,7 @@ public sealed class SicknessTests
     }
 
     [Fact]
+    [EndToEnd]
     public async Task An_exact_scan_reports_a_missing_SDK_once_and_reads_from_source()
     {
         using var repository = CreateWithHealthyProject(CreateProject())
@@ -146,6 +147,7 @@ public sealed class SicknessTests
     }
 
     [Theory]
+    [EndToEnd]
     [InlineData(
         """<PropertyGroup><DefineConstants>$([System.Int32]::Parse('one'))</DefineConstants></PropertyGroup>""",
         "Property 'DefineConstants' uses '[System.Int32]::Parse('one')'"
@@ -217,7 +219,7 @@ public sealed class SicknessTests
 
     [Theory]
     [InlineData(false)]
-    [InlineData(true)]
+    [InlineData(true, Traits = [EndToEndAttribute.Name, EndToEndAttribute.Value])]
     public async Task Circular_references_are_broken_and_all_projects_are_read(bool isExact)
     {
         using var repository = CreateWithHealthyProject(
@@ -248,7 +250,7 @@ public sealed class SicknessTests
 
     [Theory]
     [InlineData(false)]
-    [InlineData(true)]
+    [InlineData(true, Traits = [EndToEndAttribute.Name, EndToEndAttribute.Value])]
     public async Task A_generated_file_of_a_megabyte_is_compiled_and_yields_no_facts(bool isExact)
     {
         var body = string.Concat(
@@ -272,7 +274,7 @@ public sealed class SicknessTests
 
     [Theory]
     [InlineData(false)]
-    [InlineData(true)]
+    [InlineData(true, Traits = [EndToEndAttribute.Name, EndToEndAttribute.Value])]
     public async Task An_unreadable_source_file_is_reported(bool isExact)
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Links need rights there.");
@@ -311,7 +313,7 @@ public sealed class SicknessTests
 
     [Theory]
     [InlineData(false)]
-    [InlineData(true)]
+    [InlineData(true, Traits = [EndToEndAttribute.Name, EndToEndAttribute.Value])]
     public async Task A_file_shared_by_several_projects_is_reported_once_and_each_project_gets_its_dependencies(bool isExact)
     {
         using var repository = CreateWithHealthyProject(
@@ -347,7 +349,7 @@ public sealed class SicknessTests
 
     [Theory]
     [InlineData(false)]
-    [InlineData(true)]
+    [InlineData(true, Traits = [EndToEndAttribute.Name, EndToEndAttribute.Value])]
     public async Task A_shared_project_belongs_to_every_project_that_imports_it(bool isExact)
     {
         const string import = """<Import Project="..\Shared\Shared.projitems" Label="Shared" />""";
@@ -382,7 +384,7 @@ public sealed class SicknessTests
 
     [Theory]
     [InlineData(false)]
-    [InlineData(true)]
+    [InlineData(true, Traits = [EndToEndAttribute.Name, EndToEndAttribute.Value])]
     public async Task A_multi_target_project_is_read_once_and_code_for_other_frameworks_is_reported(bool isExact)
     {
         using var repository = CreateWithHealthyProject(

@@ -20,6 +20,7 @@ internal static class SpofProcess
         string? workingDirectory = null
     )
     {
+        EndToEndAttribute.AssertApplied();
         string[] command = [.. wrapper ?? [], Path.Combine(directory ?? AppContext.BaseDirectory, Executable), .. arguments];
         var start = new ProcessStartInfo(command[0], command[1..])
         {

@@ -17,7 +17,7 @@ internal static class PrecisionPage
 
         These figures are for whole scans of systems that run in production, without options. The expectations of an SRE were recorded before each round, and a reviewer rated every
         warning. Causes were fixed between the rounds, so only first tries are shown. The target is 80% of the expectations, 70% of the warnings worth acting on, and no false pass.
-        **No round has reached it.** The expectations and ratings are in `tests/production-rounds`.
+        **No round has reached it.** The expectations are in `eng/rounds/production`, and the ratings in `eng/ecosystem_check/ratings.csv`.
 
         | Round | Repositories | Expectations met | Warnings worth acting on | False passes | Main cause of the errors |
         |---|---|---|---|---|---|
@@ -31,7 +31,7 @@ internal static class PrecisionPage
         ## Outage reports
 
         Public outage reports were rebuilt as a small system and its corrected twin, before the tool saw them. A pair counts if a finding names the cause in the first system only.
-        The target is 7 of 10 at the first try. **No round has reached it.** The systems are in `tests/outage-rounds`.
+        The target is 7 of 10 at the first try. **No round has reached it.** The systems were last in commit 4c1880e9.
 
         | Round | First try | After fixes | Main causes of the misses |
         |---|---|---|---|
@@ -53,7 +53,7 @@ internal static class PrecisionPage
         ## Blind rounds
 
         The weaknesses in public repositories were labeled before the rules ran on them. Only warnings count. The target is recall 0.80 and
-        precision 0.90 at the first try. **No round reached it.** The labels are in `tests/SpofAnalyzers.Corpus/Labels`.
+        precision 0.90 at the first try. **No round reached it.** The labels are in `eng/rounds/code-labels`.
 
         | Round | Repositories | Recall | Precision | Main cause of the misses |
         |---|---|---|---|---|

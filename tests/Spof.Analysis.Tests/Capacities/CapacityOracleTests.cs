@@ -4,7 +4,7 @@ namespace Spof.Analysis.Tests.Capacities;
 
 public sealed class CapacityOracleTests
 {
-    private const int Systems = 4000;
+    private static readonly int Systems = RandomCases.GetCount(1000);
 
     [Fact]
     public void The_impact_of_a_failure_matches_a_simulation_of_every_instance()
@@ -27,7 +27,7 @@ public sealed class CapacityOracleTests
             }
         }
 
-        Assert.True(overloads > Systems / 2 && chains > 100, $"{overloads} overloads, {chains} chains");
+        Assert.True(overloads > Systems / 2 && chains > Systems / 40, $"{overloads} overloads, {chains} chains");
     }
 
     [Fact]

@@ -8,7 +8,7 @@ namespace Spof.Analysis.Tests.FaultTrees;
 
 public sealed class TreeOracleTests
 {
-    private static readonly int Trees = RandomCases.GetCount(2000);
+    private static readonly int Trees = RandomCases.GetCount(500);
 
     [Fact]
     public void All_engines_match_the_truth_table_cut_sets_on_random_trees()

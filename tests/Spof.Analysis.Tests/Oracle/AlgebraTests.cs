@@ -5,7 +5,7 @@ namespace Spof.Analysis.Tests.Oracle;
 
 public sealed class AlgebraTests
 {
-    private const int Systems = 400;
+    private static readonly int Systems = RandomCases.GetCount(100);
 
     [Fact]
     public void Renaming_and_reordering_do_not_change_the_result()

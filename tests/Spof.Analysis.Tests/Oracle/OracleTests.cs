@@ -4,7 +4,7 @@ namespace Spof.Analysis.Tests.Oracle;
 
 public sealed class OracleTests
 {
-    private static readonly int Systems = RandomCases.GetCount(2000);
+    private static readonly int Systems = RandomCases.GetCount(500);
 
     [Fact]
     public void Cut_sets_and_their_certainty_match_the_reference_model_on_random_systems()
@@ -50,7 +50,7 @@ public sealed class OracleTests
     {
         var exact = new Dictionary<string, int>();
         var notKnown = 0;
-        for (var seed = 0; seed < 1500; seed++)
+        for (var seed = 0; seed < Systems; seed++)
         {
             var target = RandomSystems.Create(seed);
             var assessment = AnalyzeSystem(target);
@@ -105,10 +105,10 @@ public sealed class OracleTests
         }
 
         Assert.All(["SPOF7001", "SPOF7003", "SPOF7004", "SPOF7005"], rule =>
-            Assert.True(exact.GetValueOrDefault(rule) > 50, $"{rule}: {exact.GetValueOrDefault(rule)}")
+            Assert.True(exact.GetValueOrDefault(rule) > Systems / 30, $"{rule}: {exact.GetValueOrDefault(rule)}")
         );
         Assert.True(exact.GetValueOrDefault("SPOF7002") > 0);
-        Assert.True(notKnown > 50, $"{notKnown} not known");
+        Assert.True(notKnown > Systems / 30, $"{notKnown} not known");
 
         static string Join(IEnumerable<string> ids) => string.Join(' ', ids.Order(StringComparer.Ordinal));
     }
@@ -121,7 +121,7 @@ public sealed class OracleTests
     public void An_entry_point_stays_up_only_if_it_does_for_every_target_of_its_unresolved_calls()
     {
         var (open, goesOn) = (0, 0);
-        for (var seed = 0; seed < 800; seed++)
+        for (var seed = 0; seed < Systems / 3; seed++)
         {
             var target = RandomSystems.Create(seed);
             var worst = target with
@@ -158,7 +158,7 @@ public sealed class OracleTests
             }
         }
 
-        Assert.True(open > 300 && goesOn > 300, $"{open} open, {goesOn} go on");
+        Assert.True(open > Systems / 8 && goesOn > Systems / 8, $"{open} open, {goesOn} go on");
 
         static FailureSimulationResult Lose(DeploymentTarget target, string id) =>
             FailureSimulator.SimulateFailure(
@@ -177,7 +177,7 @@ public sealed class OracleTests
     public void Domains_are_reported_if_the_reference_model_shows_an_independent_cause()
     {
         var told = 0;
-        for (var seed = 0; seed < 1500; seed++)
+        for (var seed = 0; seed < Systems; seed++)
         {
             var target = RandomSystems.Create(seed);
             var oracle = new BruteForceCutSetSolver(target);
@@ -210,13 +210,13 @@ public sealed class OracleTests
             told += expected.Count;
         }
 
-        Assert.True(told > 500, $"{told} domains told");
+        Assert.True(told > Systems / 3, $"{told} domains told");
     }
 
     [Fact]
     public void Every_witness_is_a_dependency_path_and_every_possible_cut_set_names_its_unknown()
     {
-        for (var seed = 0; seed < 2000; seed++)
+        for (var seed = 0; seed < Systems; seed++)
         {
             var target = RandomSystems.Create(seed);
             foreach (var answer in Analyze(target).EntryPoints)

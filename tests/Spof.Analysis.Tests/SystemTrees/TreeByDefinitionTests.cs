@@ -9,7 +9,7 @@ namespace Spof.Analysis.Tests.SystemTrees;
 /// <summary>Tests that the fault tree of a system and the reference model agree on "down" for any number of failures.</summary>
 public sealed class TreeByDefinitionTests
 {
-    private const int Systems = 1500;
+    private static readonly int Systems = RandomCases.GetCount(400);
     private const int LossesTried = 4;
 
     [Fact]

@@ -5,10 +5,12 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Tests.Aspire;
 
-/// <summary>Compares AppHosts with reference results that might not be available in CI. See tests/AppModelJudge.</summary>
+/// <summary>Compares AppHosts with reference results that might not be available in CI. See eng/AppModelJudge.</summary>
 public sealed class PublicHostTests(ITestOutputHelper output)
 {
-    private static readonly string Judge = Path.GetFullPath(Path.Join(AppContext.BaseDirectory, "../../../../AppModelJudge"));
+    private static readonly string Judge = Path.GetFullPath(
+        Path.Join(AppContext.BaseDirectory, "../../../../../eng/AppModelJudge")
+    );
 
     [Fact]
     public void Public_AppHosts_match_the_manually_reviewed_facts()

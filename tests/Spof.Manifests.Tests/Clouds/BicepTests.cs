@@ -69,6 +69,7 @@ public sealed class BicepTests
     /// A template with user-defined types compiles to the second JSON format, in which resources have symbolic names.
     /// </summary>
     [Theory]
+    [EndToEnd]
     [InlineData("var more = 1")]
     [InlineData(
         """
@@ -100,6 +101,7 @@ public sealed class BicepTests
     }
 
     [Theory]
+    [EndToEnd]
     [InlineData("eshop-on-dapr/deploy/containerapps")]
     [InlineData("practical-clean-architecture/deployments/Azure/bicep")]
     public void The_corpus_evaluates_to_the_resources_of_the_snapshot(string folder)

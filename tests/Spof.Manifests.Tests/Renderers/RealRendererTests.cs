@@ -9,6 +9,7 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Tests.Renderers;
 
 /// <summary>Verifies that the rendering of a chart or overlay matches Helm and Kustomize.</summary>
+[EndToEnd]
 public sealed class RealRendererTests
 {
     private const string Base = """

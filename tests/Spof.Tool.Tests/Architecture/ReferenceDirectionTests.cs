@@ -17,6 +17,7 @@ public sealed class ReferenceDirectionTests
         ["Spof.Model"] = [],
         ["Spof.Files"] = ["Spof.Model"],
         ["Spof.Libraries"] = [],
+        ["Spof.Libraries.Packages"] = [],
         ["Spof.Code"] = ["SpofAnalyzers", "SpofAnalyzers.CodeFixes", "Spof.Model", "Spof.Files", "Spof.Libraries"],
         ["Spof.Manifests"] = ["Spof.Model", "Spof.Files"],
         ["Spof.Linking"] = ["Spof.Model"],
@@ -28,6 +29,7 @@ public sealed class ReferenceDirectionTests
         [
             "Spof.Model",
             "Spof.Files",
+            "Spof.Libraries",
             "Spof.Code",
             "Spof.Manifests",
             "Spof.Linking",

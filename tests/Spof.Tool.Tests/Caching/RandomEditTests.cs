@@ -10,7 +10,7 @@ namespace Spof.Tool.Tests.Caching;
 /// <summary>Verifies that the caches never change the result of a scan.</summary>
 public sealed class RandomEditTests
 {
-    private const int EditCount = 100;
+    private static readonly int EditCount = RandomCases.IsLongRun ? 100 : 15;
 
     [Theory]
     [InlineData(1, true)]

@@ -4,6 +4,7 @@ using Spof.Tool.Tests.Commands;
 namespace Spof.Tool.Tests.Changes;
 
 /// <summary>The gate fails for a change that breaks the system, makes it unknown or removes redundancy, and passes harmless ones.</summary>
+[EndToEnd]
 public sealed class ChangeGateTests : IDisposable
 {
     private const string AntiAffinity = """

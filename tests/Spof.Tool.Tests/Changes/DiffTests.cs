@@ -4,6 +4,7 @@ using Spof.Tool.Tests.Commands;
 namespace Spof.Tool.Tests.Changes;
 
 /// <summary>Tests the detection of regressions against real commits, result files and baselines.</summary>
+[EndToEnd]
 public sealed class DiffTests : IDisposable
 {
     private const string App = "deploy/app.yaml";

@@ -2,6 +2,7 @@ using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Changes;
 
+[EndToEnd]
 public sealed class WatchTests
 {
     [Fact(Timeout = 300_000)]

@@ -26,6 +26,7 @@ public sealed class FaultTreeTests : IDisposable
     /// Each gate uses the next one. An implementation that stores data for every pair of gates would exceed the memory limit.
     /// </summary>
     [Theory]
+    [EndToEnd]
     [InlineData("<or><event name='e{0}'/>{1}</or>", "order 1                 10,001")]
     [InlineData("<or><event name='e{0}'/><and><event name='f{0}'/>{1}</and></or>", "order 1                      1")]
     public async Task A_long_chain_of_gates_is_solved_in_little_memory(string formula, string expected)

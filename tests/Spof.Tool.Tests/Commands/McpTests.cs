@@ -5,6 +5,7 @@ using ModelContextProtocol.Protocol;
 
 namespace Spof.Tool.Tests.Commands;
 
+[EndToEnd]
 public sealed class McpTests : IDisposable
 {
     private static readonly string Executable = Path.Join(

@@ -94,6 +94,7 @@ public sealed class SetUpTests : IDisposable
     }
 
     [Fact]
+    [EndToEnd]
     public async Task An_option_overrides_a_variable_which_overrides_the_file_and_each_source_is_shown()
     {
         _shop.Write("spof.yml", "gate:\n  failOn: warning\n  coverage: 80\ninputs: { environment: Staging }\n");

@@ -40,6 +40,9 @@ internal sealed class ShopFixture : IDisposable
         spec: { selector: { app: orders-db }, ports: [{ port: 5432 }] }
         """;
 
+    /// <summary>A name that contains markup, a link, a mention, a formula and commands for two CI systems.</summary>
+    public const string HostileName = "=<img src=x> [a](http://evil.example) @all | `b` \" ${HOME} ##vso[task.debug]x ::debug::y";
+
     public ShopFixture() => Write("deploy/app.yaml", Manifest);
 
     public string Folder { get; } = Directory.CreateTempSubdirectory("spof-test-").FullName;
@@ -57,6 +60,13 @@ internal sealed class ShopFixture : IDisposable
         Manifest.Replace(
             "replicas: 1\n  selector: { matchLabels: { app: web }",
             $"replicas: {replicas}\n  selector: {{ matchLabels: {{ app: web }}",
+            StringComparison.Ordinal
+        );
+
+    public static string CreateManifestWithHostileName() =>
+        Manifest.Replace(
+            "kind: StatefulSet\nmetadata: { name: orders-db,",
+            $"kind: StatefulSet\nmetadata: {{ name: '{HostileName}',",
             StringComparison.Ordinal
         );
 

@@ -24,6 +24,6 @@ public sealed partial class ContributingPageTests
     }
 
     /// <summary>Matches repository paths, except those with a placeholder (<c>SpofNNNN…</c>).</summary>
-    [GeneratedRegex("`((?:src|tests|docs)/(?:(?!NNNN)[^`])+)`")]
+    [GeneratedRegex("`((?:src|tests|eng|docs)/(?:(?!NNNN)[^`])+)`")]
     private static partial Regex GetPathRegex();
 }

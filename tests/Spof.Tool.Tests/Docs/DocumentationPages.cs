@@ -8,12 +8,13 @@ internal static class DocumentationPages
         .. new[] { "docs", "samples" }
             .SelectMany(f => Directory.GetFiles(Path.Combine(Repository.Root, f), "*.md", SearchOption.AllDirectories))
             .Concat(
-                new[] { "src", "tests" }
+                new[] { "src", "tests", "eng" }
                     .SelectMany(f => Directory.GetDirectories(Path.Combine(Repository.Root, f)))
                     .Select(f => Path.Combine(f, "README.md"))
                     .Where(File.Exists)
             )
             .Concat(Directory.GetFiles(Repository.Root, "*.md"))
+            .Append(Path.Combine(Repository.Root, "eng", "README.md"))
             .Order(StringComparer.Ordinal),
     ];
 

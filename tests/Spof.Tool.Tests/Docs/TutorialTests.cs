@@ -12,6 +12,7 @@ public sealed partial class TutorialTests
     private const string Omission = "…";
 
     [Fact]
+    [EndToEnd]
     public async Task The_tutorial_shows_the_real_output_of_each_step()
     {
         using var sample = new SampleCopy("FragileShop");

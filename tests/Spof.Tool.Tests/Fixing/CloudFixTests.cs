@@ -64,6 +64,7 @@ public sealed class CloudFixTests
     }
 
     [Fact]
+    [EndToEnd]
     public async Task The_caller_of_a_module_gets_an_argument_and_the_default_stays()
     {
         const string Call = "module \"db\" {\n  source = \"../../modules/db\"\n}\n";
@@ -126,6 +127,7 @@ public sealed class CloudFixTests
     }
 
     [Fact]
+    [EndToEnd]
     public async Task A_Bicep_parameter_is_set_in_the_parameter_file()
     {
         const string Using = "using 'main.bicep'\n";
@@ -139,6 +141,7 @@ public sealed class CloudFixTests
     }
 
     [Fact]
+    [EndToEnd]
     public async Task A_Bicep_module_gets_a_parameter_from_its_caller()
     {
         const string Main = "module app 'app.bicep' = {\n  name: 'app'\n}\n";

@@ -2,6 +2,7 @@ using static Spof.Tool.Tests.Fixing.FixFolder;
 
 namespace Spof.Tool.Tests.Fixing;
 
+[EndToEnd]
 public sealed class HelmAndKustomizeFixTests
 {
     private const string Chart = "apiVersion: v2\nname: web\nversion: 1.0.0\n";

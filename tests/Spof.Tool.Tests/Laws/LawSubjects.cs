@@ -10,7 +10,7 @@ namespace Spof.Tool.Tests.Laws;
 /// <summary>The systems on which the laws must hold: the samples, the corpus, random graphs and random programs.</summary>
 internal static class LawSubjects
 {
-    private const int GraphsPerSubject = 50;
+    private static readonly int GraphsPerSubject = RandomCases.GetCount(10);
 
     private static readonly string[] Samples = ["FragileShop", "ResilientShop", "FragileShopChart", "LendingCloud"];
     private static readonly string[] Backends = ["stock", "prices", "ratings"];

@@ -15,23 +15,13 @@ namespace Spof.Tool.Tests.Output;
 /// <summary>Parses each output format as its consumers do, including with malicious names.</summary>
 public sealed class FormatTests : IDisposable
 {
-    /// <summary>A name that contains markup, a link, a mention, a formula and commands for two CI systems.</summary>
-    public const string HostileName = "=<img src=x> [a](http://evil.example) @all | `b` \" ${HOME} ##vso[task.debug]x ::debug::y";
-
     private readonly ShopFixture _shop = new();
 
     public void Dispose() => _shop.Dispose();
 
-    public static string InjectMaliciousName(string manifest) =>
-        manifest.Replace(
-            "kind: StatefulSet\nmetadata: { name: orders-db,",
-            $"kind: StatefulSet\nmetadata: {{ name: '{HostileName}',",
-            StringComparison.Ordinal
-        );
-
     private async Task<string> RunWithMaliciousNameAsync(params string[] command)
     {
-        _shop.Write("deploy/app.yaml", InjectMaliciousName(ShopFixture.Manifest));
+        _shop.Write("deploy/app.yaml", ShopFixture.CreateManifestWithHostileName());
         var (_, text, error) = command[0] == "scan" ? await _shop.ScanAsync(command[1..]) : await _shop.RunOnFolderAsync(command);
         Assert.True(text.Contains("evil.example", StringComparison.Ordinal), text + error);
         return text;
@@ -182,6 +172,7 @@ public sealed class FormatTests : IDisposable
     }
 
     [Theory]
+    [EndToEnd]
     [InlineData("json")]
     [InlineData("html")]
     [InlineData("sarif")]

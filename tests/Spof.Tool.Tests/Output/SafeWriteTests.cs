@@ -84,6 +84,7 @@ public sealed class SafeWriteTests : IDisposable
     }
 
     [Theory]
+    [EndToEnd]
     [InlineData(Accept + " web")]
     [InlineData("risk renew web --until 30d")]
     [InlineData("risk prune")]

@@ -49,7 +49,10 @@ public class ProofFolder : IDisposable
 
     public async Task BuildAsync()
     {
-        var (code, output, _) = await ExternalPrograms.RunAsync(this["Shop"], ["dotnet", "build", "--disable-build-servers"]);
+        var (code, output, _) = await ExternalPrograms.RunAsync(
+            this["Shop"],
+            ["dotnet", "build", "-maxCpuCount:1", "-p:RunAnalyzers=false"]
+        );
         Assert.True(code == 0, output);
     }
 

@@ -90,6 +90,7 @@ public sealed class SampleTests
     }
 
     [Fact]
+    [EndToEnd]
     public async Task The_SDK_and_the_project_file_reader_produce_the_same_findings()
     {
         var folder = Repository.GetSamplePath("FragileShop");

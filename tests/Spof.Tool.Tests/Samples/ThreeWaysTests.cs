@@ -4,6 +4,7 @@ namespace Spof.Tool.Tests.Samples;
 
 /// <summary>Verifies that findings depend neither on the restored packages nor on the project loader.</summary>
 [Collection(nameof(ProcessState))]
+[EndToEnd]
 public sealed class ThreeWaysTests
 {
     [Fact]

@@ -3,11 +3,11 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Scanning;
 
-/// <summary>Runs the fuzzer briefly. CONTRIBUTING.md describes the long run.</summary>
+/// <summary>Runs the fuzzer briefly. eng/README.md describes the long run.</summary>
 public sealed class FuzzTests
 {
     private const int Seed = 1;
-    private const int Inputs = 30;
+    private static readonly int Inputs = RandomCases.GetCount(10);
 
     public static TheoryData<string> Readers => [.. FuzzedReader.All.Select(reader => reader.Name)];
 

@@ -6,6 +6,7 @@ namespace Spof.Tool.Tests.Scanning;
 /// <summary>
 /// Verifies the guarantees under Trust in docs/commands.md: a scan uses no network and runs no repository code.
 /// </summary>
+[EndToEnd]
 public sealed class IsolationTests
 {
     private static readonly string[] WithoutNetwork = ["unshare", "-rn"];

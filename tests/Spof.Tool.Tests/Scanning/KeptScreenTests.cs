@@ -36,6 +36,7 @@ public sealed class KeptScreenTests
     }
 
     [Fact]
+    [EndToEnd]
     public async Task A_second_scan_of_the_same_files_does_not_read_code()
     {
         using var folder = CreateRepository();

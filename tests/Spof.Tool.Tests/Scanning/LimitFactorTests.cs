@@ -79,6 +79,7 @@ public sealed class LimitFactorTests
     }
 
     [Fact]
+    [EndToEnd]
     public async Task The_tool_exits_with_a_message_when_its_process_exceeds_a_limit()
     {
         // The memory limit is below that of an empty process. The project keeps the scan busy for more than one sample.
@@ -93,6 +94,7 @@ public sealed class LimitFactorTests
     }
 
     [Theory]
+    [EndToEnd]
     [InlineData(10, true)]
     [InlineData(5_000_000, false)]
     public async Task Only_a_complete_result_is_cached(int numbers, bool isKept)

@@ -176,6 +176,7 @@ public sealed class LinkTests : IDisposable
     }
 
     [Fact]
+    [EndToEnd]
     public async Task A_program_in_the_repository_does_not_replace_Git()
     {
         Directory.Delete(_top["repo/.git"], recursive: true);

@@ -4,6 +4,7 @@ using Spof.Tool.Tests.Commands;
 namespace Spof.Tool.Tests.Scanning;
 
 /// <summary>Verifies that the compiler is not loaded for a repository without C#.</summary>
+[EndToEnd]
 public sealed class ManifestsAloneTests
 {
     private static readonly Dictionary<string, string> NoCache = new() { [CacheLocation.EnvironmentVariableName] = "off" };

@@ -5,6 +5,7 @@ using Spof.Tool.Tests.Commands;
 namespace Spof.Tool.Tests.Scanning;
 
 /// <summary>Verifies that the copy of a base commit is deleted regardless of how the scan ends.</summary>
+[EndToEnd]
 public sealed class ScratchFolderTests : IAsyncLifetime
 {
     private readonly TemporaryFolder _top = new TemporaryFolder()

@@ -6,6 +6,7 @@ namespace Spof.Tool.Tests.Scanning;
 /// Verifies that a scan that times out or is interrupted has one exit code, prints one line, and leaves no partial output or
 /// child process.
 /// </summary>
+[EndToEnd]
 public sealed class StoppedScanTests
 {
     /// <summary>Creates a project whose SDK evaluation signals that it has started and then never ends.</summary>

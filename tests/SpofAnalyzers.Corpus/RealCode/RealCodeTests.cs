@@ -2,6 +2,7 @@ using Microsoft.CodeAnalysis;
 
 namespace SpofAnalyzers.Corpus.RealCode;
 
+[EndToEnd]
 public sealed class RealCodeTests
 {
     /// <summary>Folders below <c>SPOF_CORPUS</c> that hold C# projects.</summary>

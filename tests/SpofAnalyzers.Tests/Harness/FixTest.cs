@@ -34,6 +34,8 @@ internal sealed class FixTest<TAnalyzer, TFix>(string rule) : CSharpCodeFixTest<
     /// <param name="after">The fixed program. If no fix is expected, the same text as before, including the markup.</param>
     public async Task VerifyAsync(string before, string after)
     {
+        // This check analyzes the program again, only to verify that the compiler honors "#pragma warning disable".
+        TestBehaviors |= TestBehaviors.SkipSuppressionCheck;
         TestCode = AddRuleIdToMarkup(before);
         FixedCode = AddRuleIdToMarkup(after);
         ReferenceAssemblies = new ReferenceAssemblies("net10.0");

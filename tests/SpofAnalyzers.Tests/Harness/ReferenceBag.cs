@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 
 namespace SpofAnalyzers.Tests.Harness;
 
@@ -11,6 +12,9 @@ internal static class ReferenceBag
         .. File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "refs.txt"))
             .Select(path => MetadataReference.CreateFromFile(path)),
     ];
+
+    /// <summary>A compilation without sources. Compilations that derive from it share its bound references and their symbols.</summary>
+    public static CSharpCompilation EmptyCompilation { get; } = CSharpCompilation.Create("Shop", references: All);
 
     /// <summary>The framework assemblies only, without any supported library outside the base class library.</summary>
     public static ImmutableArray<MetadataReference> FrameworkOnly { get; } =

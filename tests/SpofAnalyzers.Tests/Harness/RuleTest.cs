@@ -85,23 +85,16 @@ internal sealed class RuleTest
                 : OutputKind;
         var isWeb = References.Length == ReferenceBag.All.Length;
         var allTrees = isWeb ? trees.Append(CSharpSyntaxTree.ParseText(Usings, parse, path: "Usings.g.cs")) : trees;
-        var compilation = CSharpCompilation.Create(
-            AssemblyName,
-            allTrees,
-            [.. References, .. More, .. Libraries.Select(l => DeclaredLibrary.CreateReference(l.Assembly, l.Declarations))],
-            new CSharpCompilationOptions(
-                kind,
-                nullableContextOptions: NullableContextOptions.Enable,
-                concurrentBuild: false,
-                specificDiagnosticOptions: GetOptionsEnablingAllRules()
-            )
-        );
-        var errors = compilation.GetDiagnostics().Where(d => d.Severity == DiagnosticSeverity.Error).ToArray();
-        Assert.True(
-            errors.Length == 0 != LacksLibrary,
-            (LacksLibrary ? "The program of the case lacks nothing." : "The program of the case does not compile:\n")
-                + string.Join("\n", errors.Take(10))
-        );
+        var compilation = CreateEmptyCompilation()
+            .AddSyntaxTrees(allTrees)
+            .WithOptions(
+                new CSharpCompilationOptions(
+                    kind,
+                    nullableContextOptions: NullableContextOptions.Enable,
+                    concurrentBuild: false,
+                    specificDiagnosticOptions: GetOptionsEnablingAllRules()
+                )
+            );
 
         var options = new AnalyzerOptions(
             [.. AdditionalFiles.Select(f => (AdditionalText)new InMemoryText(f.Path, f.Text))],
@@ -119,7 +112,15 @@ internal sealed class RuleTest
                 reportSuppressedDiagnostics: false
             )
         );
-        var found = await run.GetAnalyzerDiagnosticsAsync();
+        var byCompiler = (await run.GetAllDiagnosticsAsync()).ToLookup(d => d.Id.StartsWith("CS", StringComparison.Ordinal));
+        var errors = byCompiler[true].Where(d => d.Severity == DiagnosticSeverity.Error).ToArray();
+        Assert.True(
+            errors.Length == 0 != LacksLibrary,
+            (LacksLibrary ? "The program of the case lacks nothing." : "The program of the case does not compile:\n")
+                + string.Join("\n", errors.Take(10))
+        );
+
+        var found = byCompiler[false];
         Assert.True(exceptions.Count == 0, "The analyzer threw:\n" + string.Join("\n", exceptions));
         Assert.All(found, AssertMessageIsShortAndComplete);
         return
@@ -156,6 +157,19 @@ internal sealed class RuleTest
     /// </summary>
     public Task VerifyAsync(bool isReported, string markedSource) =>
         VerifyAsync(isReported ? markedSource : MarkedSource.Parse(markedSource).Text);
+
+    private CSharpCompilation CreateEmptyCompilation()
+    {
+        MetadataReference[] references =
+        [
+            .. References,
+            .. More,
+            .. Libraries.Select(l => DeclaredLibrary.CreateReference(l.Assembly, l.Declarations)),
+        ];
+        return references.SequenceEqual(ReferenceBag.All)
+            ? ReferenceBag.EmptyCompilation.WithAssemblyName(AssemblyName)
+            : CSharpCompilation.Create(AssemblyName, references: references);
+    }
 
     /// <summary>Enables the rules that are off by default.</summary>
     private IEnumerable<KeyValuePair<string, ReportDiagnostic>> GetOptionsEnablingAllRules() =>
