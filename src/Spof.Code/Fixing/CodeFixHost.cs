@@ -18,11 +18,13 @@ internal static class CodeFixHost
 
     public static MefHostServices Services { get; } = CreateServices();
 
-    // The container copies the properties of the export attributes to the metadata types.
-    [DynamicDependency(PublicProperties, typeof(ExportLanguageServiceAttribute))]
-    [DynamicDependency(PublicProperties, typeof(ExportLanguageServiceFactoryAttribute))]
-    [DynamicDependency(PublicProperties, typeof(ExportWorkspaceServiceAttribute))]
-    [DynamicDependency(PublicProperties, typeof(ExportWorkspaceServiceFactoryAttribute))]
+    // The container sets the properties of the host's nested importer types. It also copies the properties of the export
+    // attributes to the metadata types.
+    [DynamicDependency(NonPublicNestedTypes, typeof(MefHostServices))]
+    [DynamicDependency(PublicProperties | NonPublicProperties, typeof(ExportLanguageServiceAttribute))]
+    [DynamicDependency(PublicProperties | NonPublicProperties, typeof(ExportLanguageServiceFactoryAttribute))]
+    [DynamicDependency(PublicProperties | NonPublicProperties, typeof(ExportWorkspaceServiceAttribute))]
+    [DynamicDependency(PublicProperties | NonPublicProperties, typeof(ExportWorkspaceServiceFactoryAttribute))]
     [DynamicDependency(PublicConstructors, $"{Roslyn}.Host.EventListenerMetadata", Workspaces)]
     [DynamicDependency(PublicConstructors, $"{Roslyn}.Host.Mef.LanguageServiceMetadata", Workspaces)]
     [DynamicDependency(PublicConstructors, $"{Roslyn}.Host.Mef.WorkspaceServiceMetadata", Workspaces)]
