@@ -14,7 +14,8 @@ from .processes import run_process
 OUTCOMES_BY_EXIT_CODE = {0: "passed", 1: "gate failed", 3: "nothing to analyze", 4: "inconclusive"}
 
 # With the JSON result on stdout, stderr has the same first screen as a scan without options.
-SCAN_ARGUMENTS = ["scan", "--no-cache", "--color", "never", "--output", "json=-"]
+# --nologo omits the progress lines, which depend on timing.
+SCAN_ARGUMENTS = ["scan", "--no-cache", "--nologo", "--color", "never", "--output", "json=-"]
 
 
 @dataclasses.dataclass

@@ -1,5 +1,6 @@
 using System.Runtime.Versioning;
 using System.Text.Json;
+using Spof.Tool.Tests.Commands;
 
 namespace Spof.EndToEnd.Tests.Ecosystem;
 

@@ -1,3 +1,5 @@
+using Spof.Tool.Tests.Commands;
+
 namespace Spof.EndToEnd.Tests.Fleets;
 
 /// <summary>

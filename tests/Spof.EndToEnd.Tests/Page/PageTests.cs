@@ -6,6 +6,7 @@ using Spof.Analysis;
 using Spof.Analysis.Tests;
 using Spof.Analysis.Tests.Oracle;
 using Spof.Model;
+using Spof.Tool.Tests.Commands;
 
 namespace Spof.EndToEnd.Tests.Page;
 

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Spof.Manifests.Yaml;
+using Spof.Tool.Tests.Commands;
 
 namespace Spof.EndToEnd.Tests.Pipelines;
 
