@@ -133,7 +133,7 @@ def _describe_scan(result):
     return [
         result.outcome,
         len(result.warnings),
-        "-" if result.coverage is None else f"{result.coverage:.0%}",
+        "-" if result.coverage is None else f"{result.coverage:.1%}",
         result.missing_packages,
         f"{result.cpu_seconds:.1f}",
         f"{result.peak_megabytes:.0f}",
