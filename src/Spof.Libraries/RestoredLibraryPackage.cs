@@ -8,7 +8,7 @@ namespace Spof.Libraries;
 /// <param name="Version">The package version.</param>
 /// <param name="Folder">The full path of the package folder.</param>
 /// <param name="Assemblies">The full paths of the assemblies to compile against.</param>
-/// <param name="IsLibrary">Whether it is a library to bundle, as opposed to a build-time or transitive dependency.</param>
+/// <param name="IsLibrary">Whether it is a library to bundle, as opposed to a transitive dependency.</param>
 internal sealed record RestoredLibraryPackage(string Id, string Version, string Folder, string[] Assemblies, bool IsLibrary)
 {
     /// <summary>The target frameworks that a .NET 10 project can reference, in order of preference.</summary>
@@ -47,14 +47,11 @@ internal sealed record RestoredLibraryPackage(string Id, string Version, string 
         var libraries = project
             .GetProperty("dependencies")
             .EnumerateObject()
-            .Where(d => !d.Value.TryGetProperty("suppressParent", out _))
             .Select(d => d.Name)
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
 
         var packages = new List<RestoredLibraryPackage>();
-
-        // Publishing for a specific runtime adds a second target, such as "net10.0/linux-x64".
-        var target = assets.GetProperty("targets").EnumerateObject().Single(t => !t.Name.Contains('/'));
+        var target = assets.GetProperty("targets").EnumerateObject().Single();
         foreach (var package in target.Value.EnumerateObject())
         {
             var (id, version) = (package.Name.Split('/')[0], package.Name.Split('/')[1]);
