@@ -18,9 +18,9 @@ internal static class CodeFixHost
 
     public static MefHostServices Services { get; } = CreateServices();
 
-    // The container sets the properties of the host's nested importer types. It also copies the properties of the export
+    // The container sets the properties of the host's nested importer type. It also copies the properties of the export
     // attributes to the metadata types.
-    [DynamicDependency(NonPublicNestedTypes, typeof(MefHostServices))]
+    [DynamicDependency(PublicProperties, $"{Roslyn}.Host.Mef.MefHostServices.WithMetadataImporter`2", Workspaces)]
     [DynamicDependency(PublicProperties | NonPublicProperties, typeof(ExportLanguageServiceAttribute))]
     [DynamicDependency(PublicProperties | NonPublicProperties, typeof(ExportLanguageServiceFactoryAttribute))]
     [DynamicDependency(PublicProperties | NonPublicProperties, typeof(ExportWorkspaceServiceAttribute))]
