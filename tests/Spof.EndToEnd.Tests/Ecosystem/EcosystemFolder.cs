@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Runtime.Versioning;
 using System.Text.Json;
 using Spof.Tool.Tests.Commands;
@@ -55,6 +56,34 @@ internal sealed class EcosystemFolder : IDisposable
         _folder.WithFile($"{clone}/app.yaml", "");
         await ExternalPrograms.CommitAsync(_folder[clone]);
         await File.AppendAllLinesAsync(_folder["list.csv"], [$"acme/{name},{commit},{(isQuick ? "yes" : "")},"]);
+    }
+
+    /// <summary>Lists the repository <c>acme/NAME</c>, whose project references the package Acme.Client from a local feed.</summary>
+    public async Task AddRestorableRepositoryAsync(string name)
+    {
+        _folder.WithFile(
+            "package/Acme.Client.nuspec",
+            "<package><metadata><id>Acme.Client</id><version>1.0.0</version></metadata></package>"
+        );
+        Directory.CreateDirectory(_folder["feed"]);
+        await ZipFile.CreateFromDirectoryAsync(_folder["package"], _folder["feed/Acme.Client.1.0.0.nupkg"]);
+
+        var clone = $"clones/acme/{name}";
+        _folder.WithFile($"{clone}/global.json", """{ "sdk": { "version": "1.0.100" } }""");
+        _folder.WithFile(
+            $"{clone}/App.csproj",
+            $"""
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup>
+                <TargetFramework>net10.0</TargetFramework>
+                <RestoreSources>{_folder["feed"]}</RestoreSources>
+              </PropertyGroup>
+              <ItemGroup><PackageReference Include="Acme.Client" Version="1.0.0" /></ItemGroup>
+            </Project>
+            """
+        );
+        var commit = await ExternalPrograms.CommitAsync(_folder[clone]);
+        await File.AppendAllLinesAsync(_folder["list.csv"], [$"acme/{name},{commit},,App.csproj"]);
     }
 
     public void AddRatings(params string[] rows) => File.AppendAllLines(_folder["ratings.csv"], rows);

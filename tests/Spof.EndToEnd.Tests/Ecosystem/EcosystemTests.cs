@@ -55,6 +55,19 @@ public sealed class EcosystemTests : IDisposable
     }
 
     [Fact]
+    public async Task Only_the_restored_copy_is_scanned_with_packages()
+    {
+        await _folder.AddRestorableRepositoryAsync("shop");
+        var restored = PrintResult("restored", "error SPOF1 client 1");
+        _folder.WriteBuild("new", $"if [ -d \"$NUGET_PACKAGES/acme.client\" ]; then {restored}; else {PrintResult("plain")}; fi");
+
+        var (code, report, error) = await _folder.RunAsync("new", "--restore");
+
+        Assert.True(code == 0, error + report);
+        Assert.Contains("+ error SPOF1 a.cs:1 client", report);
+    }
+
+    [Fact]
     public async Task Precision_counts_only_warnings_with_a_rating_of_their_own()
     {
         await _folder.AddRepositoryAsync("shop");

@@ -41,9 +41,7 @@ public sealed class PackedTool : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        var precompileLess = Path.Combine(Repository.Root, "tests", "Spof.EndToEnd.Tests", "Packaging", "PrecompileLess.targets");
-        string[] shortcuts = RandomCases.IsLongRun ? [] : ["-p:CustomAfterMicrosoftCommonTargets=" + precompileLess];
-        await PackAsync([$"-p:ToolPackageRuntimeIdentifiers=\"{Runtime};any\"", .. shortcuts]);
+        await PackAsync($"-p:ToolPackageRuntimeIdentifiers=\"{Runtime};any\"");
         if (IsNative)
         {
             await PackAsync("-p:Native=true");
@@ -52,7 +50,25 @@ public sealed class PackedTool : IAsyncLifetime
         await ZipFile.ExtractToDirectoryAsync(GetPackagePath("any"), Path.Combine(Folder, "any"));
     }
 
-    private async Task PackAsync(params string[] options)
+    /// <summary>A long run builds all projects, as a release does. Other runs reuse the assemblies of the test build.</summary>
+    private static string[] GetBuildOptions()
+    {
+        if (RandomCases.IsLongRun)
+        {
+            return ["-c", "Release"];
+        }
+
+        var precompileLess = Path.Combine(Repository.Root, "tests", "Spof.EndToEnd.Tests", "Packaging", "PrecompileLess.targets");
+        return
+        [
+            "-c",
+            Checkout.Configuration,
+            "-p:BuildProjectReferences=false",
+            "-p:CustomAfterMicrosoftCommonTargets=" + precompileLess,
+        ];
+    }
+
+    private async Task PackAsync(string option)
     {
         var packed = await DotNet.RunAsync(
             Repository.Root,
@@ -60,15 +76,13 @@ public sealed class PackedTool : IAsyncLifetime
             [
                 "pack",
                 Path.Combine("src", "Spof.Tool"),
-                "-c",
-                Checkout.Configuration,
                 "-o",
                 Feed,
                 "-p:PackageVersion=" + Version,
-                "-p:BuildProjectReferences=false",
                 "-p:RunAnalyzers=false",
                 "-maxCpuCount:1",
-                .. options,
+                option,
+                .. GetBuildOptions(),
             ]
         );
         Assert.True(packed.ExitCode == 0, packed.Output);
