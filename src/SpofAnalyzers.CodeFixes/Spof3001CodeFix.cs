@@ -1,3 +1,6 @@
+using Microsoft.CodeAnalysis.CodeActions;
+using SpofAnalyzers.Code;
+
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
@@ -20,6 +23,12 @@ public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001", "SPOF3015")
     {
         if (diagnostic.Properties.Contains("dependencyKind", "grpc") || diagnostic.Properties.Contains("hasLongTimeout", "true"))
         {
+            return;
+        }
+
+        if (diagnostic.Properties.TryGetValue("unregisteredName", out var clientName) && clientName is not null)
+        {
+            await RegisterNewRegistrationAsync(context, diagnostic, clientName).ConfigureAwait(false);
             return;
         }
 
@@ -77,6 +86,62 @@ public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001", "SPOF3015")
             );
         }
     }
+
+    /// <summary>Offers to register a client after the <c>AddHttpClient()</c> statement that registers the factory.</summary>
+    private static async Task RegisterNewRegistrationAsync(CodeFixContext context, Diagnostic diagnostic, string clientName)
+    {
+        foreach (var document in context.Document.Project.Documents)
+        {
+            var root = await document.GetSyntaxRootAsync(context.CancellationToken).ConfigureAwait(false);
+            if (root?.DescendantNodes().OfType<ExpressionStatementSyntax>().FirstOrDefault(RegistersFactory) is not { } statement)
+            {
+                continue;
+            }
+
+            var model = await document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false);
+            if (model is null || !ResilienceHandlerGenerator.IsPackageReferenced(model.Compilation))
+            {
+                var unchanged = await context.Document.GetSyntaxRootAsync(context.CancellationToken).ConfigureAwait(false);
+                RegisterFix(context, diagnostic, MissingPackageTitle, () => unchanged!, supportsFixAll: false);
+                return;
+            }
+
+            // Other code may request the same client, so its requests are not known to be safe to repeat.
+            var name = SyntaxFactory.Argument(
+                SyntaxFactory.LiteralExpression(SyntaxKind.StringLiteralExpression, SyntaxFactory.Literal(clientName))
+            );
+            var registration = ((InvocationExpressionSyntax)statement.Expression).AddArgumentListArguments(name);
+            var added = SyntaxFactory.ExpressionStatement(
+                ResilienceHandlerGenerator.AddStandardHandler(registration, isReadOnlyClient: false)
+            );
+            var changed = ResilienceHandlerGenerator.AddResilienceUsing(
+                InsertStatementAfter(root, statement, added)!,
+                model,
+                statement.SpanStart
+            );
+            var action = CodeAction.Create(
+                "Register the client with the standard resilience handler",
+                _ => Task.FromResult(document.WithSyntaxRoot(changed).Project.Solution),
+                SpofFixAllProvider.RepeatableEquivalenceKey
+            );
+            context.RegisterCodeFix(action, diagnostic);
+            return;
+        }
+    }
+
+    private static bool RegistersFactory(ExpressionStatementSyntax statement) =>
+        statement
+            is {
+                Parent: BlockSyntax or GlobalStatementSyntax,
+                Expression: InvocationExpressionSyntax { ArgumentList.Arguments.Count: 0 } call
+            }
+        && call.Expression
+            is MemberAccessExpressionSyntax
+            {
+                Name: IdentifierNameSyntax { Identifier.ValueText: "AddHttpClient" },
+                Expression: not InvocationExpressionSyntax
+            }
+        && !BranchAnalysis.IsConditional(statement);
 
     private static SyntaxNode? AddResilienceHandler(
         SyntaxNode root,

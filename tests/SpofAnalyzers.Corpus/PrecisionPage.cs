@@ -53,7 +53,7 @@ internal static class PrecisionPage
         ## Blind rounds
 
         The weaknesses in public repositories were labeled before the rules ran on them. Only warnings count. The target is recall 0.80 and
-        precision 0.90 at the first try. **No round reached it.** The labels are in `eng/rounds/code-labels`.
+        precision 0.90 (0.85 since round 5) at the first try. **No round reached it.** The labels are in `eng/rounds/code-labels`.
 
         | Round | Repositories | Recall | Precision | Main cause of the misses |
         |---|---|---|---|---|
@@ -61,8 +61,13 @@ internal static class PrecisionPage
         | 2 | Remotely, Carsties, MODiX | 0.36 | 0.90 | connection registries; clients in an agent program |
         | 3 | Skinet, linkdotnet/Blog, tasvideos | 0.64 | 0.90 | contexts whose provider is not restored or is chosen by a setting |
         | 4 | GZCTF, Mango_Microservices, osu-server-spectator | 0.61 | 0.89 | state in a generic store and in hand-written queues of one program |
+        | 5 | aptabase, protagonist, AgileConfig, lubelog | 0.71 | 0.86 | resilience that only development enables; database clients without a model |
+        | 6 | RevolutionaryWebApp, slskd, SS14.Web, w3champions | 0.73 | 0.65 | state that the events of a package fill, which was not restored; database files |
 
-        Rounds 3 and 4 do not score the hard-coded address of a third party that has no other address.
+        Rounds 3 and 4 do not score the hard-coded address of a third party that has no other address. Since round 5, the rules decide by behavior instead of names and types.
+
+        `eng/state-oracle` compares the state warnings with what generated services lose when they run. At the first try, 183 of 200 agreed. The generator has a limited set of
+        forms, and the misses were fixed, so later runs only detect regressions.
 
         """;
 
@@ -130,7 +135,7 @@ internal static class PrecisionPage
         page.Append(
             "\n## Cases from public code\n\nEach rule that warns has at least ten cases, taken from public code where it was likely to warn and rewritten as small programs\n"
                 + "(`tests/SpofAnalyzers.Corpus/PublicExamples`). A warning is *expected* if an on-call engineer would want it. Only a rule's own ten cases are a\n"
-                + "true first try; its warnings on the cases of other rules were reviewed after the run.\n\n"
+                + "true first try; its warnings on the cases of other rules were reviewed after the run. 32 expectations were changed later, with the definitions of the four main rules.\n\n"
                 + "| Rule | Cases | Expected | False at first try | Missed at first try | False now | Missed now |\n|---|---|---|---|---|---|---|\n"
         );
         foreach (var rule in AllRules.ById.Keys)

@@ -10,7 +10,7 @@ public sealed partial class EditSelector(Assessment assessment)
     private const string RedisStartupRuleId = "SPOF2008";
 
     /// <summary>The code rules that are reported as evidence of a system finding, and whose fix resolves that finding.</summary>
-    private static readonly string[] MergedCodeRuleIds = [RedisStartupRuleId, "SPOF5002", "SPOF5003"];
+    private static readonly string[] MergedCodeRuleIds = [RedisStartupRuleId, "SPOF4001", "SPOF5002", "SPOF5003"];
 
     /// <summary>
     /// Returns the findings that are not accepted risks, in the order of <c>spof advise</c>. Findings without advice follow in

@@ -39,11 +39,15 @@ internal static class FactMapper
         [
             .. facts
                 .State.Select(s => new StateHolder(
-                    $"code:{project.LogicalName}/{s.Member.ContainingType.Name}",
-                    s.Member.ContainingType.Name + "." + s.Member.Name,
-                    s.Description,
-                    s.Tier == StateTier.A,
-                    EvidenceMapper.ToEvidence(s.Location, s.InsertionLocation, s.RemovalLocation)
+                    $"code:{project.LogicalName}/{s.Owner.Name}",
+                    s.Memory.Name,
+                    s.Memory.Type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat),
+                    s.Evidence.IsCertain,
+                    EvidenceMapper.ToEvidence(
+                        s.Memory.Location,
+                        s.Evidence.Write.GetNameLocation(),
+                        s.Evidence.Read.GetNameLocation()
+                    )
                 )
                 {
                     RegisteredBy = [.. s.RegisteringAssemblies],

@@ -175,6 +175,11 @@ internal static class DeploymentFindingRefiner
         int minInstances = 0
     )
     {
+        if (AreKeysSharedByPlatform(deferred.Finding, program))
+        {
+            return null;
+        }
+
         var isActive = EvaluateConditionChain(deferred.When, program);
         if (isActive != true)
         {
@@ -232,6 +237,19 @@ internal static class DeploymentFindingRefiner
             Evidence = finding.Evidence.Add(component.Evidence[0]),
         };
     }
+
+    /// <summary>
+    /// Returns true for default Data Protection keys on Azure App Service, which keeps them on storage that all instances share.
+    /// Source: "Data Protection key management and lifetime in ASP.NET Core", Microsoft Learn.
+    /// </summary>
+    private static bool AreKeysSharedByPlatform(CodeFinding finding, RunningProgram program) =>
+        finding.RuleId == "SPOF4004"
+        && finding.Properties.ContainsKey("defaultKeys")
+        && program.Graph.FindComponent(program.Workload.Id)?.Cloud?.Type
+            is "Microsoft.Web/sites"
+                or "azurerm_linux_web_app"
+                or "azurerm_windows_web_app"
+                or "azurerm_app_service";
 
     /// <summary>Returns the reason why the deployment removes the risk of a finding, or null.</summary>
     private static string? FindMitigation(CodeFinding finding, string? path, RunningProgram program)

@@ -448,10 +448,8 @@ public enum UsagePhases
 /// <param name="Id">The logical id: <c>code:&lt;assembly&gt;/&lt;type&gt;</c>.</param>
 /// <param name="Name">The type and member, such as <c>CartStore._carts</c>.</param>
 /// <param name="Description">A description of the content, such as "Dictionary&lt;string, Cart&gt;".</param>
-/// <param name="IsCritical">
-/// True if the state is in the most serious category ("tier A") that <c>docs/rules/SPOF4001.md</c> defines.
-/// </param>
-/// <param name="Evidence">The declaration, one insertion and one removal.</param>
+/// <param name="IsCritical">False if the code that writes the state has unknown callers.</param>
+/// <param name="Evidence">The declaration, one write and one read.</param>
 public sealed record StateHolder(string Id, string Name, string Description, bool IsCritical, ImmutableArray<Evidence> Evidence)
 {
     /// <summary>

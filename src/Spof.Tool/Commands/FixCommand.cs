@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
+using Spof.Analysis.Edits;
 using Spof.Tool.Fixing;
 using Spof.Tool.Output;
 using Spof.Tool.Scanning;
@@ -139,7 +140,9 @@ internal sealed partial class FixCommand
 
         if (GetRuleIdRegex().IsMatch(name))
         {
-            return finding => finding.RuleId.Equals(name, StringComparison.OrdinalIgnoreCase);
+            var selector = new EditSelector(assessment);
+            var ruleId = name.ToUpperInvariant();
+            return finding => finding.RuleId == ruleId || selector.GetCodeFindings(finding).Any(code => code.RuleId == ruleId);
         }
 
         // The search also finds the failures that affect the named service. They count only if it has no findings of its own.

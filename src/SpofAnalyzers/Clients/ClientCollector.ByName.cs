@@ -234,7 +234,7 @@ internal sealed partial class ClientCollector
             return false;
         }
 
-        if (FindClientsForReceiver(matcher.GetOperation(receiver)) is not [_, ..] builders)
+        if (FindReceivers(matcher.GetOperation(receiver)).SelectMany(FindClients).Distinct().ToList() is not [_, ..] builders)
         {
             return false;
         }

@@ -30,10 +30,12 @@ internal sealed partial class ClientCollector
         }
 
         var site = HttpCallReader.Read(call, _context, _cancellationToken);
-        var builders = FindClientsForReceiver(call.GetReceiver());
-        if (builders.Count == 0 && site.Address is not null)
+        var receivers = FindReceivers(call.GetReceiver());
+        var builders = receivers.SelectMany(FindClients).Distinct().ToList();
+        var isDefaultClient = builders.Count == 0 && receivers.Exists(_unconfiguredClients.IncludesInjected);
+        if (isDefaultClient || (builders.Count == 0 && site.Address is not null))
         {
-            builders = [GetOrAddClientOfUnknownOrigin(call)];
+            builders = [GetOrAddClientOfUnknownOrigin(call, isDefaultClient)];
         }
 
         foreach (var builder in builders)
@@ -42,47 +44,59 @@ internal sealed partial class ClientCollector
         }
     }
 
-    /// <summary>
-    /// Returns the clients that a receiver refers to. For a method parameter, returns those that the callers pass.
-    /// </summary>
-    private List<ClientFactBuilder> FindClientsForReceiver(IOperation? receiver)
+    /// <summary>Returns the receiver of a call. For a parameter of a helper method, returns the values that its callers pass.</summary>
+    private List<IOperation> FindReceivers(IOperation? receiver) =>
+        receiver is not null ? [.. FlowSearch.CreateAcrossMethods([receiver], FindArguments).GetLeaves()] : [];
+
+    private IEnumerable<IOperation> FindArguments(IOperation client)
     {
-        var builders = FindClients(receiver).ToList();
         if (
-            builders.Count == 0
-            && receiver?.UnwrapConversionsAndAwaits()
-                is IParameterReferenceOperation
+            client.UnwrapConversionsAndAwaits()
+                is not IParameterReferenceOperation
                 {
                     Parameter:
                     {
                         ContainingSymbol: IMethodSymbol { MethodKind: MethodKind.Ordinary or MethodKind.LocalFunction } method
                     } parameter
                 }
+            || FindClients(client).Any()
         )
         {
-            foreach (var caller in Callers.Get(_context).FindInvocations(method, _cancellationToken))
-            {
-                builders.AddRange(FindClients(caller.Arguments.FindArgument(parameter.Name)).Where(d => !builders.Contains(d)));
-            }
+            return [];
         }
 
-        return builders;
+        return Callers
+            .Get(_context)
+            .FindInvocations(method, _cancellationToken)
+            .Select(caller => caller.Arguments.FindArgument(parameter.Name))
+            .OfType<IOperation>();
     }
 
     /// <summary>
     /// Returns the placeholder for a client of unknown origin. Its calls to absolute URLs are still dependencies.
     /// </summary>
-    private ClientFactBuilder GetOrAddClientOfUnknownOrigin(IInvocationOperation call)
+    private ClientFactBuilder GetOrAddClientOfUnknownOrigin(IInvocationOperation call, bool isDefaultClient)
     {
         var name = call.GetContainingTypeName();
         var isDevelopmentOnly = DevelopmentOnlyCode.IsDevelopmentOnly(call);
-        if (_clientsOfUnknownOrigin.Find(d => d.Name == name && d.IsDevelopmentOnly == isDevelopmentOnly) is { } existing)
+        if (
+            _clientsOfUnknownOrigin.Find(d =>
+                d.Name == name && d.IsUnconfigured == isDefaultClient && d.IsDevelopmentOnly == isDevelopmentOnly
+            ) is
+            { } existing
+        )
         {
             return existing;
         }
 
         var builder = AddClient(
-            new ClientFactBuilder(name, ClientKind.AdHoc, call.GetNameLocation()) { IsRegistered = false },
+            new ClientFactBuilder(name, ClientKind.AdHoc, call.GetNameLocation())
+            {
+                IsRegistered = false,
+                IsFromFactory = isDefaultClient,
+                IsUnconfigured = isDefaultClient,
+                UnregisteredName = isDefaultClient ? "" : null,
+            },
             call
         );
         _clientsOfUnknownOrigin.Add(builder);

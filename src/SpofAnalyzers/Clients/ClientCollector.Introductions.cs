@@ -187,6 +187,8 @@ internal sealed partial class ClientCollector
                 new ClientFactBuilder(create.GetContainingTypeName(), ClientKind.AdHoc, create.GetNameLocation())
                 {
                     IsFromFactory = true,
+                    UnregisteredName = "",
+                    Resilience = _unconfiguredClients.ReadDefaultClient(),
                 },
                 create
             );
@@ -198,6 +200,8 @@ internal sealed partial class ClientCollector
             {
                 IsFromFactory = true,
                 IsRegistered = false,
+                IsUnconfigured = _unconfiguredClients.IncludesName(argument!),
+                UnregisteredName = ClientNames.GetConstantName(argument!, _context, _cancellationToken),
             };
             _buildersByName.Add(name, AddClient(unregistered, create));
         }

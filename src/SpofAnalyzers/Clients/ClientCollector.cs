@@ -11,6 +11,7 @@ internal sealed partial class ClientCollector
     private readonly CancellationToken _cancellationToken;
     private readonly SourceOperations _sourceOperations;
     private readonly SetupPaths _setupPaths;
+    private readonly UnconfiguredClients _unconfiguredClients;
     private readonly List<ClientFactBuilder> _builders = [];
     private readonly Dictionary<string, ClientFactBuilder> _buildersByName = new(StringComparer.Ordinal);
     private readonly Dictionary<ClientOrigin.Creation, ClientFactBuilder> _buildersByCreation = [];
@@ -29,6 +30,7 @@ internal sealed partial class ClientCollector
         _cancellationToken = cancellationToken;
         _sourceOperations = SourceOperations.Get(context);
         _setupPaths = new SetupPaths(context, cancellationToken);
+        _unconfiguredClients = new UnconfiguredClients(context, cancellationToken);
         _nameMatcher = UnboundNameMatcher.CreateIfEnabled(context, cancellationToken);
     }
 

@@ -41,6 +41,9 @@ internal sealed record ClientFact
     /// <summary>False for a client that is requested by name but not registered in this project.</summary>
     public bool IsRegistered { get; init; } = true;
 
+    /// <summary>The constant name of a factory client without a registration, "" for the default client; otherwise null.</summary>
+    public string? UnregisteredName { get; init; }
+
     /// <summary>Whether the resilience settings of <c>ConfigureHttpClientDefaults</c> apply to this client.</summary>
     public bool IsUsingFactoryDefaults { get; init; }
 

@@ -22,6 +22,12 @@ internal sealed class ClientFactBuilder(string name, ClientKind kind, Location l
     /// <summary>False for a client that is requested by name but not registered in this project.</summary>
     public bool IsRegistered { get; set; } = true;
 
+    /// <summary>True if no other project registers the client either, so that it has only the factory's defaults.</summary>
+    public bool IsUnconfigured { get; init; }
+
+    /// <inheritdoc cref="ClientFact.UnregisteredName"/>
+    public string? UnregisteredName { get; init; }
+
     /// <summary>
     /// Whether all uses can be found. False for an ad hoc client, or one that may be resolved in untracked ways.
     /// </summary>
@@ -75,7 +81,7 @@ internal sealed class ClientFactBuilder(string name, ClientKind kind, Location l
     {
         var resilience =
             IsFromFactory && !IsDefaultResilienceRemoved ? defaults.Resilience.CombineNested(Resilience) : Resilience;
-        if (!IsRegistered)
+        if (!IsRegistered && !IsUnconfigured)
         {
             resilience = resilience.CombineNested(ResilienceCombination.CreateUnknown(Location));
         }
@@ -92,6 +98,7 @@ internal sealed class ClientFactBuilder(string name, ClientKind kind, Location l
             Location = Location,
             ExternalRegistration = ExternalRegistration,
             IsRegistered = IsRegistered,
+            UnregisteredName = UnregisteredName,
             IsUsingFactoryDefaults = IsFromFactory && !IsDefaultResilienceRemoved,
             Calls = Calls,
             HedgingRoutes = HedgingRoutes,

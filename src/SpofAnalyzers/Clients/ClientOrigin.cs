@@ -92,5 +92,7 @@ internal static class ClientNames
 
     /// <summary>Traces a client name through locals, fields and parameters to a constant; null if it is computed.</summary>
     public static string? GetConstantName(IOperation name, FactContext context, CancellationToken cancellationToken) =>
-        ValueFlow.GetConstantText(name.UnwrapConversionsAndAwaits(), context, cancellationToken);
+        name is IFieldReferenceOperation { Field: { Name: "Empty" or "DefaultName", ContainingType.Name: "String" or "Options" } }
+            ? ""
+            : ValueFlow.GetConstantText(name.UnwrapConversionsAndAwaits(), context, cancellationToken);
 }

@@ -37,8 +37,9 @@ internal static class HttpFacts
     {
         var location = operation switch
         {
-            IInvocationOperation call when ClientCollector.IsRegistrationOrCreationMethod(call.TargetMethod.Name) =>
-                call.GetNameLocation(),
+            IInvocationOperation call
+                when ClientCollector.IsRegistrationOrCreationMethod(call.TargetMethod.Name)
+                    || HttpClientMethods.IsRequestCall(call, context) => call.GetNameLocation(),
             IObjectCreationOperation creation when context.IsType(creation.Type, HttpClientMethods.HttpClientTypeName) =>
                 creation.Syntax.GetLocation(),
             _ => null,

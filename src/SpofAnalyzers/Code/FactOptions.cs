@@ -61,22 +61,9 @@ internal sealed record FactOptions
     /// <summary>The environments whose configuration files are ignored (<c>spof.ignored_environments</c>).</summary>
     public IReadOnlyCollection<string> IgnoredEnvironments { get; init; } = DevelopmentEnvironments;
 
-    /// <summary>The lowest tier of in-memory state that SPOF4001 reports (<c>SPOF4001.min_tier</c>).</summary>
-    public StateTier MinReportedStateTier { get; init; } = StateTier.B;
-
     /// <summary>The types that SPOF4001 never reports.</summary>
     public IReadOnlyCollection<string> IgnoredStateTypes { get; init; } = [];
 
     /// <summary>The types that SPOF4001 always treats as critical state.</summary>
     public IReadOnlyCollection<string> CriticalStateTypes { get; init; } = [];
-}
-
-/// <summary>Specifies how strong the evidence is that in-memory state must not be lost.</summary>
-internal enum StateTier
-{
-    /// <summary>Strong evidence: a queue of domain items, a keyed map with insertion and removal, or a counter per key.</summary>
-    A,
-
-    /// <summary>Mutable in-memory state without the stronger evidence of tier A.</summary>
-    B,
 }

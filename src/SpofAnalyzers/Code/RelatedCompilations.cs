@@ -33,6 +33,9 @@ internal sealed class RelatedCompilations
     /// <summary>All related compilations except the analyzed one.</summary>
     public IReadOnlyList<Compilation> OtherCompilations => _others.Value;
 
+    /// <summary>The analyzed compilation, followed by all related ones.</summary>
+    public IEnumerable<Compilation> AllCompilations => OtherCompilations.Prepend(_compilation);
+
     /// <summary>The compilations that the analyzed one references.</summary>
     public IReadOnlyCollection<Compilation> ReferencedCompilations => GetReferencedCompilations(_compilation);
 

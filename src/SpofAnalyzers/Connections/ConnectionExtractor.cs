@@ -134,7 +134,7 @@ internal static class ConnectionExtractor
     }
 
     /// <summary>Returns the calls and object creations whose names suggest a connection, in source order.</summary>
-    private static IEnumerable<SyntaxNode> FindCandidates(
+    public static IEnumerable<SyntaxNode> FindCandidates(
         SyntaxTree tree,
         LibraryModels models,
         CancellationToken cancellationToken

@@ -180,7 +180,8 @@ internal static class EndpointSinks
             DevelopmentOnlyCode.IsDevelopmentOnly(operation)
         )
         {
-            IsUsedOnlyWhenUnconfigured = DefaultAddressGuards.RunsOnlyIfUnset(operation),
+            IsUsedOnlyWhenUnconfigured =
+                DefaultAddressGuards.RunsOnlyIfUnset(operation) || DefaultAddressGuards.MayBeOverwritten(operation),
             Api = api,
         };
         return SinkCache.GetValue(operation, _ => sink);

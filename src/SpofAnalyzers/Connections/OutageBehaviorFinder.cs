@@ -58,7 +58,7 @@ internal sealed class OutageBehaviorFinder(Library library, FactContext context,
     private IEnumerable<SimpleNameSyntax> FindUses(MemberGroup[] members) =>
         from member in members
         from name in member.Names
-        from compilation in context.Sources.OtherCompilations.Prepend(context.Compilation)
+        from compilation in context.Sources.AllCompilations
         from tree in compilation.SyntaxTrees
         from use in IdentifierSearch.FindIdentifiers(name, tree, cancellationToken)
         where BelongsToType(use, member.SimpleTypes)

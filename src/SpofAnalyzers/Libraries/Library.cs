@@ -72,6 +72,9 @@ internal sealed class Library
     /// <summary>Identifiers and strings with which code requests replicated queues or topics.</summary>
     public string[] ReplicationNames { get; init; } = [];
 
+    /// <summary>The names of the members with which code enables the retries of a database driver.</summary>
+    public string[] RetryMembers { get; init; } = [];
+
     /// <summary>True if the library connects while the host starts, so the host cannot start without the server.</summary>
     public bool IsRequiredAtStartup { get; init; }
 

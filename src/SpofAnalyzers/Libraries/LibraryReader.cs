@@ -112,6 +112,7 @@ internal static class LibraryReader
             ContextCalls = ReadNames(fields, "contextCalls"),
             Messages = fields.GetObjects("messages", ReadMessageCall),
             ReplicationNames = fields.GetStrings("replicationNames"),
+            RetryMembers = fields.GetStrings("retryMembers"),
             IsRequiredAtStartup = fields.GetBoolean("requiredAtStartup"),
             IsCachedAfterFirstUse = fields.GetBoolean("cachedAfterFirstUse"),
             RefreshesInBackground = fields.GetBoolean("refreshesInBackground"),

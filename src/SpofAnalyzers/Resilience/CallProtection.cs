@@ -84,7 +84,8 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
                 case ILoopOperation loop when isRepeated && !VisitsEveryItem(loop):
                     isRetried = true;
                     break;
-                case IForLoopOperation { Condition: not null } countedLoop when countedLoop.HasDelay():
+                case IForLoopOperation { Condition: not null } countedLoop
+                    when countedLoop.HasDelay() && !UsesCounter(call, countedLoop):
                     isRetried = true;
                     break;
                 case IAnonymousFunctionOperation function:
@@ -142,6 +143,11 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
             }
 
             isRepeated = result.IsRepeated;
+            isRetried |=
+                isRepeated
+                && result.Handlers.Any(handler =>
+                    handler.Descendants().Any(o => o is IBranchOperation { BranchKind: BranchKind.GoTo })
+                );
             fallbackResult = result.FallbackResult;
             if (
                 result.Outcome == CallOutcome.Substitutes
@@ -169,6 +175,10 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         && !loop
             .Body.GetOperationsInSameFunction()
             .Any(o => o is IReturnOperation or IBranchOperation { BranchKind: BranchKind.Break });
+
+    /// <summary>Returns true if each iteration makes a different call, as in paging.</summary>
+    private static bool UsesCounter(IOperation call, IForLoopOperation loop) =>
+        call.Descendants().OfType<ILocalReferenceOperation>().Any(read => loop.Locals.Contains(read.Local));
 
     /// <summary>
     /// Returns true if the call runs its lambda before the statement ends. A call that maps an endpoint or registers a service

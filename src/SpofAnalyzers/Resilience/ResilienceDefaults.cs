@@ -38,7 +38,7 @@ internal static class ResilienceDefaults
             foreach (var invocation in FindCandidateCalls(tree, context, cancellationToken))
             {
                 var operation = sources.GetOperation(invocation, cancellationToken);
-                if (operation is null || DevelopmentOnlyCode.IsDevelopmentOnly(operation))
+                if (operation is null || Callers.Get(context).IsReachedOnlyInDevelopment(operation, cancellationToken))
                 {
                     continue;
                 }

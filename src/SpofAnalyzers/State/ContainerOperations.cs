@@ -19,9 +19,15 @@ internal enum ContainerOperation
 
     /// <summary>Removes all items.</summary>
     Clear,
+
+    /// <summary>Assigns the variable.</summary>
+    Replace,
+
+    /// <summary>Gives the variable its first value.</summary>
+    Initialize,
 }
 
-/// <summary>Classifies collection methods by name. The caller must check that the receiver is a collection.</summary>
+/// <summary>Classifies collection methods.</summary>
 internal static class ContainerOperations
 {
     public static ContainerOperation ClassifyMethod(string methodName)
@@ -35,7 +41,6 @@ internal static class ContainerOperations
             or "AddLast"
             or "AddAfter"
             or "AddBefore"
-            or "Append"
             or "Insert"
             or "InsertRange"
             or "Enqueue"
@@ -47,9 +52,12 @@ internal static class ContainerOperations
             or "SymmetricExceptWith"
             or "TryWrite"
             or "WriteAsync"
-            or "SetValue":
+            or "Post"
+            or "SendAsync"
+            or "CreateEntry"
+            or "Set":
                 return ContainerOperation.Insert;
-            case "GetOrAdd" or "GetOrAddAsync":
+            case "GetOrAdd" or "GetOrCreate" or "GetOrCreateAsync":
                 return ContainerOperation.GetOrAdd;
             case "AddOrUpdate" or "TryUpdate":
                 return ContainerOperation.Update;
@@ -72,6 +80,9 @@ internal static class ContainerOperations
             or "GetConsumingEnumerable"
             or "ReadAsync"
             or "TryRead"
+            or "Receive"
+            or "ReceiveAsync"
+            or "TryReceive"
             or "ReadAllAsync"
             or "WaitToReadAsync":
                 return ContainerOperation.Remove;
@@ -82,9 +93,21 @@ internal static class ContainerOperations
         }
     }
 
-    /// <summary>Returns true if the method reads the current value of a key or tests whether it is present.</summary>
-    public static bool IsLookupMethod(string methodName) =>
-        methodName is "TryGetValue" or "ContainsKey" or "GetValueOrDefault" or "Contains";
+    /// <summary>Returns how a call changes a collection, channel or memory cache. Other calls change nothing.</summary>
+    public static ContainerOperation Classify(IInvocationOperation call)
+    {
+        var method = call.TargetMethod;
+        var isCollectionMethod =
+            (IsContainerOrChannelEnd(call.GetReceiver()?.UnwrapConversions().Type) && method.ContainingType.Name != "Enumerable")
+            || MemoryCacheEntries.IsCacheMethod(method);
+        return isCollectionMethod ? ClassifyMethod(method.Name) : ContainerOperation.None;
+    }
+
+    public static bool IsDequeue(IInvocationOperation call) =>
+        IsQueue(call.Instance?.Type) && Classify(call) == ContainerOperation.Remove;
+
+    public static bool IsQueue(ITypeSymbol? type) =>
+        type is not null && (StateContainer.FromType(type)?.Shape == StateShape.Queue || IsChannelReaderOrWriter(type));
 
     /// <summary>
     /// Returns true for a mutable collection, channel reader or channel writer, whose methods can be classified.
@@ -96,13 +119,4 @@ internal static class ContainerOperations
         type.Name is "ChannelWriter" or "ChannelReader" && IsBaseClassLibraryType(type);
 
     public static bool IsBaseClassLibraryType(ITypeSymbol type) => type.IsInNamespace("System");
-
-    /// <summary>Returns true if the type configures a channel to drop items when full, so losing items is intended.</summary>
-    public static bool UsesDroppingChannel(INamedTypeSymbol owner, CancellationToken cancellationToken) =>
-        owner.DeclaringSyntaxReferences.Any(r => MentionsDropMode(r.GetSyntax(cancellationToken)));
-
-    public static bool MentionsDropMode(SyntaxNode node) =>
-        node.DescendantNodes()
-            .OfType<IdentifierNameSyntax>()
-            .Any(n => n.Identifier.ValueText is "DropOldest" or "DropNewest" or "DropWrite");
 }

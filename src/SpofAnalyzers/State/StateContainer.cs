@@ -36,11 +36,10 @@ internal sealed record StateContainer(StateShape Shape, ITypeSymbol? KeyType, IT
         ["ConcurrentBag"] = (ConcurrentCollectionsNamespace, 1, StateShape.Queue, 0),
         ["BlockingCollection"] = (ConcurrentCollectionsNamespace, 1, StateShape.Queue, 0),
         ["IProducerConsumerCollection"] = (ConcurrentCollectionsNamespace, 1, StateShape.Queue, 0),
+        ["ActionBlock"] = ("System.Threading.Tasks.Dataflow", 1, StateShape.Queue, 0),
+        ["BufferBlock"] = ("System.Threading.Tasks.Dataflow", 1, StateShape.Queue, 0),
         ["Channel"] = ("System.Threading.Channels", 1, StateShape.Queue, 0),
     };
-
-    /// <summary>Returns true if a generic type with this simple name may be a mutable collection and is worth binding.</summary>
-    public static bool IsKnownCollectionName(string simpleName) => KnownCollections.ContainsKey(simpleName);
 
     /// <summary>
     /// Describes a mutable collection type. Returns null for other types, including immutable and read-only ones.
@@ -60,35 +59,12 @@ internal sealed record StateContainer(StateShape Shape, ITypeSymbol? KeyType, IT
             return null;
         }
 
-        if (type.ContainingType is not null || !HasNamespaceName(type.ContainingNamespace, collection.Namespace))
+        if (type.ContainingType is not null || !type.IsInNamespace(collection.Namespace))
         {
             return null;
         }
 
         var keyType = collection.Shape == StateShape.Map ? type.TypeArguments[0] : null;
         return new(collection.Shape, keyType, type.TypeArguments[collection.ElementIndex]);
-    }
-
-    /// <summary>Compares a namespace with a dotted name, from the last segment to the first, without allocating a string.</summary>
-    private static bool HasNamespaceName(INamespaceSymbol? symbol, string name)
-    {
-        var end = name.Length;
-        for (; symbol is { IsGlobalNamespace: false }; symbol = symbol.ContainingNamespace)
-        {
-            var start = end - symbol.Name.Length;
-            if (
-                start < 0
-                || string.CompareOrdinal(name, start, symbol.Name, 0, symbol.Name.Length) != 0
-                || (start > 0 && name[start - 1] != '.')
-            )
-            {
-                return false;
-            }
-
-            end = start - 1;
-        }
-
-        // The first segment starts at index 0, so a complete match leaves the end at -1.
-        return end == -1;
     }
 }

@@ -3,58 +3,50 @@ namespace SpofAnalyzers.State;
 /// <summary>The kind of data structure that holds in-process state.</summary>
 internal enum StateShape
 {
-    /// <summary>A dictionary whose values are domain objects.</summary>
+    /// <summary>A dictionary, or entries of a memory cache.</summary>
     Map,
 
-    /// <summary>A dictionary that keeps a count per key.</summary>
-    Counter,
-
-    /// <summary>A queue, stack, channel or bag from which items are later removed.</summary>
+    /// <summary>A queue, stack, channel or bag.</summary>
     Queue,
 
     /// <summary>A list, set or array.</summary>
     List,
 
-    /// <summary>A single static value.</summary>
+    /// <summary>A single value.</summary>
     Scalar,
 }
 
-/// <summary>Describes a field or property that holds state which exists only in the memory of the process.</summary>
-internal sealed record StateFact
+/// <summary>Shows why memory is critical state.</summary>
+/// <param name="Write">An operation that stores data which nothing rebuilds.</param>
+/// <param name="Read">An operation that depends on that data.</param>
+/// <param name="IsCertain">False if the callers of the write are unknown, so that it may run only at startup.</param>
+internal sealed record StateEvidence(IOperation Write, IOperation Read, bool IsCertain)
 {
-    public required ISymbol Member { get; init; }
+    /// <summary>A description of the content for messages, or null if its type describes it.</summary>
+    public string? Content { get; init; }
+}
 
-    public required StateTier Tier { get; init; }
-
-    /// <summary>True for a collection whose name and uses do not indicate that it caches data stored elsewhere.</summary>
-    public bool IsSourceOfTruth { get; init; }
-
-    public StateShape Shape { get; init; }
-
-    /// <summary>The container type and element type, formatted for display.</summary>
-    public required string Description { get; init; }
-
-    /// <summary>A display name for the stored items, by default the element type, map value type or scalar type.</summary>
-    public string ElementDescription { get; init; } = "";
-
-    /// <summary>The location of the member's declaration.</summary>
-    public required Location Location { get; init; }
-
-    public Location? InsertionLocation { get; init; }
-
-    public Location? RemovalLocation { get; init; }
-
+/// <summary>Describes state that exists only in the memory of the process.</summary>
+/// <param name="Owner">The type that declares, registers or first writes the memory.</param>
+/// <param name="Memory">The variable, collection or cache entries.</param>
+/// <param name="Evidence">The operations that make the memory critical.</param>
+internal sealed record StateFact(INamedTypeSymbol Owner, LongLivedMemory Memory, StateEvidence Evidence)
+{
     /// <summary>
-    /// The names of other assemblies that register the containing type as a singleton. Empty if the type's own project registers
-    /// it, or if the member is static.
+    /// The names of other assemblies that register the owner as a singleton. Empty if its own project registers it, or if the
+    /// memory is not an instance member.
     /// </summary>
     public IReadOnlyList<string> RegisteringAssemblies { get; init; } = [];
 
-    /// <summary>
-    /// True if a hosted service in the same compilation removes the items, which means that they are pending work.
-    /// </summary>
-    public bool IsDrainedByHostedService { get; init; }
+    /// <summary>True for a queue whose items are taken out to be processed.</summary>
+    public bool IsPendingWork =>
+        Memory.Shape == StateShape.Queue
+        && Memory.Accesses.Any(access => access.Kind == ContainerOperation.Remove || access.Site.Type?.Name == "ChannelReader");
 
-    /// <summary>True if the containing type implements an outbox, saga or message persistence contract.</summary>
-    public bool IsMessagingPersistence { get; init; }
+    /// <summary>The stored items, formatted for messages.</summary>
+    public string Content =>
+        Evidence.Content
+        ?? Memory
+            .ElementType.WithNullableAnnotation(NullableAnnotation.None)
+            .ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
 }

@@ -1,15 +1,11 @@
+using System.Collections.Concurrent;
+
 namespace SpofAnalyzers.State;
 
-/// <summary>
-/// Finds critical in-process state. A member is critical if it lives as long as the process, holds mutable domain data that
-/// arrives at run time, and that data can neither be recomputed nor is written to a store by the same code.
-/// </summary>
+/// <summary>Finds the critical in-process state of a compilation. Results are cached per type.</summary>
 internal static class StateFactExtractor
 {
-    /// <summary>
-    /// Returns the state facts of the given files, ordered by position. Binds only types that declare a candidate member and code
-    /// that mentions one.
-    /// </summary>
+    /// <summary>Returns the state facts of the given files.</summary>
     public static IReadOnlyList<StateFact> Extract(
         FactContext context,
         IReadOnlyList<SyntaxTree> trees,
@@ -21,30 +17,15 @@ internal static class StateFactExtractor
             return [];
         }
 
-        var index = StateIndex.GetOrCreate(context);
-        var seenTypes = new HashSet<INamedTypeSymbol>(SymbolEqualityComparer.Default);
-        var facts = new List<StateFact>();
-        var requestedTrees = new HashSet<SyntaxTree>(trees);
-        foreach (var tree in trees)
-        {
-            foreach (var declaration in StateMemberFinder.FindCandidateTypeDeclarations(tree.GetRoot(cancellationToken)))
-            {
-                if (
-                    context.GetSemanticModel(tree).GetDeclaredSymbol(declaration, cancellationToken) is { } type
-                    && seenTypes.Add(type)
-                )
-                {
-                    facts.AddRange(ExtractFromType(type, index, cancellationToken));
-                }
-            }
-        }
-
+        var requestedTrees = new HashSet<SyntaxTree?>(trees);
         return
         [
-            .. facts
-                .Where(f => f.Location.SourceTree is { } tree && requestedTrees.Contains(tree))
-                .OrderBy(f => f.Location.SourceTree!.FilePath, StringComparer.Ordinal)
-                .ThenBy(f => f.Location.SourceSpan),
+            .. from type in GetTypes(context.Compilation.Assembly.GlobalNamespace)
+            where type.DeclaringSyntaxReferences.Any(reference => requestedTrees.Contains(reference.SyntaxTree))
+            from fact in ExtractFromType(type, context, cancellationToken)
+            let location = fact.Memory.Location
+            where requestedTrees.Contains(location.SourceTree)
+            select fact,
         ];
     }
 
@@ -78,114 +59,82 @@ internal static class StateFactExtractor
         bool HasType(string metadataName) => context.GetTypeByMetadataName(metadataName) is not null;
     }
 
-    /// <summary>
-    /// Returns the process-lifetime members that could hold state, based only on their types and DI registrations.
-    /// </summary>
-    private static IEnumerable<StateMember> GetCandidateMembers(
+    /// <summary>Returns the state that one type declares or registers.</summary>
+    public static IReadOnlyList<StateFact> ExtractFromType(
         INamedTypeSymbol type,
-        StateIndex index,
-        CancellationToken cancellationToken
-    ) =>
-        StateMemberFinder.CanHoldState(type) && !IsGrain(type)
-            ? StateMemberFinder.GetCandidateMembers(
-                type,
-                GetSingletonTypesWithInsertions(type, index, cancellationToken),
-                index.DomainTypes
-            )
-            : [];
-
-    /// <summary>
-    /// Returns the constructed types that are singletons, or an empty list if no code inserts into the type's instance members.
-    /// Insertions are checked first so that the long service registration method is not bound for plain data types.
-    /// </summary>
-    private static IReadOnlyList<INamedTypeSymbol> GetSingletonTypesWithInsertions(
-        INamedTypeSymbol type,
-        StateIndex index,
+        FactContext context,
         CancellationToken cancellationToken
     )
     {
-        var containers = StateMemberFinder.GetInstanceContainerMembers(type).ToArray();
-        if (containers.Length == 0)
+        if (type.TypeKind != TypeKind.Class)
         {
             return [];
         }
 
-        var nonPrivateNames = GetNames(containers.Where(IsAccessibleOutsideType));
-        var insertedNames = index.FindInsertionTargetNames(type, GetNames(containers), nonPrivateNames, cancellationToken);
-        return insertedNames.Count > 0 ? index.GetSingletonTypes(type, cancellationToken) : [];
+        var cache = context.GetOrCreate(_ => new ConcurrentDictionary<ISymbol, List<StateFact>>(SymbolEqualityComparer.Default));
+        return cache.GetOrAdd(type, _ => FindFacts(type, context, cancellationToken));
     }
 
-    /// <summary>Returns the state facts for the members of one type.</summary>
-    /// <param name="type">The type definition.</param>
-    /// <param name="index">The index of the rest of the compilation.</param>
-    /// <param name="cancellationToken">A token that cancels the search.</param>
-    public static IEnumerable<StateFact> ExtractFromType(
-        INamedTypeSymbol type,
-        StateIndex index,
-        CancellationToken cancellationToken
-    )
+    private static List<StateFact> FindFacts(INamedTypeSymbol owner, FactContext context, CancellationToken cancellationToken)
     {
-        var classifier = new CriticalStateClassifier(type, index, cancellationToken);
-        var candidates = GetCandidateMembers(type, index, cancellationToken).Where(classifier.MayBeCritical).ToArray();
-        if (candidates.Length == 0)
+        var facts = new List<StateFact>();
+        foreach (var memory in new LongLivedMemoryFinder(owner, context, cancellationToken).FindAll())
         {
-            return [];
-        }
-
-        var names = GetNames(candidates);
-        var nonPrivateNames = GetNames(candidates.Select(c => c.Symbol).Where(IsAccessibleOutsideType));
-        names = index.FindInsertionTargetNames(type, names, nonPrivateNames, cancellationToken);
-        candidates = [.. candidates.Where(c => names.Contains(c.Symbol.Name))];
-        if (candidates.Length == 0)
-        {
-            return [];
-        }
-
-        names = GetNames(candidates);
-        nonPrivateNames.IntersectWith(names);
-        var bodies = index.FindBodiesInType(type, names, cancellationToken).ToList();
-        if (nonPrivateNames.Count > 0)
-        {
-            bodies.AddRange(index.FindBodiesOutsideType(type, nonPrivateNames, cancellationToken));
-        }
-
-        var facts = candidates.Select(c => classifier.AnalyzeUses(c, bodies)).OfType<StateFact>();
-
-        // A generic type that is registered with several type arguments yields the same member more than once.
-        var firstFactPerMember = facts.GroupBy(f => f.Member, SymbolEqualityComparer.Default).Select(group => group.First());
-        return firstFactPerMember.Select(AddRegisteringAssemblies);
-
-        StateFact AddRegisteringAssemblies(StateFact fact) =>
-            fact with
+            if (FindEvidence(owner, memory, context, cancellationToken) is { } evidence)
             {
-                RegisteringAssemblies = fact.Member.IsStatic
-                    ? []
-                    : index.GetExternalRegisteringAssemblies(type, cancellationToken),
-            };
-    }
-
-    private static HashSet<string> GetNames(IEnumerable<StateMember> members) => GetNames(members.Select(m => m.Symbol));
-
-    private static HashSet<string> GetNames(IEnumerable<ISymbol> members) =>
-        new(members.Select(m => m.Name), StringComparer.Ordinal);
-
-    /// <summary>
-    /// Returns false for a private member declared in source, which only its own type and nested types can use.
-    /// </summary>
-    private static bool IsAccessibleOutsideType(ISymbol member) =>
-        member.DeclaredAccessibility != Accessibility.Private || member.ContainingType.DeclaringSyntaxReferences.Length == 0;
-
-    /// <summary>Returns true for an Orleans grain. Orleans handles the placement and persistence of grains.</summary>
-    private static bool IsGrain(INamedTypeSymbol type)
-    {
-        for (var baseType = type.BaseType; baseType is not null; baseType = baseType.BaseType)
-        {
-            if (baseType.Name == "Grain" && baseType.ContainingNamespace?.Name == "Orleans")
-            {
-                return true;
+                var assemblies = memory.Member is { IsStatic: false }
+                    ? ObjectLifetimes.Get(context).GetExternalRegisteringAssemblies(owner, cancellationToken)
+                    : [];
+                facts.Add(new(owner, memory, evidence) { RegisteringAssemblies = assemblies });
             }
         }
 
-        return false;
+        var ordered = facts
+            .OrderByDescending(fact => (fact.Evidence.IsCertain, fact.IsPendingWork, fact.Memory.Shape != StateShape.Scalar))
+            .ToList();
+        return [.. ordered.Where((fact, index) => !ordered.Take(index).Any(earlier => IsPartOf(earlier, fact)))];
+    }
+
+    /// <summary>Returns true for an index, count or flag that must move with a store, and so is not reported separately.</summary>
+    private static bool IsPartOf(StateFact store, StateFact other) =>
+        other.Memory is { Shape: StateShape.Scalar, Member: not null }
+        || other.Evidence.Write.GetEnclosingFunction() == store.Evidence.Write.GetEnclosingFunction();
+
+    private static StateEvidence? FindEvidence(
+        INamedTypeSymbol owner,
+        LongLivedMemory memory,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (IsListed(context.Options.IgnoredStateTypes))
+        {
+            return null;
+        }
+
+        if (
+            IsListed(context.Options.CriticalStateTypes)
+            && memory.Writes.FirstOrDefault(w => CodeTriggers.Find(w.Site) != CodeTrigger.Initialization) is { } write
+        )
+        {
+            return new(write.Site, write.Site, IsCertain: true);
+        }
+
+        return new StateClassifier(memory, context, cancellationToken).Classify();
+
+        bool IsListed(IReadOnlyCollection<string> names) =>
+            names.Any(name => HasName(owner, name) || HasName(memory.ElementType, name));
+    }
+
+    /// <summary>Returns true if a type or one of its type arguments has the last segment of a name.</summary>
+    private static bool HasName(ITypeSymbol type, string name) =>
+        name.Substring(name.LastIndexOf('.') + 1) == type.Name
+        || (type is INamedTypeSymbol generic && generic.TypeArguments.Any(argument => HasName(argument, name)));
+
+    private static IEnumerable<INamedTypeSymbol> GetTypes(INamespaceOrTypeSymbol container)
+    {
+        var types = container.GetTypeMembers();
+        var namespaces = (container as INamespaceSymbol)?.GetNamespaceMembers() ?? [];
+        return types.Concat(types.Concat<INamespaceOrTypeSymbol>(namespaces).SelectMany(GetTypes));
     }
 }

@@ -1,47 +1,68 @@
 namespace SpofAnalyzers.State;
 
-/// <summary>Represents an external input to a method, such as a parameter, a request or a received message.</summary>
-/// <param name="Root">The parameter, the request property, or the method that receives the message.</param>
-/// <param name="Path">The members accessed on the root, such as <c>.Customer.Id</c>. Empty for the root itself.</param>
-internal readonly record struct ValueInput(ISymbol Root, string Path)
+/// <summary>Specifies where the parts of a value come from, apart from its inputs.</summary>
+[Flags]
+internal enum ValueSources
 {
-    public bool Equals(ValueInput other) => SymbolEqualityComparer.Default.Equals(Root, other.Root) && Path == other.Path;
+    None = 0,
 
-    public override int GetHashCode() => SymbolEqualityComparer.Default.GetHashCode(Root);
+    /// <summary>A database, file or remote service, or code that is not available and may read one.</summary>
+    Loaded = 1,
 
-    /// <summary>Returns true if <paramref name="other"/> is this input or one of its nested members.</summary>
-    public bool Contains(ValueInput other) =>
-        SymbolEqualityComparer.Default.Equals(Root, other.Root)
-        && other.Path.StartsWith(Path, StringComparison.Ordinal)
-        && (other.Path.Length == Path.Length || other.Path[Path.Length] == '.');
+    /// <summary>The result of a method that does no I/O.</summary>
+    Computed = 2,
+
+    /// <summary>A random number or a new GUID.</summary>
+    Random = 4,
+
+    /// <summary>The current time.</summary>
+    Clock = 8,
+
+    /// <summary>A message that a library or a queue has delivered.</summary>
+    Message = 16,
+
+    /// <summary>The analyzed memory itself.</summary>
+    Previous = 32,
+
+    /// <summary>An argument of an event or callback of the application, which may or may not come from outside.</summary>
+    Event = 64,
 }
 
-/// <summary>Describes the sources from which a value is derived.</summary>
-internal sealed class ValueOrigin
+/// <summary>Describes what a value is made from.</summary>
+/// <param name="Sources">The kinds of sources.</param>
+/// <param name="Inputs">The parameters, request properties and receiving methods whose data the value contains.</param>
+/// <param name="QueryInputs">The inputs that only select what is loaded.</param>
+internal sealed record ValueOrigin(ValueSources Sources, ImmutableHashSet<ISymbol> Inputs, ImmutableHashSet<ISymbol> QueryInputs)
 {
-    /// <summary>The inputs that the value contains unchanged.</summary>
-    public HashSet<ValueInput> DirectInputs { get; } = [];
+    private static readonly ImmutableHashSet<ISymbol> NoSymbols = ImmutableHashSet.Create<ISymbol>(
+        CrossCompilationSymbolComparer.Instance
+    );
 
-    /// <summary>The inputs that were passed to a call whose result is part of the value.</summary>
-    public HashSet<ValueInput> IndirectInputs { get; } = [];
+    public static ValueOrigin None { get; } = new(ValueSources.None, NoSymbols, NoSymbols);
 
-    /// <summary>True if the value includes a random number or a new ID, which cannot be recomputed.</summary>
-    public bool IsRandom { get; set; }
+    public ImmutableHashSet<ISymbol> AllInputs => Inputs.Union(QueryInputs);
 
-    /// <summary>True if the value includes the result of a method named after an action, such as <c>CreateSession</c>.</summary>
-    public bool IsActionResult { get; set; }
+    /// <summary>The origin for code that only holds a callback. Messages and events reach just the code inside it.</summary>
+    public ValueOrigin OutsideCallback => this with { Sources = Sources & ~(ValueSources.Message | ValueSources.Event) };
 
-    /// <summary>True if the value includes the result of a method or constructor call.</summary>
-    public bool IsComputed { get; set; }
+    public static ValueOrigin FromInput(ISymbol input) => None with { Inputs = NoSymbols.Add(input) };
 
-    /// <summary>True if the value includes data that was read from another store or service.</summary>
-    public bool IsReadFromStore { get; set; }
+    public static ValueOrigin Combine(IEnumerable<ValueOrigin> origins) =>
+        origins.Aggregate(None, (all, next) => all.Union(next));
 
-    public bool HasExternalInput => DirectInputs.Count > 0 || IndirectInputs.Count > 0;
+    /// <summary>Returns true if the value has at least one of the sources.</summary>
+    public bool Has(ValueSources sources) => (Sources & sources) != 0;
 
-    /// <summary>Returns true if every input of this value is an input of the key, or a nested member of one.</summary>
-    public bool IsCoveredBy(ValueOrigin key) => DirectInputs.All(key.ContainsInput) && IndirectInputs.All(key.ContainsInput);
+    public ValueOrigin With(ValueSources sources) => this with { Sources = Sources | sources };
 
-    public bool ContainsInput(ValueInput input) =>
-        DirectInputs.Any(k => k.Contains(input)) || IndirectInputs.Any(k => k.Contains(input));
+    public ValueOrigin Union(ValueOrigin other) =>
+        new(Sources | other.Sources, Inputs.Union(other.Inputs), QueryInputs.Union(other.QueryInputs));
+
+    /// <summary>Returns the origin of data that is loaded with this value as the query.</summary>
+    public ValueOrigin ToLoadedData() =>
+        new(ValueSources.Loaded | (Sources & (ValueSources.Message | ValueSources.Event)), NoSymbols, AllInputs);
+
+    /// <summary>Returns the origin with each input replaced, for example a parameter by the origin of its argument.</summary>
+    public ValueOrigin Substitute(Func<ISymbol, ValueOrigin> replace) =>
+        Combine(Inputs.Select(replace).Concat(QueryInputs.Select(input => replace(input).ToLoadedData()))).With(Sources);
 }

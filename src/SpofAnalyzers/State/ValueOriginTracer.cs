@@ -1,305 +1,270 @@
 namespace SpofAnalyzers.State;
 
-/// <summary>Traces values in one code body back to their external inputs.</summary>
-internal sealed class ValueOriginTracer(LocalDataFlow flow)
+/// <summary>Traces a value back to the inputs of its function, through locals and the results of methods in source.</summary>
+/// <param name="isMemoryRead">Selects the operations that read the analyzed memory.</param>
+/// <param name="context">The compilation.</param>
+/// <param name="cancellationToken">Stops the search.</param>
+internal sealed class ValueOriginTracer(
+    Func<IOperation, bool> isMemoryRead,
+    FactContext context,
+    CancellationToken cancellationToken
+)
 {
-    private readonly HashSet<ILocalSymbol> _localsInProgress = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<IOperation, ValueOrigin> _origins = [];
+    private readonly FlowWalk _expressions = FlowWalk.CreateForExpressions();
+    private readonly FlowWalk _calls = FlowWalk.CreateForCalls();
 
-    public ValueOrigin TraceOrigin(params IOperation?[] values)
+    public ValueOrigin Trace(IEnumerable<IOperation> values) => ValueOrigin.Combine(values.Select(Trace));
+
+    public ValueOrigin Trace(IOperation? value)
     {
-        var origin = new ValueOrigin();
-        foreach (var value in values)
+        if (value is null || value.ConstantValue.HasValue)
         {
-            Walk(value, "", isIndirect: false, origin);
+            return ValueOrigin.None;
+        }
+
+        if (!_origins.TryGetValue(value, out var origin))
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+
+            // The preliminary entry ends cycles, as in "total = total + 1".
+            _origins[value] = ValueOrigin.None;
+            _origins[value] = origin = _expressions.Follow(() => TraceOperation(value), ValueOrigin.None);
         }
 
         return origin;
     }
 
-    /// <summary>Adds the sources of an expression to <paramref name="origin"/>.</summary>
-    /// <param name="operation">The expression.</param>
-    /// <param name="path">The members that are accessed on the expression, such as <c>.Customer.Id</c>. Empty if none are.</param>
-    /// <param name="isIndirect">True if the expression reaches the traced value only as an input of a method call.</param>
-    /// <param name="origin">Receives the sources.</param>
-    private void Walk(IOperation? operation, string path, bool isIndirect, ValueOrigin origin)
-    {
-        switch (operation)
-        {
-            case null or ILiteralOperation or IInstanceReferenceOperation or ITypeOfOperation or INameOfOperation:
-                return;
-
-            case { ConstantValue.HasValue: true }:
-                return;
-
-            case IParameterReferenceOperation parameter:
-                WalkParameter(parameter, path, isIndirect, origin);
-                return;
-
-            case ILocalReferenceOperation local:
-                WalkLocal(local.Local, path, isIndirect, origin);
-                return;
-
-            case IPropertyReferenceOperation property when IsRequestContextProperty(property):
-                AddInput(new ValueInput(property.Property, path), isIndirect, origin);
-                return;
-
-            case IMemberReferenceOperation member
-            and not IMethodReferenceOperation:
-                Walk(member.Instance, "." + member.Member.Name + path, isIndirect, origin);
-                return;
-
-            case IInvocationOperation call:
-                WalkCall(call, isIndirect, origin);
-                return;
-
-            case IObjectCreationOperation creation:
-                origin.IsComputed = true;
-                WalkChildren(creation, isIndirect, origin);
-                return;
-
-            default:
-                WalkChildren(operation, isIndirect, origin);
-                return;
-        }
-    }
-
-    private void WalkChildren(IOperation operation, bool isIndirect, ValueOrigin origin)
-    {
-        foreach (var child in operation.ChildOperations)
-        {
-            Walk(child, "", isIndirect, origin);
-        }
-    }
-
-    private void WalkParameter(IParameterReferenceOperation reference, string path, bool isIndirect, ValueOrigin origin)
-    {
-        var parameter = reference.Parameter;
-        if (parameter.ContainingSymbol is IMethodSymbol { MethodKind: MethodKind.Constructor })
-        {
-            // A constructor parameter is injected once. It is state of the object, not an input of the call.
-            return;
-        }
-
-        if (FindCallReceivingLambda(reference, parameter) is { } call && InvokesLambdaPerElement(call))
-        {
-            // The lambda parameter of a LINQ query or a container's value factory is an item of the receiver, or its key.
-            Walk(call.Instance ?? call.Arguments.FirstOrDefault()?.Value, "", isIndirect, origin);
-            if (call.Instance is not null && call.Arguments.Length > 1)
-            {
-                Walk(call.Arguments[0].Value, "", isIndirect, origin);
-            }
-        }
-        else if (IsDbContextOrDbSet(parameter.Type))
-        {
-            // Data that comes from a database context can be read again.
-            origin.IsReadFromStore = true;
-        }
-        else if (
-            path.Length > 0
-            || !DomainTypeClassifier.IsInfrastructureType(parameter.Type)
-            || parameter.Type.SpecialType == SpecialType.System_Object
-        )
-        {
-            if (parameter.Type.Name != "CancellationToken")
-            {
-                AddInput(new ValueInput(parameter, path), isIndirect, origin);
-            }
-        }
-    }
-
-    private void WalkLocal(ILocalSymbol local, string path, bool isIndirect, ValueOrigin origin)
-    {
-        if (!_localsInProgress.Add(local))
-        {
-            return;
-        }
-
-        foreach (var source in flow.GetAssignedValues(local))
-        {
-            Walk(source, path, isIndirect, origin);
-        }
-
-        foreach (var content in flow.GetStoredValues(local))
-        {
-            Walk(content, "", isIndirect, origin);
-        }
-
-        _localsInProgress.Remove(local);
-    }
-
-    private void WalkCall(IInvocationOperation call, bool isIndirect, ValueOrigin origin)
-    {
-        var method = call.TargetMethod;
-        if (MethodNameVerbs.IsReceiveMethod(method.Name) && call.Instance is not null)
-        {
-            AddInput(new ValueInput(method, ""), isIndirect, origin);
-            return;
-        }
-
-        if (IsRandom(method))
-        {
-            origin.IsRandom = true;
-            return;
-        }
-
-        var isPassThrough = IsPassThroughMethod(method);
-        if (!isPassThrough)
-        {
-            origin.IsComputed = true;
-            origin.IsReadFromStore |=
-                MethodNameVerbs.IsReadMethod(method.Name)
-                && (IsAwaited(call) || IsDataAccessMethod(method) || IsServiceCall(call));
-            origin.IsActionResult |= MethodNameVerbs.IsCreationMethod(method.Name) && !isIndirect;
-            isIndirect = true;
-        }
-
-        if (
-            call.Instance is { } instance
-            && (isPassThrough || instance.Type is { } type && !DomainTypeClassifier.IsInfrastructureType(type))
-        )
-        {
-            Walk(instance, "", isIndirect, origin);
-        }
-
-        var isFilter = IsLinqFilterOrSort(method);
-        foreach (var argument in call.Arguments)
-        {
-            // A filter predicate or sort key does not contribute to the resulting items.
-            if (argument.Parameter?.RefKind != RefKind.Out && !(isFilter && argument.Parameter?.Ordinal > 0))
-            {
-                Walk(argument.Value, "", isIndirect, origin);
-            }
-        }
-    }
-
-    private static void AddInput(ValueInput input, bool isIndirect, ValueOrigin origin) =>
-        (isIndirect ? origin.IndirectInputs : origin.DirectInputs).Add(input);
-
-    /// <summary>
-    /// Returns the call that receives the lambda which declares the parameter. Returns null for a method parameter, or if the
-    /// lambda is not an argument.
-    /// </summary>
-    private static IInvocationOperation? FindCallReceivingLambda(IOperation use, IParameterSymbol parameter)
-    {
-        var lambda = use.GetAncestors()
-            .OfType<IAnonymousFunctionOperation>()
-            .FirstOrDefault(f => SymbolEqualityComparer.Default.Equals(f.Symbol, parameter.ContainingSymbol));
-        return lambda?.GetReceivingCall();
-    }
-
-    private static bool InvokesLambdaPerElement(IInvocationOperation call) =>
-        call.TargetMethod.ContainingType is { } type
-        && (
-            type.ContainingNamespace is { Name: "Linq", ContainingNamespace.Name: "System" }
-            || StateContainer.FromType(type) is not null
-            || type.Name == "Parallel"
+    /// <summary>Expresses an origin inside a method in terms of one call, assignment or method group that uses the method.</summary>
+    public ValueOrigin MapToCaller(ValueOrigin origin, ISymbol method, IOperation use) =>
+        origin.Substitute(input =>
+            input is IParameterSymbol parameter
+            && CrossCompilationSymbolComparer.Instance.Equals(parameter.ContainingSymbol, method)
+                ? TraceArgument(use, parameter)
+                : ValueOrigin.FromInput(input)
         );
 
-    /// <summary>
-    /// Returns true for a .NET method that only converts or selects data, such as <c>ToString</c> or <c>Where</c>. Its result counts
-    /// as the unchanged input.
-    /// </summary>
-    private static bool IsPassThroughMethod(IMethodSymbol method)
-    {
-        var type = method.ContainingType;
-        if (type is null || !ContainerOperations.IsBaseClassLibraryType(type))
+    private ValueOrigin TraceArgument(IOperation use, IParameterSymbol parameter) =>
+        use switch
         {
-            return false;
-        }
-
-        var containingNamespace = type.ContainingNamespace;
-        return containingNamespace.Name
-                is "System"
-                    or "Linq"
-                    or "Collections"
-                    or "Generic"
-                    or "Concurrent"
-                    or "Immutable"
-                    or "Frozen"
-                    or "Text"
-                    or "Tasks"
-                    or "Globalization"
-            || containingNamespace is { Name: "Json", ContainingNamespace.Name: "Text" };
-    }
-
-    /// <summary>
-    /// Returns true if the call goes to a provider of data and not to a data object: an interface, a class that holds services,
-    /// or a loading method of the current type.
-    /// </summary>
-    private static bool IsServiceCall(IInvocationOperation call) =>
-        call.Instance switch
-        {
-            null or IInstanceReferenceOperation => !call.TargetMethod.IsExtensionMethod
-                && MethodNameVerbs.IsUnambiguousReadMethod(call.TargetMethod.Name),
-            { Type: { } type } => DomainTypeClassifier.IsInfrastructureType(type) || !DomainTypeClassifier.IsPlainDataType(type),
-            _ => false,
+            IMethodReferenceOperation => TraceCallbackParameter(use, parameter),
+            IPropertyReferenceOperation { Parent: IAssignmentOperation assignment } => Trace(assignment.Value),
+            IInvocationOperation => Trace(Callers.GetArgument(use, parameter)),
+            _ => Trace(use.ChildOperations),
         };
 
-    private static bool IsLinqFilterOrSort(IMethodSymbol method) =>
-        method.ContainingType is { Name: "Enumerable" or "Queryable" }
-        && method.Name
-            is not (
-                "Select"
-                or "SelectMany"
-                or "Concat"
-                or "Append"
-                or "Prepend"
-                or "Zip"
-                or "Union"
-                or "Aggregate"
-                or "DefaultIfEmpty"
-                or "ToDictionary"
-                or "GroupBy"
-                or "Join"
+    private ValueOrigin TraceOperation(IOperation value) =>
+        value switch
+        {
+            _ when isMemoryRead(value) => ValueOrigin.None.With(ValueSources.Previous),
+            _ when LibrarySources.IsRuntimeType(value.Type) => ValueOrigin.None,
+            IThrowOperation => ValueOrigin.None,
+            IParameterReferenceOperation parameter => TraceParameter(parameter),
+            ILocalReferenceOperation local => Trace(FindAssignedValues(local).Concat(FindAddedValues(local))),
+            IInvocationOperation
+            {
+                TargetMethod.MethodKind: MethodKind.DelegateInvoke,
+                Instance: IParameterReferenceOperation
+                {
+                    Parameter.ContainingSymbol: IMethodSymbol { MethodKind: MethodKind.Ordinary }
+                } factory
+            } => Trace(factory),
+            IInvocationOperation call => TraceCall(call),
+            IMethodReferenceOperation method => TraceMethodGroup(method),
+            IMemberReferenceOperation member => TraceMember(member),
+            IAnonymousFunctionOperation lambda => TraceLambda(lambda),
+            IConditionalAccessInstanceOperation instance => Trace(instance.GetConditionalAccessReceiver()),
+            IConditionalAccessOperation access => Trace(access.WhenNotNull),
+            IConditionalOperation choice => Trace(choice.WhenTrue).Union(Trace(choice.WhenFalse)),
+            ISimpleAssignmentOperation assignment => Trace(assignment.Value),
+            IInvalidOperation { Syntax: InvocationExpressionSyntax } => Trace(value.ChildOperations).ToLoadedData(),
+            _ => Trace(value.ChildOperations),
+        };
+
+    private ValueOrigin TraceMethodGroup(IMethodReferenceOperation group)
+    {
+        var arguments = ValueOrigin.Combine(
+            group.Method.Parameters.Select(parameter => TraceCallbackParameter(group, parameter))
+        );
+        return (
+            _calls.Follow(() => TraceResult(group.Method, group), null)?.Union(arguments) ?? arguments.ToLoadedData()
+        ).OutsideCallback;
+    }
+
+    /// <summary>Traces the result of a factory, or the variables that an action captures.</summary>
+    private ValueOrigin TraceLambda(IAnonymousFunctionOperation lambda)
+    {
+        var resultType = lambda.Symbol.ReturnType;
+        if (!lambda.Symbol.ReturnsVoid && resultType is not INamedTypeSymbol { Name: "Task" or "ValueTask", Arity: 0 })
+        {
+            return Trace(SourceOperations.GetReturnedValues(lambda.Body)).OutsideCallback;
+        }
+
+        return Trace(lambda.Descendants().Where(operation => IsCapturedBy(lambda, operation)));
+    }
+
+    private static bool IsCapturedBy(IOperation lambda, IOperation operation)
+    {
+        var variable = (ISymbol?)(operation as ILocalReferenceOperation)?.Local
+            ?? (operation as IParameterReferenceOperation)?.Parameter;
+        return variable is { Locations: [var declaration, ..] } && !lambda.Syntax.Span.Contains(declaration.SourceSpan);
+    }
+
+    private ValueOrigin TraceParameter(IParameterReferenceOperation reference)
+    {
+        var parameter = reference.Parameter;
+        if (parameter.RefKind == RefKind.Out)
+        {
+            var assignments = reference.GetRootOperation().Descendants().OfType<ISimpleAssignmentOperation>();
+            return Trace(
+                assignments.Where(a => a.Target is IParameterReferenceOperation target && target.Parameter.Name == parameter.Name)
             );
+        }
 
-    private static bool IsDbContextOrDbSet(ITypeSymbol type)
-    {
-        for (var currentType = type; currentType is not null; currentType = currentType.BaseType)
+        if (parameter.ContainingSymbol is IMethodSymbol { MethodKind: MethodKind.Constructor })
         {
-            if (currentType.Name is "DbContext" or "DbSet")
+            return ValueOrigin.None;
+        }
+
+        var lambda = reference
+            .GetAncestors()
+            .OfType<IAnonymousFunctionOperation>()
+            .FirstOrDefault(l => SymbolEqualityComparer.Default.Equals(l.Symbol, parameter.ContainingSymbol));
+        return lambda is null ? ValueOrigin.FromInput(parameter) : TraceCallbackParameter(lambda, parameter);
+    }
+
+    private ValueOrigin TraceCallbackParameter(IOperation callback, IParameterSymbol parameter)
+    {
+        if (CodeTriggers.FindForCallback(callback) is { } trigger)
+        {
+            return trigger == CodeTrigger.Request ? ValueOrigin.FromInput(parameter) : ValueOrigin.None;
+        }
+
+        var receiver = callback
+            .GetAncestors()
+            .FirstOrDefault(a => a is not (IDelegateCreationOperation or IConversionOperation or IArgumentOperation));
+        if (receiver is IInvocationOperation call && !Callbacks.MayRunLater(callback, call, context, cancellationToken))
+        {
+            // The parameter receives an item of the collection, or the key.
+            var sources = call.Arguments.Select(a => a.Value).Where(value => value.Type?.TypeKind != TypeKind.Delegate);
+            return Trace(sources.Take(1)).Union(Trace(call.Instance));
+        }
+
+        var sender = receiver switch
+        {
+            IInvocationOperation subscription => subscription.TargetMethod.ContainingType,
+            IObjectCreationOperation creation => creation.Type as INamedTypeSymbol,
+            IEventAssignmentOperation { EventReference: IEventReferenceOperation reference } => reference.Event.ContainingType,
+            _ => null,
+        };
+        if (sender.IsInNamespace("System"))
+        {
+            return ValueOrigin.None;
+        }
+
+        return ValueOrigin
+            .FromInput(parameter)
+            .With(sender is not null && LibrarySources.IsClient(sender, context) ? ValueSources.Message : ValueSources.Event);
+    }
+
+    private ValueOrigin TraceMember(IMemberReferenceOperation reference)
+    {
+        if (LibrarySources.IsRequestData(reference))
+        {
+            return ValueOrigin.FromInput(reference.Member);
+        }
+
+        var source = LibrarySources.ClassifyProperty(reference);
+        return source == ValueSources.None ? Trace(reference.ChildOperations) : ValueOrigin.None.With(source);
+    }
+
+    private ValueOrigin TraceCall(IInvocationOperation call)
+    {
+        if (_calls.Follow(() => TraceResult(call.TargetMethod, call), null) is { } result)
+        {
+            return result.Has(ValueSources.Loaded) ? result : result.Union(Trace(call.Instance));
+        }
+
+        var arguments = Trace(call.Arguments.Where(a => a.Parameter?.RefKind != RefKind.Out).Select(a => a.Value));
+        var receiver = Trace(call.GetReceiver());
+        return LibrarySources.ClassifyCall(call, context) switch
+        {
+            ValueSources.Message => ValueOrigin.FromInput(call.TargetMethod).With(ValueSources.Message),
+            ValueSources.Loaded => arguments.Union(receiver with { Inputs = ValueOrigin.None.Inputs }).ToLoadedData(),
+            ValueSources.Computed when receiver.Has(ValueSources.Loaded) => receiver.Union(arguments.ToLoadedData()),
+            ValueSources.Computed => receiver.Union(arguments).With(ValueSources.Computed),
+            var source => ValueOrigin.None.With(source),
+        };
+    }
+
+    /// <summary>Traces what a method in source returns. Returns null if its body is not available.</summary>
+    private ValueOrigin? TraceResult(IMethodSymbol method, IOperation use)
+    {
+        if (Callees.Get(context).FindBody(method, cancellationToken) is not { } body)
+        {
+            return null;
+        }
+
+        var values = SourceOperations.GetReturnedValues((body as ILocalFunctionOperation)?.Body ?? body).ToList();
+        var result = Trace(values).With(ValueSources.Computed);
+        return values.FirstOrDefault()?.GetEnclosingMember() is { } callee ? MapToCaller(result, callee, use) : result;
+    }
+
+    /// <summary>Returns the values that a local may have. An assignment in an enclosing block hides the earlier ones.</summary>
+    private IEnumerable<IOperation> FindAssignedValues(ILocalReferenceOperation read)
+    {
+        foreach (var value in LocalWrites.GetAllValues(read).Where(v => v.Syntax.Span.End <= read.Syntax.SpanStart).Reverse())
+        {
+            yield return value is IArgumentOperation { Parent: { } call } ? call : value;
+            if (
+                value.Parent is ISimpleAssignmentOperation { Parent.Parent: IBlockOperation block }
+                && block.Syntax.Contains(read.Syntax)
+            )
             {
-                return true;
+                yield break;
             }
         }
 
-        return false;
-    }
-
-    private static bool IsRandom(IMethodSymbol method) =>
-        method is { Name: "NewGuid" or "CreateVersion7", ContainingType.Name: "Guid" }
-        || method.ContainingType?.Name is "Random" or "RandomNumberGenerator";
-
-    private static bool IsDataAccessMethod(IMethodSymbol method) =>
-        method.ContainingType?.Name
-            is "DbSet"
-                or "EntityFrameworkQueryableExtensions"
-                or "Queryable"
-                or "File"
-                or "SqlMapper"
-                or "HttpClient";
-
-    private static bool IsAwaited(IOperation call)
-    {
-        for (var ancestor = call.Parent; ancestor is not null; ancestor = ancestor.Parent)
+        var declaration = read.Local.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(cancellationToken);
+        if (
+            declaration is SingleVariableDesignationSyntax or ForEachStatementSyntax
+            && declaration.AncestorsAndSelf().Select(GetDeclarationSource).FirstOrDefault(s => s is not null) is { } source
+            && read.SemanticModel?.GetOperation(source, cancellationToken) is { } operation
+        )
         {
-            switch (ancestor)
-            {
-                case IAwaitOperation:
-                case IForEachLoopOperation { IsAsynchronous: true }:
-                    return true;
-                case IInvocationOperation or IConversionOperation or IPropertyReferenceOperation:
-                    continue;
-                default:
-                    return false;
-            }
+            yield return operation;
         }
-
-        return false;
     }
 
-    private static bool IsRequestContextProperty(IPropertyReferenceOperation property) =>
-        property.Property.Type is { } type
-        && (type.Name is "HttpContext" or "HttpRequest" or "ClaimsPrincipal" or "HubCallerContext" or "ServerCallContext")
-        && property.Property.ContainingType?.Locations.Any(l => l.IsInSource) == false;
+    private static ExpressionSyntax? GetDeclarationSource(SyntaxNode node) =>
+        node switch
+        {
+            CommonForEachStatementSyntax loop => loop.Expression,
+            IsPatternExpressionSyntax test => test.Expression,
+            SwitchStatementSyntax choice => choice.Expression,
+            SwitchExpressionSyntax choice => choice.GoverningExpression,
+            AssignmentExpressionSyntax deconstruction => deconstruction.Right,
+            InvocationExpressionSyntax call => call,
+            _ => null,
+        };
+
+    /// <summary>Returns the values that earlier statements put into the object in a local.</summary>
+    private static IEnumerable<IOperation> FindAddedValues(ILocalReferenceOperation read) =>
+        ValueFlow
+            .FindReads(read.Local, read)
+            .Where(use => use.Syntax.SpanStart < read.Syntax.SpanStart)
+            .SelectMany(GetAddedValues);
+
+    private static IEnumerable<IOperation> GetAddedValues(IOperation target) =>
+        target.Parent switch
+        {
+            IMemberReferenceOperation { Parent: IAssignmentOperation assignment } member when assignment.Target == member =>
+            [
+                assignment.Value,
+            ],
+            IInvocationOperation call when ContainerOperations.Classify(call) == ContainerOperation.Insert => call.Arguments,
+            IConversionOperation conversion => GetAddedValues(conversion),
+            IArgumentOperation { Parent: IInvocationOperation call } when LibrarySources.IsRandom(call.TargetMethod) => [call],
+            _ => [],
+        };
 }

@@ -12,7 +12,7 @@ internal static class KnownHosts
             PaymentsCategory,
             """
             api.stripe.com api-m.paypal.com api-m.sandbox.paypal.com api.paypal.com api.braintreegateway.com connect.squareup.com
-            api.mollie.com api.razorpay.com api.klarna.com api.gocardless.com api.checkout.com
+            api.mollie.com api.razorpay.com api.klarna.com api.gocardless.com api.checkout.com www.paypal.com
             """
         ),
         (
@@ -22,14 +22,17 @@ internal static class KnownHosts
             appleid.apple.com
             """
         ),
-        ("compliance", "ec.europa.eu rest.avatax.com api.haveibeenpwned.com haveibeenpwned.com"),
+        (
+            "compliance",
+            "ec.europa.eu rest.avatax.com api.haveibeenpwned.com haveibeenpwned.com challenges.cloudflare.com hcaptcha.com"
+        ),
         (
             "email",
             """
-            api.sendgrid.com api.mailgun.net api.postmarkapp.com smtp.gmail.com smtp.office365.com
+            api.sendgrid.com api.mailgun.net api.postmarkapp.com api.mailjet.com mandrillapp.com smtp.gmail.com smtp.office365.com
             """
         ),
-        ("messaging", "twilio.com api.nexmo.com platform.clickatell.com fcm.googleapis.com push.apple.com"),
+        ("messaging", "twilio.com api.nexmo.com messagebird.com platform.clickatell.com fcm.googleapis.com push.apple.com"),
         (
             "ai",
             """
@@ -43,13 +46,13 @@ internal static class KnownHosts
             maps.googleapis.com atlas.microsoft.com api.mapbox.com nominatim.openstreetmap.org api.ipify.org ipinfo.io
             """
         ),
-        ("source", "api.github.com raw.githubusercontent.com gitlab.com"),
+        ("source", "github.com api.nuget.org raw.githubusercontent.com gitlab.com"),
         ("chat", "slack.com hooks.slack.com discord.com webhook.office.com api.telegram.org"),
         (
             "finance",
             "www.ecb.europa.eu api.nbp.pl openexchangerates.org exchangerate.host exchangerate-api.com exchangeratesapi.io data.fixer.io api.frankfurter.app"
         ),
-        ("cdn", "api.fastly.com api.cloudflare.com api.prerender.io"),
+        ("cdn", "api.fastly.com api.cloudflare.com api.prerender.io gravatar.com ytimg.com"),
         ("search", "algolia.net algolianet.com api.contentful.com"),
         (
             TelemetryCategory,

@@ -33,7 +33,7 @@ public sealed partial class OptionPageTests
         var named = DocumentationPages
             .All.SelectMany(page => GetKeyRegex().Matches(File.ReadAllText(page)).Select(m => (Page: page, Key: m.Value)))
             .ToArray();
-        Assert.Contains(named, n => n.Key == "SPOF4001.min_tier");
+        Assert.Contains(named, n => n.Key == "SPOF4001.types_ignored");
         Assert.All(named, n => Assert.True(Keys.Contains(n.Key), $"{DocumentationPages.GetName(n.Page)} names {n.Key}"));
     }
 

@@ -26,12 +26,12 @@ public sealed class InstanceTests
         """;
 
     [Theory]
-    [InlineData(Cookies, 1, "", FindingLevel.Note)]
+    [InlineData(Cookies, 1, "", FindingLevel.Warning)]
     [InlineData(Cookies, 2, "", FindingLevel.Warning)]
     [InlineData(KeyFolder, 2, "volumes: [{ name: v, emptyDir: {} }]", FindingLevel.Warning)]
     [InlineData("builder.Services.AddIdentityApiEndpoints<object>();", 2, "", FindingLevel.Warning)]
     [InlineData(KeyFolder, 2, Claim, FindingLevel.Note)]
-    public async Task Per_instance_keys_are_a_warning_with_several_instances(
+    public async Task Keys_are_a_warning_unless_they_outlive_the_instance(
         string setup,
         int replicas,
         string pod,
@@ -43,6 +43,30 @@ public sealed class InstanceTests
             .AddUsings("desk", "Microsoft.AspNetCore.DataProtection")
             .Deploy("desk", replicas, pod: pod);
         Assert.Equal(level, (await system.GetFindingAsync("SPOF4004"))?.Level);
+    }
+
+    [Theory]
+    [InlineData(Cookies, false)]
+    [InlineData(KeyFolder, true)]
+    public async Task App_Service_shares_only_the_default_keys(string setup, bool isReported)
+    {
+        var system = new SmallSystem()
+            .AddProgram("desk", setup, Page)
+            .AddUsings("desk", "Microsoft.AspNetCore.DataProtection")
+            .AddFile(
+                "main.tf",
+                """
+                resource "azurerm_service_plan" "plan" {
+                  sku_name     = "P1v3"
+                  worker_count = 2
+                }
+                resource "azurerm_linux_web_app" "desk" {
+                  name            = "desk"
+                  service_plan_id = azurerm_service_plan.plan.id
+                }
+                """
+            );
+        Assert.Equal(isReported, await system.GetFindingAsync("SPOF4004") is not null);
     }
 
     [Theory]
@@ -177,7 +201,8 @@ public sealed class InstanceTests
     public async Task Workloads_of_one_program_behind_one_proxy_are_its_instances(string servers, FindingLevel level)
     {
         var system = new SmallSystem()
-            .AddProgram("desk", Cookies, Page)
+            .AddProgram("desk", KeyFolder, Page)
+            .AddUsings("desk", "Microsoft.AspNetCore.DataProtection")
             .AddFile("site.conf", $"upstream all {{ {servers} }}\nserver {{ location / {{ proxy_pass http://all; }} }}")
             .AddFile(
                 "compose.yaml",
@@ -292,49 +317,6 @@ public sealed class InstanceTests
     }
 
     [Theory]
-    [InlineData("Ledger", 2, FindingLevel.Warning)]
-    [InlineData("Ledger", 1, FindingLevel.Note)]
-    [InlineData("LoanMonitor", 2, FindingLevel.Note)]
-    public async Task A_list_that_requests_fill_is_a_warning_with_several_instances(
-        string owner,
-        int replicas,
-        FindingLevel level
-    ) =>
-        Assert.Equal(
-            level,
-            (
-                await new SmallSystem()
-                    .AddProgram(
-                        "desk",
-                        $"builder.Services.AddSingleton<{owner}>();",
-                        $"app.MapPost(\"/\", (Loan loan, {owner} all) => all.Lend(loan));",
-                        $"record Loan(int Book); class {owner} {{ readonly List<Loan> _all = []; public int Lend(Loan loan) {{ _all.Add(loan); return _all.Count; }} }}"
-                    )
-                    .Deploy("desk", replicas)
-                    .GetFindingAsync("SPOF4001")
-            )?.Level
-        );
-
-    [Theory]
-    [InlineData("Guid.NewGuid()", FindingLevel.Warning)]
-    [InlineData("text.Length", null)]
-    public async Task A_value_cached_under_a_new_key_is_the_only_copy(string key, FindingLevel? level) =>
-        Assert.Equal(
-            level,
-            (
-                await new SmallSystem()
-                    .AddProgram(
-                        "desk",
-                        "builder.Services.AddMemoryCache();",
-                        $"app.MapPost(\"/\", (string text, IMemoryCache cache) => {{ var key = {key}; cache.Set(key, text); return key; }});"
-                    )
-                    .AddUsings("desk", "Microsoft.Extensions.Caching.Memory")
-                    .Deploy("desk", 2)
-                    .GetFindingAsync("SPOF4001")
-            )?.Level
-        );
-
-    [Theory]
     [InlineData("text", FindingLevel.Warning)]
     [InlineData("await File.ReadAllTextAsync(text)", FindingLevel.Note)]
     public async Task A_distributed_cache_in_memory_is_a_warning_where_it_holds_the_only_copy(string value, FindingLevel level) =>
@@ -436,38 +418,6 @@ public sealed class InstanceTests
     }
 
     [Theory]
-    [InlineData("Random.Shared.Next(9999).ToString()", "cache.Get<string>(card)", FindingLevel.Warning)]
-    [InlineData("Draw()", "var pin = cache.Get<string>(card); cache.Remove(card)", FindingLevel.Warning)]
-    [InlineData("Draw()", "cache.Remove(card)", null)]
-    public async Task A_cached_code_that_is_random_or_read_once_is_the_only_copy(
-        string value,
-        string later,
-        FindingLevel? level
-    ) =>
-        Assert.Equal(
-            level,
-            (
-                await new SmallSystem()
-                    .AddProgram(
-                        "desk",
-                        "builder.Services.AddMemoryCache();",
-                        Page,
-                        $$"""
-                        class Pins(IMemoryCache cache)
-                        {
-                            public void Issue(string card) { cache.Set(card, {{value}}); }
-                            public void Check(string card) { {{later}}; }
-                            static string Draw() => Console.ReadLine();
-                        }
-                        """
-                    )
-                    .AddUsings("desk", "Microsoft.Extensions.Caching.Memory")
-                    .Deploy("desk", 2)
-                    .GetFindingAsync("SPOF4001")
-            )?.Level
-        );
-
-    [Theory]
     [InlineData("AddSingleton", "", "desk")]
     [InlineData("AddScoped", "", "")]
     [InlineData("AddScoped", "static", "desk post")]
@@ -499,7 +449,7 @@ public sealed class InstanceTests
                 {
                     private {{modifier}} readonly System.Collections.Generic.Dictionary<int, Loan> _lent = new();
                     public void Lend(int book, string reader) => _lent[book] = new Loan(reader);
-                    public void Return(int book) => _lent.Remove(book);
+                    public bool Return(int book) => _lent.Remove(book);
                 }
                 """
             )

@@ -29,7 +29,10 @@ public sealed class CodePhaseTests
         var (use, token) = (Assert.Single(probe.Used), TestContext.Current.CancellationToken);
         Assert.Equal(
             (phase, isInitialization),
-            (CodePhase.GetPhase(use, probe.Context, token).ToString(), CodePhase.IsInitialization(use, probe.Context, token))
+            (
+                CodePhase.GetPhase(use, probe.Context, token).ToString(),
+                CodeTriggers.FindAll(use, probe.Context, token).All(trigger => trigger == CodeTrigger.Initialization)
+            )
         );
     }
 }

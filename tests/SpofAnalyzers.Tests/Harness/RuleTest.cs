@@ -26,6 +26,9 @@ internal sealed class RuleTest
 
     public string AssemblyName { get; init; } = "Shop";
 
+    /// <summary>The start of the name of each source file. Its index follows.</summary>
+    public string FileName { get; init; } = "File";
+
     public OutputKind OutputKind { get; init; } = OutputKind.ConsoleApplication;
 
     public ImmutableArray<MetadataReference> References { get; init; } = ReferenceBag.All;
@@ -74,7 +77,7 @@ internal sealed class RuleTest
     {
         var sources = markedSources.Select(MarkedSource.Parse).ToArray();
         var parse = new CSharpParseOptions(LanguageVersion.Latest, DocumentationMode.None);
-        var trees = sources.Select((s, i) => CSharpSyntaxTree.ParseText(s.Text, parse, path: $"File{i}.cs")).ToList();
+        var trees = sources.Select((s, i) => CSharpSyntaxTree.ParseText(s.Text, parse, path: $"{FileName}{i}.cs")).ToList();
         var hasTopLevel = trees.Any(t =>
             t.GetCompilationUnitRoot().Members.OfType<Microsoft.CodeAnalysis.CSharp.Syntax.GlobalStatementSyntax>().Any()
         );
@@ -137,7 +140,8 @@ internal sealed class RuleTest
     {
         var found = await RunAsync(markedSources);
         var expected = markedSources.SelectMany(
-            (m, i) => MarkedSource.Parse(m).Spans.Select(s => FormatSpan($"File{i}.cs", MarkedSource.Parse(m).Text, s.Span, s.Id))
+            (m, i) =>
+                MarkedSource.Parse(m).Spans.Select(s => FormatSpan($"{FileName}{i}.cs", MarkedSource.Parse(m).Text, s.Span, s.Id))
         );
         var actual = found.Select(d =>
             d.Location.IsInSource

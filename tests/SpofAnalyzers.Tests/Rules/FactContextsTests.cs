@@ -122,14 +122,12 @@ public sealed partial class FactContextsTests
             "spof.internal_domains = corp.contoso.com; fabrikam.net",
             "spof.third_party_hosts = pay.bank.eu=payments, sms.eu",
             "spof.ignored_environments = Demo",
-            "SPOF4001.min_tier = a",
             "spof.application_kind = library",
             "spof.allowed_hosts = x.eu",
         ])!.Options;
         Assert.Equal(["corp.contoso.com", "fabrikam.net"], options.Hosts.OwnDomains);
         Assert.Equal([new("pay.bank.eu", "payments"), new("sms.eu", "third party")], options.Hosts.ThirdPartyHosts);
         Assert.Equal(["Demo"], options.IgnoredEnvironments);
-        Assert.Equal(StateTier.A, options.MinReportedStateTier);
         Assert.Equal(ApplicationKind.Library, options.ApplicationKind);
         Assert.Contains("x.eu", options.AllowedHosts);
         Assert.Contains("169.254.169.254", options.AllowedHosts);
@@ -138,12 +136,8 @@ public sealed partial class FactContextsTests
     [Fact]
     public void Invalid_option_values_fall_back_to_defaults()
     {
-        var options = CreateContext([
-            "SPOF4001.min_tier = 7",
-            "spof.application_kind = spaceship",
-            "spof.ignored_environments =",
-        ])!.Options;
-        Assert.Equal((StateTier.B, ApplicationKind.Server), (options.MinReportedStateTier, options.ApplicationKind));
+        var options = CreateContext(["spof.application_kind = spaceship", "spof.ignored_environments ="])!.Options;
+        Assert.Equal(ApplicationKind.Server, options.ApplicationKind);
         Assert.Contains("Development", options.IgnoredEnvironments);
     }
 

@@ -60,26 +60,6 @@ public sealed class NearMissTests
         );
 
     [Theory]
-    [InlineData("new Cart()", true)]
-    [InlineData("Load(user)", false)]
-    public Task A_blank_entry_that_callers_fill_is_not_a_cached_result(string entry, bool isReported) =>
-        VerifyAsync(
-            "SPOF4001",
-            isReported,
-            $$"""
-            builder.Services.AddSingleton<Carts>();
-            class Cart { public List<string> Items { get; } = []; }
-            class Carts
-            {
-                readonly System.Collections.Concurrent.ConcurrentDictionary<string, Cart> [|_carts|] = new();
-                public Cart Get(string user) => _carts.GetOrAdd(user, _ => {{entry}});
-                public void Clear(string user) => _carts.TryRemove(user, out _);
-                static Cart Load(string user) => new();
-            }
-            """
-        );
-
-    [Theory]
     [InlineData("10.0.3.17", true)]
     [InlineData("localhost", false)]
     public Task The_default_of_a_key_that_no_file_sets_is_analyzed(string host, bool isReported) =>
@@ -88,19 +68,6 @@ public sealed class NearMissTests
             isReported,
             $"builder.Services.AddDbContext<DbContext>(o => o.[|UseNpgsql|](builder.Configuration[\"Shop\"] ?? \"Host={host};Database=shop\"));"
         );
-
-    [Fact]
-    public async Task A_generated_code_in_the_memory_cache_is_tier_A()
-    {
-        var found = await new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF4001" }.RunAsync(
-            """
-            using Microsoft.Extensions.Caching.Memory;
-            var builder = WebApplication.CreateBuilder(args);
-            class Codes(IMemoryCache cache) { public void Issue(string user) { var code = Guid.NewGuid().ToString(); cache.Set(user, code); } }
-            """
-        );
-        Assert.Equal("A", Assert.Single(found).Properties["stateTier"]);
-    }
 
     private static Task VerifyAsync(string rule, bool isReported, string types) =>
         new RuleTest

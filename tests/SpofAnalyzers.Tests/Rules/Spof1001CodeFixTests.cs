@@ -196,16 +196,16 @@ public sealed class Spof1001CodeFixTests
         VerifyMoveToSettingsAsync(
             CreateProgramWithThreeAddresses(
                 "[|\"https://orders.shop.com/v1\"|]",
-                "[|\"https://orders.shop.com/stock\"|]",
-                "[|\"https://orders.shop.com/v1\"|]"
+                "[|\"https://orders.shop.net/stock\"|]",
+                "\"v2\""
             ),
             CreateProgramWithThreeAddresses(
                 "_configuration[\"Endpoints:Orders\"]",
                 "_configuration[\"Endpoints:Orders2\"]",
-                "_configuration[\"Endpoints:Orders\"]"
+                "\"v2\""
             ),
             "{}",
-            "{\n  \"Endpoints\": {\n    \"Orders\": \"https://orders.shop.com/v1\",\n    \"Orders2\": \"https://orders.shop.com/stock\"\n  }\n}"
+            "{\n  \"Endpoints\": {\n    \"Orders\": \"https://orders.shop.com/v1\",\n    \"Orders2\": \"https://orders.shop.net/stock\"\n  }\n}"
         );
 
     [Fact]
@@ -216,7 +216,7 @@ public sealed class Spof1001CodeFixTests
             [
                 (
                     "Warehouse.cs",
-                    CreateProgram("[|\"https://orders.shop.com/stock\"|]").Replace("class Orders", "class Stock"),
+                    CreateProgram("[|\"https://orders.shop.net/stock\"|]").Replace("class Orders", "class Stock"),
                     CreateProgram("configuration[\"Endpoints:Orders2\"]!").Replace("class Orders", "class Stock")
                 ),
             ],
@@ -225,7 +225,7 @@ public sealed class Spof1001CodeFixTests
                 (
                     "appsettings.json",
                     "{}",
-                    "{\n  \"Endpoints\": {\n    \"Orders\": \"https://orders.shop.com/v1\",\n    \"Orders2\": \"https://orders.shop.com/stock\"\n  }\n}"
+                    "{\n  \"Endpoints\": {\n    \"Orders\": \"https://orders.shop.com/v1\",\n    \"Orders2\": \"https://orders.shop.net/stock\"\n  }\n}"
                 ),
             ],
             CodeFixTestBehaviors = CodeFixTestBehaviors.SkipFixAllInDocumentCheck,

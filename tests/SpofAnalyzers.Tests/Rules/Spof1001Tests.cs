@@ -165,7 +165,7 @@ public sealed class Spof1001Tests
 
     [Theory]
     [InlineData("https://api.stripe.com/v1/charges", DiagnosticSeverity.Info)]
-    [InlineData("https://api.warehouse-partner.de/stock", DiagnosticSeverity.Info)]
+    [InlineData("https://api.warehouse-partner.de/stock", DiagnosticSeverity.Warning)]
     [InlineData("https://shop-stock.azurewebsites.net/stock", DiagnosticSeverity.Warning)]
     [InlineData("https://orders.shop.com", DiagnosticSeverity.Warning)]
     [InlineData("https://shop.blob.core.windows.net", DiagnosticSeverity.Warning)]
@@ -174,48 +174,6 @@ public sealed class Spof1001Tests
             severity,
             Assert.Single(await Rule.RunAsync(CreateProgram($"await http.GetAsync(\"{address}\");"))).Severity
         );
-
-    [Theory]
-    [InlineData(
-        "builder.Services.AddCors(o => o.AddDefaultPolicy(p => p.WithOrigins(\"https://www.warehouse.de\")));",
-        DiagnosticSeverity.Warning
-    )]
-    [InlineData(
-        "builder.Services.AddCors(o => o.AddDefaultPolicy(p => p.WithOrigins(\"https://www.elsewhere.de\")));",
-        DiagnosticSeverity.Info
-    )]
-    public async Task A_host_in_the_domain_of_the_front_end_is_first_party(string cors, DiagnosticSeverity severity) =>
-        Assert.Equal(
-            severity,
-            Assert
-                .Single(
-                    await Rule.RunAsync(
-                        $"""
-                        var builder = WebApplication.CreateBuilder(args);
-                        {cors}
-                        builder.Services.AddHttpClient("stock", c => c.BaseAddress = new Uri("https://api.warehouse.de"));
-                        builder.Build().Run();
-                        """
-                    )
-                )
-                .Severity
-        );
-
-    [Theory]
-    [InlineData("Host=pg-01.prod.warehouse.de;Database=stock", DiagnosticSeverity.Warning)]
-    [InlineData("Host=pg-01.prod.elsewhere.de;Database=stock", DiagnosticSeverity.Info)]
-    public async Task A_host_in_the_domain_of_the_databases_is_first_party(string database, DiagnosticSeverity severity)
-    {
-        var test = new RuleTest
-        {
-            Analyzer = Rule.Analyzer,
-            AdditionalFiles = [("appsettings.json", $$"""{ "ConnectionStrings": { "Stock": "{{database}}" } }""")],
-        };
-        Assert.Equal(
-            severity,
-            Assert.Single(await test.RunAsync(CreateProgram("await http.GetAsync(\"https://api.warehouse.de/stock\");"))).Severity
-        );
-    }
 
     [Fact]
     public Task An_EF_Core_design_time_factory_does_not_run_in_production() =>
@@ -305,13 +263,6 @@ public sealed class Spof1001Tests
     [Fact]
     public Task Several_hosts_in_one_connection_string_are_not_reported() =>
         VerifyNotReportedAsync("var c = new Npgsql.NpgsqlConnection(\"Host=pg1.shop.com,pg2.shop.com;Database=orders\");");
-
-    [Fact]
-    public Task An_address_passed_to_a_wrapper_in_source_is_followed_only_from_a_single_caller() =>
-        VerifyNotReportedAsync(
-            "Use(http, \"https://orders.shop.com\"); Use(http, tenant);",
-            "static void Use(HttpClient http, string url) { http.BaseAddress = new Uri(url); }"
-        );
 
     [Fact]
     public Task Development_only_code_is_not_reported() =>

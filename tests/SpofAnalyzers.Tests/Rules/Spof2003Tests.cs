@@ -118,7 +118,7 @@ public sealed class Spof2003Tests
     [InlineData("UseSqlServer(text, Options.Given)")]
     [InlineData("UseAzureSql(text)")]
     [InlineData("UseNpgsql(text, npgsql => npgsql.EnableRetryOnFailure(3))")]
-    [InlineData("UseSqlServer(new Microsoft.Data.SqlClient.SqlConnection(text))")]
+    [InlineData("UseSqlServer(new Microsoft.Data.SqlClient.SqlConnection(text), Options.Retrying)")]
     [InlineData("UseSqlServer()")]
     public Task Contexts_that_retry_or_are_configured_elsewhere_are_not_reported(string call) =>
         CreateRuleTest()

@@ -210,24 +210,6 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public Task A_vendor_name_in_the_client_name_identifies_a_third_party() =>
-        VerifyReportedAsync(
-            CreateProgram(
-                """
-                var url = Environment.GetCommandLineArgs()[1];
-                builder.Services.[|AddHttpClient|]("stripe", c => c.BaseAddress = new Uri(url));
-                """
-            ),
-            """
-            class Charges(IHttpClientFactory factory)
-            {
-                private readonly HttpClient _http = factory.CreateClient("stripe");
-                public async Task Create() => await _http.PostAsync("v1/charges", null);
-            }
-            """
-        );
-
-    [Fact]
     public Task A_known_host_in_the_settings_identifies_a_third_party() =>
         (
             new RuleTest

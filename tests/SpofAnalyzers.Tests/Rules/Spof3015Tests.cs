@@ -20,7 +20,7 @@ public sealed class Spof3015Tests
         "return await http.GetStringAsync(\"free\");"
     )]
     [InlineData(
-        false,
+        true,
         "\"http://berths\"",
         ".ConfigureHttpClient(c => c.Timeout = TimeSpan.FromSeconds(2))",
         "return await http.GetStringAsync(\"free\");"
@@ -32,7 +32,7 @@ public sealed class Spof3015Tests
         "try { return await http.GetStringAsync(\"free\"); } catch (HttpRequestException) { return \"none\"; }"
     )]
     [InlineData(
-        false,
+        true,
         "\"http://berths\"",
         "",
         "return await http.GetStringAsync(\"free\", new CancellationTokenSource(900).Token);"
@@ -59,16 +59,15 @@ public sealed class Spof3015Tests
         );
 
     [Theory]
-    [InlineData(true, "")]
-    [InlineData(false, ", deadline: DateTime.UtcNow.AddSeconds(2)")]
-    public Task A_generated_gRPC_client_without_a_deadline_is_reported(bool isReported, string deadline) =>
+    [InlineData("")]
+    [InlineData(", deadline: DateTime.UtcNow.AddSeconds(2)")]
+    public Task A_generated_gRPC_client_is_reported_with_or_without_a_deadline(string deadline) =>
         new RuleTest
         {
             Analyzer = new FactRulesAnalyzer(),
             Rule = "SPOF3015",
             LacksLibrary = true,
         }.VerifyAsync(
-            isReported,
             $$"""
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.[|AddGrpcClient<Berths.BerthsClient>|](o => o.Address = new Uri("http://berths"));

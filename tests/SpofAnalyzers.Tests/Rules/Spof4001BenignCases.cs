@@ -516,7 +516,7 @@ internal static class Spof4001BenignCases
         new(
             "N22",
             "debounce buffer of a notifier",
-            "SPOF4001 B",
+            "benign: nothing depends on it",
             """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddSingleton<LibraryChangeNotifier>();
@@ -526,7 +526,7 @@ internal static class Spof4001BenignCases
 
             public sealed class LibraryChangeNotifier
             {
-                private readonly Dictionary<Guid, LibraryChange> [|_changes|] = new();
+                private readonly Dictionary<Guid, LibraryChange> _changes = new();
                 private Timer? _timer;
 
                 public void Changed(LibraryChange change)

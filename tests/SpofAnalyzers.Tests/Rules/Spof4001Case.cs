@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Tests.Rules;
 /// <summary>Represents one example from the definition of critical state.</summary>
 /// <param name="Number">The number in the list.</param>
 /// <param name="Title">A description of the example.</param>
-/// <param name="Expected">"SPOF4001 A" or "SPOF4001 B" if the marked member is reported. If SPOF4001 reports nothing: "SPOF4002:
+/// <param name="Expected">"SPOF4001 warning" or "SPOF4001 info" if the marked member is reported. If SPOF4001 reports nothing: "SPOF4002:
 /// …" or another rule that covers the example, "known miss: …", or "benign: …".</param>
 /// <param name="Source">A complete program.</param>
 public sealed record Spof4001Case(string Number, string Title, string Expected, string Source) : IXunitSerializable

@@ -27,8 +27,8 @@ public sealed class Spof4001CaseTests
     {
         DiagnosticSeverity? severity = row.Expected switch
         {
-            "SPOF4001 A" => DiagnosticSeverity.Warning,
-            "SPOF4001 B" => DiagnosticSeverity.Info,
+            "SPOF4001 warning" => DiagnosticSeverity.Warning,
+            "SPOF4001 info" => DiagnosticSeverity.Info,
             _ => null,
         };
         var marks = MarkedSource.Parse(row.Source).Spans.Select(s => s.Span);
@@ -40,9 +40,16 @@ public sealed class Spof4001CaseTests
             Rule = "SPOF4001",
         }.RunAsync(row.Source);
         Assert.Equal(marks.Select(m => (severity!.Value, m)), found.Select(d => (d.Severity, d.Location.SourceSpan)));
-        if (row.Expected.Split(':')[0] is var owner and ("SPOF4002" or "SPOF4008" or "SPOF4010"))
+        if (row.Expected.Split(':')[0] is var owner and ("SPOF4002" or "SPOF4008"))
         {
-            Assert.Single(await new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = owner }.RunAsync(row.Source));
+            Assert.Single(
+                await new RuleTest
+                {
+                    Analyzer = new DefaultRulesAnalyzer(),
+                    Others = [new FactRulesAnalyzer()],
+                    Rule = owner,
+                }.RunAsync(row.Source)
+            );
         }
     }
 }

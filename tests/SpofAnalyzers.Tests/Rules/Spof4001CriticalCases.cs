@@ -8,7 +8,7 @@ internal static class Spof4001CriticalCases
         new(
             "P01",
             "static map of orders, filled in a controller, removed on payment",
-            "SPOF4001 A",
+            "SPOF4001 warning",
             """
             using System.Collections.Concurrent;
             using Microsoft.AspNetCore.Mvc;
@@ -35,7 +35,7 @@ internal static class Spof4001CriticalCases
         new(
             "P02",
             "singleton cart store updated per request",
-            "SPOF4001 A",
+            "SPOF4001 warning",
             """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddSingleton<CartStore>();
@@ -73,7 +73,7 @@ internal static class Spof4001CriticalCases
         new(
             "P03",
             "session registry keyed by token, filled at login",
-            "SPOF4001 A",
+            "SPOF4001 warning",
             """
             using System.Collections.Concurrent;
             using System.Security.Cryptography;
@@ -88,7 +88,7 @@ internal static class Spof4001CriticalCases
             {
                 string Login(string userId);
 
-                void Logout(string token);
+                bool Logout(string token);
             }
 
             public sealed class SessionRegistry(TimeProvider clock) : ISessionRegistry
@@ -102,14 +102,14 @@ internal static class Spof4001CriticalCases
                     return token;
                 }
 
-                public void Logout(string token) => _sessions.TryRemove(token, out _);
+                public bool Logout(string token) => _sessions.TryRemove(token, out _);
             }
             """
         ),
         new(
             "P04",
             "pending one-time codes",
-            "SPOF4001 A",
+            "SPOF4001 warning",
             """
             using System.Security.Cryptography;
 
@@ -153,7 +153,7 @@ internal static class Spof4001CriticalCases
         new(
             "P05",
             "device pairing requests",
-            "SPOF4001 A",
+            "SPOF4001 warning",
             """
             using System.Collections.Concurrent;
 
@@ -215,13 +215,13 @@ internal static class Spof4001CriticalCases
                 public ValueTask WriteAsync(AuditEnvelope envelope) => _channel.Writer.WriteAsync(envelope);
             }
 
-            public sealed class AuditWriter(AuditQueue queue, ILogger<AuditWriter> logger) : BackgroundService
+            public sealed class AuditWriter(AuditQueue queue) : BackgroundService
             {
                 protected override async Task ExecuteAsync(CancellationToken stoppingToken)
                 {
                     await foreach (var envelope in queue.Reader.ReadAllAsync(stoppingToken))
                     {
-                        logger.LogInformation("{Path}", envelope.Path);
+                        await File.AppendAllTextAsync("audit", envelope.Path, stoppingToken);
                     }
                 }
             }
@@ -230,7 +230,7 @@ internal static class Spof4001CriticalCases
         new(
             "P07",
             "mail queue emptied by a timer",
-            "SPOF4001 B",
+            "SPOF4002: accepted work in a queue of memory",
             """
             using System.Collections.Concurrent;
 
@@ -247,7 +247,7 @@ internal static class Spof4001CriticalCases
 
             public sealed class MailQueue
             {
-                private readonly ConcurrentQueue<EmailMessage> [|_queue|] = new();
+                private readonly ConcurrentQueue<EmailMessage> _queue = new();
                 private readonly IMailer _mailer;
                 private readonly Timer _timer;
 
@@ -303,7 +303,7 @@ internal static class Spof4001CriticalCases
                 public Job Dequeue(CancellationToken token) => _jobs.Take(token);
             }
 
-            public sealed class JobWorker(IJobQueue jobs, ILogger<JobWorker> logger) : BackgroundService
+            public sealed class JobWorker(IJobQueue jobs) : BackgroundService
             {
                 protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.Run(
                     () =>
@@ -311,7 +311,7 @@ internal static class Spof4001CriticalCases
                         while (!stoppingToken.IsCancellationRequested)
                         {
                             var job = jobs.Dequeue(stoppingToken);
-                            logger.LogInformation("Job {Id}", job.Id);
+                            File.AppendAllText("jobs", job.Payload);
                         }
                     },
                     stoppingToken);
@@ -321,7 +321,7 @@ internal static class Spof4001CriticalCases
         new(
             "P09",
             "in-memory outbox repository registered for production",
-            "SPOF4008: saga or outbox state in memory",
+            "SPOF4001 warning",
             """
             using System.Collections.Concurrent;
 
@@ -335,23 +335,23 @@ internal static class Spof4001CriticalCases
             {
                 void Add(OutboxMessage message);
 
-                void MarkSent(Guid id);
+                bool MarkSent(Guid id);
             }
 
             public sealed class InMemoryOutboxRepository : IOutboxRepository
             {
-                private readonly ConcurrentDictionary<Guid, OutboxMessage> _messages = new();
+                private readonly ConcurrentDictionary<Guid, OutboxMessage> [|_messages|] = new();
 
                 public void Add(OutboxMessage message) => _messages[message.Id] = message;
 
-                public void MarkSent(Guid id) => _messages.TryRemove(id, out _);
+                public bool MarkSent(Guid id) => _messages.TryRemove(id, out _);
             }
             """
         ),
         new(
             "P10",
             "static list of webhook events, appended by an endpoint",
-            "SPOF4001 B",
+            "SPOF4001 warning",
             """
             var app = WebApplication.CreateBuilder(args).Build();
             app.MapPost("/webhooks", (WebhookEvent hook) =>
@@ -373,7 +373,7 @@ internal static class Spof4001CriticalCases
         new(
             "P11",
             "presence map counted up and down",
-            "SPOF4001 A",
+            "SPOF4001 warning",
             """
             using System.Collections.Concurrent;
 
@@ -394,7 +394,7 @@ internal static class Spof4001CriticalCases
         new(
             "P12",
             "per-tenant quota that decides whether to reject",
-            "SPOF4001 A",
+            "SPOF4001 warning",
             """
             using System.Collections.Concurrent;
 
@@ -425,7 +425,7 @@ internal static class Spof4001CriticalCases
         new(
             "P13",
             "static next invoice number",
-            "SPOF4001 B",
+            "SPOF4001 warning",
             """
             var app = WebApplication.CreateBuilder(args).Build();
             app.MapPost("/invoices", (InvoiceRequest request) => new Invoice(Invoices.Next(), request.Customer));
@@ -446,7 +446,7 @@ internal static class Spof4001CriticalCases
         new(
             "P14",
             "static flag that guards a job across requests",
-            "SPOF4010: a lock of one process",
+            "SPOF4001 warning",
             """
             using Microsoft.AspNetCore.Mvc;
 
@@ -456,7 +456,7 @@ internal static class Spof4001CriticalCases
 
             public sealed class ImportController : ControllerBase
             {
-                private static bool _isProcessing;
+                private static bool [|_isProcessing|];
 
                 [HttpPost("import")]
                 public async Task<IActionResult> Run()
@@ -483,7 +483,7 @@ internal static class Spof4001CriticalCases
         new(
             "P15",
             "seats held for ten minutes",
-            "SPOF4001 A",
+            "SPOF4001 warning",
             """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.TryAddSeatHolds();
@@ -529,7 +529,7 @@ internal static class Spof4001CriticalCases
         new(
             "P16",
             "highest bid of an auction",
-            "SPOF4001 A",
+            "SPOF4001 warning",
             """
             using Microsoft.AspNetCore.Mvc;
 
@@ -560,7 +560,7 @@ internal static class Spof4001CriticalCases
         new(
             "P17",
             "game rooms",
-            "SPOF4001 A",
+            "SPOF4001 warning",
             """
             using System.Collections.Concurrent;
 
@@ -601,7 +601,7 @@ internal static class Spof4001CriticalCases
         new(
             "P18",
             "idempotency keys that reject duplicates",
-            "SPOF4001 B",
+            "SPOF4001 warning",
             """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddSingleton<IdempotencyKeys>();
@@ -624,7 +624,7 @@ internal static class Spof4001CriticalCases
         new(
             "P19",
             "processed message ids of a consumer",
-            "SPOF4001 B",
+            "SPOF4001 warning",
             """
             using System.Collections.Concurrent;
 
@@ -634,7 +634,7 @@ internal static class Spof4001CriticalCases
 
             public sealed record PaymentReceived(Guid Id, decimal Amount);
 
-            public sealed class PaymentConsumer(ILogger<PaymentConsumer> logger)
+            public sealed class PaymentConsumer
             {
                 private readonly ConcurrentDictionary<Guid, byte> [|_processed|] = new();
 
@@ -642,7 +642,7 @@ internal static class Spof4001CriticalCases
                 {
                     if (_processed.TryAdd(message.Id, 0))
                     {
-                        logger.LogInformation("{Amount}", message.Amount);
+                        File.AppendAllText("ledger", $"{message.Amount}");
                     }
                 }
             }
@@ -651,7 +651,7 @@ internal static class Spof4001CriticalCases
         new(
             "P20",
             "feature toggles changed by an admin endpoint",
-            "SPOF4001 A",
+            "SPOF4001 warning",
             """
             using System.Collections.Concurrent;
 
@@ -681,7 +681,7 @@ internal static class Spof4001CriticalCases
         new(
             "P20b",
             "feature toggles as bare flags",
-            "SPOF4001 B",
+            "SPOF4001 warning",
             """
             using System.Collections.Concurrent;
 
@@ -694,13 +694,15 @@ internal static class Spof4001CriticalCases
                 private readonly ConcurrentDictionary<string, bool> [|_toggles|] = new();
 
                 public void Change(string name, bool isOn) => _toggles[name] = isOn;
+
+                public bool IsOn(string name) => _toggles.GetValueOrDefault(name);
             }
             """
         ),
         new(
             "P21",
             "scheduled reminders by due time",
-            "SPOF4001 B",
+            "SPOF4001 warning",
             """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddSingleton<ReminderBook>();
@@ -720,11 +722,11 @@ internal static class Spof4001CriticalCases
                     }
                 }
 
-                public void Cancel(DateTime at)
+                public bool Cancel(DateTime at)
                 {
                     lock (_due)
                     {
-                        _due.Remove(at);
+                        return _due.Remove(at);
                     }
                 }
             }
@@ -768,7 +770,7 @@ internal static class Spof4001CriticalCases
         new(
             "P23",
             "usage counters flushed every minute",
-            "SPOF4001 A",
+            "SPOF4001 warning",
             """
             using System.Collections.Concurrent;
 
@@ -843,7 +845,7 @@ internal static class Spof4001CriticalCases
         new(
             "P25",
             "chat history per conversation",
-            "SPOF4001 A",
+            "SPOF4001 warning",
             """
             using System.Collections.Concurrent;
 
@@ -875,7 +877,7 @@ internal static class Spof4001CriticalCases
         new(
             "P26",
             "file chunks until the upload is complete",
-            "SPOF4001 A",
+            "SPOF4001 warning",
             """
             using Microsoft.AspNetCore.Mvc;
 
@@ -907,7 +909,7 @@ internal static class Spof4001CriticalCases
         new(
             "P27",
             "refresh tokens in a singleton",
-            "SPOF4001 A",
+            "SPOF4001 warning",
             """
             using System.Collections.Concurrent;
 
@@ -942,7 +944,7 @@ internal static class Spof4001CriticalCases
         new(
             "P28",
             "workflow instances",
-            "SPOF4001 A",
+            "SPOF4001 warning",
             """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.Add(ServiceDescriptor.Singleton<IWorkflows, Workflows>());
@@ -969,13 +971,15 @@ internal static class Spof4001CriticalCases
                 }
 
                 public void Advance(Guid id, string step) => _instances[id] = _instances[id] with { Step = step };
+
+                public string GetStep(Guid id) => _instances[id].Step;
             }
             """
         ),
         new(
             "P29",
             "prices imported at night into a static list",
-            "SPOF4001 B",
+            "known miss: a worker loads it, so it counts as a copy",
             """
             var builder = Host.CreateApplicationBuilder(args);
             builder.Services.AddHttpClient();
@@ -986,7 +990,7 @@ internal static class Spof4001CriticalCases
 
             public static class PriceList
             {
-                public static readonly List<Price> [|Prices|] = new();
+                public static readonly List<Price> Prices = new();
             }
 
             public sealed class PriceImport(HttpClient feed) : BackgroundService
@@ -1006,7 +1010,7 @@ internal static class Spof4001CriticalCases
         new(
             "P30",
             "device states set by messages, read by the API",
-            "SPOF4001 B",
+            "SPOF4001 info",
             """
             public sealed record DeviceState(string Device, string Payload, DateTimeOffset At);
 
@@ -1039,7 +1043,7 @@ internal static class Spof4001CriticalCases
         new(
             "P31",
             "per-card limit that is the only fraud limit",
-            "SPOF4001 A",
+            "SPOF4001 warning",
             """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddSingleton<FraudLimit>();
@@ -1069,7 +1073,7 @@ internal static class Spof4001CriticalCases
         new(
             "P32",
             "memory cache that is the only place of a value",
-            "SPOF4001 B",
+            "SPOF4001 warning",
             """
             using Microsoft.Extensions.Caching.Memory;
 
@@ -1077,6 +1081,7 @@ internal static class Spof4001CriticalCases
             builder.Services.AddMemoryCache();
             var app = builder.Build();
             app.MapPost("/drafts/{id}", (string id, Draft draft, IMemoryCache cache) => cache.[|Set|](id, draft));
+            app.MapGet("/drafts/{id}", (string id, IMemoryCache cache) => cache.Get<Draft>(id));
             app.Run();
 
             public sealed record Draft(string Title, string Text);

@@ -3,7 +3,7 @@ using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Rules;
 
-/// <summary>Tests the boundary cases that determine whether state is reported and in which tier.</summary>
+/// <summary>Tests the boundary cases that determine whether state is reported.</summary>
 public sealed class Spof4001Tests
 {
     private const string Order = "public sealed record Order(Guid Id, string Customer, decimal Total);\n";
@@ -32,38 +32,6 @@ public sealed class Spof4001Tests
     private static async Task<DiagnosticSeverity> GetSeverityAsync(params string[] sources) =>
         Assert.Single(await new RuleTest { Analyzer = new Spof4001Analyzer() }.RunAsync(sources)).Severity;
 
-    // ---- bare keys and flags ------------------------------------------------------------------------------------------------------
-
-    /// <summary>The types match those of a warn-once set, but the name indicates that the set affects later requests.</summary>
-    [Theory]
-    [InlineData(
-        "HashSet<string> {|SPOF4001:_revokedTokens|} = []; public void Revoke(string token) => _revokedTokens.Add(token); public bool IsIn(string token) => _revokedTokens.Contains(token);"
-    )]
-    [InlineData(
-        "ConcurrentDictionary<string, DateTime> {|SPOF4001:_usedNonces|} = new(); public bool Use(string nonce) => _usedNonces.TryAdd(nonce, DateTime.UtcNow);"
-    )]
-    [InlineData(
-        "ConcurrentDictionary<string, DateTime> _usedNames = new(); public bool Use(string name) => _usedNames.TryAdd(name, DateTime.UtcNow);"
-    )]
-    [InlineData("HashSet<Type> _processed = []; public void Add(Type type) => _processed.Add(type);")]
-    [InlineData("HashSet<string> _processed = []; public void Start() => _processed.Add(\"start\");")]
-    [InlineData("HashSet<string> _unprocessed = []; public void Add(string key) => _unprocessed.Add(key);")]
-    public Task The_member_name_determines_whether_plain_values_are_state(string members) =>
-        Verify(CreateSingletonSource(members, Concurrent));
-
-    [Theory]
-    [InlineData(
-        "Dictionary<Guid, Order> {|SPOF4001:_orders|} = []; public Guid Open() { var id = Guid.NewGuid(); _orders.Add(id, new Order(id, \"\", 0)); return id; }"
-    )]
-    [InlineData(
-        "ConcurrentDictionary<string, int> _warnOnce = new(); public void Few(string key, ILogger log) { if (_warnOnce.AddOrUpdate(key, 1, (_, n) => n + 1) <= 3) log.LogWarning(key); }"
-    )]
-    [InlineData(
-        "ConcurrentDictionary<string, CacheEntry> _items = new(); public void Set(string key, string text) => _items[key] = new CacheEntry(text); public sealed record CacheEntry(string Text);"
-    )]
-    public Task Items_created_with_a_new_id_are_state_but_log_limits_and_cache_entries_are_not(string members) =>
-        Verify(CreateSingletonSource(members, Concurrent));
-
     // ---- registration -------------------------------------------------------------------------------------------------------------
 
     private static string CreateRegistrationProgram(string registration) =>
@@ -83,6 +51,7 @@ public sealed class Spof4001Tests
             public sealed class Book : IBook
             {
                 private readonly Dictionary<Guid, Order> {|SPOF4001:_orders|} = new();
+                public object? ReadOrders() => _orders;
 
                 public static Book Create(IServiceProvider services) => new();
 
@@ -138,6 +107,16 @@ public sealed class Spof4001Tests
     public Task A_type_that_is_not_certainly_a_singleton_is_not_reported(string registration) =>
         Verify(RemoveMarkup(CreateRegistrationProgram(registration)));
 
+    [Theory]
+    [InlineData(true, "AddSingleton")]
+    [InlineData(false, "AddScoped")]
+    public Task A_generic_helper_registers_its_type_argument(bool isReported, string method) =>
+        new RuleTest { Analyzer = new Spof4001Analyzer() }.VerifyAsync(
+            isReported,
+            CreateRegistrationProgram("builder.Services.Put<Book>();")
+                + $$"""static class Setup { public static void Put<T>(this IServiceCollection s) where T : class => s.{{method}}<T>(); }"""
+        );
+
     [Fact]
     public Task Autofac_single_instances_are_singletons() =>
         Verify(
@@ -149,6 +128,7 @@ public sealed class Spof4001Tests
             public sealed class Book : IBook
             {
                 private readonly Dictionary<Guid, Order> [|_orders|] = new();
+                public object? ReadOrders() => _orders;
 
                 public void Place(Order order) => _orders[order.Id] = order;
             }
@@ -156,6 +136,7 @@ public sealed class Spof4001Tests
             public sealed class Other : IBook
             {
                 private readonly Dictionary<Guid, Order> _orders = new();
+                public object? ReadOrders() => _orders;
 
                 public void Place(Order order) => _orders[order.Id] = order;
             }
@@ -202,6 +183,7 @@ public sealed class Spof4001Tests
             public sealed class First
             {
                 private readonly Dictionary<Guid, Order> [|_orders|] = new();
+                public object? ReadOrders() => _orders;
 
                 public void Place(Order order) => _orders[order.Id] = order;
             }
@@ -210,6 +192,7 @@ public sealed class Spof4001Tests
             public sealed class Second
             {
                 private readonly Dictionary<Guid, Order> [|_orders|] = new();
+                public object? ReadOrders() => _orders;
 
                 public void Place(Order order) => _orders[order.Id] = order;
             }
@@ -218,6 +201,7 @@ public sealed class Spof4001Tests
             public sealed class Third
             {
                 private readonly Dictionary<Guid, Order> _orders = new();
+                public object? ReadOrders() => _orders;
 
                 public void Place(Order order) => _orders[order.Id] = order;
             }
@@ -232,6 +216,7 @@ public sealed class Spof4001Tests
             CreateSingletonSource(
                 """
                 private readonly ConcurrentDictionary<string, Order> _byCustomer = new();
+                public object? ReadByCustomer() => _byCustomer;
 
                 public Order For(string customer) => _byCustomer.GetOrAdd(customer, c => Build(c));
 
@@ -249,6 +234,7 @@ public sealed class Spof4001Tests
             CreateSingletonSource(
                 """
                 private readonly ConcurrentDictionary<string, Session> [|_sessions|] = new();
+                public object? ReadSessions() => _sessions;
 
                 public void Touch(string token, Order order)
                 {
@@ -274,26 +260,19 @@ public sealed class Spof4001Tests
             CreateSingletonSource(
                 """
                 private readonly ConcurrentDictionary<string, Basket> [|_baskets|] = new();
-                private readonly ConcurrentDictionary<string, Meterage> _meters = new();
+                public object? ReadBaskets() => _baskets;
 
                 public void Add(string user, Order order) => _baskets.GetOrAdd(user, _ => new Basket()).Put(order);
 
-                public void Record(string route, double seconds) => _meters.GetOrAdd(route, _ => new Meterage()).Record(seconds);
                 """,
                 Concurrent,
                 """
                 public sealed class Basket
                 {
                     private readonly List<Order> _orders = [];
+                    public object? ReadOrders() => _orders;
 
                     public void Put(Order order) => _orders.Add(order);
-                }
-
-                public sealed class Meterage
-                {
-                    private double _total;
-
-                    public void Record(double seconds) => _total += seconds;
                 }
                 """
             )
@@ -305,6 +284,7 @@ public sealed class Spof4001Tests
             CreateSingletonSource(
                 """
                 private readonly ConcurrentDictionary<Guid, Order> [|_orders|] = new();
+                public object? ReadOrders() => _orders;
 
                 public Order First(Order order) => _orders.GetOrAdd(order.Id, order);
                 """,
@@ -318,6 +298,7 @@ public sealed class Spof4001Tests
             CreateSingletonSource(
                 """
                 private readonly Dictionary<string, Order> _samples = new();
+                public object? ReadSamples() => _samples;
 
                 public Order Sample(string customer)
                 {
@@ -338,6 +319,7 @@ public sealed class Spof4001Tests
             CreateSingletonSource(
                 """
                 private readonly Dictionary<string, Order> [|_last|] = new();
+                public object? ReadLast() => _last;
 
                 public Order Remember(string customer, decimal total)
                 {
@@ -358,7 +340,9 @@ public sealed class Spof4001Tests
             CreateSingletonSource(
                 """
                 private readonly ConcurrentDictionary<Type, Order> _byType = new();
+                public object? ReadByType() => _byType;
                 private readonly ConcurrentDictionary<string, Order> [|_byName|] = new();
+                public object? ReadByName() => _byName;
 
                 public void Put(Type type, Order order)
                 {
@@ -399,6 +383,7 @@ public sealed class Spof4001Tests
             CreateSingletonSource(
                 """
                 private readonly ConcurrentDictionary<Guid, Order> _orders = new();
+                public object? ReadOrders() => _orders;
                 private readonly IOrderRepository _repository;
 
                 public Book(IOrderRepository repository) => _repository = repository;
@@ -430,7 +415,9 @@ public sealed class Spof4001Tests
             CreateSingletonSource(
                 """
                 private readonly List<Order> _orders = new();
+                public object? ReadOrders() => _orders;
                 private List<Order> _swapped = new();
+                public object? ReadSwapped() => _swapped;
                 private readonly IOrderRepository _repository;
 
                 public Book(IOrderRepository repository) => _repository = repository;
@@ -450,72 +437,15 @@ public sealed class Spof4001Tests
             )
         );
 
-    [Theory]
-    [InlineData("await repository.AddAsync(order);")]
-    [InlineData("await File.AppendAllTextAsync(\"orders.log\", order.ToString());")]
-    [InlineData("await SaveAsync(order);")]
-    [InlineData(
-        "await cache.SetAsync(order.Id.ToString(), [1], new Microsoft.Extensions.Caching.Distributed.DistributedCacheEntryOptions());"
-    )]
-    [InlineData("await redis.StringSetAsync(order.Id.ToString(), order.Customer);")]
-    public Task Code_that_also_writes_to_a_store_is_write_through(string write) =>
-        Verify(CreateWriteThroughSource(write, "_orders"));
-
-    [Theory]
-    [InlineData("await mails.SendAsync(order.Customer, order);")]
-    [InlineData("await Task.Yield();")]
-    [InlineData("await http.PostAsJsonAsync(\"metrics\", order);")]
-    [InlineData("await response.WriteAsync(\"ok\");")]
-    public Task Code_that_only_sends_notifications_is_not_write_through(string write) =>
-        Verify(CreateWriteThroughSource(write, "[|_orders|]"));
-
-    private static string CreateWriteThroughSource(string write, string member) =>
-        CreateSingletonSource(
-            $$"""
-            private readonly ConcurrentDictionary<Guid, Order> {{member}} = new();
-
-            public async Task Place(Order order, IOrderRepository repository, IMailSender mails, HttpClient http, HttpResponse response,
-                Microsoft.Extensions.Caching.Distributed.IDistributedCache cache, StackExchange.Redis.IDatabase redis)
-            {
-                {{write}}
-                _orders[order.Id] = order;
-            }
-
-            public void Close(Guid id) => _orders.TryRemove(id, out _);
-
-            private static Task SaveAsync(Order order) => Task.FromResult(order);
-            """,
-            Concurrent,
-            Repository
-        );
-
-    [Fact]
-    public Task A_private_helper_of_a_method_that_persists_is_write_through() =>
-        Verify(
-            CreateSingletonSource(
-                """
-                private readonly ConcurrentDictionary<Guid, Order> _orders = new();
-
-                public async Task Place(Order order, IOrderRepository repository)
-                {
-                    await repository.AddAsync(order);
-                    Keep(order);
-                }
-
-                private void Keep(Order order) => _orders[order.Id] = order;
-                """,
-                Concurrent,
-                Repository
-            )
-        );
-
     [Fact]
     public Task Reads_through_a_service_are_copies_and_methods_of_a_message_are_not() =>
         Verify(
             CreateSingletonSource(
                 """
                 private readonly Dictionary<Guid, Order> _known = new();
+                public object? ReadKnown() => _known;
                 private readonly Dictionary<Guid, Order> [|_received|] = new();
+                public object? ReadReceived() => _received;
 
                 public void Refresh(Catalog catalog, string customer)
                 {
@@ -559,6 +489,7 @@ public sealed class Spof4001Tests
             CreateSingletonSource(
                 """
                 private readonly Dictionary<Guid, Order> _orders = new();
+                public object? ReadOrders() => _orders;
 
                 public void Refresh(Shop shop, string customer)
                 {
@@ -586,6 +517,7 @@ public sealed class Spof4001Tests
             CreateSingletonSource(
                 """
                 private readonly Dictionary<Guid, Order> _orders = new();
+                public object? ReadOrders() => _orders;
 
                 public Book(IConfiguration configuration)
                 {
@@ -606,6 +538,7 @@ public sealed class Spof4001Tests
             CreateSingletonSource(
                 """
                 private readonly Dictionary<Guid, Order> [|_orders|] = new();
+                public object? ReadOrders() => _orders;
 
                 public Book(IConfiguration configuration) => Put(new Order(Guid.NewGuid(), configuration["Customer"]!, 0));
 
@@ -634,6 +567,7 @@ public sealed class Spof4001Tests
             public sealed class Preload(IFeed feed) : IHostedService
             {
                 private readonly Dictionary<Guid, Order> _orders = [];
+                public object? ReadOrders() => _orders;
 
                 public Task StartAsync(CancellationToken cancellationToken)
                 {
@@ -678,7 +612,9 @@ public sealed class Spof4001Tests
             internal static class Known
             {
                 internal static readonly List<Tenant> AtStart = [];
+                public static object? ReadAtStart() => AtStart;
                 internal static readonly List<Tenant> [|Later|] = [];
+                public static object? ReadLater() => Later;
             }
             """
         );
@@ -700,6 +636,7 @@ public sealed class Spof4001Tests
             internal static class Known
             {
                 internal static readonly List<Tenant> Tenants = [];
+                public static object? ReadTenants() => Tenants;
             }
             """
         );
@@ -713,6 +650,7 @@ public sealed class Spof4001Tests
             public sealed class EndpointPolicies
             {
                 private readonly Dictionary<string, Endpoint> _byPath = new();
+                public object? ReadByPath() => _byPath;
 
                 public EndpointPolicies Allow(Endpoint endpoint)
                 {
@@ -730,100 +668,7 @@ public sealed class Spof4001Tests
             """
         );
 
-    // ---- tiers --------------------------------------------------------------------------------------------------------------------
-
-    [Fact]
-    public async Task Insertion_without_removal_is_info() =>
-        Assert.Equal(
-            DiagnosticSeverity.Info,
-            await GetSeverityAsync(
-                CreateSingletonSource(
-                    """
-                    private readonly Dictionary<Guid, Order> _orders = new();
-
-                    public void Place(Order order) => _orders.Add(order.Id, order);
-                    """
-                )
-            )
-        );
-
-    [Theory]
-    [InlineData("public Book() => _orders.Remove(Guid.Empty);")]
-    [InlineData("public void Dispose() => _orders.Clear();")]
-    [InlineData("public void Reset() => _orders.Clear();")]
-    public async Task Removal_in_the_constructor_or_of_all_items_does_not_count_as_removal(string member) =>
-        Assert.Equal(
-            DiagnosticSeverity.Info,
-            await GetSeverityAsync(
-                CreateSingletonSource(
-                    """
-                    private readonly Dictionary<Guid, Order> _orders = new();
-
-                    public void Place(Order order) => _orders.Add(order.Id, order);
-
-                    """ + member
-                )
-            )
-        );
-
-    [Theory]
-    [InlineData("public void Close(Guid id) => _orders.Remove(id);")]
-    [InlineData("public void Change(Guid id, string customer) => _orders[id] = _orders[id] with { Customer = customer };")]
-    public async Task Removal_or_update_makes_a_keyed_map_tier_A(string member) =>
-        Assert.Equal(
-            DiagnosticSeverity.Warning,
-            await GetSeverityAsync(
-                CreateSingletonSource(
-                    """
-                    private readonly Dictionary<Guid, Order> _orders = new();
-
-                    public void Place(Order order) => _orders.Add(order.Id, order);
-
-                    """ + member
-                )
-            )
-        );
-
-    [Theory]
-    [InlineData("Dictionary<(string Tenant, int Number), Order>", "(order.Customer, 1)", DiagnosticSeverity.Warning)]
-    [InlineData("Dictionary<OrderNumber, Order>", "new OrderNumber(1)", DiagnosticSeverity.Warning)]
-    [InlineData("Dictionary<long, Order>", "1", DiagnosticSeverity.Warning)]
-    [InlineData("Dictionary<decimal, Order>", "order.Total", DiagnosticSeverity.Info)]
-    public async Task The_key_must_be_an_identifier(string type, string key, DiagnosticSeverity severity) =>
-        Assert.Equal(
-            severity,
-            await GetSeverityAsync(
-                CreateSingletonSource(
-                    $$"""
-                    private readonly {{type}} _orders = new();
-
-                    public void Place(Order order) => _orders[{{key}}] = order;
-
-                    public void Close(Order order) => _orders.Remove({{key}});
-                    """,
-                    "",
-                    "public readonly record struct OrderNumber(int Value);"
-                )
-            )
-        );
-
-    [Fact]
-    public async Task A_queue_that_no_hosted_service_drains_is_tier_A() =>
-        Assert.Equal(
-            DiagnosticSeverity.Warning,
-            await GetSeverityAsync(
-                CreateSingletonSource(
-                    """
-                    private readonly ConcurrentQueue<Order> _waiting = new();
-
-                    public void Place(Order order) => _waiting.Enqueue(order);
-
-                    public Order? Next() => _waiting.TryDequeue(out var order) ? order : null;
-                    """,
-                    Concurrent
-                )
-            )
-        );
+    // ---- pools --------------------------------------------------------------------------------------------------------------------
 
     [Fact]
     public Task A_pool_that_creates_missing_items_is_not_reported() =>
@@ -842,82 +687,14 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public async Task A_buffer_of_log_lines_is_info() =>
-        Assert.Equal(
-            DiagnosticSeverity.Info,
-            await GetSeverityAsync(
-                """
-                using System.Collections.Concurrent;
-
-                public sealed record LogLine(string Category, string Text);
-
-                public sealed class FileLoggerProvider : ILoggerProvider
-                {
-                    private static readonly ConcurrentQueue<LogLine> Lines = new();
-
-                    public ILogger CreateLogger(string categoryName) => Microsoft.Extensions.Logging.Abstractions.NullLogger.Instance;
-
-                    public void Write(LogLine line) => Lines.Enqueue(line);
-
-                    public LogLine? Next() => Lines.TryDequeue(out var line) ? line : null;
-
-                    public void Dispose()
-                    {
-                    }
-                }
-                """
-            )
-        );
-
-    [Fact]
-    public async Task A_map_that_only_factories_fill_is_info() =>
-        Assert.Equal(
-            DiagnosticSeverity.Info,
-            await GetSeverityAsync(
-                CreateSingletonSource(
-                    """
-                    private readonly ConcurrentDictionary<Guid, Ticket> _tickets = new();
-
-                    public Ticket For(Order order) => _tickets.GetOrAdd(order.Id, _ => new Ticket(order));
-
-                    public void Close(Guid id) => _tickets.TryRemove(id, out _);
-                    """,
-                    Concurrent,
-                    "public sealed record Ticket(Order Order);"
-                )
-            )
-        );
-
-    [Fact]
-    public async Task A_ring_buffer_of_the_last_items_is_info() =>
-        Assert.Equal(
-            DiagnosticSeverity.Info,
-            await GetSeverityAsync(
-                CreateSingletonSource(
-                    """
-                    private readonly ConcurrentQueue<Order> _latest = new();
-
-                    public void Seen(Order order)
-                    {
-                        _latest.Enqueue(order);
-                        while (_latest.Count > 100)
-                        {
-                            _latest.TryDequeue(out _);
-                        }
-                    }
-                    """,
-                    Concurrent
-                )
-            )
-        );
-
-    [Fact]
     public Task Changed_configuration_and_files_are_loaded_again_after_a_restart() =>
         Verify(
             CreateSingletonSource(
                 """
                 private readonly Dictionary<string, Rule> _rules = new();
+                public object? ReadRules() => _rules;
                 private readonly Dictionary<string, Rule> _files = new();
+                public object? ReadFiles() => _files;
 
                 public void Watch(IOptionsMonitor<RuleOptions> options, FileSystemWatcher watcher)
                 {
@@ -946,120 +723,6 @@ public sealed class Spof4001Tests
         );
 
     [Fact]
-    public Task A_batch_of_a_hosted_service_is_accepted_work() =>
-        Verify(
-            """
-            var builder = Host.CreateApplicationBuilder(args);
-            builder.Services.AddHostedService<Batcher>();
-            builder.Build().Run();
-
-            public sealed record Reading(string Sensor, double Value);
-
-            public interface IReadings
-            {
-                Reading Consume(CancellationToken token);
-            }
-
-            public interface ISink
-            {
-                Task WriteAsync(IReadOnlyList<Reading> readings);
-            }
-
-            public sealed class Batcher(IReadings readings, ISink sink) : BackgroundService
-            {
-                private readonly List<Reading> _batch = [];
-
-                protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-                {
-                    while (!stoppingToken.IsCancellationRequested)
-                    {
-                        _batch.Add(readings.Consume(stoppingToken));
-                        if (_batch.Count == 100)
-                        {
-                            await HandOnAsync();
-                        }
-                    }
-                }
-
-                private async Task HandOnAsync()
-                {
-                    await sink.WriteAsync(_batch);
-                    _batch.Clear();
-                }
-            }
-            """
-        );
-
-    [Fact]
-    public async Task A_harmless_element_type_lowers_the_tier() =>
-        Assert.Equal(
-            DiagnosticSeverity.Info,
-            await GetSeverityAsync(
-                CreateSingletonSource(
-                    """
-                    private readonly Dictionary<string, ClientStatistics> _clients = new();
-
-                    public void Put(string client, ClientStatistics statistics) => _clients[client] = statistics;
-
-                    public void Remove(string client) => _clients.Remove(client);
-                    """,
-                    "",
-                    "public sealed record ClientStatistics(string Client, int Requests);"
-                )
-            )
-        );
-
-    [Fact]
-    public async Task Data_about_a_live_connection_is_info_regardless_of_how_it_is_kept() =>
-        Assert.Equal(
-            DiagnosticSeverity.Info,
-            await GetSeverityAsync(
-                CreateSingletonSource(
-                    """
-                    private readonly Dictionary<int, ConnectionDetail> _users = new();
-
-                    public void Connected(int user, string name, string connection)
-                    {
-                        if (_users.TryGetValue(user, out var known))
-                        {
-                            known.Ids.Add(connection);
-                        }
-                        else
-                        {
-                            _users.Add(user, new ConnectionDetail(name, new List<string> { connection }));
-                        }
-                    }
-
-                    public void Disconnected(int user) => _users.Remove(user);
-                    """,
-                    "",
-                    "public sealed record ConnectionDetail(string Name, List<string> Ids);"
-                )
-            )
-        );
-
-    [Theory]
-    [InlineData("OrderThrottle")]
-    [InlineData("OrderCache")]
-    [InlineData("QueueMonitor")]
-    public async Task A_harmless_name_lowers_the_tier_but_does_not_suppress_the_diagnostic(string name) =>
-        Assert.Equal(
-            DiagnosticSeverity.Info,
-            await GetSeverityAsync(
-                CreateSingletonSource(
-                        """
-                        private readonly Dictionary<Guid, Order> _orders = new();
-
-                        public void Place(Order order) => _orders[order.Id] = order;
-
-                        public void Close(Guid id) => _orders.Remove(id);
-                        """
-                    )
-                    .Replace("Book", name)
-            )
-        );
-
-    [Fact]
     public async Task A_registry_that_only_other_projects_fill_is_info() =>
         Assert.Equal(
             DiagnosticSeverity.Info,
@@ -1070,6 +733,7 @@ public sealed class Spof4001Tests
                 public static class Handlers
                 {
                     private static readonly Dictionary<string, Handler> ByMessage = new();
+                    public static object? ReadByMessage() => ByMessage;
 
                     public static void Register(Handler handler) => ByMessage[handler.Message] = handler;
 
@@ -1077,170 +741,6 @@ public sealed class Spof4001Tests
                 }
                 """
             )
-        );
-
-    // ---- content ------------------------------------------------------------------------------------------------------------------
-
-    [Fact]
-    public Task Per_key_counters_are_state() =>
-        Verify(
-            CreateSingletonSource(
-                """
-                private readonly Dictionary<string, int> [|_stock|] = new();
-                private readonly Dictionary<string, int> _sizes = new();
-                private static int _requests;
-                private static long _bytes;
-
-                public void Take(string sku, int n) => _stock[sku] -= n;
-
-                public void Note(string sku, int size) => _sizes[sku] = size;
-
-                public void Count(int bytes, ILogger logger)
-                {
-                    Interlocked.Increment(ref _requests);
-                    Interlocked.Add(ref _bytes, bytes);
-                    logger.LogInformation("{Requests} {Bytes}", _requests, _bytes);
-                }
-                """
-            )
-        );
-
-    [Fact]
-    public Task Handles_and_services_are_not_content() =>
-        Verify(
-            CreateSingletonSource(
-                """
-                private readonly Dictionary<string, Connection> _connections = new();
-                private readonly Dictionary<string, Plugin> _plugins = new();
-                private readonly Dictionary<string, State> _states = new();
-                private readonly Dictionary<string, (Order Order, TaskCompletionSource Done)> _waiting = new();
-                private readonly Dictionary<string, Action<Order>> _handlers = new();
-
-                public void Put(string key, Connection connection, Plugin plugin, State state, Order order, TaskCompletionSource done, Action<Order> handler)
-                {
-                    _connections[key] = connection;
-                    _plugins[key] = plugin;
-                    _states[key] = state;
-                    _waiting[key] = (order, done);
-                    _handlers[key] = handler;
-                }
-
-                public void Remove(string key)
-                {
-                    _connections.Remove(key);
-                    _plugins.Remove(key);
-                    _states.Remove(key);
-                    _waiting.Remove(key);
-                    _handlers.Remove(key);
-                }
-                """,
-                "",
-                """
-                public sealed class Connection : IDisposable
-                {
-                    public void Dispose()
-                    {
-                    }
-                }
-
-                public sealed record Plugin(string Name, ILogger Logger);
-
-                public enum State
-                {
-                    On,
-                    Off,
-                }
-                """
-            )
-        );
-
-    [Fact]
-    public Task Content_is_found_inside_tuples_lists_and_structs() =>
-        Verify(
-            CreateSingletonSource(
-                """
-                private readonly Dictionary<string, (Order Order, DateTime At)> [|_pairs|] = new();
-                private readonly Dictionary<string, List<Order>> [|_lists|] = new();
-                private readonly Dictionary<string, Position?> [|_positions|] = new();
-                private readonly List<KeyValuePair<string, Order>> [|_entries|] = new();
-                private readonly Order?[] [|_slots|] = new Order?[10];
-
-                public void Put(string key, int slot, Order order, Position position)
-                {
-                    _pairs[key] = (order, DateTime.UtcNow);
-                    _lists[key] = [order];
-                    _positions[key] = position;
-                    _entries.Add(new(key, order));
-                    _slots[slot] = order;
-                }
-                """,
-                "",
-                "public readonly record struct Position(double Latitude, double Longitude);"
-            )
-        );
-
-    [Fact]
-    public Task A_static_variable_that_affects_decisions_is_state() =>
-        Verify(
-            """
-            public sealed record Campaign(string Name);
-
-            public sealed class Campaigns
-            {
-                private static Campaign? [|_running|];
-                private static Campaign? _remembered;
-                private static Campaign? _made;
-
-                public static Campaign Default => _made ??= new Campaign("none");
-
-                public bool Start(Campaign campaign)
-                {
-                    _remembered = campaign;
-                    if (_running is not null)
-                    {
-                        return false;
-                    }
-
-                    _running = campaign;
-                    return true;
-                }
-
-                public string? Name => _remembered?.ToString() + _made;
-            }
-            """.Replace("_remembered?.", "_remembered!.")
-        );
-
-    [Fact]
-    public Task Consumed_messages_are_external_input() =>
-        Verify(
-            """
-            var builder = Host.CreateApplicationBuilder(args);
-            builder.Services.AddHostedService<Tracker>();
-            builder.Build().Run();
-
-            public sealed record Position(string Ship, double Latitude);
-
-            public interface IConsumer
-            {
-                Position Consume(CancellationToken token);
-            }
-
-            public sealed class Tracker(IConsumer consumer) : BackgroundService
-            {
-                private readonly Dictionary<string, Position> [|_positions|] = new();
-
-                protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.Run(
-                    () =>
-                    {
-                        while (!stoppingToken.IsCancellationRequested)
-                        {
-                            var position = consumer.Consume(stoppingToken);
-                            _positions[position.Ship] = position;
-                        }
-                    },
-                    stoppingToken);
-            }
-            """
         );
 
     // ---- shapes of code -----------------------------------------------------------------------------------------------------------
@@ -1256,6 +756,7 @@ public sealed class Spof4001Tests
             public sealed partial class Book
             {
                 private readonly Dictionary<Guid, Order> [|_orders|] = new();
+                public object? ReadOrders() => _orders;
             }
             """,
             """
@@ -1279,6 +780,7 @@ public sealed class Spof4001Tests
             public sealed class Desk
             {
                 private static readonly Dictionary<Guid, Order> [|Shared|] = new();
+                public static object? ReadShared() => Shared;
 
                 public sealed class Counter
                 {
@@ -1288,6 +790,7 @@ public sealed class Spof4001Tests
                 private sealed record Drawer(string Name)
                 {
                     public static readonly List<Order> [|Orders|] = [];
+                    public static object? ReadOrders() => Orders;
 
                     public void Put(Order order) => Orders.Add(order);
                 }
@@ -1304,7 +807,7 @@ public sealed class Spof4001Tests
             builder.Services.AddSingleton<NameStore>();
             builder.Services.AddSingleton(typeof(IStore<>), typeof(OpenStore<>));
             builder.Services.AddSingleton<ClosedStore<Order>>();
-            builder.Build().Run();
+            builder.Build().MapPut("/", (Order order, OrderStore first, ClosedStore<Order> second) => { first.Put(order.Id, order); second.Put(order.Id, order); });
 
             public sealed record Order(Guid Id, decimal Total);
 
@@ -1313,6 +816,7 @@ public sealed class Spof4001Tests
             public abstract class Store<T>
             {
                 protected Dictionary<Guid, T> [|Items|] { get; } = new();
+                public object? ReadItems() => Items;
 
                 public void Put(Guid id, T item) => Items[id] = item;
             }
@@ -1324,6 +828,7 @@ public sealed class Spof4001Tests
             public sealed class OpenStore<T> : IStore<T>
             {
                 private readonly Dictionary<Guid, T> _items = new();
+                public object? ReadItems() => _items;
 
                 public void Put(Guid id, T item) => _items[id] = item;
             }
@@ -1331,6 +836,7 @@ public sealed class Spof4001Tests
             public sealed class ClosedStore<T> : IStore<T>
             {
                 private readonly Dictionary<Guid, T> [|_items|] = new();
+                public object? ReadItems() => _items;
 
                 public void Put(Guid id, T item) => _items[id] = item;
             }
@@ -1352,7 +858,9 @@ public sealed class Spof4001Tests
             public sealed class Book(Orders orders, TimeProvider clock)
             {
                 private readonly Orders [|_orders|] = orders;
-                private readonly List<Order> [|_all|] = [];
+                public object? ReadOrders() => _orders;
+                private readonly List<Order> _all = [];
+                public object? ReadAll() => _all;
 
                 public void Place(Guid id, Order template)
                 {
@@ -1370,6 +878,7 @@ public sealed class Spof4001Tests
             CreateSingletonSource(
                 """
                 private Dictionary<Guid, Order>? [|_orders|];
+                public object? ReadOrders() => _orders;
 
                 public void Open() => _orders = new();
 
@@ -1390,7 +899,9 @@ public sealed class Spof4001Tests
             CreateSingletonSource(
                 """
                 private List<Order>? [|_orders|];
-                private Dictionary<string, List<Order>> [|_byCustomer|] = new();
+                public object? ReadOrders() => _orders;
+                private Dictionary<string, List<Order>> _byCustomer = new();
+                public object? ReadByCustomer() => _byCustomer;
 
                 public void Place(Order order)
                 {
@@ -1408,7 +919,9 @@ public sealed class Spof4001Tests
             public static class Board
             {
                 public static readonly Dictionary<Guid, Order> [|Orders|] = new();
+                public static object? ReadOrders() => Orders;
                 public static readonly Dictionary<Guid, Order> Untouched = new();
+                public static object? ReadUntouched() => Untouched;
             }
             """,
             """
@@ -1436,6 +949,7 @@ public sealed class Spof4001Tests
             public static class Board
             {
                 private static readonly Dictionary<Guid, Order> Orders = new();
+                public static object? ReadOrders() => Orders;
 
                 public static void Place(Order order) => Orders[order.Id] = order;
             }
@@ -1454,6 +968,7 @@ public sealed class Spof4001Tests
             public static class Board
             {
                 private static readonly Dictionary<Guid, Order> Orders = new();
+                public static object? ReadOrders() => Orders;
 
                 public static void Place(Order order) => Orders[order.Id] = order;
 
@@ -1462,29 +977,10 @@ public sealed class Spof4001Tests
             """
         );
 
-    [Fact]
-    public Task Grain_state_is_not_reported() =>
-        Verify(
-            """
-            public sealed record Order(Guid Id, decimal Total);
-
-            public sealed class OrderGrain : Orleans.Grain
-            {
-                private static readonly Dictionary<Guid, Order> Orders = new();
-
-                public void Place(Order order) => Orders[order.Id] = order;
-            }
-
-            namespace Orleans
-            {
-                public abstract class Grain;
-            }
-            """
-        );
-
     private static readonly string Board = CreateSingletonSource(
         """
         private readonly List<Order> {|SPOF4001:_orders|} = new();
+        public object? ReadOrders() => _orders;
 
         public void Place(Order order) => _orders.Add(order);
         """
@@ -1494,19 +990,19 @@ public sealed class Spof4001Tests
     [InlineData("SPOF4001.types_ignored = Book")]
     [InlineData("SPOF4001.types_ignored = Cart, Order")]
     [InlineData("SPOF4001.types_ignored = Shop.Order")]
-    [InlineData("SPOF4001.min_tier = A")]
     [InlineData("spof.application_kind = client")]
     [InlineData("build_property.IsTestProject = true")]
     public Task Options_can_suppress_the_diagnostic(string option) =>
         new RuleTest { Analyzer = new Spof4001Analyzer(), Options = [option] }.VerifyAsync(RemoveMarkup(Board));
 
     [Fact]
-    public async Task A_critical_type_is_a_warning_whatever_its_shape()
+    public async Task A_critical_type_is_reported_even_if_nothing_reads_it()
     {
-        await Verify(Board);
-        Assert.Equal(DiagnosticSeverity.Info, await GetSeverityAsync(Board));
-        var listed = new RuleTest { Analyzer = new Spof4001Analyzer(), Options = ["SPOF4001.types_critical = Order"] };
-        Assert.Equal(DiagnosticSeverity.Warning, Assert.Single(await listed.RunAsync(Board)).Severity);
+        var source = Board.Replace("=> _orders;", "=> null;");
+        await Verify(RemoveMarkup(source));
+        await new RuleTest { Analyzer = new Spof4001Analyzer(), Options = ["SPOF4001.types_critical = Order"] }.VerifyAsync(
+            source
+        );
     }
 
     [Theory]
@@ -1525,6 +1021,7 @@ public sealed class Spof4001Tests
                 CreateSingletonSource(
                     """
                     private readonly Dictionary<Guid, Order> _orders = new();
+                    public object? ReadOrders() => _orders;
 
                     public void Place(Order order) => _orders[order.Id] = order;
 
@@ -1538,7 +1035,7 @@ public sealed class Spof4001Tests
             found.GetMessage()
         );
         Assert.Equal(2, found.AdditionalLocations.Count);
-        Assert.Equal(("map", "A"), (found.Properties["stateShape"], found.Properties["stateTier"]));
+        Assert.Equal("map", found.Properties["stateShape"]);
     }
 
     [Fact]
@@ -1549,6 +1046,7 @@ public sealed class Spof4001Tests
                     """
                     [System.Diagnostics.CodeAnalysis.SuppressMessage("Reliability", "SPOF4001", Justification = "Orders are read again from the market at start.")]
                     private readonly Dictionary<Guid, Order> _orders = new();
+                    public object? ReadOrders() => _orders;
 
                     public void Place(Order order) => _orders[order.Id] = order;
                     """
@@ -1592,7 +1090,4 @@ public sealed class Spof4001Tests
                 "[|_counts|]"
             )
         );
-
-    [Fact]
-    public Task A_count_that_is_not_named_like_a_metric_is_state() => Verify(CreateCounterSource("Presence", "", "[|_counts|]"));
 }

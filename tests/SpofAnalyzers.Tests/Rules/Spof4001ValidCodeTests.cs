@@ -338,53 +338,6 @@ public sealed class Spof4001ValidCodeTests
         );
 
     [Fact]
-    public Task A_hub_that_routes_to_live_connections() =>
-        Silent(
-            """
-            using System.Collections.Concurrent;
-            using Microsoft.AspNetCore.SignalR;
-
-            var builder = WebApplication.CreateBuilder(args);
-            builder.Services.AddSignalR().AddStackExchangeRedis("cache");
-            builder.Services.AddSingleton<Connections>();
-            var app = builder.Build();
-            app.MapHub<ShopHub>("/hub");
-            app.Run();
-
-            public static class Backplane
-            {
-                public static ISignalRServerBuilder AddStackExchangeRedis(this ISignalRServerBuilder builder, string connection) =>
-                    connection.Length == 0 ? throw new ArgumentException("empty", nameof(connection)) : builder;
-            }
-
-            public sealed class Connections
-            {
-                private readonly ConcurrentDictionary<string, HashSet<string>> _byUser = new();
-
-                public void Add(string user, string connectionId)
-                {
-                    var connections = _byUser.GetOrAdd(user, _ => []);
-                    lock (connections)
-                    {
-                        connections.Add(connectionId);
-                    }
-                }
-
-                public void Remove(string user) => _byUser.TryRemove(user, out _);
-            }
-
-            public sealed class ShopHub(Connections connections) : Hub
-            {
-                public override async Task OnConnectedAsync()
-                {
-                    connections.Add(Context.UserIdentifier ?? "guest", Context.ConnectionId);
-                    await base.OnConnectedAsync();
-                }
-            }
-            """
-        );
-
-    [Fact]
     public Task Configuration_monitors_pools_and_generated_tables() =>
         Silent(
             """

@@ -7,19 +7,18 @@ namespace SpofAnalyzers.Tests.Rules;
 /// <summary>Tests the background task queue from the .NET documentation and its variants.</summary>
 public sealed class Spof4002FunctionsTests
 {
-    private static RuleTest Test => new() { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF4002" };
+    private static RuleTest Test => new() { Analyzer = new FactRulesAnalyzer(), Rule = "SPOF4002" };
 
     private static string CreateProgram(
         string handler,
-        string write = "[|WriteAsync|]",
-        string creation = "CreateUnbounded<Func<CancellationToken, ValueTask>>()",
-        string worker = "AddHostedService<QueueWorker>()"
+        string field = "[|_work|]",
+        string creation = "CreateUnbounded<Func<CancellationToken, ValueTask>>()"
     ) =>
         $$"""
             using System.Threading.Channels;
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddSingleton<ITaskQueue, TaskQueue>();
-            builder.Services.{{worker}};
+            builder.Services.AddHostedService<QueueWorker>();
             var app = builder.Build();
             app.MapPost("/orders", async (Order order, ITaskQueue queue, IShop shop) => { {{handler}} });
             app.Run();
@@ -29,8 +28,6 @@ public sealed class Spof4002FunctionsTests
             public interface IShop
             {
                 ValueTask ShipAsync(Order order, CancellationToken token);
-                ValueTask SaveChangesAsync();
-                ValueTask WarmUpAsync(CancellationToken token);
             }
 
             public interface ITaskQueue
@@ -41,8 +38,8 @@ public sealed class Spof4002FunctionsTests
 
             public sealed class TaskQueue : ITaskQueue
             {
-                private readonly Channel<Func<CancellationToken, ValueTask>> _work = Channel.{{creation}};
-                public async ValueTask QueueAsync(Func<CancellationToken, ValueTask> work) => await _work.Writer.{{write}}(work);
+                private readonly Channel<Func<CancellationToken, ValueTask>> {{field}} = Channel.{{creation}};
+                public async ValueTask QueueAsync(Func<CancellationToken, ValueTask> work) => await _work.Writer.WriteAsync(work);
                 public ValueTask<Func<CancellationToken, ValueTask>> DequeueAsync(CancellationToken token) => _work.Reader.ReadAsync(token);
             }
 
@@ -61,41 +58,30 @@ public sealed class Spof4002FunctionsTests
     [InlineData(
         "var customer = order.Customer; await queue.QueueAsync(token => shop.ShipAsync(new Order(Guid.NewGuid(), customer), token));"
     )]
-    public async Task Delegates_that_process_an_accepted_item_are_reported_where_they_are_queued(string handler)
+    public async Task Delegates_that_process_an_accepted_item_are_reported(string handler)
     {
         await Test.VerifyAsync(CreateProgram(handler));
         var found = Assert.Single(await Test.RunAsync(CreateProgram(handler)));
         Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
-        Assert.StartsWith("'TaskQueue._work' queues Order in memory.", found.GetMessage(null), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "'TaskQueue._work' queues Func<CancellationToken, ValueTask> in memory.",
+            found.GetMessage(null),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
-    [InlineData("await queue.QueueAsync(token => shop.WarmUpAsync(token));")]
-    [InlineData("await queue.QueueAsync(shop.WarmUpAsync);")]
-    [InlineData("await shop.SaveChangesAsync(); await queue.QueueAsync(token => shop.ShipAsync(order, token));")]
-    [InlineData("await shop.ShipAsync(order, default);")]
-    public Task Delegates_that_can_run_again_are_not_reported(string handler) =>
-        Test.VerifyAsync(CreateProgram(handler, "WriteAsync"));
+    [InlineData("await queue.QueueAsync(token => ValueTask.CompletedTask);")]
+    public Task A_queue_that_receives_no_request_data_is_not_reported(string handler) =>
+        Test.VerifyAsync(CreateProgram(handler, "_work"));
 
     [Fact]
     public Task A_queue_that_may_drop_items_is_not_reported() =>
         Test.VerifyAsync(
             CreateProgram(
                 "await queue.QueueAsync(token => shop.ShipAsync(order, token));",
-                "WriteAsync",
+                "_work",
                 "CreateBounded<Func<CancellationToken, ValueTask>>(new BoundedChannelOptions(10) { FullMode = BoundedChannelFullMode.DropOldest })"
             )
-        );
-
-    [Fact]
-    public Task A_queue_that_no_hosted_service_drains_is_not_reported() =>
-        Test.VerifyAsync(
-            CreateProgram(
-                    "await queue.QueueAsync(token => shop.ShipAsync(order, token));",
-                    "WriteAsync",
-                    worker: "AddSingleton<QueueWorker>()"
-                )
-                .Replace("(ITaskQueue queue) : BackgroundService", "(ITaskQueue queue)")
-                .Replace("protected override async", "public async")
         );
 }

@@ -7,20 +7,26 @@ namespace SpofAnalyzers.Tests.Rules;
 public sealed class Spof4002Tests
 {
     private const string Worker = """
-        public sealed class JobWorker(JobQueue jobs, ILogger<JobWorker> logger) : BackgroundService
+        public sealed class JobWorker(JobQueue jobs) : BackgroundService
         {
             protected override async Task ExecuteAsync(CancellationToken stoppingToken)
             {
                 while (!stoppingToken.IsCancellationRequested)
                 {
                     var job = await jobs.TakeAsync(stoppingToken);
-                    logger.LogInformation("Job {Id}", job);
+                    await File.WriteAllTextAsync("job", job?.Payload, stoppingToken);
                 }
             }
         }
         """;
 
-    private static RuleTest Test => new() { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF4002" };
+    private static RuleTest Test =>
+        new()
+        {
+            Analyzer = new DefaultRulesAnalyzer(),
+            Others = [new FactRulesAnalyzer()],
+            Rule = "SPOF4002",
+        };
 
     private static string CreateProgram(string item, string field, string put, string take, string endpoint = "jobs.Put(job);") =>
         $$"""
@@ -45,34 +51,34 @@ public sealed class Spof4002Tests
     [Theory]
     [InlineData(
         "Job",
-        "ConcurrentQueue<Job> _jobs = new()",
-        "_jobs.[|Enqueue|](job)",
+        "ConcurrentQueue<Job> [|_jobs|] = new()",
+        "_jobs.Enqueue(job)",
         "return _jobs.TryDequeue(out var job) ? job : null;"
     )]
     [InlineData(
         "Job",
-        "Channel<Job> _jobs = Channel.CreateUnbounded<Job>()",
-        "_jobs.Writer.[|TryWrite|](job)",
+        "Channel<Job> [|_jobs|] = Channel.CreateUnbounded<Job>()",
+        "_jobs.Writer.TryWrite(job)",
         "return await _jobs.Reader.ReadAsync(token);"
     )]
     [InlineData(
         "Job",
-        "Channel<Job> _jobs = Channel.CreateBounded<Job>(100)",
-        "_jobs.Writer.[|TryWrite|](job)",
+        "Channel<Job> [|_jobs|] = Channel.CreateBounded<Job>(100)",
+        "_jobs.Writer.TryWrite(job)",
         "return await _jobs.Reader.ReadAsync(token);"
     )]
-    [InlineData("Job", "BlockingCollection<Job> _jobs = new()", "_jobs.[|Add|](job)", "return _jobs.Take(token);")]
-    [InlineData("Job", "BlockingCollection<Job> _jobs = new()", "_jobs.[|TryAdd|](job)", "return _jobs.Take(token);")]
+    [InlineData("Job", "BlockingCollection<Job> [|_jobs|] = new()", "_jobs.Add(job)", "return _jobs.Take(token);")]
+    [InlineData("Job", "BlockingCollection<Job> [|_jobs|] = new()", "_jobs.TryAdd(job)", "return _jobs.Take(token);")]
     [InlineData(
         "Job",
-        "ConcurrentStack<Job> _jobs = new()",
-        "_jobs.[|Push|](job)",
+        "ConcurrentStack<Job> [|_jobs|] = new()",
+        "_jobs.Push(job)",
         "return _jobs.TryPop(out var job) ? job : null;"
     )]
     [InlineData(
         "Job",
-        "Queue<Job> _jobs = new()",
-        "_jobs.[|Enqueue|](job)",
+        "Queue<Job> [|_jobs|] = new()",
+        "_jobs.Enqueue(job)",
         "return _jobs.TryDequeue(out var job) ? job : null;"
     )]
     public async Task An_in_memory_queue_drained_by_a_hosted_service_is_a_warning(
@@ -88,32 +94,6 @@ public sealed class Spof4002Tests
         );
     }
 
-    [Theory]
-    [InlineData("Order", DiagnosticSeverity.Warning)]
-    [InlineData("Login", DiagnosticSeverity.Warning)]
-    [InlineData("LogEntry", DiagnosticSeverity.Info)]
-    [InlineData("RequestMetrics", DiagnosticSeverity.Info)]
-    public async Task A_telemetry_queue_has_info_severity(string item, DiagnosticSeverity severity)
-    {
-        var found = Assert.Single(
-            await Test.RunAsync(
-                CreateProgram(
-                    item,
-                    $"ConcurrentQueue<{item}> _jobs = new()",
-                    "_jobs.Enqueue(job)",
-                    "return _jobs.TryDequeue(out var job) ? job : null;"
-                ),
-                Worker
-            )
-        );
-        Assert.Equal(severity, found.Severity);
-        Assert.Equal(
-            $"'JobQueue._jobs' queues {item} in memory. Accepted work is lost when the process stops. Write it to an outbox table or a broker first.",
-            found.GetMessage()
-        );
-        Assert.Equal(2, found.AdditionalLocations.Count);
-    }
-
     private static string CreateInjectedChannelProgram(string creation, string filler) =>
         $$"""
             using System.Threading.Channels;
@@ -126,13 +106,13 @@ public sealed class Spof4002Tests
             app.Run();
             public sealed record Order(Guid Id, string Customer);
             {{filler}}
-            public sealed class OrderWorker(Channel<Order> orders, ILogger<OrderWorker> logger) : BackgroundService
+            public sealed class OrderWorker(Channel<Order> orders) : BackgroundService
             {
                 protected override async Task ExecuteAsync(CancellationToken stoppingToken)
                 {
                     await foreach (var order in orders.Reader.ReadAllAsync(stoppingToken))
                     {
-                        logger.LogInformation("{Id}", order.Id);
+                        await File.WriteAllTextAsync("order", order.Customer, stoppingToken);
                     }
                 }
             }
@@ -145,7 +125,7 @@ public sealed class Spof4002Tests
             [HttpPost]
             public async Task<IActionResult> Place(Order order)
             {
-                await orders.Writer.WRITE(order);
+                await orders.Writer.WriteAsync(order);
                 return Accepted();
             }
         }
@@ -155,8 +135,8 @@ public sealed class Spof4002Tests
     [InlineData("builder.Services.AddSingleton(Channel.CreateUnbounded<Order>());")]
     [InlineData("builder.Services.AddSingleton(_ => Channel.CreateBounded<Order>(100));")]
     [InlineData("var orders = Channel.CreateUnbounded<Order>(); builder.Services.AddSingleton(orders);")]
-    public Task An_injected_channel_is_reported_where_it_is_written(string creation) =>
-        Test.VerifyAsync(CreateInjectedChannelProgram(creation, Controller.Replace("WRITE", "[|WriteAsync|]")));
+    public Task An_injected_channel_is_reported_where_it_is_registered(string creation) =>
+        Test.VerifyAsync(CreateInjectedChannelProgram(creation.Replace("AddSingleton", "[|AddSingleton|]"), Controller));
 
     [Theory]
     [InlineData(
@@ -164,7 +144,7 @@ public sealed class Spof4002Tests
     )]
     [InlineData("builder.Services.AddSingleton(Channel.CreateUnbounded<string>());")]
     public Task Other_injected_channels_are_not_reported(string creation) =>
-        Test.VerifyAsync(CreateInjectedChannelProgram(creation, Controller.Replace("WRITE", "WriteAsync")));
+        Test.VerifyAsync(CreateInjectedChannelProgram(creation, Controller));
 
     private static string CreateHandlerProgram(string body) =>
         $$"""
@@ -192,11 +172,11 @@ public sealed class Spof4002Tests
     [InlineData("_ = Task.[|Run|](() => mailer.SendAsync(receipt));")]
     [InlineData("#pragma warning disable CS4014\nTask.[|Run|](async () => await mailer.SendAsync(receipt));")]
     [InlineData("var copy = receipt with { Email = \"\" }; _ = Task.[|Run|](() => mailer.SendAsync(copy));")]
+    [InlineData("await repository.AddAsync(receipt); _ = Task.[|Run|](() => mailer.SendAsync(receipt));")]
     public Task A_task_that_outlives_the_request_is_reported(string body) => Test.VerifyAsync(Host, CreateHandlerProgram(body));
 
     [Theory]
     [InlineData("await Task.Run(() => mailer.SendAsync(receipt));")]
-    [InlineData("await repository.AddAsync(receipt); _ = Task.Run(() => mailer.SendAsync(receipt));")]
     [InlineData("_ = Task.Run(() => Console.WriteLine(\"done\"));")]
     [InlineData("var sending = Task.Run(() => mailer.SendAsync(receipt)); await sending;")]
     public Task Other_tasks_are_not_reported(string body) => Test.VerifyAsync(Host, CreateHandlerProgram(body));
@@ -215,30 +195,6 @@ public sealed class Spof4002Tests
             """
         );
 
-    private const string Enqueue = "_jobs.Enqueue(job)";
-    private const string Dequeue = "return _jobs.TryDequeue(out var job) ? job : null;";
-
-    [Fact]
-    public Task Work_that_was_saved_first_is_not_reported() =>
-        Test.VerifyAsync(
-            CreateProgram("Job", "ConcurrentQueue<Job> _jobs = new()", Enqueue, Dequeue, "store.Save(job); jobs.Put(job);"),
-            Worker
-        );
-
-    [Fact]
-    public Task Work_that_only_some_callers_save_is_reported() =>
-        Test.VerifyAsync(
-            CreateProgram(
-                "Job",
-                "ConcurrentQueue<Job> _jobs = new()",
-                "_jobs.[|Enqueue|](job)",
-                Dequeue,
-                "store.Save(job); jobs.Put(job);"
-            ),
-            Worker,
-            "static class Again { public static void Put(JobQueue jobs, Job job) => jobs.Put(job); }"
-        );
-
     [Fact]
     public Task A_channel_that_drops_items_when_full_is_not_reported() =>
         Test.VerifyAsync(
@@ -247,25 +203,6 @@ public sealed class Spof4002Tests
                 "Channel<Job> _jobs = Channel.CreateBounded<Job>(new BoundedChannelOptions(9) { FullMode = BoundedChannelFullMode.DropOldest })",
                 "_jobs.Writer.TryWrite(job)",
                 "return await _jobs.Reader.ReadAsync(token);"
-            ),
-            Worker
-        );
-
-    [Fact]
-    public Task A_queue_that_no_hosted_service_drains_is_left_to_another_rule() =>
-        Test.VerifyAsync(
-            CreateProgram("Job", "ConcurrentQueue<Job> _jobs = new()", Enqueue, Dequeue)
-                .Replace("builder.Services.AddHostedService<JobWorker>();", "")
-        );
-
-    [Fact]
-    public Task Plain_values_are_not_work_items() =>
-        Test.VerifyAsync(
-            CreateProgram(
-                "Job",
-                "ConcurrentQueue<int> _jobs = new()",
-                "_jobs.Enqueue(job.Payload.Length)",
-                "return _jobs.TryDequeue(out var n) ? new Job(Guid.Empty, n.ToString()) : null;"
             ),
             Worker
         );

@@ -20,16 +20,10 @@ public sealed class Spof4004Tests
     private static RuleTest Test => new() { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF4004" };
 
     [Theory]
-    [InlineData("builder.Services.AddAuthentication().[|AddCookie|]();")]
-    [InlineData("builder.Services.AddAuthentication(\"c\").[|AddCookie|](\"c\", o => o.SlidingExpiration = true);")]
-    [InlineData("builder.Services.[|AddSession|]();")]
     [InlineData("builder.Services.[|AddControllersWithViews|]();")]
     [InlineData("builder.Services.[|AddRazorPages|]();")]
     [InlineData("builder.Services.[|AddRazorComponents|]();")]
     [InlineData("builder.Services.[|AddAntiforgery|]();")]
-    [InlineData(
-        "builder.Services.AddRazorPages(); builder.Services.AddSession(); builder.Services.AddAuthentication().[|AddCookie|]();"
-    )]
     [InlineData("builder.Services.[|AddDataProtection|](); builder.Services.AddRazorPages();")]
     [InlineData(
         "builder.Services.[|AddDataProtection|]().SetApplicationName(\"shop\").SetDefaultKeyLifetime(TimeSpan.FromDays(14));"
@@ -38,10 +32,25 @@ public sealed class Spof4004Tests
     [InlineData(
         "builder.Services.AddDataProtection().[|PersistKeysToFileSystem|](new DirectoryInfo(builder.Configuration[\"Keys\"]!)); builder.Services.AddRazorPages();"
     )]
-    public async Task Keys_stored_on_one_machine_are_a_suggestion(string services)
+    public async Task Keys_in_a_folder_or_without_a_known_use_are_a_suggestion(string services)
     {
         await Test.VerifyAsync(CreateProgram(services));
         Assert.All(await Test.RunAsync(CreateProgram(services)), d => Assert.Equal(DiagnosticSeverity.Info, d.Severity));
+    }
+
+    [Theory]
+    [InlineData("builder.Services.AddAuthentication().[|AddCookie|]();")]
+    [InlineData("builder.Services.AddAuthentication(\"c\").[|AddCookie|](\"c\", o => o.SlidingExpiration = true);")]
+    [InlineData("builder.Services.[|AddSession|]();")]
+    [InlineData(
+        "builder.Services.AddRazorPages(); builder.Services.AddSession(); builder.Services.AddAuthentication().[|AddCookie|]();"
+    )]
+    [InlineData("builder.Services.AddAuthentication().[|AddBearerToken|]();")]
+    [InlineData("builder.Services.[|AddRazorComponents|]().AddInteractiveServerComponents();")]
+    public async Task Default_keys_that_a_feature_uses_are_a_warning(string services)
+    {
+        await Test.VerifyAsync(CreateProgram(services));
+        Assert.All(await Test.RunAsync(CreateProgram(services)), d => Assert.Equal(DiagnosticSeverity.Warning, d.Severity));
     }
 
     [Theory]
@@ -85,7 +94,6 @@ public sealed class Spof4004Tests
     )]
     [InlineData("builder.Configuration[\"ReadOnlyDataProtectionKeyDirectory\"] = \"/keys\"; builder.Services.AddRazorPages();")]
     [InlineData("builder.Services.AddControllers();")]
-    [InlineData("builder.Services.AddAuthentication().AddBearerToken();")]
     [InlineData("if (builder.Environment.IsDevelopment()) { builder.Services.AddRazorPages(); }")]
     [InlineData(
         "if (builder.Environment.IsDevelopment()) { builder.Services.AddDataProtection().UseEphemeralDataProtectionProvider(); }"

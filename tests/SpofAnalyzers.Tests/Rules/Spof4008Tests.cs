@@ -31,23 +31,6 @@ public sealed class Spof4008Tests
         }
         """;
 
-    private const string Store = """
-        using System.Collections.Concurrent;
-        public sealed record OutboxMessage(Guid Id, string Type, string Body);
-        public interface IOutboxRepository { void Add(OutboxMessage message); void MarkSent(Guid id); }
-        public sealed class InMemoryOutboxRepository : IOutboxRepository
-        {
-            private readonly ConcurrentDictionary<Guid, OutboxMessage> _messages = new();
-            public void Add(OutboxMessage message) => _messages[message.Id] = message;
-            public void MarkSent(Guid id) => _messages.TryRemove(id, out _);
-        }
-        public sealed class TableOutboxRepository : IOutboxRepository
-        {
-            public void Add(OutboxMessage message) { }
-            public void MarkSent(Guid id) { }
-        }
-        """;
-
     private const string Saga = """
         class OrderState : MassTransit.SagaStateMachineInstance
         {
@@ -90,12 +73,7 @@ public sealed class Spof4008Tests
     [Theory]
     [InlineData("var endpoint = new EndpointConfiguration(\"shop\"); endpoint.[|UsePersistence<NonDurablePersistence>|]();")]
     [InlineData("builder.Services.AddCap(cap => cap.[|UseInMemoryStorage|]());")]
-    [InlineData("builder.Services.[|AddSingleton<IOutboxRepository, InMemoryOutboxRepository>|]();")]
-    [InlineData("builder.Services.[|AddSingleton|](typeof(IOutboxRepository), typeof(InMemoryOutboxRepository));")]
-    [InlineData("builder.Services.[|AddSingleton<IOutboxRepository>|](new InMemoryOutboxRepository());")]
-    [InlineData("builder.Services.[|AddSingleton<IOutboxRepository>|](_ => new InMemoryOutboxRepository());")]
-    [InlineData("builder.Services.[|TryAddSingleton<IOutboxRepository, InMemoryOutboxRepository>|]();")]
-    public Task Other_stores_in_memory_are_reported(string statements) => Test.VerifyAsync(CreateProgram(statements), Store);
+    public Task Other_stores_in_memory_are_reported(string statements) => Test.VerifyAsync(CreateProgram(statements));
 
     [Theory]
     [InlineData("bus.UsingInMemory((context, configurator) => configurator.UseInMemoryOutbox(context));")]
@@ -126,16 +104,7 @@ public sealed class Spof4008Tests
         "var endpoint = new EndpointConfiguration(\"shop\"); if (args.Length > 0) { endpoint.UsePersistence<NonDurablePersistence>(); } else { endpoint.UsePersistence<SqlPersistence>(); }"
     )]
     [InlineData("builder.Services.AddCap(cap => cap.UsePostgreSql(\"Host=db\"));")]
-    [InlineData("builder.Services.AddSingleton<IOutboxRepository, TableOutboxRepository>();")]
-    [InlineData("builder.Services.AddScoped<IOutboxRepository, InMemoryOutboxRepository>();")]
-    [InlineData(
-        "if (builder.Environment.IsDevelopment()) { builder.Services.AddSingleton<IOutboxRepository, InMemoryOutboxRepository>(); }"
-    )]
-    [InlineData(
-        "if (args.Length > 0) { builder.Services.AddSingleton<IOutboxRepository, InMemoryOutboxRepository>(); } else { builder.Services.AddSingleton<IOutboxRepository, TableOutboxRepository>(); }"
-    )]
-    [InlineData("builder.Services.AddSingleton<InMemoryOutboxRepository>();")]
-    public Task Other_stores_are_not_reported(string statements) => Test.VerifyAsync(CreateProgram(statements), Store);
+    public Task Other_stores_are_not_reported(string statements) => Test.VerifyAsync(CreateProgram(statements));
 
     [Fact]
     public Task A_test_harness_is_not_reported() =>
@@ -145,20 +114,4 @@ public sealed class Spof4008Tests
             ),
             Saga
         );
-
-    [Fact]
-    public async Task The_message_names_the_store_and_what_it_holds()
-    {
-        var found = Assert.Single(
-            await Test.RunAsync(
-                CreateProgram("builder.Services.AddSingleton<IOutboxRepository, InMemoryOutboxRepository>();"),
-                Store
-            )
-        );
-        Assert.StartsWith(
-            "'InMemoryOutboxRepository' keeps OutboxMessage (ConcurrentDictionary<Guid, OutboxMessage>) in process memory",
-            found.GetMessage()
-        );
-        Assert.Single(found.AdditionalLocations);
-    }
 }

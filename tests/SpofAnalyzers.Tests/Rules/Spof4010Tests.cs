@@ -85,67 +85,6 @@ public sealed class Spof4010Tests
     [InlineData("private readonly Semaphore _gate = [|new Semaphore(1, 1, \"imports\")|];")]
     public Task Named_locks_in_fields_are_reported(string members) => Test.VerifyAsync(CreateProgram("", members: members));
 
-    private static string CreateControllerSource(string field, string body, string kind = "ControllerBase") =>
-        $$"""
-            using Microsoft.AspNetCore.Mvc;
-            public class SettlementController : {{kind}}
-            {
-                {{field}}
-                public string Post()
-                {
-                    {{body}}
-                }
-                private void Settle() { }
-            }
-            """;
-
-    private const string Host = "var builder = WebApplication.CreateBuilder(args); builder.Build().Run();";
-
-    [Theory]
-    [InlineData(
-        "private static bool [|_isRunning|];",
-        "if (_isRunning) { return \"busy\"; } _isRunning = true; try { Settle(); } finally { _isRunning = false; } return \"done\";"
-    )]
-    [InlineData(
-        "private static int [|_running|];",
-        "if (Interlocked.CompareExchange(ref _running, 1, 0) != 0) { return \"busy\"; } try { Settle(); } finally { Volatile.Write(ref _running, 0); } return \"done\";"
-    )]
-    [InlineData(
-        "private static int [|_running|];",
-        "if (Interlocked.Exchange(ref _running, 1) == 1) { return \"busy\"; } try { Settle(); } finally { Interlocked.Exchange(ref _running, 0); } return \"done\";"
-    )]
-    public Task A_static_flag_that_serializes_requests_is_reported(string field, string body) =>
-        Test.VerifyAsync(Host, CreateControllerSource(field, body));
-
-    [Theory]
-    [InlineData("private static bool _isRunning;", "_isRunning = true; Settle(); _isRunning = false; return \"done\";")]
-    [InlineData(
-        "private static bool _isInitialized;",
-        "if (_isInitialized) { return \"\"; } _isInitialized = true; try { Settle(); } catch { _isInitialized = false; } return \"done\";"
-    )]
-    [InlineData("private static bool _isFirst = true;", "if (_isFirst) { Settle(); } _isFirst = false; return \"done\";")]
-    [InlineData(
-        "private bool _isRunning;",
-        "if (_isRunning) { return \"busy\"; } _isRunning = true; try { Settle(); } finally { _isRunning = false; } return \"done\";"
-    )]
-    [InlineData(
-        "[ThreadStatic] private static bool _isRunning;",
-        "if (_isRunning) { return \"busy\"; } _isRunning = true; try { Settle(); } finally { _isRunning = false; } return \"done\";"
-    )]
-    public Task Other_flags_are_not_reported(string field, string body) =>
-        Test.VerifyAsync(Host, CreateControllerSource(field, body));
-
-    [Fact]
-    public Task A_flag_outside_of_requests_and_hosted_services_is_not_reported() =>
-        Test.VerifyAsync(
-            Host,
-            CreateControllerSource(
-                "private static bool _isRunning;",
-                "if (_isRunning) { return \"busy\"; } _isRunning = true; try { Settle(); } finally { _isRunning = false; } return \"done\";",
-                "object"
-            )
-        );
-
     [Theory]
     [InlineData("using var mutex = new Mutex(false); mutex.WaitOne();")]
     [InlineData("using var mutex = new Mutex(false, null); mutex.WaitOne();")]

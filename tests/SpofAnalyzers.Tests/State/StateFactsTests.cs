@@ -19,7 +19,7 @@ public sealed class StateFactsTests
 
             public void Place(Order order) => _orders.Add(order.Id, order);
 
-            public void Close(Guid id) => _orders.Remove(id);
+            public bool Close(Guid id) => _orders.Remove(id);
         }
 
         public static class Registration
@@ -36,10 +36,8 @@ public sealed class StateFactsTests
     {
         var reported = await new Harness.RuleTest { Analyzer = new Spof4001Analyzer() }.RunAsync(row.Source);
         var context = StateCompilation.CreateContext(StateCompilation.Compile(row.Source));
-        var found = StateCompilation
-            .ExtractFacts(context)
-            .Select(f => Spof4001.AnalyzeState(f, context))
-            .OfType<RuleFinding>()
+        var found = new Spof4001()
+            .AnalyzeFacts(new() { State = StateCompilation.ExtractFacts(context) }, context)
             .Select(f => f.ToDiagnostic(context.Compilation));
         Assert.Equal(reported.Select(Show), found.Select(Show));
 
@@ -51,44 +49,11 @@ public sealed class StateFactsTests
     public void A_fact_names_the_collection_the_element_and_both_locations()
     {
         var fact = Assert.Single(StateCompilation.ExtractFacts(Store));
-        Assert.Equal("Dictionary<Guid, Order>", fact.Description);
-        Assert.Equal("Order", fact.ElementDescription);
-        Assert.Equal(StateShape.Map, fact.Shape);
-        Assert.Equal(6, fact.InsertionLocation!.GetLineSpan().StartLinePosition.Line);
-        Assert.Equal(8, fact.RemovalLocation!.GetLineSpan().StartLinePosition.Line);
-    }
-
-    [Fact]
-    public void A_file_without_candidates_is_not_bound()
-    {
-        var context = StateCompilation.CreateContext(
-            StateCompilation.Compile(
-                """
-                var builder = WebApplication.CreateBuilder(args);
-                builder.Services.AddSingleton<Clock>();
-                builder.Build().Run();
-
-                public sealed class Clock(TimeProvider time)
-                {
-                    private readonly TimeProvider _time = time;
-                    private static readonly System.Text.RegularExpressions.Regex Pattern = new("a");
-                    private int _asked;
-
-                    public IReadOnlyList<string> Names { get; } = ["a"];
-
-                    public DateTimeOffset Now()
-                    {
-                        var known = new Dictionary<string, Clock>();
-                        known["now"] = this;
-                        _asked += Pattern.Match("a").Index + known.Count;
-                        return _time.GetUtcNow();
-                    }
-                }
-                """
-            )
-        );
-        Assert.Empty(StateCompilation.ExtractFacts(context));
-        Assert.Equal(0, context.SemanticModelCount);
+        Assert.Equal("OrderBook._orders", fact.Memory.Name);
+        Assert.Equal("Order", fact.Content);
+        Assert.Equal(StateShape.Map, fact.Memory.Shape);
+        Assert.Equal(6, fact.Evidence.Write.Syntax.GetLocation().GetLineSpan().StartLinePosition.Line);
+        Assert.Equal(8, fact.Evidence.Read.Syntax.GetLocation().GetLineSpan().StartLinePosition.Line);
     }
 
     [Fact]
@@ -114,26 +79,6 @@ public sealed class StateFactsTests
     }
 
     [Theory]
-    [InlineData("Shop.Domain", 1)]
-    [InlineData("Vendor.Sdk", 0)]
-    public void Types_of_a_sibling_project_are_domain_content_and_vendor_types_are_not(string assembly, int facts)
-    {
-        var domain = StateCompilation.CompileAssembly(
-            assembly,
-            [],
-            "namespace Domain; public sealed record Order(Guid Id, decimal Total);"
-        );
-        using var image = new MemoryStream();
-        Assert.True(domain.Emit(image).Success);
-        var shop = StateCompilation.CompileAssembly(
-            "Shop.Orders",
-            [MetadataReference.CreateFromImage(image.ToArray())],
-            Store.Replace("public sealed record Order(Guid Id, decimal Total);", "using Domain;")
-        );
-        Assert.Equal(facts, StateCompilation.ExtractFacts(StateCompilation.CreateContext(shop)).Count);
-    }
-
-    [Theory]
     [InlineData(ApplicationKind.Server, 1)]
     [InlineData(ApplicationKind.Library, 1)]
     [InlineData(ApplicationKind.Tool, 1)]
@@ -147,41 +92,6 @@ public sealed class StateFactsTests
                 )
                 .Count
         );
-
-    [Theory]
-    [InlineData("Order")]
-    [InlineData("OrderBook")]
-    public void Ignored_types_are_facts_without_a_finding(string name)
-    {
-        var context = StateCompilation.CreateContext(
-            StateCompilation.Compile(Store),
-            new FactOptions { IgnoredStateTypes = [name] }
-        );
-        Assert.Null(Spof4001.AnalyzeState(Assert.Single(StateCompilation.ExtractFacts(context)), context));
-    }
-
-    [Theory]
-    [InlineData("Lease")]
-    [InlineData("LeaseMonitor")]
-    public void Types_listed_as_critical_are_tier_A_whatever_their_shape(string name)
-    {
-        const string Source = """
-            public sealed record Lease(string Resource, IDisposable Handle);
-
-            public static class LeaseMonitor
-            {
-                private static readonly List<Lease> Leases = new();
-
-                public static void Take(Lease lease) => Leases.Add(lease);
-            }
-            """;
-        Assert.Empty(StateCompilation.ExtractFacts(Source));
-        var context = StateCompilation.CreateContext(
-            StateCompilation.Compile(Source),
-            new FactOptions { CriticalStateTypes = [name] }
-        );
-        Assert.Equal(StateTier.A, Assert.Single(StateCompilation.ExtractFacts(context)).Tier);
-    }
 
     public static TheoryData<string> BrokenPrograms =>
         [.. Spof4001CriticalCases.All.Where(c => c.Number is "P02" or "P08" or "P11" or "P25" or "P28").Select(c => c.Number)];
@@ -202,30 +112,8 @@ public sealed class StateFactsTests
                     new CSharpCompilationOptions(OutputKind.ConsoleApplication)
                 );
                 var context = StateCompilation.CreateContext(compilation);
-                Assert.All(StateCompilation.ExtractFacts(context), f => Assert.NotNull(f.InsertionLocation));
+                Assert.All(StateCompilation.ExtractFacts(context), f => Assert.True(f.Memory.Location.IsInSource));
             }
         }
-    }
-
-    [Fact]
-    public void Queues_drained_by_a_hosted_service_are_facts_for_another_rule()
-    {
-        var context = StateCompilation.CreateContext(
-            StateCompilation.Compile(Spof4001CriticalCases.All.Single(c => c.Number == "P08").Source)
-        );
-        var fact = Assert.Single(StateCompilation.ExtractFacts(context));
-        Assert.True(fact.IsDrainedByHostedService);
-        Assert.Null(Spof4001.AnalyzeState(fact, context));
-    }
-
-    [Fact]
-    public void Outbox_persistence_is_a_fact_for_another_rule()
-    {
-        var context = StateCompilation.CreateContext(
-            StateCompilation.Compile(Spof4001CriticalCases.All.Single(c => c.Number == "P09").Source)
-        );
-        var fact = Assert.Single(StateCompilation.ExtractFacts(context));
-        Assert.True(fact.IsMessagingPersistence);
-        Assert.Null(Spof4001.AnalyzeState(fact, context));
     }
 }

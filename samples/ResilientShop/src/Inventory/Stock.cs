@@ -1,4 +1,6 @@
 using Npgsql;
+using Polly;
+using Polly.Retry;
 
 namespace Inventory;
 
@@ -9,15 +11,42 @@ public sealed record Reservation(Guid OrderId, DateOnly DispatchOn);
 /// <summary>What is in the warehouse and what is promised to an order.</summary>
 public sealed class Stock(NpgsqlDataSource database)
 {
+    // After a failover, pooled connections still point to the old primary. Each operation is idempotent.
+    private static readonly ResiliencePipeline Retry = new ResiliencePipelineBuilder()
+        .AddTimeout(TimeSpan.FromSeconds(2))
+        .AddRetry(
+            new RetryStrategyOptions
+            {
+                ShouldHandle = new PredicateBuilder().Handle<NpgsqlException>(error => error.IsTransient),
+                MaxRetryAttempts = 1,
+                Delay = TimeSpan.FromMilliseconds(100),
+                UseJitter = true,
+            }
+        )
+        .Build();
+
     /// <summary>Takes the lines out of the stock, all or none. The same order asked twice is reserved once.</summary>
     /// <returns>The reservation, or null when a product has run out.</returns>
     public async Task<Reservation?> ReserveAsync(
         Guid orderId,
         IReadOnlyList<ReservationLine> lines,
         CancellationToken cancellation
+    ) => await Retry.ExecuteAsync(async token => await ReserveOnceAsync(orderId, lines, token), cancellation);
+
+    /// <summary>Returns the reserved products of an order to the stock.</summary>
+    public async Task ReleaseAsync(Guid orderId, CancellationToken cancellation) =>
+        await Retry.ExecuteAsync(async token => await ReleaseOnceAsync(orderId, token), cancellation);
+
+    public async Task<Reservation?> FindAsync(Guid orderId, CancellationToken cancellation) =>
+        await Retry.ExecuteAsync(async token => await FindOnceAsync(orderId, token), cancellation);
+
+    private async Task<Reservation?> ReserveOnceAsync(
+        Guid orderId,
+        IReadOnlyList<ReservationLine> lines,
+        CancellationToken cancellation
     )
     {
-        if (await FindAsync(orderId, cancellation) is { } existing)
+        if (await FindOnceAsync(orderId, cancellation) is { } existing)
             return existing;
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
@@ -63,8 +92,7 @@ public sealed class Stock(NpgsqlDataSource database)
         return reservation;
     }
 
-    /// <summary>Puts what was promised to the order back on the shelf.</summary>
-    public async Task ReleaseAsync(Guid orderId, CancellationToken cancellation)
+    private async Task ReleaseOnceAsync(Guid orderId, CancellationToken cancellation)
     {
         await using var release = database.CreateCommand(
             """
@@ -77,7 +105,7 @@ public sealed class Stock(NpgsqlDataSource database)
         await release.ExecuteNonQueryAsync(cancellation);
     }
 
-    public async Task<Reservation?> FindAsync(Guid orderId, CancellationToken cancellation)
+    private async Task<Reservation?> FindOnceAsync(Guid orderId, CancellationToken cancellation)
     {
         await using var query = database.CreateCommand(
             "SELECT dispatch_on FROM inventory.reservations WHERE order_id = $1 LIMIT 1"

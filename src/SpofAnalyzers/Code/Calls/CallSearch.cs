@@ -28,6 +28,18 @@ internal static class CallSearch
         }
     }
 
+    /// <summary>Returns the calls of a name in all related compilations, including calls that do not bind.</summary>
+    public static IEnumerable<IOperation> FindCallsInProgram(
+        string name,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context
+            .Sources.AllCompilations.SelectMany(compilation => FileWordFilter.FindFiles(compilation, name, cancellationToken))
+            .SelectMany(tree => SyntaxNameIndex.Get(tree, cancellationToken).GetCalls(name))
+            .Select(call => SourceOperations.Get(context).GetOperation(call, cancellationToken))
+            .OfType<IOperation>();
+
     /// <summary>Returns true if any call has a method name that matches a predicate. The check is syntactic.</summary>
     public static bool HasCallWithName(Func<string, bool> predicate, FactContext context, CancellationToken cancellationToken) =>
         context.Compilation.SyntaxTrees.Any(tree => SyntaxNameIndex.Get(tree, cancellationToken).CallNames.Any(predicate));

@@ -36,43 +36,6 @@ internal static class MethodNameVerbs
         "HashGet",
     ];
 
-    /// <summary>The read verbs that are not also used for in-memory conversions.</summary>
-    private static readonly string[] UnambiguousReadVerbs =
-    [
-        "Find",
-        "Load",
-        "Fetch",
-        "Read",
-        "Query",
-        "Search",
-        "Download",
-        "Lookup",
-        "Retrieve",
-        "Scan",
-        "Import",
-    ];
-
-    private static readonly string[] CreationVerbs =
-    [
-        "Create",
-        "Generate",
-        "Issue",
-        "Login",
-        "LogIn",
-        "SignIn",
-        "Authenticate",
-        "Start",
-        "Begin",
-        "Open",
-        "Register",
-        "Place",
-        "Submit",
-        "Book",
-        "Reserve",
-        "New",
-        "Next",
-    ];
-
     private static readonly string[] ReceiveVerbs =
     [
         "Consume",
@@ -89,13 +52,6 @@ internal static class MethodNameVerbs
 
     /// <summary>Returns true if the name suggests that the method reads a copy of data from another store.</summary>
     public static bool IsReadMethod(string method) => StartsWithWord(method, ReadVerbs) && !IsReceiveMethod(method);
-
-    /// <summary>Returns true if the name implies a read from a store, even for a method that is declared in source.</summary>
-    public static bool IsUnambiguousReadMethod(string method) =>
-        StartsWithWord(method, UnambiguousReadVerbs) && !IsReceiveMethod(method);
-
-    /// <summary>Returns true if the name suggests that the method creates new data that cannot be fetched again.</summary>
-    public static bool IsCreationMethod(string method) => StartsWithWord(method, CreationVerbs);
 
     /// <summary>Returns true if the name suggests that the method removes a message from a queue.</summary>
     public static bool IsReceiveMethod(string method) => StartsWithWord(method, ReceiveVerbs);

@@ -60,6 +60,11 @@ internal static class OperationNavigationExtensions
         return operation;
     }
 
+    /// <summary>Returns the innermost lambda or local function that contains an operation, or else its root.</summary>
+    public static IOperation GetEnclosingFunction(this IOperation operation) =>
+        operation.GetAncestors().FirstOrDefault(a => a is IAnonymousFunctionOperation or ILocalFunctionOperation)
+        ?? operation.GetRootOperation();
+
     /// <summary>Returns the ancestors of an operation, innermost first.</summary>
     public static IEnumerable<IOperation> GetAncestors(this IOperation operation)
     {
@@ -239,18 +244,19 @@ internal static class OperationNavigationExtensions
         && type.ContainingType is null
         && type.ContainingNamespace.MatchesNamePrefix(fullName, fullName.Length - type.Name.Length - 1);
 
-    /// <summary>Returns true if a type is in the specified top-level namespace or in one nested in it.</summary>
-    public static bool IsInNamespace(this ITypeSymbol? type, string root)
+    /// <summary>Returns true if a type is in the namespace with the specified full name, or in one nested in it.</summary>
+    public static bool IsInNamespace(this ITypeSymbol? type, string name)
     {
-        var ns = type?.ContainingNamespace;
-        while (ns is { IsGlobalNamespace: false })
+        for (
+            var current = type?.ContainingNamespace;
+            current is { IsGlobalNamespace: false };
+            current = current.ContainingNamespace
+        )
         {
-            if (ns.Name == root && ns.ContainingNamespace.IsGlobalNamespace)
+            if (current.MatchesNamePrefix(name, name.Length))
             {
                 return true;
             }
-
-            ns = ns.ContainingNamespace;
         }
 
         return false;

@@ -68,6 +68,13 @@ internal sealed class HostSetupMethods
         IReadOnlyList<string> assemblyNameParts,
         IReadOnlyList<string> identifiers,
         CancellationToken cancellationToken
+    ) => MayConfigureInReference(assemblyNameParts, identifiers, cancellationToken) || _hasUnboundSetupCall;
+
+    /// <summary>Returns what <see cref="MayConfigureElsewhere"/> does, but ignores setup calls that do not bind.</summary>
+    public bool MayConfigureInReference(
+        IReadOnlyList<string> assemblyNameParts,
+        IReadOnlyList<string> identifiers,
+        CancellationToken cancellationToken
     )
     {
         var seen = new HashSet<IAssemblySymbol>(SymbolEqualityComparer.Default) { _context.Compilation.Assembly };
@@ -103,7 +110,7 @@ internal sealed class HostSetupMethods
             }
         }
 
-        return _hasUnboundSetupCall;
+        return false;
 
         bool IsFeatureAssembly(string name) => assemblyNameParts.Any(l => name.IndexOf(l, StringComparison.Ordinal) >= 0);
     }

@@ -83,20 +83,6 @@ internal sealed class FileWordFilter
         return files;
     }
 
-    /// <summary>Returns false if the file names neither the type nor one of its interfaces and base classes.</summary>
-    public bool MayMentionTypeOrBase(INamedTypeSymbol type)
-    {
-        for (var current = type; current is { SpecialType: SpecialType.None }; current = current.BaseType)
-        {
-            if (MayMention(current.Name))
-            {
-                return true;
-            }
-        }
-
-        return type.AllInterfaces.Any(i => MayMention(i.Name));
-    }
-
     private bool Contains(uint hash) => Array.BinarySearch(_sortedHashes, hash) >= 0;
 
     private static uint ComputeHash(string word)

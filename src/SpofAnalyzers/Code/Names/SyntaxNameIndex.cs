@@ -121,6 +121,14 @@ internal sealed class SyntaxNameIndex
         return method.Parent is InvocationExpressionSyntax invocation && invocation.Expression == method ? invocation : null;
     }
 
+    /// <summary>Returns true for the operand of <c>nameof</c>, which runs no code.</summary>
+    public static bool IsInNameOf(SimpleNameSyntax name) =>
+        GetMemberAccessOrSelf(name).Parent
+            is ArgumentSyntax
+            {
+                Parent.Parent: InvocationExpressionSyntax { Expression: IdentifierNameSyntax { Identifier.ValueText: "nameof" } }
+            };
+
     /// <summary>Returns the simple name of a type, without type arguments and <c>?</c>.</summary>
     public static string? GetSimpleName(TypeSyntax type) =>
         type switch

@@ -45,6 +45,12 @@ internal sealed record AddressFact
 
     public string? UnknownReason { get; init; }
 
+    /// <summary>The constants that an unknown address has in some branches or for some callers.</summary>
+    public IReadOnlyList<AddressFact> LiteralChoices { get; init; } = [];
+
+    /// <summary>The address itself if it is a constant, and otherwise <see cref="LiteralChoices"/>.</summary>
+    internal IEnumerable<AddressFact> Literals => Source == AddressSource.Literal ? [this] : LiteralChoices;
+
     /// <summary>A parameter in the data flow to which callers pass different values; null if there is none.</summary>
     public IParameterSymbol? ParameterWithMultipleValues { get; init; }
 

@@ -44,6 +44,23 @@ internal static class DefaultAddressGuards
         return false;
     }
 
+    /// <summary>Returns true if a later branch of the same function assigns the same property again.</summary>
+    public static bool MayBeOverwritten(IOperation operation) =>
+        operation
+            is ISimpleAssignmentOperation
+            {
+                Target: IPropertyReferenceOperation target,
+                Parent: IExpressionStatementOperation { Parent: { } block }
+            }
+        && block
+            .FindPropertyAssignments(target.Property.Name)
+            .Any(other =>
+                other.Syntax.SpanStart > operation.Syntax.SpanStart
+                && SyntaxFactory.AreEquivalent(other.Target.Syntax, target.Syntax)
+                && BranchAnalysis.IsConditional(other.Syntax)
+                && !DevelopmentOnlyCode.IsDevelopmentOnly(other)
+            );
+
     private static bool IsEarlyReturnIfSet(IOperation statement, ISymbol? member) =>
         statement is IConditionalOperation { WhenFalse: null } guard
         && ClassifyUnsetCheck(guard.Condition, member) == false

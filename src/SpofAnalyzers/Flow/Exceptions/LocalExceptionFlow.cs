@@ -53,7 +53,7 @@ internal sealed class LocalExceptionFlow
                 is not IInvocationOperation { TargetMethod.Name: nameof(Task.ContinueWith), Arguments.Length: 1 }
         )
         {
-            return UnhandledResult;
+            return IsAwaitedLaterInTry(call) ? UnknownResult : UnhandledResult;
         }
 
         return _resultsByException.GetOrAdd((call, string.Join(" ", exceptions)), _ =>
@@ -73,6 +73,10 @@ internal sealed class LocalExceptionFlow
         _outcomesByFailureResult.GetOrAdd((call, result), _ =>
             new FailurePass(call, _context, cancellationToken).Run(result).Outcome
         );
+
+    private static bool IsAwaitedLaterInTry(IOperation call) =>
+        call is { Type.Name: nameof(Task), Parent: IVariableInitializerOperation }
+        && ForwardFlow.GetLocalCopies(call).Any(task => GetTryStatements(task).Any());
 
     private static bool IsFunction(IOperation operation) => operation is IAnonymousFunctionOperation or ILocalFunctionOperation;
 

@@ -100,7 +100,16 @@ internal sealed partial class AddressTracer
             return TraceValue(passed);
         }
 
-        return CreateUnknownAddress("the property '" + property.Property.Name + "' is set elsewhere", property);
+        var unknown = CreateUnknownAddress("the property '" + property.Property.Name + "' is set elsewhere", property);
+        return
+            property.Property
+                is {
+                    IsAbstract: true,
+                    SetMethod: null,
+                    ContainingType: { TypeKind: TypeKind.Class, DeclaringSyntaxReferences.IsEmpty: false }
+                }
+            ? TraceOverrides(property.Property, unknown)
+            : unknown;
     }
 
     /// <summary>Returns the positional record parameter that declares the property, or null.</summary>
@@ -149,6 +158,17 @@ internal sealed partial class AddressTracer
             or "ParseMultiple"
                 when method.ContainingType.Name is "IPAddress" or "IPEndPoint" or "AmqpTcpEndpoint" && call.Arguments.Length > 0:
                 return TraceValue(call.Arguments[0].Value);
+            case "Append" or "AppendFormat" when call.Instance is { Type.Name: "StringBuilder" } builder:
+                return TraceValue(builder);
+            case "AddQueryString" when method.ContainingType.Name == "QueryHelpers":
+            case var _
+                when method.ContainingType.IsInNamespace("Flurl") && call.Type?.Name == "Url" && call.GetReceiver() is not null:
+                return TraceValue(call.Instance ?? call.Arguments[0].Value);
+            case "Replace"
+                when call is { Instance: { } template, Arguments: [{ Value.ConstantValue.Value: string placeholder }, ..] }
+                    && TraceValue(template) is { Source: AddressSource.Literal, Text: { } text } literal
+                    && text.IndexOf(placeholder, StringComparison.Ordinal) is > 0 and var index:
+                return AsPrefix(literal with { Text = text.Substring(0, index) }, call);
             case "Join" when FindFirstJoinedPathSegment(call) is { } first:
                 return TracePartiallyConstantString(constantPrefix: "", first, call);
             case "Format" or "Concat" when method.ContainingType.SpecialType == SpecialType.System_String:
@@ -259,7 +279,8 @@ internal sealed partial class AddressTracer
     {
         if (BindArgumentsAndGetReturnValue(call) is not { } body)
         {
-            return CreateUnknownAddress("the value is the result of '" + call.TargetMethod.Name + "'", call);
+            var unknown = CreateUnknownAddress("the value is the result of '" + call.TargetMethod.Name + "'", call);
+            return call.IsVirtual ? unknown : TraceChoice(ValueFlow.GetSources(call, _context, _cancellationToken), unknown);
         }
 
         AddFlowLocation(call.TargetMethod);

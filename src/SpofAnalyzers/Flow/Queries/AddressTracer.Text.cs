@@ -34,6 +34,8 @@ internal sealed partial class AddressTracer
             IPropertyReferenceOperation { Arguments.IsEmpty: true } property
                 when (FindGetterReturnValue(property.Property) ?? FindSingleAssignedValue(property.Property)) is { } value =>
                 FollowToConstantString(value),
+            IInvocationOperation { TargetMethod: { Name: "Parse", ContainingType.Name: "CompositeFormat" } } parse =>
+                FollowToConstantString(parse.Arguments[0].Value),
             IInvocationOperation call when BindArgumentsAndGetReturnValue(call) is { } body => FollowToConstantString(body),
             IParameterReferenceOperation parameter when FindArgumentValue(parameter.Parameter) is { } passed =>
                 FollowToConstantString(passed),
@@ -157,12 +159,13 @@ internal sealed partial class AddressTracer
 
     private AddressFact TraceFormatOrConcat(IInvocationOperation call)
     {
-        if (call.Arguments.Length == 0)
+        var arguments = call.Arguments.RemoveAll(argument => argument.Parameter?.Name == "provider");
+        if (arguments.Length == 0)
         {
             return CreateUnknownAddress("the value is computed at run time", call);
         }
 
-        var first = call.Arguments[0].Value;
+        var first = arguments[0].Value;
         if (call.TargetMethod.Name == "Format" && ResolveConstantString(first) is { } format)
         {
             var placeholderIndex = format.IndexOf('{');
@@ -172,8 +175,8 @@ internal sealed partial class AddressTracer
                 && _context.Compilation.ContainsSyntaxTree(declared.Syntax.SyntaxTree)
                     ? declared
                     : call;
-            return call.Arguments.Length > 1
-                ? TracePartiallyConstantString(constantPrefix, GetFirstFormatArgument(call.Arguments[1].Value), source)
+            return arguments.Length > 1
+                ? TracePartiallyConstantString(constantPrefix, GetFirstFormatArgument(arguments[1].Value), source)
                 : CreateLiteralAddress(constantPrefix, source);
         }
 

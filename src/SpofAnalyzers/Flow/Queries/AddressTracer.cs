@@ -9,6 +9,7 @@ internal sealed partial class AddressTracer
     private readonly Dictionary<IParameterSymbol, IOperation> _argumentsByParameter = new(
         CrossCompilationSymbolComparer.Instance!
     );
+    private readonly HashSet<ISymbol> _expandedParameters = new(CrossCompilationSymbolComparer.Instance);
     private readonly FlowWalk _walk = new();
     private IParameterSymbol? _parameterWithSeveralCallers;
 
@@ -86,6 +87,11 @@ internal sealed partial class AddressTracer
                 conditional.WhenTrue,
                 whenFalse
             ),
+            ISwitchExpressionOperation choice => TraceChoice(
+                choice.Arms.Select(arm => arm.Value),
+                CreateUnknownAddress("the value depends on a condition", choice)
+            ),
+            IObjectCreationOperation { Type.Name: "StringBuilder" } builder => TraceStringBuilder(builder),
             IConditionalAccessOperation access => TraceValue(access.WhenNotNull),
             IConditionalAccessInstanceOperation instance => TraceConditionalAccess(instance),
             IAwaitOperation await => TraceValue(await.Operation),
@@ -169,7 +175,7 @@ internal sealed partial class AddressTracer
             _ when trueAddress.Source == falseAddress.Source
                     && trueAddress.Key == falseAddress.Key
                     && trueAddress.Text == falseAddress.Text => trueAddress,
-            _ => CreateUnknownAddress("the value depends on a condition", conditional),
+            _ => TraceChoice([whenTrue, whenFalse], CreateUnknownAddress("the value depends on a condition", conditional)),
         };
     }
 
@@ -191,7 +197,14 @@ internal sealed partial class AddressTracer
                 is { } hostOrUri
         )
         {
-            return TraceValue(hostOrUri);
+            var address = TraceValue(hostOrUri);
+            return address is { Source: AddressSource.Literal, Text: { } host } && !host.Contains("://")
+                ? address with
+                {
+                    Text = "http://" + host,
+                    IsPartial = true,
+                }
+                : address;
         }
 
         if (creation.Type is { Name: "IPEndPoint" or "DnsEndPoint" or "AmqpTcpEndpoint" } && creation.Arguments.Length > 0)
@@ -237,7 +250,13 @@ internal sealed partial class AddressTracer
     {
         if (LocalWrites.GetSingleValue(local) is not { } written)
         {
-            return CreateUnknownAddress("the local variable '" + local.Local.Name + "' is assigned in several places", local);
+            var unknown = CreateUnknownAddress(
+                "the local variable '" + local.Local.Name + "' is assigned in several places",
+                local
+            );
+            var writesByIsAppend = LocalWrites.GetAllValues(local).ToLookup(write => IsAppend(write, local.Local));
+            var choice = TraceChoice(writesByIsAppend[false], unknown);
+            return writesByIsAppend.Contains(true) ? AsPrefix(choice, local) : choice;
         }
 
         AddFlowLocation(local);
@@ -274,7 +293,13 @@ internal sealed partial class AddressTracer
     {
         if (FindArgumentValue(parameter.Parameter) is not { } passed)
         {
-            return CreateUnknownAddress("the parameter '" + parameter.Parameter.Name + "' is supplied by the caller", parameter);
+            return CreateUnknownAddress(
+                "the parameter '" + parameter.Parameter.Name + "' is supplied by the caller",
+                parameter
+            ) with
+            {
+                LiteralChoices = FindPassedLiterals(parameter.Parameter),
+            };
         }
 
         AddFlowLocation(parameter.Parameter);

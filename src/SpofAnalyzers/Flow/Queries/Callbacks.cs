@@ -30,6 +30,28 @@ internal static class Callbacks
             .OfType<IAnonymousFunctionOperation>()
             .FirstOrDefault(l => !IsRunInline(l) && !IsCalledBeforeReturn(l, context, cancellationToken));
 
+    /// <summary>Returns true if a call may keep a lambda or method group in order to pass it events or messages.</summary>
+    public static bool MayRunLater(
+        IOperation callback,
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var type = call.TargetMethod.ContainingType;
+        if (
+            type.IsInNamespace("System")
+            || type.IsInNamespace("Microsoft.Extensions")
+            || type.IsInNamespace("Microsoft.EntityFrameworkCore")
+        )
+        {
+            return false;
+        }
+
+        return callback is not IAnonymousFunctionOperation lambda
+            || !(IsRunInline(lambda) || IsCalledBeforeReturn(lambda, context, cancellationToken));
+    }
+
     /// <summary>
     /// Returns the code that runs as one unit: the innermost lambda that does not run inline, or else the whole body.
     /// </summary>

@@ -2,7 +2,7 @@ namespace SpofAnalyzers.Flow;
 
 /// <summary>One chain of calls that leads to an operation.</summary>
 /// <param name="Calls">The operation, then the call of its method, and so on outward.</param>
-/// <param name="IsCutShort">True if the chain has further callers that were not followed, because a limit was reached.</param>
+/// <param name="IsCutShort">True if the chain has further callers that were not followed, because of a limit or a delegate.</param>
 internal sealed record CallerChain(IReadOnlyList<IOperation> Calls, bool IsCutShort)
 {
     /// <summary>
@@ -21,7 +21,15 @@ internal sealed record CallerChain(IReadOnlyList<IOperation> Calls, bool IsCutSh
             ],
             path => path.Length < FlowLimits.MaxDepth ? Extend(path) : []
         );
-        var paths = search.GetLeaves().Select(path => new CallerChain(path, Extend(path).Any())).ToList();
+        var paths = search
+            .GetLeaves()
+            .Select(path => new CallerChain(
+                path,
+                Extend(path).Any()
+                    || IsInStoredFactory(path[path.Length - 1])
+                    || IsPassedToExecutor(path[path.Length - 1], context, cancellationToken)
+            ))
+            .ToList();
         if (search.IsCutShort)
         {
             paths.Add(new([operation], IsCutShort: true));
@@ -50,8 +58,55 @@ internal sealed record CallerChain(IReadOnlyList<IOperation> Calls, bool IsCutSh
         }
 
         var callers = Callers.Get(context).FindKnownCalls(method, cancellationToken);
-        return callers.Any(IsGenericDispatch) ? [] : callers;
+        if (callers.Any(IsGenericDispatch))
+        {
+            return [];
+        }
+
+        // Calls through an interface reach a decorator first.
+        var decoratorCalls = callers.Where(call => IsInDecorator(call, method)).ToList();
+        return decoratorCalls.Count == 0
+            ? callers
+            : [.. callers.Where(call => call is not IInvocationOperation { IsVirtual: true }).Union(decoratorCalls)];
     }
+
+    /// <summary>Returns true if the call is in another class's implementation of the same interface method.</summary>
+    private static bool IsInDecorator(IOperation call, IMethodSymbol method) =>
+        call is IInvocationOperation { TargetMethod.ContainingType.TypeKind: TypeKind.Interface } invocation
+        && call.GetEnclosingMember() is { } caller
+        && caller.ContainingType?.Name != method.ContainingType.Name
+        && Callers
+            .GetDispatchTargets(caller)
+            .Contains(invocation.TargetMethod.OriginalDefinition, CrossCompilationSymbolComparer.Instance)
+        && !method
+            .ContainingType.InstanceConstructors.SelectMany(constructor => constructor.Parameters)
+            .Any(parameter => parameter.Type.Name == invocation.TargetMethod.ContainingType.Name);
+
+    /// <summary>Returns true in a lambda that an object such as a <c>Lazy</c> keeps. The code that gets its result is not known.</summary>
+    private static bool IsInStoredFactory(IOperation site) =>
+        site.GetEnclosingFunction()
+            is IAnonymousFunctionOperation { Symbol.ReturnsVoid: false, Parent.Parent.Parent: IObjectCreationOperation };
+
+    /// <summary>Returns true if the method is passed as a delegate to Polly or to a helper, which may retry it.</summary>
+    private static bool IsPassedToExecutor(IOperation site, FactContext context, CancellationToken cancellationToken) =>
+        SourceOperations.Get(context).GetEnclosingMethod(site, cancellationToken) is { } method
+        && CodeTriggers.Find(site) is null
+        && !CodeTriggers.MayBeDispatched(method)
+        && MemberUses
+            .Get(context)
+            .Find(method, cancellationToken)
+            .Any(use =>
+                use
+                    is IMethodReferenceOperation
+                    {
+                        Parent.Parent.Parent: IInvocationOperation
+                        {
+                            Type.Name: "Task" or "ValueTask",
+                            TargetMethod.ContainingType: var executor
+                        }
+                    }
+                && (executor.IsInNamespace("Polly") || !executor.DeclaringSyntaxReferences.IsEmpty)
+            );
 
     /// <summary>
     /// Returns true for a call through an interface such as <c>IHandler&lt;T&gt;</c>. The call may reach any handler, so the code

@@ -52,6 +52,10 @@ internal sealed class Callers
     public FlowSearch<IOperation> SearchOnlyCallers(IOperation operation, CancellationToken cancellationToken) =>
         new([operation], site => FindOnlyCaller(site, cancellationToken) is { } caller ? [caller] : []);
 
+    /// <summary>Returns true if the operation, or the only call that leads to it, runs only in development.</summary>
+    public bool IsReachedOnlyInDevelopment(IOperation operation, CancellationToken cancellationToken) =>
+        SearchOnlyCallers(operation, cancellationToken).Any(DevelopmentOnlyCode.IsDevelopmentOnly) == true;
+
     /// <summary>
     /// Returns every call of the method that contains the operation, as <see cref="FindAllCallsIfComplete"/> does. Returns null inside a lambda.
     /// </summary>
@@ -59,36 +63,6 @@ internal sealed class Callers
         SourceOperations.Get(_context).GetEnclosingMethod(operation, cancellationToken) is { } method
             ? FindAllCallsIfComplete(method, cancellationToken)
             : null;
-
-    /// <summary>
-    /// Returns the references to a member in this compilation, including references to the members that it overrides or
-    /// implements. Only files that also name the declaring type or one of its base types are analyzed, which keeps the search for
-    /// a common name such as <c>Add</c> cheap.
-    /// </summary>
-    public IEnumerable<MemberReference> FindReferences(ISymbol member, CancellationToken cancellationToken)
-    {
-        var targets = GetDispatchTargets(member.OriginalDefinition).ToList();
-        foreach (var tree in _context.Compilation.SyntaxTrees)
-        {
-            var wordFilter = FileWordFilter.Get(tree, cancellationToken);
-            var isDeclaringFile = member.DeclaringSyntaxReferences.Any(r => r.SyntaxTree == tree);
-            if (
-                !isDeclaringFile
-                && !(wordFilter.MayMention(member.Name) && wordFilter.MayMentionTypeOrBase(member.ContainingType))
-            )
-            {
-                continue;
-            }
-
-            foreach (var name in IdentifierSearch.FindIdentifiers(member.Name, tree, cancellationToken))
-            {
-                if (RefersTo(name, targets, cancellationToken))
-                {
-                    yield return new(name, _context.GetSemanticModel(tree));
-                }
-            }
-        }
-    }
 
     /// <summary>Returns the value that a call passes for a parameter, or null if the call uses the default value.</summary>
     public static IOperation? GetArgument(IOperation call, IParameterSymbol parameter)
@@ -132,7 +106,7 @@ internal sealed class Callers
     /// <summary>
     /// Returns false for a call through <c>base</c>, and for a call through a generic interface with other type arguments.
     /// </summary>
-    private static bool MayDispatchTo(IOperation call, IMethodSymbol method) =>
+    public static bool MayDispatchTo(IOperation call, IMethodSymbol method) =>
         call switch
         {
             IInvocationOperation { IsVirtual: false } => false,
@@ -197,13 +171,14 @@ internal sealed class Callers
             from target in targets
             from tree in GetCandidateTrees(target, cancellationToken)
             from name in IdentifierSearch.FindIdentifiers(target.Name, tree, cancellationToken)
-            where !MemberReference.IsInNameOf(name) && !calls.Exists(c => c.Syntax == SyntaxNameIndex.GetInvocation(name))
+            where !SyntaxNameIndex.IsInNameOf(name) && !calls.Exists(c => c.Syntax == SyntaxNameIndex.GetInvocation(name))
             select name;
         var others = mentions.Distinct().Take(FlowLimits.MaxCandidates + 1).ToList();
         return others.Count > FlowLimits.MaxCandidates || others.Exists(name => RefersTo(name, targets, cancellationToken));
     }
 
-    private bool RefersTo(SimpleNameSyntax name, IReadOnlyList<ISymbol> targets, CancellationToken cancellationToken)
+    /// <summary>Returns true if a name binds to one of the symbols, or has one as a candidate.</summary>
+    public bool RefersTo(SimpleNameSyntax name, IReadOnlyList<ISymbol> targets, CancellationToken cancellationToken)
     {
         var info = _context.GetSemanticModel(name.SyntaxTree).GetSymbolInfo(name, cancellationToken);
         var symbols = info.Symbol is { } bound ? ImmutableArray.Create(bound) : info.CandidateSymbols;
@@ -239,7 +214,7 @@ internal sealed class Callers
         {
             return IdentifierSearch
                 .FindIdentifiers(name, tree, cancellationToken)
-                .Where(n => !MemberReference.IsInNameOf(n))
+                .Where(n => !SyntaxNameIndex.IsInNameOf(n))
                 .Select(SyntaxNameIndex.GetMemberAccessOrSelf);
         }
 
@@ -293,7 +268,7 @@ internal sealed class Callers
     private static string GetNameAtCallSite(IMethodSymbol method) => (method.AssociatedSymbol ?? GetLookupKey(method)).Name;
 
     /// <summary>Returns the member, the members that it overrides, and the interface members that it implements.</summary>
-    private static IEnumerable<ISymbol> GetDispatchTargets(ISymbol member)
+    public static IEnumerable<ISymbol> GetDispatchTargets(ISymbol member)
     {
         var overridden = new List<ISymbol>();
         for (

@@ -45,34 +45,6 @@ internal static class CodePhase
     }
 
     /// <summary>
-    /// Returns true if the code only initializes the program or an object. This includes startup code, constructors, fluent
-    /// setters and configuration callbacks, and the methods that only such code calls.
-    /// </summary>
-    public static bool IsInitialization(IOperation operation, FactContext context, CancellationToken cancellationToken)
-    {
-        var sites = new FlowSearch<IOperation>([operation], site =>
-            IsInitializationByLocation(site, context, cancellationToken) is null ? FindCallers(site) : []
-        );
-        var rootResults = sites
-            .GetLeaves()
-            .Select(site => IsInitializationByLocation(site, context, cancellationToken))
-            .Distinct();
-        return rootResults.Take(2).ToList() is [true] && !sites.IsCutShort;
-
-        // A method that is used as a delegate may run at any time.
-        IEnumerable<IOperation> FindCallers(IOperation site)
-        {
-            var calls = Callers
-                .Get(context)
-                .FindReferences(site.GetEnclosingMember()!, cancellationToken)
-                .Where(r => !MemberReference.IsInNameOf(r.Name))
-                .Select(r => r.GetCall(cancellationToken))
-                .ToList();
-            return calls.Contains(null) ? [] : calls.OfType<IOperation>();
-        }
-    }
-
-    /// <summary>
     /// Returns true if the code is in an endpoint, a controller or the work of a hosted service. Such code runs while the server
     /// is running, whoever calls it.
     /// </summary>
@@ -164,22 +136,6 @@ internal static class CodePhase
         return Callbacks.IsLifetimeCallback(deferred) ? UsePhase.Background : UsePhase.Request;
     }
 
-    /// <summary>Returns whether the enclosing code is initialization code, or null if that depends on the callers.</summary>
-    private static bool? IsInitializationByLocation(IOperation site, FactContext context, CancellationToken cancellationToken)
-    {
-        if (Callbacks.FindDeferredLambda(site, context, cancellationToken) is { } deferred)
-        {
-            return Callbacks.IsConfigurationCallback(deferred);
-        }
-
-        if (site.GetEnclosingMember() is not IMethodSymbol method || IsStartupRoot(method) || IsInitializer(method))
-        {
-            return true;
-        }
-
-        return method.MethodKind is MethodKind.Ordinary or MethodKind.LocalFunction ? null : false;
-    }
-
     private static bool IsStartupRoot(ISymbol? member) =>
         member switch
         {
@@ -192,8 +148,10 @@ internal static class CodePhase
             _ => member is IFieldSymbol or IPropertySymbol && member.IsStatic,
         };
 
-    private static bool IsInitializer(IMethodSymbol method) =>
-        method.MethodKind is MethodKind.Constructor or MethodKind.Destructor
+    /// <summary>Returns true for startup code, constructors and fluent setters.</summary>
+    public static bool IsInitializer(IMethodSymbol method) =>
+        IsStartupRoot(method)
+        || method.MethodKind is MethodKind.Constructor or MethodKind.Destructor
         || method.Name is "ConfigureServices" or "Configure" or "ConfigureContainer"
         || TakesSetupType(method)
         || IsFluentMethod(method)

@@ -9,6 +9,9 @@ internal static class FlowLimits
     /// <summary>The maximum nesting of a recursive walk, and the maximum length of a call path.</summary>
     public const int MaxDepth = 16;
 
+    /// <summary>The maximum nesting of the expressions and variables that a value is traced through.</summary>
+    public const int MaxExpressionDepth = 64;
+
     /// <summary>The maximum number of nodes that one query visits.</summary>
     public const int MaxSteps = 1000;
 

@@ -62,3 +62,10 @@ internal sealed class FlowSearch<T>(IEnumerable<T> starts, Func<T, IEnumerable<T
         }
     }
 }
+
+internal static class FlowSearch
+{
+    /// <summary>Creates a search with a lower limit, because each of its steps may bind another method.</summary>
+    public static FlowSearch<T> CreateAcrossMethods<T>(IEnumerable<T> starts, Func<T, IEnumerable<T>> getNext) =>
+        new(starts, getNext, FlowLimits.MaxBodies);
+}

@@ -108,6 +108,55 @@ internal static class ServiceRegistrations
         where registration is not null
         select registration;
 
+    /// <summary>Returns the classes that a compilation passes to generic helpers which register their type argument as a singleton.</summary>
+    public static IEnumerable<ServiceRegistration> FindSingletonsOfHelpers(
+        Compilation compilation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        from helper in context.GetOrCreate(c => FindSingletonHelpers(c, cancellationToken)).Methods
+        from call in MemberUses.Get(context).Find(helper, cancellationToken).OfType<IInvocationOperation>()
+        where compilation.ContainsSyntaxTree(call.Syntax.SyntaxTree) && !DevelopmentOnlyCode.IsDevelopmentOnly(call)
+        let types = GetRegisteredTypes(call.TargetMethod.TypeArguments, [])
+        where types.Implementation is not null
+        select new ServiceRegistration(
+            types.Service,
+            types.Implementation!,
+            IsSingleton: true,
+            IsTryAdd: false,
+            RegistrationConditions.IsConditional(call.Syntax)
+        );
+
+    private static SingletonHelpers FindSingletonHelpers(FactContext context, CancellationToken cancellationToken)
+    {
+        var helpers =
+            from compilation in context.Sources.AllCompilations
+            from name in SingletonMethods
+            from tree in FileWordFilter.FindFiles(compilation, name, cancellationToken)
+            from call in SyntaxNameIndex.Get(tree, cancellationToken).GetCalls(name)
+            let method = call.FirstAncestorOrSelf<MethodDeclarationSyntax>()
+            where method is { Arity: > 0 }
+            where
+                call.Expression is MemberAccessExpressionSyntax { Name: GenericNameSyntax registration }
+                && registration.TypeArgumentList.Arguments.Any(type =>
+                    context.GetSemanticModel(tree).GetTypeInfo(type, cancellationToken).Type is ITypeParameterSymbol
+                )
+            select context.GetSemanticModel(tree).GetDeclaredSymbol(method, cancellationToken);
+        return new([.. helpers.OfType<IMethodSymbol>()]);
+    }
+
+    /// <summary>Returns true if a related compilation registers the class, with any lifetime.</summary>
+    public static bool IsRegistered(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken) =>
+        context
+            .Sources.GetCompilationsThatCanReference(type)
+            .SelectMany(compilation => FindAll(compilation, context, cancellationToken))
+            .Any(registration =>
+                CrossCompilationSymbolComparer.Instance.Equals(
+                    registration.Implementation.OriginalDefinition,
+                    type.OriginalDefinition
+                )
+            );
+
     /// <summary>
     /// Returns true if the given range of the text is a name that registrations use, such as <c>AddSingleton</c>.
     /// </summary>
@@ -297,4 +346,6 @@ internal static class ServiceRegistrations
 
     private static INamedTypeSymbol? GetSourceClassOrNull(INamedTypeSymbol type) =>
         type is { TypeKind: TypeKind.Class, IsStatic: false } && type.Locations.Any(l => l.IsInSource) ? type : null;
+
+    private sealed record SingletonHelpers(IReadOnlyList<IMethodSymbol> Methods);
 }

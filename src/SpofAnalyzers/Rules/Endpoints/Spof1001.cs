@@ -25,16 +25,37 @@ internal sealed class Spof1001() : FactRule(Rule)
         context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Client;
 
     public override IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context) =>
-        facts.Sinks.Select(s => AnalyzeSink(s, context)).OfType<RuleFinding>();
+        FindFirstPerHost(facts.Sinks, context);
 
     public override IEnumerable<RuleFinding> AnalyzeOperation(
         IOperation operation,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        EndpointSinks.FindSink(operation, context, cancellationToken) is { } sink && AnalyzeSink(sink, context) is { } finding
-            ? [finding]
-            : [];
+    )
+    {
+        if (
+            EndpointSinks.FindSink(operation, context, cancellationToken) is not { } sink
+            || !FindFirstPerHost([sink], context).Any()
+        )
+        {
+            return [];
+        }
+
+        var all = context.GetOrCreate(c =>
+        {
+            var sinks = EndpointSinks.Extract(c, [.. c.Compilation.SyntaxTrees.Where(c.IsNonGenerated)], cancellationToken);
+            return new HostFindings(FindFirstPerHost(sinks, c).ToLookup(finding => finding.AdditionalLocations[0]));
+        });
+        return all.BySink[sink.Location];
+    }
+
+    private static IEnumerable<RuleFinding> FindFirstPerHost(IEnumerable<EndpointSink> sinks, FactContext context) =>
+        from sink in sinks
+        from address in sink.Address.Literals
+        let finding = AnalyzeSink(sink with { Address = address }, context)
+        where finding is not null
+        group finding by finding.Properties["host"] into findings
+        select findings.First();
 
     /// <summary>Analyzes one sink. Returns null if its address is not constant, not remote or exempt.</summary>
     private static RuleFinding? AnalyzeSink(EndpointSink sink, FactContext context)
@@ -67,21 +88,17 @@ internal sealed class Spof1001() : FactRule(Rule)
             return null;
         }
 
-        // A constant that reaches several sinks is reported from the first of them.
-        if (!ReportedConstants.Get(context).IsFirstUse(Id, sink.Address.Location, sink.Location))
-        {
-            return null;
-        }
-
         var properties = ImmutableDictionary<string, string?>
             .Empty.Add("dependencyKind", sink.Server.Key)
             .Add("host", endpoint.Host)
             .Add("category", classification.Category);
-        var isThirdParty = IsThirdParty(classification.Class, endpoint.Host, sink, context);
+
+        // A vendor with one global endpoint has no other address to switch to.
+        var isVendorEndpoint = classification.Class == HostClass.Saas;
         return new RuleFinding(
             Rule,
             Fix,
-            isThirdParty ? DiagnosticSeverity.Info : DiagnosticSeverity.Warning,
+            isVendorEndpoint ? DiagnosticSeverity.Info : DiagnosticSeverity.Warning,
             sink.Address.Location,
             ImmutableArray.Create(sink.Location),
             ImmutableArray.Create(sink.ContainingTypeName, endpoint.Host),
@@ -125,10 +142,6 @@ internal sealed class Spof1001() : FactRule(Rule)
             _ => false,
         };
 
-    /// <summary>
-    /// Returns true for a third-party host, which has one address that configuration cannot make safer. A public HTTP host counts
-    /// as one unless there is evidence of ownership. Databases, brokers and mail servers usually belong to the owner.
-    /// </summary>
-    private static bool IsThirdParty(HostClass kind, string host, EndpointSink sink, FactContext context) =>
-        kind == HostClass.Saas || (kind == HostClass.PublicName && sink.Server.IsWeb && !HostOwner.IsOwnHost(host, context));
+    /// <summary>The findings of a compilation, by the location of the sink that reports them.</summary>
+    private sealed record HostFindings(ILookup<Location, RuleFinding> BySink);
 }

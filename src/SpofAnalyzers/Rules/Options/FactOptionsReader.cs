@@ -49,6 +49,5 @@ internal static class FactOptionsReader
                 .. reader.GetList(OptionKeys.StateTypesCritical) ?? [],
                 .. catalogs.SelectMany(c => c.CriticalStateTypes),
             ],
-            MinReportedStateTier = reader.GetEnum<StateTier>(OptionKeys.StateMinTier) ?? defaults.MinReportedStateTier,
         };
 }

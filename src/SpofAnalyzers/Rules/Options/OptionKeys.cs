@@ -37,9 +37,4 @@ internal static class OptionKeys
 
     /// <summary>The option that lists the type names that SPOF4001 always reports.</summary>
     public const string StateTypesCritical = "SPOF4001.types_critical";
-
-    /// <summary>
-    /// The option that sets the lowest <see cref="StateTier"/> of in-process state that SPOF4001 reports: <c>A</c> or <c>B</c>.
-    /// </summary>
-    public const string StateMinTier = "SPOF4001.min_tier";
 }

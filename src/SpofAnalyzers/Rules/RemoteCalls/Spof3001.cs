@@ -19,12 +19,7 @@ internal sealed class Spof3001() : UnprotectedClientRule(Rule)
         "You cannot add a replica to a third party. Without a resilience handler and a fallback, its outage becomes an outage of your service."
     );
 
-    protected override RuleFinding? AnalyzeCall(
-        ClientFact client,
-        ClientCallSite call,
-        FactContext context,
-        CancellationToken cancellationToken
-    )
+    protected override RuleFinding? AnalyzeCall(ClientFact client, ClientCallSite call, FactContext context)
     {
         if (ThirdPartyDestination.FindForCall(client, call, context) is not { } destination)
         {

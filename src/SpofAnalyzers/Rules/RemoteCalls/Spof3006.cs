@@ -170,7 +170,7 @@ internal sealed class Spof3006() : OperationRule(Rule)
         };
 
     private static string? GetMemberNameIfLongLived(ISymbol member, FactContext context, CancellationToken cancellationToken) =>
-        member.IsStatic || StateIndex.GetOrCreate(context).GetSingletonTypes(member.ContainingType, cancellationToken).Count > 0
+        member.IsStatic || ObjectLifetimes.Get(context).IsSingleton(member.ContainingType, cancellationToken)
             ? member.Name
             : null;
 

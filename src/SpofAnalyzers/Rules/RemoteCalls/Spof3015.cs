@@ -1,16 +1,15 @@
 using SpofAnalyzers.Clients;
-using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF3015: Reports a client of an internal service that has no retry, timeout or fallback. A second instance of the service
+/// SPOF3015: Reports a client of an internal or unknown service without retries or a fallback. A second instance of the service
 /// helps only if callers time out and retry.
 /// </summary>
 internal sealed class Spof3015() : UnprotectedClientRule(Rule)
 {
     private const string HttpFixText =
-        "Add 'AddStandardResilienceHandler' (package Microsoft.Extensions.Http.Resilience) and call 'Retry.DisableForUnsafeHttpMethods()' in its options. At a minimum, set a 'Timeout' that suits the caller; the default is 100 s.";
+        "Add 'AddStandardResilienceHandler' (package Microsoft.Extensions.Http.Resilience) and call 'Retry.DisableForUnsafeHttpMethods()' in its options.";
 
     private const string GrpcFixText =
         "Add a 'RetryPolicy' or a 'HedgingPolicy' to the channel's 'ServiceConfig', and give each call a deadline. Retry only methods that are safe to repeat.";
@@ -18,95 +17,45 @@ internal sealed class Spof3015() : UnprotectedClientRule(Rule)
     private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF3015",
         DiagnosticSeverity.Warning,
-        "Service client has no retry, timeout or fallback",
-        "'{0}' calls {1} without retries, a timeout or a fallback{3}. {2}. {4}.",
+        "Service client has no retries or fallback",
+        "'{0}' calls {1} without retries or a fallback{3}. {2}. {4}.",
         "Instances restart with every release. A client without retries fails on each restart, and without a timeout it waits 100 s for an instance that hangs."
     );
 
-    protected override RuleFinding? AnalyzeCall(
-        ClientFact client,
-        ClientCallSite call,
-        FactContext context,
-        CancellationToken cancellationToken
-    )
+    protected override RuleFinding? AnalyzeCall(ClientFact client, ClientCallSite call, FactContext context)
     {
-        if (client.TimeoutAssignments.Count > 0 || call.HasTimeout)
+        if (!call.IsFailurePropagated || ThirdPartyDestination.FindForCall(client, call, context) is not null)
         {
             return null;
         }
 
-        if (call is not { IsFailurePropagated: true, Location.SourceTree: { } file })
-        {
-            return null;
-        }
-
-        if (ThirdPartyDestination.FindForCall(client, call, context) is not null)
-        {
-            return null;
-        }
-
-        if (DescribeService(client, call.GetEffectiveAddress(client), context) is not { } service)
-        {
-            return null;
-        }
-
-        if (CustomDeadlines.MayExistIn(file, cancellationToken) || IsInHealthCheck(call, context, cancellationToken))
-        {
-            return null;
-        }
-
-        return CreateClientFinding(client, call, service, client.IsGrpc ? GrpcFixText : HttpFixText, context);
+        var fix = client.IsGrpc ? GrpcFixText : HttpFixText;
+        return DescribeService(call.GetEffectiveAddress(client), context) is { } service
+            ? CreateClientFinding(client, call, service, fix, context)
+            : null;
     }
 
-    /// <summary>
-    /// Describes the service that a client calls, for use in the message. Returns null if the client should not be reported: the
-    /// host is on this machine, belongs to a third party or is in the allowed hosts option. Also returns null for an ad hoc client
-    /// in a server application whose address is unknown, because such a client usually fetches URLs that users supply.
-    /// </summary>
-    private static string? DescribeService(ClientFact client, AddressFact address, FactContext context)
+    /// <summary>Describes the called service. Returns null for this machine, a telemetry provider or an allowed host.</summary>
+    private static string? DescribeService(AddressFact address, FactContext context)
     {
         var configuredValues = address.Key is { } setting ? context.Configuration.GetValues(setting) : [];
         var endpoint = configuredValues
             .Select(s => s.Value)
-            .Append(address.Text ?? "")
+            .Append(address.Text?.TrimEnd(':') ?? "")
             .SelectMany(t => UriEndpointParser.Parse(t)?.Endpoints ?? [])
             .FirstOrDefault();
+        var configuredService = address.Key is { } key ? $"the service at '{key}'" : null;
         if (endpoint is not { Host: var host })
         {
-            if (address.Key is { } key)
-            {
-                return $"the service at '{key}'";
-            }
-
-            var hasOneServer =
-                client.IsGrpc || client.Kind != ClientKind.AdHoc || context.Options.ApplicationKind == ApplicationKind.Client;
-            return hasOneServer ? "a remote service" : null;
+            return configuredService ?? "a remote service";
         }
 
-        if (HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, host))
+        return HostClassifier.Classify(host, context.Options.Hosts) switch
         {
-            return null;
-        }
-
-        return HostClassifier.Classify(host, context.Options.Hosts).Class switch
-        {
-            HostClass.SingleLabel
-            or HostClass.KubernetesService
-            or HostClass.Consul
-            or HostClass.Internal
-            or HostClass.PrivateName
-            or HostClass.PrivateIp
-            or HostClass.Own => $"'{host}'",
-            HostClass.PublicName when HostOwner.IsLikelyOwnHost(host, context) => $"'{host}'",
-            HostClass.Loopback or HostClass.Placeholder when address.Key is { } key => $"the service at '{key}'",
-            _ => null,
+            { Category: KnownHosts.TelemetryCategory } => null,
+            _ when HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, host) => null,
+            { Class: HostClass.Loopback or HostClass.Placeholder or HostClass.Documentation } => configuredService,
+            _ => $"'{host}'",
         };
     }
-
-    /// <summary>Returns true if the call is in an <c>IHealthCheck</c>, which is expected to fail with its dependency.</summary>
-    private static bool IsInHealthCheck(ClientCallSite call, FactContext context, CancellationToken cancellationToken) =>
-        CallTimeouts
-            .GetInvocation(call, context, cancellationToken)
-            ?.GetEnclosingSymbol()
-            ?.ContainingType?.AllInterfaces.Any(i => i.Name == "IHealthCheck") == true;
 }

@@ -56,9 +56,7 @@ internal sealed class Spof3016() : OperationRule(Rule)
             return null;
         }
 
-        var isLongLived =
-            member.IsStatic
-            || StateIndex.GetOrCreate(context).GetSingletonTypes(member.ContainingType, cancellationToken).Count > 0;
+        var isLongLived = member.IsStatic || ObjectLifetimes.Get(context).IsSingleton(member.ContainingType, cancellationToken);
         if (!isLongLived)
         {
             return null;
@@ -75,8 +73,8 @@ internal sealed class Spof3016() : OperationRule(Rule)
     /// <summary>Returns true if other code can assign a new value, for example after a failure.</summary>
     private static bool CanBeReassigned(ISymbol member, IOperation lazy, FactContext context, CancellationToken cancellationToken)
     {
-        var references = Callers.Get(context).FindReferences(member, cancellationToken);
-        if (references.Any(reference => reference.Name.Parent is ArgumentSyntax { RefKindKeyword.Text: "ref" }))
+        var references = MemberUses.Get(context).Find(member, cancellationToken);
+        if (references.Any(reference => reference.Syntax.Parent is ArgumentSyntax { RefKindKeyword.Text: "ref" }))
         {
             return true;
         }

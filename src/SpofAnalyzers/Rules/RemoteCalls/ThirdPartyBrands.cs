@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Recognizes the names of third-party providers in configuration keys, client names and type names.</summary>
+/// <summary>Recognizes the names of third-party providers in configuration keys.</summary>
 internal static class ThirdPartyBrands
 {
     private static readonly (string Name, string Category)[] Brands =
@@ -71,9 +71,7 @@ internal static class ThirdPartyBrands
             return true;
         }
 
-        var startsCamelCaseWord = char.IsUpper(name[index]) && char.IsLower(name[index - 1]);
-        var followsInterfacePrefix = index == 1 && name[0] == 'I';
-        return startsCamelCaseWord || followsInterfacePrefix;
+        return char.IsUpper(name[index]) && char.IsLower(name[index - 1]);
     }
 
     private static bool IsWordEnd(string name, int end) => end == name.Length || !char.IsLower(name[end]);

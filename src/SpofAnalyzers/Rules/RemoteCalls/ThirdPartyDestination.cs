@@ -3,7 +3,7 @@ using SpofAnalyzers.Clients;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>Represents the third party that a client call is sent to.</summary>
-/// <param name="Host">The host, or null if the third party was inferred from a client name or a configuration key.</param>
+/// <param name="Host">The host, or null if the third party was inferred from a configuration key.</param>
 /// <param name="Category">The category, such as <c>payments</c> or <c>identity</c>, or null for an unknown public host.</param>
 /// <param name="Description">The text that identifies the third party in messages.</param>
 internal sealed record ThirdPartyDestination(string? Host, string? Category, string Description)
@@ -36,7 +36,7 @@ internal sealed record ThirdPartyDestination(string? Host, string? Category, str
             }
         }
 
-        return (address.Key is { } key ? FromBrandInName(key) : null) ?? FromBrandInName(client.Name);
+        return address.Key is { } key ? FromBrandInName(key) : null;
     }
 
     private static ThirdPartyDestination? FromAddress(string? address, FactContext context)

@@ -13,9 +13,6 @@ internal abstract class UnprotectedClientRule(DiagnosticDescriptor descriptor) :
 {
     private const int StandardTotalTimeoutSeconds = 30;
 
-    public override bool AppliesTo(FactContext context) =>
-        context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Client;
-
     /// <summary>
     /// Analyzes only the clients that have <see cref="ClientFact.IsAnalyzedByRules"/> set. The other clients get no diagnostic, but
     /// the <c>spof</c> tool still includes them in its model of the system, together with how certain their detection is.
@@ -32,12 +29,7 @@ internal abstract class UnprotectedClientRule(DiagnosticDescriptor descriptor) :
     /// <summary>
     /// Returns the finding for a call whose failure reaches its caller, or null if another rule covers the call's destination.
     /// </summary>
-    protected abstract RuleFinding? AnalyzeCall(
-        ClientFact client,
-        ClientCallSite call,
-        FactContext context,
-        CancellationToken cancellationToken
-    );
+    protected abstract RuleFinding? AnalyzeCall(ClientFact client, ClientCallSite call, FactContext context);
 
     /// <summary>
     /// Creates a finding. The message arguments are the client name, the destination, the consequence, an optional scope
@@ -74,6 +66,7 @@ internal abstract class UnprotectedClientRule(DiagnosticDescriptor descriptor) :
             .WithProperty("dependencyKind", dependencyKind)
             .WithProperty("clientName", client.Name)
             .WithProperty("configKey", call.GetEffectiveAddress(client).Key)
+            .WithProperty("unregisteredName", client.UnregisteredName)
             .WithProperty("readsOnly", readsOnly)
             .WithProperty("hasLongTimeout", hasLongTimeout);
         return MayBeProtectedByReferencingApp(client, context) ? finding.WithInfoSeverity() : finding;
@@ -84,9 +77,13 @@ internal abstract class UnprotectedClientRule(DiagnosticDescriptor descriptor) :
         client.TimeoutAssignments.Count > 0 && client.TimeoutSeconds is not (> 0 and <= StandardTotalTimeoutSeconds);
 
     private static string DescribeRecommendedAction(ClientFact client) =>
-        client.IsGrpc
-            ? "Add a RetryPolicy to the channel's ServiceConfig"
-            : "Add AddStandardResilienceHandler (package Microsoft.Extensions.Http.Resilience)";
+        client switch
+        {
+            { IsGrpc: true } => "Add a RetryPolicy to the channel's ServiceConfig",
+            { Kind: ClientKind.AdHoc, IsUsingFactoryDefaults: false } =>
+                "Get the client from IHttpClientFactory, with AddStandardResilienceHandler",
+            _ => "Add AddStandardResilienceHandler (package Microsoft.Extensions.Http.Resilience)",
+        };
 
     /// <summary>Returns true if an application that references this library may add resilience to the client.</summary>
     private static bool MayBeProtectedByReferencingApp(ClientFact client, FactContext context) =>
@@ -96,35 +93,60 @@ internal abstract class UnprotectedClientRule(DiagnosticDescriptor descriptor) :
         IEnumerable<ClientFact> clients,
         FactContext context,
         CancellationToken cancellationToken
+    ) =>
+        from client in clients
+        let call = FindUnprotectedCall(client, context, cancellationToken)
+        where call is not null && !RepeatsEarlierClient(client, call, context, cancellationToken)
+        let finding = AnalyzeCall(client, call, context)
+        where finding is not null
+        select finding;
+
+    /// <summary>Returns true if the class has already created an unprotected client for the same third party, or for none.</summary>
+    private static bool RepeatsEarlierClient(
+        ClientFact client,
+        ClientCallSite call,
+        FactContext context,
+        CancellationToken cancellationToken
     )
     {
-        foreach (var client in clients)
-        {
-            if (!AppliesTo(context) || client.IsDevelopmentOnly || client.Use == ClientUse.Unused)
-            {
-                continue;
-            }
-
-            if (client.Resilience.IsPresentOrUnknown)
-            {
-                continue;
-            }
-
-            if (client.IsUsingFactoryDefaults && MayReferencingProjectAddDefaultResilience(context, cancellationToken))
-            {
-                continue;
-            }
-
-            var findings = client
-                .Calls.Where(IsUnprotectedCall)
-                .Select(call => AnalyzeCall(client, call, context, cancellationToken))
-                .OfType<RuleFinding>();
-            if (findings.OrderByDescending(f => f.Severity).FirstOrDefault() is { } mostSevere)
-            {
-                yield return mostSevere;
-            }
-        }
+        var destination = ThirdPartyDestination.FindForCall(client, call, context);
+        var earlierClients = HttpFacts
+            .GetAllClients(context, cancellationToken)
+            .All.TakeWhile(other => other.Location != client.Location);
+        return earlierClients.Any(other =>
+            (other.Kind, other.Name, other.Location.SourceTree) == (client.Kind, client.Name, client.Location.SourceTree)
+            && FindUnprotectedCall(other, context, cancellationToken) is { } otherCall
+            && ThirdPartyDestination.FindForCall(other, otherCall, context) == destination
+        );
     }
+
+    /// <summary>Returns the call to report for a client, or null. A call to a third party is preferred.</summary>
+    private static ClientCallSite? FindUnprotectedCall(
+        ClientFact client,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (client.IsDevelopmentOnly || client.Use == ClientUse.Unused || client.Resilience.IsPresentOrUnknown)
+        {
+            return null;
+        }
+
+        if (client.IsUsingFactoryDefaults && MayReferencingProjectAddDefaultResilience(context, cancellationToken))
+        {
+            return null;
+        }
+
+        return client
+            .Calls.Where(IsUnprotectedCall)
+            .OrderBy(call => ThirdPartyDestination.FindForCall(client, call, context) is null)
+            .FirstOrDefault(call => !IsOnlyForMonitoring(call, context, cancellationToken));
+    }
+
+    /// <summary>Returns true if only health checks and log sinks make the call. They are expected to fail with its server.</summary>
+    private static bool IsOnlyForMonitoring(ClientCallSite call, FactContext context, CancellationToken cancellationToken) =>
+        CallTimeouts.GetInvocation(call, context, cancellationToken) is { } invocation
+        && CodeTriggers.FindAll(invocation, context, cancellationToken).Distinct().Take(2).ToList() is [CodeTrigger.Monitoring];
 
     private static bool IsUnprotectedCall(ClientCallSite call) =>
         call is { IsInResiliencePipeline: false, IsFallback: false, Outcome: CallOutcome.Propagates or CallOutcome.Rethrows };

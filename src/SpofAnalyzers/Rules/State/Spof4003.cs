@@ -64,7 +64,7 @@ internal sealed class Spof4003() : OperationRule(Rule)
                 Severity = DiagnosticSeverity.Info,
             };
             return CacheRegistrationAnalysis.HoldsOnlyCopyOfData(context, cancellationToken)
-                ? cacheFinding.WithMultiReplicaImpact(Spof4001.MultiReplicaConsequenceText)
+                ? cacheFinding.WithMultiReplicaImpact("each has different data")
                 : cacheFinding;
         }
 
@@ -100,7 +100,7 @@ internal sealed class Spof4003() : OperationRule(Rule)
             return false;
         }
 
-        var allFiles = context.Sources.OtherCompilations.Prepend(context.Compilation).SelectMany(c => c.SyntaxTrees);
+        var allFiles = context.Sources.AllCompilations.SelectMany(c => c.SyntaxTrees);
         return !allFiles.Any(MentionsSession);
 
         bool MentionsSession(SyntaxTree tree) =>

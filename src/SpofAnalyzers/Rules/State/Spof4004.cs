@@ -32,6 +32,8 @@ internal sealed class Spof4004() : OperationRule(Rule)
         ("AddDataProtection", "DataProtectionServiceCollectionExtensions"),
         .. CookieSignInMethods.All,
         ("AddIdentityApiEndpoints", "IdentityServiceCollectionExtensions"),
+        ("AddBearerToken", "BearerTokenExtensions"),
+        ("AddDefaultTokenProviders", "IdentityBuilderExtensions"),
         ("AddSession", "SessionServiceCollectionExtensions"),
         ("AddControllersWithViews", "MvcServiceCollectionExtensions"),
         ("AddRazorPages", "MvcServiceCollectionExtensions"),
@@ -50,6 +52,26 @@ internal sealed class Spof4004() : OperationRule(Rule)
         "AddEphemeralEncryptionKey",
     ];
 
+    /// <summary>The names of the framework members that protect data, cookies, tokens or forms.</summary>
+    private static readonly string[] KeyUseNames =
+    [
+        "CreateProtector",
+        "OnPost",
+        "OnPostAsync",
+        "BindProperty",
+        "SignInManager",
+        "GeneratePasswordResetTokenAsync",
+        "GenerateEmailConfirmationTokenAsync",
+        "AddInteractiveServerComponents",
+        "AddServerSideBlazor",
+        "SupplyParameterFromForm",
+        "TempData",
+        "IAntiforgery",
+        "ValidateAntiForgeryToken",
+        "AutoValidateAntiforgeryToken",
+        "AutoValidateAntiforgeryTokenAttribute",
+    ];
+
     /// <summary>The names that indicate pages or forms, whose antiforgery tokens MVC protects.</summary>
     private static readonly string[] PageOrFormIndicatorNames =
     [
@@ -58,11 +80,20 @@ internal sealed class Spof4004() : OperationRule(Rule)
         "ViewResult",
         "PageModel",
         "MapRazorPages",
-        "TempData",
-        "IAntiforgery",
-        "ValidateAntiForgeryToken",
-        "AutoValidateAntiforgeryToken",
-        "AutoValidateAntiforgeryTokenAttribute",
+        .. KeyUseNames,
+    ];
+
+    /// <summary>The methods that make the keys available, but that many programs call without protecting anything.</summary>
+    private static readonly string[] GeneralSetupNames =
+    [
+        "AddDataProtection",
+        "AddMvc",
+        "AddControllersWithViews",
+        "AddRazorPages",
+        "AddRazorComponents",
+        "AddAntiforgery",
+        "AddIdentity",
+        "AddDefaultTokenProviders",
     ];
 
     public override IReadOnlyList<string> CalledMethodNames =>
@@ -107,15 +138,18 @@ internal sealed class Spof4004() : OperationRule(Rule)
             || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
             || !IsPrimaryCookieIssuingCall(call, context, cancellationToken)
             || IsKeyStorageConfigured(context, cancellationToken)
+            || IsDecidedByHost(context, cancellationToken)
         )
         {
             return null;
         }
 
+        // The program that references a library may configure the keys.
+        var isCertain = !context.Options.IsServerLibrary && AreKeysUsed(context, cancellationToken);
         return CreateKeyStorageFinding(
                 call,
                 "uses machine-local keys. Other replicas reject its cookies. " + ShareKeysAdvice,
-                DiagnosticSeverity.Info
+                isCertain ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info
             )
             .WithProperty(DefaultKeysPropertyKey, "true");
     }
@@ -178,9 +212,10 @@ internal sealed class Spof4004() : OperationRule(Rule)
             Severity = severity,
 
             // Many applications add MVC views but render no forms.
-            MultiReplicaImpact = method is "AddMvc" or "AddControllersWithViews"
-                ? null
-                : ("they reject each other's cookies and forms", folder),
+            MultiReplicaImpact =
+                severity == DiagnosticSeverity.Info && method is "AddMvc" or "AddControllersWithViews"
+                    ? null
+                    : ("they reject each other's cookies and forms", folder),
             Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "inProcessState"),
         };
     }
@@ -201,7 +236,10 @@ internal sealed class Spof4004() : OperationRule(Rule)
         IEnumerable<IInvocationOperation> FindProductionCalls(string methodName, string typeName) =>
             CallSearch
                 .FindCallsByName(methodName, context, cancellationToken)
-                .Where(c => c.TargetMethod.ContainingType?.Name == typeName && !DevelopmentOnlyCode.IsDevelopmentOnly(c));
+                .Where(c =>
+                    c.TargetMethod.ContainingType?.Name == typeName
+                    && !Callers.Get(context).IsReachedOnlyInDevelopment(c, cancellationToken)
+                );
     }
 
     private static bool IsKeyStorageConfigured(FactContext context, CancellationToken cancellationToken)
@@ -235,11 +273,43 @@ internal sealed class Spof4004() : OperationRule(Rule)
 
         return HostSetupMethods
             .Get(context)
-            .MayConfigureElsewhere(
+            .MayConfigureInReference(
                 ["DataProtection"],
                 ["AddDataProtection", "IXmlRepository", "XmlRepository", "KeyManagementOptions"],
                 cancellationToken
             );
+    }
+
+    /// <summary>Returns true if a feature of the program protects data with the keys.</summary>
+    private static bool AreKeysUsed(FactContext context, CancellationToken cancellationToken)
+    {
+        var features = CookieIssuingMethods.Select(method => method.Name).Except(GeneralSetupNames);
+        return features
+                .SelectMany(name => CallSearch.FindCallsInProgram(name, context, cancellationToken))
+                .Any(MayRunInProduction)
+            || KeyUseNames.Any(name =>
+                context.Sources.AllCompilations.Any(c => FileWordFilter.FindFiles(c, name, cancellationToken).Count > 0)
+            );
+    }
+
+    /// <summary>Returns true if a project that references this library configures the keys, or is itself reported.</summary>
+    private static bool IsDecidedByHost(FactContext context, CancellationToken cancellationToken)
+    {
+        var hosts = context.Sources.ReferencingCompilations;
+        var features = CookieIssuingMethods
+            .Select(method => method.Name)
+            .Where(name => name is not ("AddMvc" or "AddControllersWithViews"));
+        var persistsKeys =
+            hosts.Count > 0
+            && context
+                .Sources.OtherCompilations.SelectMany(c => FileWordFilter.FindFiles(c, "AddDataProtection", cancellationToken))
+                .Any(tree =>
+                    SyntaxNameIndex
+                        .Get(tree, cancellationToken)
+                        .CallNames.Any(name => name.StartsWith("PersistKeysTo", StringComparison.Ordinal))
+                );
+        return persistsKeys
+            || features.Any(name => hosts.Any(host => FileWordFilter.FindFiles(host, name, cancellationToken).Count > 0));
     }
 
     /// <summary>Returns true if the code persists the keys somewhere, possibly in another branch.</summary>

@@ -1,5 +1,3 @@
-using SpofAnalyzers.State;
-
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
@@ -25,7 +23,6 @@ internal sealed class Spof4008() : OperationRule(Rule)
             "AddInMemoryInboxOutbox",
             "UsePersistence",
             "UseInMemoryStorage",
-            .. ServiceRegistrations.SingletonMethods,
         ];
 
     public override IReadOnlyList<string> CreatedTypeNames => ["InMemorySagaRepository"];
@@ -109,9 +106,7 @@ internal sealed class Spof4008() : OperationRule(Rule)
                     cancellationToken
                 );
             default:
-                return ServiceRegistrations.IsSingleton(call)
-                    ? AnalyzeCustomStoreRegistration(call, context, cancellationToken)
-                    : null;
+                return null;
         }
     }
 
@@ -178,58 +173,6 @@ internal sealed class Spof4008() : OperationRule(Rule)
 
     private RuleFinding CreateStoreFinding(IOperation operation, string apiName, string contents) =>
         CreateFinding(operation.GetNameLocation(), FixText, apiName, contents).WithProperty("dependencyKind", "inProcessState");
-
-    /// <summary>Reports a custom singleton that implements a saga or outbox interface and keeps its data in memory.</summary>
-    private RuleFinding? AnalyzeCustomStoreRegistration(
-        IInvocationOperation call,
-        FactContext context,
-        CancellationToken cancellationToken
-    )
-    {
-        var registersSagaOrOutbox =
-            call.TargetMethod.TypeArguments.Any(IsSagaOrOutboxInterface)
-            || call.Arguments.Any(a =>
-                a.Value.UnwrapConversions() is ITypeOfOperation { TypeOperand: var operand } && IsSagaOrOutboxInterface(operand)
-            );
-        if (!registersSagaOrOutbox)
-        {
-            return null;
-        }
-
-        var root = call.Syntax.SyntaxTree.GetRoot(cancellationToken);
-        if (
-            ServiceRegistrations.ReadRegistration(root, call.GetNameLocation().SourceSpan.Start, context, cancellationToken)
-            is not { Implementation: var store }
-        )
-        {
-            return null;
-        }
-
-        var index = StateIndex.GetOrCreate(context);
-        if (index.GetSingletonTypes(store, cancellationToken).Count == 0)
-        {
-            return null;
-        }
-
-        var fact = StateFactExtractor
-            .ExtractFromType(store, index, cancellationToken)
-            .FirstOrDefault(f => f.IsMessagingPersistence);
-        if (fact is null)
-        {
-            return null;
-        }
-
-        var finding = CreateStoreFinding(call, store.Name, fact.ElementDescription + " (" + fact.Description + ")");
-        return finding with { AdditionalLocations = ImmutableArray.Create(fact.Location) };
-    }
-
-    private static bool IsSagaOrOutboxInterface(ITypeSymbol type) =>
-        type.TypeKind == TypeKind.Interface
-        && (
-            type.Name.IndexOf("Outbox", StringComparison.Ordinal) >= 0
-            || type.Name.IndexOf("Saga", StringComparison.Ordinal) >= 0
-            || type.Name.IndexOf("MessagePersistence", StringComparison.Ordinal) >= 0
-        );
 
     private static int CountAlternativeCalls(
         Func<string, bool> isAlternativeMethodName,

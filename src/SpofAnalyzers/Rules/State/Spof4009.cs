@@ -1,5 +1,3 @@
-using SpofAnalyzers.State;
-
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
@@ -176,7 +174,7 @@ internal sealed class Spof4009() : TypeRule(Rule)
 
     /// <summary>Returns true if the call writes to a store that replicas share. Local files do not count.</summary>
     private static bool WritesToSharedStore(IInvocationOperation call) =>
-        WriteThroughDetector.IsPersistenceCall(call) && call.TargetMethod.ContainingType?.IsInNamespace("System") != true;
+        StoreWrites.IsPersistenceCall(call) && call.TargetMethod.ContainingType?.IsInNamespace("System") != true;
 
     private static bool MentionsLockOrLease(SyntaxNode code) =>
         code.DescendantTokens()

@@ -124,8 +124,7 @@ internal sealed class Spof4010Semaphores() : OperationRule(Spof4010.Rule)
         }
 
         var owner = semaphore.ContainingType;
-        return !CodePhase.IsHostedService(owner)
-            && StateIndex.GetOrCreate(context).GetSingletonTypes(owner, cancellationToken).Count > 0;
+        return !CodePhase.IsHostedService(owner) && ObjectLifetimes.Get(context).IsSingleton(owner, cancellationToken);
     }
 
     /// <summary>Returns a <c>SaveChanges</c> call that follows the wait and a query, in this method or its callees.</summary>

@@ -38,7 +38,7 @@ internal static class ExecutionStrategyFinder
             return [null];
         }
 
-        return calls.Where(SetsStrategy);
+        return calls.Where(c => SetsStrategy(c) && !DevelopmentOnlyCode.IsDevelopmentOnly(c));
     }
 
     /// <summary>

@@ -72,7 +72,7 @@ internal sealed class Spof2001() : FactRule(Rule)
     /// <summary>
     /// Returns the finding for a connection, or null if its address cannot be determined, it can fail over, or it is ignored.
     /// </summary>
-    private static RuleFinding? AnalyzeConnection(ConnectionFact fact, FactContext context)
+    public static RuleFinding? AnalyzeConnection(ConnectionFact fact, FactContext context)
     {
         if (context.Options.ApplicationKind != ApplicationKind.Server)
         {

@@ -26,12 +26,12 @@ internal sealed class Spof2003() : OperationRule(Rule)
 
     private const string TransactionAdvice = "Explicit transactions must then run inside 'CreateExecutionStrategy().Execute'.";
 
-    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
+    public static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         "SPOF2003",
         DiagnosticSeverity.Warning,
-        "EF Core context does not retry transient faults",
+        "Database client does not retry transient faults",
         "{0} {1}. Queries fail during a {2} failover. {3}.",
-        "EF Core's relational providers do not retry by default, except for the Azure SQL provider."
+        "ADO.NET drivers and EF Core's relational providers do not retry by default, except for the Azure SQL provider."
     );
 
     private static readonly string[] ExplicitTransactionNames =
@@ -60,7 +60,10 @@ internal sealed class Spof2003() : OperationRule(Rule)
         "UseIISIntegration",
     ];
 
-    public override IReadOnlyList<string> CalledMethodNames => ["AddSqlServer", "AddNpgsql"];
+    /// <summary>The methods that register a context and select its provider.</summary>
+    public static string[] ContextRegistrationNames { get; } = ["AddSqlServer", "AddNpgsql"];
+
+    public override IReadOnlyList<string> CalledMethodNames => ContextRegistrationNames;
 
     /// <summary>Returns the providers that have <c>EnableRetryOnFailure</c> and do not retry by default.</summary>
     public override IEnumerable<string> GetModeledCalls(LibraryModels models) =>
@@ -191,7 +194,7 @@ internal sealed class Spof2003() : OperationRule(Rule)
     /// <summary>
     /// Returns true for a project template's default database, and for a hard-coded server on the local machine.
     /// </summary>
-    private static bool IsTemplateOrLocalDatabase(string connectionString, AddressFact address, Server server) =>
+    public static bool IsTemplateOrLocalDatabase(string connectionString, AddressFact address, Server server) =>
         LocalDatabaseFileCheck.IsTemplateDefault(connectionString)
         || (
             address.Source == AddressSource.Literal
@@ -266,10 +269,13 @@ internal sealed class Spof2003() : OperationRule(Rule)
             is { ConstantValue: not { HasValue: true, Value: null } };
 
     /// <summary>Returns true for a migration tool, which needs no retries because it is restarted when it fails.</summary>
-    private static bool IsMigrationProject(FactContext context) =>
+    public static bool IsMigrationProject(FactContext context) =>
         context.Compilation.AssemblyName is { } name
         && (
             name.IndexOf("Migrat", StringComparison.OrdinalIgnoreCase) >= 0
             || name.EndsWith("DbUp", StringComparison.OrdinalIgnoreCase)
-        );
+        )
+        && !CompilationIdentifiers
+            .Get(context)
+            .ContainsAny(["MapControllers", "MapGet", "MapPost", "MapRazorPages"], CancellationToken.None);
 }

@@ -57,10 +57,14 @@ internal sealed class Spof2005() : OperationRule(Rule)
         var displayName = name == Server.SqlServer.Name ? "The service" : name;
         var use = ConnectionStringRuleEvaluator.CreateConnectionUse(driver, displayName, address, [], context);
         var finding = ConnectionStringRuleEvaluator.Evaluate(Rule, operation.GetNameLocation(), use, address, context);
-        if (isEmbedded && contextType is not null && !ConnectionValues.GetKnownConnectionStrings(address, context).Any())
+        if (
+            isEmbedded
+            && operation is IInvocationOperation
+            && !ConnectionValues.GetKnownConnectionStrings(address, context).Any()
+        )
         {
             // An embedded provider always stores the data locally, even if the connection string is unknown.
-            finding = CreateFinding(operation.GetNameLocation(), LocalDatabaseFileCheck.Fix, name, "a local database file")
+            finding = CreateFinding(operation.GetNameLocation(), LocalDatabaseFileCheck.Fix, displayName, "a local database file")
                 .WithProperty("dependencyKind", "database")
                 .WithProperty("configKey", address.Key) with
             {

@@ -24,7 +24,7 @@ class Catalogue(HttpClient http)
     public Task<string> ReadAsync() => http.GetStringAsync("items");
 }
 
-//# SPOF3001 | first SPOF1001 SPOF3001 | Map data of a hobby project's public service, which has this one address
+//# SPOF1001 SPOF3001 | Map data of a hobby project's public service, which has this one address
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddScoped<PlanetImport>();
 builder.Build().Run();
@@ -39,7 +39,7 @@ public class PlanetImport
     }
 }
 
-//# SPOF3001 | first SPOF1001 SPOF3001 | Free bicycles from the feed of a rental company
+//# SPOF1001 SPOF3001 | Free bicycles from the feed of a rental company
 var app = WebApplication.CreateBuilder(args).Build();
 app.MapGet("/bikes/{id}", async (string id) =>
 {
@@ -49,7 +49,7 @@ app.MapGet("/bikes/{id}", async (string id) =>
 });
 app.Run();
 
-//# none | first SPOF1001 | Prices of an exchange, read once at the start and kept
+//# SPOF1001 | Prices of an exchange, read once at the start and kept
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton<Rates>();
 builder.Build().Run();
@@ -68,7 +68,7 @@ public class Rates
     private async Task ReadAsync(string pair) => _rates[pair] = await Client.GetFromJsonAsync<double>("quotes?pairs=" + pair);
 }
 
-//# none | first SPOF1001 | News of a public site, with resilience
+//# SPOF1001 | News of a public site, with resilience
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddHttpClient<Headlines>(client =>
 {
@@ -165,7 +165,7 @@ class Leads(HttpClient http)
     public Task<string> ReadAsync(int id) => http.GetStringAsync("leads/" + id);
 }
 
-//# none | first SPOF1001 | A payment sandbox of which only the tutorial knows the address
+//# SPOF1001 SPOF3015 | first SPOF1001 | A payment sandbox of which only the tutorial knows the address
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddHttpClient();
 builder.Services.AddControllersWithViews();

@@ -5,7 +5,7 @@ global using Microsoft.EntityFrameworkCore;
 public class Ticket { public int Id { get; set; } public bool Open { get; set; } public DateTime Due { get; set; } }
 public class Desk(DbContextOptions<Desk> options) : DbContext(options) { public DbSet<Ticket> Tickets => Set<Ticket>(); }
 
-//# SPOF3007 | A proxy for a file checker turns off the timeout and passes no token
+//# SPOF3007 SPOF3015 | first SPOF3007 | A proxy for a file checker turns off the timeout and passes no token
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton(new Checker(builder.Configuration["CheckerHost"]!));
 var app = builder.Build();
@@ -131,7 +131,7 @@ if (migrationRun)
 app.MapGet("/tickets", (Desk desk) => desk.Tickets.ToListAsync());
 app.Run();
 
-//# SPOF3007 | first none | now none | A stored procedure that fills a drop-down list may run for ever
+//# SPOF2003 SPOF3007 | first none | now SPOF2003 | A stored procedure that fills a drop-down list may run for ever
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddScoped<Lookups>();
 var app = builder.Build();
@@ -153,7 +153,7 @@ class Lookups(IConfiguration configuration)
     }
 }
 
-//# none | An administrator restores a database with no command timeout
+//# SPOF2003 | first none | An administrator restores a database with no command timeout
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddScoped<Recovery>();
 var app = builder.Build();

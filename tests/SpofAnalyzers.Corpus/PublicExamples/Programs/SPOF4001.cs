@@ -34,7 +34,7 @@ public class Carts
     public Task<bool> DeleteAsync(string id) => Task.FromResult(_carts.TryRemove(id, out _));
 }
 
-//# SPOF4001 | first none | now none | The order store of an API, behind an interface
+//# SPOF4001 | first none | The order store of an API, behind an interface
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton<IOrders, MemoryOrders>();
 var app = builder.Build();
@@ -84,7 +84,7 @@ public class OrdersController : ControllerBase
     public IActionResult Delete(Guid id) => Orders.TryRemove(id, out _) ? NoContent() : NotFound();
 }
 
-//# none | Who is online, by connection
+//# SPOF4001 | first none | Who is online, by connection
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSignalR().AddStackExchangeRedis(builder.Configuration["Redis"]!);
 var app = builder.Build();
@@ -156,7 +156,7 @@ public class NotificationsController : ControllerBase
     }
 }
 
-//# none | Settings of the database, kept for two minutes
+//# SPOF2003 | first none | Settings of the database, kept for two minutes
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddScoped<BusinessSettings>();
 var app = builder.Build();
@@ -209,7 +209,7 @@ public class Tickets
     }
 }
 
-//# SPOF4001 | first none | now none | Sessions of a hand-made web server
+//# SPOF4001 | first none | Sessions of a hand-made web server
 var builder = WebApplication.CreateBuilder(args);
 var app = builder.Build();
 app.MapPost("/login", (string name) => SessionStorage.Get(Guid.NewGuid().ToString()).Values["user"] = name);
@@ -232,7 +232,7 @@ public static class SessionStorage
     public static bool Contains(string id) => sessions.ContainsKey(id);
 }
 
-//# none | Results of an agent that the server fetches with the next beat; they are made anew after a restart
+//# SPOF3015 | first none | Results of an agent that the server fetches with the next beat; they are made anew after a restart
 var builder = Host.CreateApplicationBuilder(args);
 builder.Services.AddHostedService<Beat>();
 builder.Build().Run();
@@ -278,7 +278,7 @@ public class Addresses
     public bool Remove(Guid id) => Fallback.TryRemove(id, out _);
 }
 
-//# none | The cart of one visitor, in a scoped service of a page
+//# SPOF4004 | first none | The cart of one visitor, in a scoped service of a page
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddRazorComponents().AddInteractiveServerComponents();
 builder.Services.AddScoped<CartOfPage>();
@@ -316,8 +316,7 @@ public class GameHub : Hub
 
     public Task EndRoom(string code)
     {
-        Rooms.TryRemove(code, out _);
-        return Clients.Group(code).SendAsync("Ended");
+        return Rooms.TryRemove(code, out var room) ? Clients.Group(code).SendAsync("Ended", room.Players) : Task.CompletedTask;
     }
 }
 

@@ -60,7 +60,7 @@ var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddControllers();
 builder.Build().Run();
 
-//# none | Templates with cookies and the default keys: told, no warning
+//# SPOF4004 | first none | Templates with cookies and the default keys: told, no warning
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddControllersWithViews();
 builder.Services.AddAuthentication(CookieAuthenticationDefaults.AuthenticationScheme).AddCookie();

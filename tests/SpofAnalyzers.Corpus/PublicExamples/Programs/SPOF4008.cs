@@ -85,7 +85,7 @@ builder.Services.AddMassTransit(x =>
 });
 builder.Build().Run();
 
-//# SPOF4008 | A hand-made outbox in a list
+//# SPOF4001 | first SPOF4008 | A hand-made outbox in a list
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton<IOutboxStore, MemoryOutbox>();
 var app = builder.Build();
@@ -98,7 +98,7 @@ public interface IOutboxStore
 {
     void Add(OutboxMessage message);
 
-    void Delivered(Guid id);
+    bool Delivered(Guid id);
 }
 
 public class MemoryOutbox : IOutboxStore
@@ -107,7 +107,7 @@ public class MemoryOutbox : IOutboxStore
 
     public void Add(OutboxMessage message) => _messages[message.Id] = message;
 
-    public void Delivered(Guid id) => _messages.TryRemove(id, out _);
+    public bool Delivered(Guid id) => _messages.TryRemove(id, out _);
 }
 
 //# none | A hand-made outbox for tests that nothing registers

@@ -13,6 +13,7 @@ public sealed class InvoiceReader
     public async Task<decimal> TotalAsync(int id)
     {
         await using var connection = new SqlConnection("Server=billing-listener.corp,1433;Database=Billing;Integrated Security=true;MultiSubnetFailover=true");
+        connection.RetryLogicProvider = SqlConfigurableRetryFactory.CreateFixedRetryProvider(new() { NumberOfTries = 5 });
         await connection.OpenAsync();
         await using var command = new SqlCommand("select Total from Invoices where Id = @id", connection);
         command.Parameters.AddWithValue("@id", id);

@@ -24,5 +24,5 @@ public static class Sessions
         return token;
     }
 
-    public static void Close(string token) => Current.TryRemove(token, out _);
+    public static bool Close(string token) => Current.TryRemove(token, out _);
 }

@@ -21,11 +21,11 @@ public sealed class CartStore
         }
     }
 
-    public void Remove(string user)
+    public bool Remove(string user)
     {
         lock (_carts)
         {
-            _carts.Remove(user);
+            return _carts.Remove(user);
         }
     }
 }

@@ -15,6 +15,11 @@ app.Run();
 
 public sealed record Order(Guid Id, string Customer, decimal Total);
 
+public interface IWarehouse
+{
+    Task ShipAsync(Order order);
+}
+
 public sealed class OrderQueue
 {
     private readonly Channel<Order> _orders = Channel.CreateUnbounded<Order>();
@@ -24,13 +29,13 @@ public sealed class OrderQueue
     public ValueTask AcceptAsync(Order order) => _orders.Writer.WriteAsync(order);
 }
 
-public sealed class OrderWorker(OrderQueue queue, ILogger<OrderWorker> logger) : BackgroundService
+public sealed class OrderWorker(OrderQueue queue, IWarehouse warehouse) : BackgroundService
 {
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         await foreach (var order in queue.Reader.ReadAllAsync(stoppingToken))
         {
-            logger.LogInformation("Order {Id} of {Customer}", order.Id, order.Customer);
+            await warehouse.ShipAsync(order);
         }
     }
 }

@@ -3,8 +3,8 @@ using System.Net.WebSockets;
 
 namespace Harbor.Gateway.Sockets;
 
-/// <summary>A connection belongs to the process that accepted it; a client whose replica is lost connects again.</summary>
-public sealed class LiveConnections
+/// <summary>Ends the open connections at shutdown. No request uses the connection of another.</summary>
+public sealed class LiveConnections : IDisposable
 {
     private readonly ConcurrentDictionary<Guid, WebSocket> _open = new();
 
@@ -17,11 +17,11 @@ public sealed class LiveConnections
 
     public void Remove(Guid id) => _open.TryRemove(id, out _);
 
-    public async Task SendAsync(ReadOnlyMemory<byte> message, CancellationToken cancellationToken)
+    public void Dispose()
     {
-        foreach (var socket in _open.Values.Where(s => s.State == WebSocketState.Open))
+        foreach (var socket in _open.Values)
         {
-            await socket.SendAsync(message, WebSocketMessageType.Text, endOfMessage: true, cancellationToken);
+            socket.Abort();
         }
     }
 }

@@ -1,9 +1,11 @@
-namespace SpofAnalyzers.State;
+using SpofAnalyzers.State;
+
+namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// Detects writes to a store, file or broker. A container that is filled alongside such a write is only a copy.
+/// Detects writes to a store, file or broker.
 /// </summary>
-internal static class WriteThroughDetector
+internal static class StoreWrites
 {
     /// <summary>Method name prefixes that indicate persistence on any receiver.</summary>
     private static readonly string[] PersistenceMethodPrefixes =
@@ -108,10 +110,6 @@ internal static class WriteThroughDetector
         "CreateSession",
         "CreateTransaction",
     ];
-
-    /// <summary>Returns true if the operation contains a call that persists data.</summary>
-    public static bool ContainsPersistenceCall(IOperation scope) =>
-        scope.Descendants().OfType<IInvocationOperation>().Any(IsPersistenceCall);
 
     /// <summary>Returns true if the call writes to a store, a file or a broker.</summary>
     public static bool IsPersistenceCall(IInvocationOperation call)

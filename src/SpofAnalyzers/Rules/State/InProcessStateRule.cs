@@ -1,0 +1,43 @@
+using SpofAnalyzers.Facts;
+using SpofAnalyzers.State;
+
+namespace SpofAnalyzers.Rules;
+
+/// <summary>The base class of the rules that report critical state. Each derived rule covers one kind of state.</summary>
+internal abstract class InProcessStateRule(DiagnosticDescriptor descriptor) : FactRule(descriptor)
+{
+    public override bool AppliesTo(FactContext context) => StateFactExtractor.ShouldAnalyze(context);
+
+    public override IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context) =>
+        facts.State.Select(fact => AnalyzeState(fact, context)).OfType<RuleFinding>();
+
+    public override IEnumerable<RuleFinding> AnalyzeType(
+        INamedTypeSymbol type,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        StateFactExtractor
+            .ExtractFromType(type, context, cancellationToken)
+            .Select(fact => AnalyzeState(fact, context))
+            .OfType<RuleFinding>();
+
+    /// <summary>Returns the finding for the state, or null if another rule covers it.</summary>
+    protected abstract RuleFinding? AnalyzeState(StateFact fact, FactContext context);
+
+    /// <summary>Creates a finding whose message arguments are the name of the memory and a description.</summary>
+    protected RuleFinding CreateStateFinding(StateFact fact, string fix, string description)
+    {
+        var (write, read, isCertain) = fact.Evidence;
+        Location[] related =
+        [
+            write.GetNameLocation(),
+            read.GetNameLocation(),
+            .. fact.Memory.Member?.Locations ?? ImmutableArray<Location>.Empty,
+        ];
+        var finding = CreateFinding(fact.Memory.Location, fix, fact.Memory.Name, description)
+            .WithAdditionalLocations([.. related.Where(location => location.IsInSource).Except([fact.Memory.Location])])
+            .WithProperty("dependencyKind", "inProcessState")
+            .WithProperty("stateShape", fact.Memory.Shape.ToString().ToLowerInvariant());
+        return isCertain ? finding : finding.WithInfoSeverity();
+    }
+}

@@ -1,0 +1,177 @@
+using System.Collections.Concurrent;
+
+namespace SpofAnalyzers.State;
+
+/// <summary>Determines which classes have instances that live as long as the process. The class is thread-safe.</summary>
+internal sealed class ObjectLifetimes
+{
+    private readonly object _gate = new();
+    private readonly FactContext _context;
+    private readonly Dictionary<Compilation, HashSet<ISymbol>> _singletonsByCompilation = [];
+    private readonly ConcurrentDictionary<ISymbol, bool> _isLongLived = new(SymbolEqualityComparer.Default);
+
+    private ObjectLifetimes(FactContext context) => _context = context;
+
+    public static ObjectLifetimes Get(FactContext context) => context.GetOrCreate(c => new ObjectLifetimes(c));
+
+    /// <summary>Returns true if the type, or a type that derives from it, is registered as a singleton.</summary>
+    public bool IsSingleton(INamedTypeSymbol type, CancellationToken cancellationToken) =>
+        IsMarkedSingleton(type)
+        || GetSingletons(_context.Compilation, cancellationToken).Contains(type.OriginalDefinition)
+        || GetExternalRegisteringAssemblies(type, cancellationToken).Count > 0;
+
+    /// <summary>Returns true for a singleton, for middleware, and for a class that only long-lived variables are initialized with.</summary>
+    public bool IsLongLived(INamedTypeSymbol type, CancellationToken cancellationToken) =>
+        _isLongLived.GetOrAdd(type, _ =>
+            IsSingleton(type, cancellationToken) || IsMiddleware(type) || HasOnlyLongLivedInstances(type, cancellationToken)
+        );
+
+    /// <summary>Returns the expressions in this compilation that create a type of this name.</summary>
+    public IEnumerable<SyntaxNode> FindCreations(INamedTypeSymbol type, CancellationToken cancellationToken) =>
+        FileWordFilter
+            .FindFiles(_context.Compilation, type.Name, cancellationToken)
+            .SelectMany(tree => SyntaxNameIndex.Get(tree, cancellationToken).GetObjectCreations(type.Name));
+
+    private static bool IsMiddleware(INamedTypeSymbol type) =>
+        type.InstanceConstructors.Any(constructor =>
+            constructor.Parameters.Any(parameter => parameter.Type.Name == "RequestDelegate")
+        );
+
+    private static bool IsStartupCode(MemberDeclarationSyntax member) =>
+        member is not MethodDeclarationSyntax method
+        || method.Identifier.ValueText == "Main"
+        || method.ParameterList.Parameters.Any(parameter =>
+            parameter.Type is { } type && CodePhase.IsSetupType(SyntaxNameIndex.GetSimpleName(type) ?? "")
+        );
+
+    private bool HasOnlyLongLivedInstances(INamedTypeSymbol type, CancellationToken cancellationToken)
+    {
+        // A serializer can create a class that has settable properties.
+        var hasSetter = type.GetMembers()
+            .Any(member => member is IPropertySymbol { IsStatic: false, SetMethod.DeclaredAccessibility: Accessibility.Public });
+        if (hasSetter && type.InstanceConstructors.Any(constructor => constructor.DeclaredAccessibility == Accessibility.Public))
+        {
+            return false;
+        }
+
+        var creations = FindCreations(type, cancellationToken);
+        return creations.Any()
+            && creations.All(creation => InitializesLongLivedVariable(creation, cancellationToken))
+            && !ServiceRegistrations.IsRegistered(type, _context, cancellationToken);
+    }
+
+    private bool InitializesLongLivedVariable(SyntaxNode creation, CancellationToken cancellationToken)
+    {
+        var member = creation.FirstAncestorOrSelf<MemberDeclarationSyntax>();
+        if (member is GlobalStatementSyntax or MethodDeclarationSyntax)
+        {
+            var isInLocal =
+                creation.FirstAncestorOrSelf<StatementSyntax>() is LocalDeclarationStatementSyntax
+                && !creation.Ancestors().Any(a => a is LambdaExpressionSyntax or LocalFunctionStatementSyntax);
+            return isInLocal && IsStartupCode(member);
+        }
+
+        var isStored =
+            member is FieldDeclarationSyntax or PropertyDeclarationSyntax { Initializer: not null }
+            || (
+                member is ConstructorDeclarationSyntax or PropertyDeclarationSyntax
+                && creation.Parent is AssignmentExpressionSyntax
+            );
+        if (!isStored || member?.Parent is not TypeDeclarationSyntax declaration)
+        {
+            return false;
+        }
+
+        var isPerThread = member
+            .DescendantTokens()
+            .Any(token => token.ValueText is "ThreadLocal" or "ThreadStatic" or "AsyncLocal");
+        var owner = _context.GetSemanticModel(declaration.SyntaxTree).GetDeclaredSymbol(declaration, cancellationToken);
+        return !isPerThread
+            && (member.Modifiers.Any(SyntaxKind.StaticKeyword) || (owner is not null && IsSingleton(owner, cancellationToken)));
+    }
+
+    /// <summary>
+    /// Returns the names of the assemblies that register a library's type as a singleton. Returns an empty list if the library
+    /// registers the type itself.
+    /// </summary>
+    public IReadOnlyList<string> GetExternalRegisteringAssemblies(INamedTypeSymbol type, CancellationToken cancellationToken)
+    {
+        if (IsMarkedSingleton(type) || GetSingletons(_context.Compilation, cancellationToken).Contains(type.OriginalDefinition))
+        {
+            return [];
+        }
+
+        var registeringCompilations = _context.Sources.ReferencingCompilations.Where(RegistersTypeAsSingleton);
+        return [.. registeringCompilations.Select(compilation => compilation.Assembly.Name)];
+
+        bool RegistersTypeAsSingleton(Compilation compilation) =>
+            GetSingletons(compilation, cancellationToken).Contains(type.OriginalDefinition);
+    }
+
+    private HashSet<ISymbol> GetSingletons(Compilation compilation, CancellationToken cancellationToken)
+    {
+        // Lazy<T> would cache the exception if the first caller is canceled, so a lock is used instead.
+        lock (_gate)
+        {
+            return _singletonsByCompilation.TryGetValue(compilation, out var singletons)
+                ? singletons
+                : _singletonsByCompilation[compilation] = FindSingletons(compilation, cancellationToken);
+        }
+    }
+
+    private HashSet<ISymbol> FindSingletons(Compilation compilation, CancellationToken cancellationToken)
+    {
+        var registrations = ServiceRegistrations
+            .FindAll(compilation, _context, cancellationToken)
+            .Concat(ServiceRegistrations.FindSingletonsOfHelpers(compilation, _context, cancellationToken))
+            .ToList();
+        var implementationsByService = registrations
+            .Where(r => r.Service is not null)
+            .ToLookup(
+                r => r.Service!,
+                r => r.Implementation,
+                (IEqualityComparer<INamedTypeSymbol>)SymbolEqualityComparer.Default
+            );
+        var singletons = new HashSet<ISymbol>(CrossCompilationSymbolComparer.Instance);
+        foreach (var registration in registrations)
+        {
+            // Skip a conditional or TryAdd registration if the service has another implementation, because it may not be used.
+            var mayBeReplaced =
+                registration is { Service: { } service }
+                && (registration.IsConditional || registration.IsTryAdd)
+                && implementationsByService[service]
+                    .Any(other => !SymbolEqualityComparer.Default.Equals(other, registration.Implementation));
+            if (registration.IsSingleton && !mayBeReplaced)
+            {
+                singletons.Add(registration.Implementation.OriginalDefinition);
+                singletons.UnionWith(GetBaseTypes(registration.Implementation).Select(type => type.OriginalDefinition));
+            }
+        }
+
+        return singletons;
+    }
+
+    private static IEnumerable<INamedTypeSymbol> GetBaseTypes(INamedTypeSymbol type)
+    {
+        var start = type.IsUnboundGenericType ? type.OriginalDefinition : type;
+        for (var baseType = start.BaseType; baseType is { SpecialType: SpecialType.None }; baseType = baseType.BaseType)
+        {
+            yield return baseType;
+        }
+    }
+
+    /// <summary>
+    /// Returns true if the type has an attribute that source generators and assembly scanners register as a singleton, such as
+    /// <c>[Singleton]</c>, <c>[RegisterSingleton]</c> or <c>[Service(ServiceLifetime.Singleton)]</c>.
+    /// </summary>
+    private static bool IsMarkedSingleton(INamedTypeSymbol type) =>
+        type.GetAttributes()
+            .Any(a =>
+                a.AttributeClass?.Name is "SingletonAttribute" or "RegisterSingletonAttribute" or "SingletonServiceAttribute"
+                || a.ConstructorArguments.Concat(a.NamedArguments.Select(n => n.Value)).Any(IsSingletonLifetime)
+            );
+
+    private static bool IsSingletonLifetime(TypedConstant value) =>
+        value is { Kind: TypedConstantKind.Enum, Type: { Name: "ServiceLifetime" } type }
+        && type.GetMembers("Singleton").OfType<IFieldSymbol>().Any(f => Equals(f.ConstantValue, value.Value));
+}

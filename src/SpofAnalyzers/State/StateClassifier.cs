@@ -1,0 +1,286 @@
+namespace SpofAnalyzers.State;
+
+/// <summary>
+/// Determines whether long-lived memory is critical state: a request or message writes it, later code depends on it, and nothing
+/// rebuilds it. <c>docs/rules/SPOF4001.md</c> documents the conditions.
+/// </summary>
+internal sealed class StateClassifier
+{
+    private const string GuardContent = "a guard against a second run";
+
+    private readonly LongLivedMemory _memory;
+    private readonly FactContext _context;
+    private readonly CancellationToken _cancellationToken;
+    private readonly ValueOriginTracer _origins;
+    private readonly WriteAnalysis _writes;
+    private readonly ReadAnalysis _reads;
+
+    public StateClassifier(LongLivedMemory memory, FactContext context, CancellationToken cancellationToken)
+    {
+        _memory = memory;
+        _context = context;
+        _cancellationToken = cancellationToken;
+        var readSites = new HashSet<IOperation>(memory.Reads.Select(read => read.Site));
+        _origins = new(readSites.Contains, context, cancellationToken);
+        var misses = new MissAnalysis(memory, _origins, context, cancellationToken);
+        _writes = new(memory, _origins, misses, context, cancellationToken);
+        _reads = new(memory, misses, context, cancellationToken);
+    }
+
+    /// <summary>Returns the write and the read that make the memory critical, or null if it can be lost without harm.</summary>
+    public StateEvidence? Classify()
+    {
+        if (!_memory.Reads.Any() || !CanHoldData() || DropsItems() || IsPerConnection())
+        {
+            return null;
+        }
+
+        var effects = new List<(MemoryAccess Write, WriteEffect Effect)>();
+        foreach (var item in GetEffects(_memory.Writes))
+        {
+            if (item.Effect == WriteEffect.Reloads)
+            {
+                return null;
+            }
+
+            effects.Add(item);
+        }
+
+        // Recomputing restores an entry, but not the changes that requests have made to it.
+        var isRecomputed = effects.Exists(item => item.Effect == WriteEffect.Recomputes);
+        var evidence = isRecomputed ? null : FindStoredData(effects) ?? FindSequence() ?? FindFlag() ?? FindSemaphoreGuard();
+        return evidence is { IsCertain: true } ? evidence : FindStoredData(GetEffects(_reads.FindEntryWrites())) ?? evidence;
+    }
+
+    private IEnumerable<(MemoryAccess Write, WriteEffect Effect)> GetEffects(IEnumerable<MemoryAccess> writes) =>
+        writes.SelectMany(_writes.GetEffects, (write, effect) => (write, effect));
+
+    private StateEvidence? FindStoredData(IEnumerable<(MemoryAccess Write, WriteEffect Effect)> effects)
+    {
+        var stores = effects.Where(item =>
+            item.Effect is WriteEffect.StoresRequestData or WriteEffect.StoresCallerData or WriteEffect.StoresUnknownData
+        );
+        foreach (var (write, effect) in stores.Distinct().OrderBy(item => item.Effect))
+        {
+            var isCertain =
+                effect == WriteEffect.StoresRequestData || (effect == WriteEffect.StoresCallerData && IsServiceData(write));
+            if ((isCertain || !IsGeneralPurpose()) && _memory.Reads.FirstOrDefault(read => DependsOn(read, write)) is { } read)
+            {
+                return new(write.Site, read.Site, isCertain);
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns true for a collection that a service writes for its unknown callers. Static methods often run once, at startup.</summary>
+    private bool IsServiceData(MemoryAccess write) =>
+        write.Site.SemanticModel?.GetEnclosingSymbol(write.Site.Syntax.SpanStart, _cancellationToken) is { IsStatic: false }
+        && !IsGeneralPurpose();
+
+    /// <summary>Returns true if only the callers can show whether the memory is a cache, a setting or state.</summary>
+    private bool IsGeneralPurpose() =>
+        _memory.CanExpire
+        || _memory.Shape == StateShape.Scalar
+        || _memory.ElementType is ITypeParameterSymbol or { SpecialType: SpecialType.System_Object };
+
+    private bool DependsOn(MemoryAccess read, MemoryAccess write)
+    {
+        var isInSameFunction = read.Site.GetEnclosingFunction() == write.Site.GetEnclosingFunction();
+        if (
+            write.Kind == ContainerOperation.Replace
+            && !write.IsInEntry
+            && isInSameFunction
+            && read.Site.Syntax.SpanStart > write.Site.Syntax.Span.End
+        )
+        {
+            return false;
+        }
+
+        // A count that is only displayed is a metric.
+        var value = _origins.Trace(write.Values);
+        var isCount =
+            (write.Kind == ContainerOperation.Update || value.Has(ValueSources.Previous))
+            && value.Inputs.IsSubsetOf(_origins.Trace(write.Key).Inputs)
+            && IsNumber(_memory.ElementType);
+        return _reads.HasEffect(read, isCount ? ReadEffects.Decision : ReadEffects.Decision | ReadEffects.Output);
+    }
+
+    /// <summary>Finds a number that requests increment and hand out. Two instances issue the same numbers.</summary>
+    private StateEvidence? FindSequence()
+    {
+        if (
+            _memory.Shape != StateShape.Scalar
+            || !IsNumber(_memory.Type)
+            || _memory.Writes.Any(write => !IsIncrement(write) && write.Kind != ContainerOperation.Initialize)
+        )
+        {
+            return null;
+        }
+
+        var increment = _memory
+            .Writes.Where(IsIncrement)
+            .FirstOrDefault(write =>
+                _reads.HasEffect(write, ReadEffects.Output)
+                && !_reads.Reaches(write, use => use is IBinaryOperation { OperatorKind: BinaryOperatorKind.Remainder })
+                && _reads.Reaches(write, IsResponseOrRecord)
+            );
+        return increment is null
+            ? null
+            : new(increment.Site, increment.Site, IsCertain: true) { Content = "the last issued number" };
+    }
+
+    private static bool IsResponseOrRecord(IOperation value) =>
+        (value.Parent is IReturnOperation && CodeTriggers.Find(value) == CodeTrigger.Request)
+        || (value is IInvocationOperation call && LibrarySources.IsDatabaseType(call.TargetMethod.ContainingType));
+
+    /// <summary>Finds a semaphore that turns a request away instead of letting it wait.</summary>
+    private StateEvidence? FindSemaphoreGuard()
+    {
+        var attempt = _memory.Reads.FirstOrDefault(read =>
+            read.Site
+                is IInvocationOperation
+                {
+                    TargetMethod: { Name: "Wait" or "WaitAsync", ContainingType.Name: "SemaphoreSlim" },
+                    Arguments: [var timeout, ..]
+                }
+            && timeout.Value is { ConstantValue.Value: 0 } or IFieldReferenceOperation { Field.Name: "Zero" }
+        );
+        var isExclusive = _memory
+            .Writes.SelectMany(write => write.Values)
+            .Any(value =>
+                value.UnwrapConversions() is IObjectCreationOperation { Arguments: [{ Value.ConstantValue.Value: 1 }, ..] }
+            );
+        return attempt is not null && isExclusive && !RefreshesMember(attempt) && RunsForRequest(attempt.Site)
+            ? new(attempt.Site, attempt.Site, IsCertain: true) { Content = GuardContent }
+            : null;
+    }
+
+    /// <summary>Returns true if the guarded method loads a member of its class. Each process must do that for itself.</summary>
+    private bool RefreshesMember(MemoryAccess guard) =>
+        guard
+            .Site.GetEnclosingFunction()
+            .Descendants()
+            .OfType<ISimpleAssignmentOperation>()
+            .Any(assignment =>
+                assignment
+                    is {
+                        Target: IMemberReferenceOperation { Instance: null or IInstanceReferenceOperation },
+                        Parent: IExpressionStatementOperation
+                    }
+                && _origins.Trace(assignment).Has(ValueSources.Loaded)
+            );
+
+    /// <summary>Finds a flag that requests set and clear: a guard against a second run, or a switch.</summary>
+    private StateEvidence? FindFlag()
+    {
+        var assignments = _memory.Writes.Where(write => write is { Kind: ContainerOperation.Replace, Values.Count: 1 }).ToList();
+        var set = assignments.Find(write => write.Values[0].ConstantValue.Value is true or 1);
+        var clear = assignments.Find(write =>
+            write.Values[0].ConstantValue.Value is false or 0 && CodeTriggers.Find(write.Site) != CodeTrigger.Initialization
+        );
+        if (set is null || clear is null)
+        {
+            return null;
+        }
+
+        var tests = _memory.Reads.Where(read => _reads.HasEffect(read, ReadEffects.Decision)).ToList();
+        var isGuard =
+            tests.Exists(test => AreInSameMember(test, set))
+            && (
+                AreInSameMember(set, clear)
+                || clear.Site.Syntax.FirstAncestorOrSelf<FinallyClauseSyntax>() is not null
+                || set.IsRead
+            );
+        var isSwitch =
+            tests.Count > 0
+            && !tests.Exists(test => AreInSameMember(test, set) || AreInSameMember(test, clear))
+            && RunsForRequest(clear.Site);
+        return (isGuard || isSwitch) && !RefreshesMember(set) && RunsForRequest(set.Site)
+            ? new(set.Site, tests[0].Site, IsCertain: true) { Content = isGuard ? GuardContent : "a switch" }
+            : null;
+    }
+
+    private static bool AreInSameMember(MemoryAccess first, MemoryAccess second) =>
+        Callbacks.GetEnclosingExecutionUnit(first.Site) == Callbacks.GetEnclosingExecutionUnit(second.Site);
+
+    private bool RunsForRequest(IOperation site) =>
+        CodeTriggers.FindAll(site, _context, _cancellationToken).Contains(CodeTrigger.Request);
+
+    /// <summary>Returns false for references to services and metadata, for signals, and for work that its caller waits for.</summary>
+    private bool CanHoldData()
+    {
+        var item = _memory.ElementType;
+        return _memory.Shape switch
+        {
+            _ when LibrarySources.IsRuntimeType(StateContainer.FromType(_memory.Type)?.KeyType) => false,
+            _ when LibrarySources.IsRuntimeType(item) || item.Name is "WeakReference" or "DbSet" => false,
+            StateShape.Scalar => item.TypeKind != TypeKind.Interface || item.IsInNamespace("System.Collections"),
+            StateShape.Queue => item.SpecialType != SpecialType.System_Boolean
+                && !item.GetMembers()
+                    .OfType<IFieldSymbol>()
+                    .Select(field => field.Type)
+                    .Append(item)
+                    .Any(type => type.Name == "TaskCompletionSource"),
+            _ => true,
+        };
+    }
+
+    /// <summary>Returns true if the code discards items when there are too many, so that it already accepts their loss.</summary>
+    private bool DropsItems()
+    {
+        var creations = _memory
+            .Writes.Where(write => write.Kind is ContainerOperation.Initialize or ContainerOperation.Replace)
+            .SelectMany(write => write.Values);
+        if (
+            _memory.Shape == StateShape.Queue
+            && creations.Any(creation =>
+                ValueFlow.SearchSubexpressions(creation, _context, _cancellationToken).Any(IsDropMode) == true
+            )
+        )
+        {
+            return true;
+        }
+
+        var sizeChecks = _memory
+            .Reads.Select(read => read.Site.Parent)
+            .Where(size =>
+                size
+                    is IPropertyReferenceOperation
+                    {
+                        Property.Name: "Count",
+                        Parent: IBinaryOperation
+                        {
+                            OperatorKind: BinaryOperatorKind.GreaterThan or BinaryOperatorKind.GreaterThanOrEqual,
+                            RightOperand.ConstantValue.Value: not 0
+                        }
+                    }
+            );
+        var branches = sizeChecks
+            .Select(size => size!.GetAncestors().FirstOrDefault(a => a is IConditionalOperation or ILoopOperation))
+            .OfType<IOperation>();
+        return branches.Any(branch =>
+            _memory.Accesses.Any(removal =>
+                removal.Kind == ContainerOperation.Remove
+                && branch.Syntax.Contains(removal.Site.Syntax)
+                && !_reads.HasEffect(removal, ReadEffects.Output)
+            )
+        );
+    }
+
+    private static bool IsDropMode(IOperation value) =>
+        value is IFieldReferenceOperation { Field: { ContainingType.Name: "BoundedChannelFullMode", Name: not "Wait" } };
+
+    /// <summary>Returns true if each connection accesses only its own entry, which ends with the connection anyway.</summary>
+    private bool IsPerConnection() =>
+        _memory.Reads.All(read =>
+            read.Key?.UnwrapConversions()
+                is IPropertyReferenceOperation { Property: { Name: "ConnectionId", DeclaringSyntaxReferences.IsEmpty: true } }
+        );
+
+    private static bool IsIncrement(MemoryAccess write) =>
+        write.Site is { Kind: OperationKind.Increment } or IInvocationOperation { TargetMethod.Name: "Increment" };
+
+    private static bool IsNumber(ITypeSymbol type) =>
+        type.SpecialType is >= SpecialType.System_SByte and <= SpecialType.System_Double;
+}

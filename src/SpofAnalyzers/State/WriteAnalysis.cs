@@ -1,0 +1,245 @@
+namespace SpofAnalyzers.State;
+
+/// <summary>Specifies what a write means for the recovery of the memory after a restart.</summary>
+internal enum WriteEffect
+{
+    /// <summary>The write stores a constant, a blank entry, or a copy of stored data.</summary>
+    None,
+
+    /// <summary>The write stores what a request or message brought or caused.</summary>
+    StoresRequestData,
+
+    /// <summary>The write stores what is passed to a method of the memory's class, which no known code calls.</summary>
+    StoresCallerData,
+
+    /// <summary>The write stores data that could not be traced to its source.</summary>
+    StoresUnknownData,
+
+    /// <summary>The write computes a missing entry.</summary>
+    Recomputes,
+
+    /// <summary>The write loads the content: on a miss, at startup or in a worker.</summary>
+    Reloads,
+}
+
+/// <summary>Follows a write outward through its callers until they show where the value comes from.</summary>
+internal sealed class WriteAnalysis(
+    LongLivedMemory memory,
+    ValueOriginTracer origins,
+    MissAnalysis misses,
+    FactContext context,
+    CancellationToken cancellationToken
+)
+{
+    /// <summary>Returns the effect of a write on each call path.</summary>
+    public IEnumerable<WriteEffect> GetEffects(MemoryAccess write)
+    {
+        // The arguments of a new channel or dataflow block are its options, not its content.
+        if (
+            write.Kind is ContainerOperation.Initialize or ContainerOperation.Replace
+            && memory.Type.IsInNamespace("System.Threading")
+        )
+        {
+            yield break;
+        }
+
+        var value = origins
+            .Trace(write.Values)
+            .With(write.Kind == ContainerOperation.Update ? ValueSources.Previous : ValueSources.None);
+        var start = CreateFrame(write.Site, origins.Trace(write.Key), value, write.Kind == ContainerOperation.GetOrAdd);
+        var frames = FlowSearch.CreateAcrossMethods([start], frame =>
+            FindEffect(frame, write) is null ? FindCallers(frame, write) : []
+        );
+        foreach (var frame in frames.GetLeaves())
+        {
+            yield return FindEffect(frame, write) ?? WriteEffect.None;
+        }
+
+        if (frames.IsCutShort && CarriesData(start, write))
+        {
+            yield return WriteEffect.StoresUnknownData;
+        }
+    }
+
+    private Frame CreateFrame(IOperation site, ValueOrigin key, ValueOrigin value, bool isOnMiss) =>
+        new(site, key, value) { IsOnMiss = isOnMiss || misses.ReplacesMissingValue(site) };
+
+    private IEnumerable<Frame> FindCallers(Frame frame, MemoryAccess write)
+    {
+        var method = frame.Site.GetEnclosingMember()!;
+        var isOnMiss = frame.AwaitsFactory || write.Kind == ContainerOperation.GetOrAdd;
+        return MemberUses
+            .Get(context)
+            .Find(method, cancellationToken)
+            .Select(use =>
+                CreateFrame(
+                    use,
+                    origins.MapToCaller(frame.Key, method, use),
+                    origins.MapToCaller(frame.Value, method, use),
+                    isOnMiss
+                )
+            );
+    }
+
+    /// <summary>Returns the effect if one function shows it, or null if its callers decide.</summary>
+    private WriteEffect? FindEffect(Frame frame, MemoryAccess write) =>
+        DevelopmentOnlyCode.IsDevelopmentOnly(frame.Site)
+            ? WriteEffect.None
+            : FindEffectOnMiss(frame, write) ?? FindEffectAtEntryPoint(frame, write);
+
+    /// <summary>Returns the effect of a write that replaces a missing entry, or null for any other write.</summary>
+    private WriteEffect? FindEffectOnMiss(Frame frame, MemoryAccess write)
+    {
+        var (site, key, value) = frame;
+        if (memory.Shape == StateShape.Queue || key.Has(ValueSources.Random) || frame.AwaitsFactory)
+        {
+            return null;
+        }
+
+        var isUpdate = value.Has(ValueSources.Previous) && !misses.IsInMissBranch(site);
+        if (value.Has(ValueSources.Loaded))
+        {
+            return frame.IsOnMiss || (!isUpdate && IsCopy(frame) && misses.FollowsRead(site)) ? WriteEffect.Reloads : null;
+        }
+
+        if (misses.RecordsCheck(site))
+        {
+            return WriteEffect.Reloads;
+        }
+
+        if (IsThrottle(frame, write))
+        {
+            return WriteEffect.None;
+        }
+
+        if (isUpdate || !frame.IsOnMiss)
+        {
+            return null;
+        }
+
+        if (
+            (
+                value.Has(ValueSources.Computed)
+                || (memory.Shape == StateShape.Scalar && write.Values is [ILocalReferenceOperation])
+            ) && !value.Inputs.IsEmpty
+        )
+        {
+            return WriteEffect.Recomputes;
+        }
+
+        var storesParameter = site == write.Site && write.Values.Any(stored => stored is IParameterReferenceOperation);
+        return !storesParameter && !value.Has(ValueSources.Random) && value.Inputs.IsSubsetOf(key.AllInputs)
+            ? WriteEffect.None
+            : null;
+    }
+
+    /// <summary>Returns true for a time, or an expiring mark or count, that a function checks and renews. Its loss lifts a limit early.</summary>
+    private bool IsThrottle(Frame frame, MemoryAccess write) =>
+        frame.Value.Inputs.IsEmpty
+        && !frame.Value.Has(ValueSources.Random)
+        && (memory.CanExpire || frame.Value.Has(ValueSources.Clock))
+        && (write.Kind == ContainerOperation.Update || misses.FollowsRead(frame.Site));
+
+    /// <summary>Returns the effect of a write in a function that a framework calls, or null if source code calls it.</summary>
+    private WriteEffect? FindEffectAtEntryPoint(Frame frame, MemoryAccess write)
+    {
+        var trigger = CodeTriggers.Find(frame.Site);
+        var entry = frame.Key.Union(frame.Value);
+        if (trigger is null && frame.Site.GetEnclosingMember() is IMethodSymbol method)
+        {
+            if (MemberUses.Get(context).Find(method, cancellationToken).Count > 0)
+            {
+                return null;
+            }
+
+            // A library that is given a cache handles its misses itself.
+            var isCacheOfLibrary =
+                memory.CanExpire && write.Site == frame.Site && write.Key?.UnwrapConversions() is IParameterReferenceOperation;
+            trigger = CodeTriggers.MayBeDispatched(method) && !isCacheOfLibrary ? CodeTrigger.Request : null;
+        }
+
+        if (frame.AwaitsFactory)
+        {
+            return trigger is null ? WriteEffect.None : WriteEffect.Recomputes;
+        }
+
+        if (trigger is CodeTrigger.Monitoring or CodeTrigger.Disposal)
+        {
+            return WriteEffect.None;
+        }
+
+        if (trigger is CodeTrigger.Initialization or CodeTrigger.Worker && !entry.Has(ValueSources.Message | ValueSources.Event))
+        {
+            var fillsPool =
+                memory.Shape == StateShape.Queue
+                && trigger == CodeTrigger.Initialization
+                && write.Site.IsInLoop()
+                && !entry.Has(ValueSources.Previous);
+            return fillsPool || entry.Has(ValueSources.Loaded) ? WriteEffect.Reloads : WriteEffect.None;
+        }
+
+        if (!CarriesData(frame, write))
+        {
+            return WriteEffect.None;
+        }
+
+        if (trigger == CodeTrigger.Request || entry.Has(ValueSources.Message))
+        {
+            return WriteEffect.StoresRequestData;
+        }
+
+        var isOwnMethod = trigger is null && frame.Site.GetContainingTypeName() == memory.Member?.ContainingType.Name;
+        return isOwnMethod && !entry.Has(ValueSources.Event) ? WriteEffect.StoresCallerData : WriteEffect.StoresUnknownData;
+    }
+
+    private bool CarriesData(Frame frame, MemoryAccess write)
+    {
+        var (_, key, value) = frame;
+        if (write.IsInEntry || write.Kind == ContainerOperation.Replace || memory.Shape == StateShape.Scalar)
+        {
+            return !key.Union(value).Inputs.IsEmpty && !value.Has(ValueSources.Loaded);
+        }
+
+        if (memory.Shape == StateShape.Queue)
+        {
+            return !value.AllInputs.IsEmpty || value.Has(ValueSources.Loaded | ValueSources.Random);
+        }
+
+        var entry = key.Union(value);
+        if (IsCopy(frame))
+        {
+            // Nothing loads this entry on a miss, so a later request depends on the one that stored it.
+            return !key.Inputs.IsEmpty && !memory.CanExpire;
+        }
+
+        return !entry.AllInputs.IsEmpty || entry.Has(ValueSources.Random | ValueSources.Loaded);
+    }
+
+    /// <summary>Returns true if the value is loaded, and neither it nor its key adds data of the request.</summary>
+    private bool IsCopy(Frame frame)
+    {
+        var (_, key, value) = frame;
+        if (!value.Has(ValueSources.Loaded) || key.Has(ValueSources.Random))
+        {
+            return false;
+        }
+
+        return memory.Shape == StateShape.List ? value.AllInputs.IsEmpty : value.Inputs.IsSubsetOf(key.AllInputs);
+    }
+
+    /// <summary>A write, or a call that leads to it, with the origins of the key and the value in that function.</summary>
+    private sealed record Frame(IOperation Site, ValueOrigin Key, ValueOrigin Value)
+    {
+        /// <summary>True if the value is used in place of one that was not found.</summary>
+        public bool IsOnMiss { get; init; }
+
+        /// <summary>Ignores the inputs, so that a search visits each call only once for each kind of value.</summary>
+        public bool Equals(Frame? other) => (Site, Value.Sources) == (other?.Site, other?.Value.Sources);
+
+        public override int GetHashCode() => Site.GetHashCode();
+
+        /// <summary>True if a delegate of the caller supplies the missing value.</summary>
+        public bool AwaitsFactory =>
+            IsOnMiss && Value.Inputs.Any(input => input is IParameterSymbol { Type.TypeKind: TypeKind.Delegate });
+    }
+}
