@@ -69,6 +69,15 @@ internal static class PrecisionPage
         `eng/state-oracle` compares the state warnings with what generated services lose when they run. At the first try, 183 of 200 agreed. The generator has a limited set of
         forms, and the misses were fixed, so later runs only detect regressions.
 
+        Reviewers rated the warnings that this design added in the ecosystem check. The target is 80% worth acting on. **No family reached it.**
+
+        | Family | Rated | Worth acting on | True, but minor | False | Typical minor warning |
+        |---|---|---|---|---|---|
+        | Endpoints | 23 | 2 | 20 | 1 | the only address of an optional third party; a scan now shows a note |
+        | Databases | 11 | 7 | 4 | 0 | a worker that repeats its query anyway |
+        | HTTP | 30 | 20 | 7 | 3 | an optional feature |
+        | State | 30 | 6 | 16 | 8 | short-lived data in a program that is meant to run as one instance |
+
         """;
 
     public static async Task<string> WriteAsync()

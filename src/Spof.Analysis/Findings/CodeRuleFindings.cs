@@ -8,6 +8,7 @@ namespace Spof.Analysis.Findings;
 internal static class CodeRuleFindings
 {
     private const string ThirdPartyClientRuleId = "SPOF3001";
+    private const string MinorThirdPartyReason = "the primary function is not known to require this third party";
 
     public static IEnumerable<Finding> Merge(SystemModel system, IReadOnlyList<Finding> systemFindings)
     {
@@ -30,11 +31,15 @@ internal static class CodeRuleFindings
             // The quality gate ignores development targets, so merging only into such a target would hide the code finding.
             if (!isMergedIntoAnalyzedTarget)
             {
-                unmerged.Add(code);
+                unmerged.Add(IsMinorThirdPartyAddress(code) ? code with { Mitigation = MinorThirdPartyReason } : code);
             }
         }
 
         return findings.Concat(CreateStandaloneFindings(unmerged, new CodeFindingSeverities(system)));
+
+        bool IsMinorThirdPartyAddress(CodeFinding code) =>
+            code.Properties.ContainsKey("thirdPartyAddress")
+            && byThirdParty[code.NodeId].All(i => findings[i].Level <= FindingLevel.Note);
 
         IEnumerable<int> FindMatchingFindings(CodeFinding code)
         {

@@ -238,18 +238,8 @@ internal static class DeploymentFindingRefiner
         };
     }
 
-    /// <summary>
-    /// Returns true for default Data Protection keys on Azure App Service, which keeps them on storage that all instances share.
-    /// Source: "Data Protection key management and lifetime in ASP.NET Core", Microsoft Learn.
-    /// </summary>
     private static bool AreKeysSharedByPlatform(CodeFinding finding, RunningProgram program) =>
-        finding.RuleId == "SPOF4004"
-        && finding.Properties.ContainsKey("defaultKeys")
-        && program.Graph.FindComponent(program.Workload.Id)?.Cloud?.Type
-            is "Microsoft.Web/sites"
-                or "azurerm_linux_web_app"
-                or "azurerm_windows_web_app"
-                or "azurerm_app_service";
+        finding.Properties.ContainsKey("defaultKeys") && program.Workload.Cloud is { SharesDataProtectionKeys: true };
 
     /// <summary>Returns the reason why the deployment removes the risk of a finding, or null.</summary>
     private static string? FindMitigation(CodeFinding finding, string? path, RunningProgram program)

@@ -321,7 +321,12 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         {
             return workload with
             {
-                Cloud = workload.Cloud! with { IsWorker = false },
+                // App Service shares the keys, and the publishers for Container Apps set autoConfigureDataProtection.
+                Cloud = workload.Cloud! with
+                {
+                    IsWorker = false,
+                    SharesDataProtectionKeys = true,
+                },
                 // The publisher derives the ingress from the endpoints of the project, which the app model does not show.
                 ScaleToZero = null,
                 InstanceFix = CreateRedundancyRemedy(),

@@ -158,6 +158,7 @@ internal sealed class CloudRedundancy(CatalogResource resource, SymbolicValueTab
         {
             IsManaged = _isManaged,
             IsWorker = resource["worker"].Data is true,
+            SharesDataProtectionKeys = resource["shares_keys"].Data is true,
             IsVirtualMachine = !resource["script"].IsNull,
             HostPattern = resource["published"].Text,
             AzdServiceName = resource["azd_service"].Text,

@@ -21,6 +21,13 @@ public sealed record CloudService(string Type)
     public bool IsVirtualMachine { get; init; }
 
     /// <summary>
+    /// True if the platform stores the default Data Protection keys for all instances. Sources: "Data Protection key management and
+    /// lifetime in ASP.NET Core" and ".NET on Azure Container Apps overview", Microsoft Learn.
+    /// </summary>
+    [JsonIgnore]
+    public bool SharesDataProtectionKeys { get; init; }
+
+    /// <summary>
     /// A host name pattern of this service, used to look up its published availability; null if the catalog has none.
     /// </summary>
     public string? HostPattern { get; init; }

@@ -117,12 +117,8 @@ internal sealed class WriteAnalysis(
             return null;
         }
 
-        if (
-            (
-                value.Has(ValueSources.Computed)
-                || (memory.Shape == StateShape.Scalar && write.Values is [ILocalReferenceOperation])
-            ) && !value.Inputs.IsEmpty
-        )
+        var isBuiltLocally = memory.Shape == StateShape.Scalar && write.Values is [ILocalReferenceOperation];
+        if ((value.Has(ValueSources.Computed) || isBuiltLocally) && !value.Inputs.IsEmpty)
         {
             return WriteEffect.Recomputes;
         }

@@ -70,6 +70,28 @@ public sealed class InstanceTests
     }
 
     [Theory]
+    [InlineData("true", false)]
+    [InlineData("false", true)]
+    public async Task Container_Apps_shares_the_keys_if_configured(string setting, bool isReported)
+    {
+        var system = new SmallSystem()
+            .AddProgram("desk", Cookies, Page)
+            .AddFile(
+                "main.bicep",
+                $$"""
+                resource desk 'Microsoft.App/containerApps@2024-02-02-preview' = {
+                  name: 'desk'
+                  properties: {
+                    configuration: { ingress: { external: true }, runtime: { dotnet: { autoConfigureDataProtection: {{setting}} } } }
+                    template: { containers: [{ name: 'desk', image: 'acme/desk' }] }
+                  }
+                }
+                """
+            );
+        Assert.Equal(isReported, await system.GetFindingAsync("SPOF4004") is not null);
+    }
+
+    [Theory]
     [InlineData("desk")]
     [InlineData("appointment-reminders-service")]
     public async Task A_message_with_the_replica_count_has_at_most_200_characters(string name)

@@ -164,4 +164,30 @@ public sealed class MinorLossTests
         Assert.Equal(FindingLevel.Note, finding.Level);
         Assert.Contains(reason, finding.LevelReason, StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData("tides.seacharts.io", "throw;", FindingLevel.Warning)]
+    [InlineData("tides.seacharts.io", "return string.Empty;", FindingLevel.Note)]
+    [InlineData("tides.azurewebsites.net", "return string.Empty;", FindingLevel.Warning)]
+    public async Task The_fixed_address_of_a_third_party_is_a_note_unless_users_require_it(
+        string host,
+        string handler,
+        FindingLevel level
+    )
+    {
+        var system = new SmallSystem()
+            .Deploy("desk", 2)
+            .AddProgram(
+                "desk",
+                "",
+                $$"""
+                app.MapGet("/", async () =>
+                {
+                    try { return await new HttpClient().GetStringAsync("https://{{host}}/today"); }
+                    catch { {{handler}} }
+                });
+                """
+            );
+        Assert.Equal(level, (await system.GetFindingAsync("SPOF1001"))?.Level);
+    }
 }

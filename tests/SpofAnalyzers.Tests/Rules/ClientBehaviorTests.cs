@@ -53,6 +53,7 @@ public sealed class ClientBehaviorTests
     [InlineData(1, "try { await http.GetAsync(text); } catch (HttpRequestException) { throw; }")]
     [InlineData(1, "for (var page = 0; page < 9; page++) { await http.GetAsync(text + page); await Task.Delay(9); }")]
     [InlineData(0, "var task = http.GetAsync(text); try { await task; } catch (HttpRequestException) { }")]
+    [InlineData(1, "await http.GetAsync($\"https://{text}/token\");")]
     [InlineData(0, "await Retry(Read); Task Read() => http.GetAsync(text);")]
     public Task Only_a_retry_or_a_fallback_protects_a_call(int count, string statements) =>
         VerifyAsync("SPOF3015", count, "", statements);

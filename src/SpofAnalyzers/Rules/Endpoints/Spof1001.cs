@@ -88,9 +88,12 @@ internal sealed class Spof1001() : FactRule(Rule)
             return null;
         }
 
+        var isThirdParty =
+            classification.Class == HostClass.PublicName && sink.Server.IsWeb && !HostOwner.IsOwnHost(endpoint.Host, context);
         var properties = ImmutableDictionary<string, string?>
             .Empty.Add("dependencyKind", sink.Server.Key)
             .Add("host", endpoint.Host)
+            .Add("thirdPartyAddress", isThirdParty ? "true" : null)
             .Add("category", classification.Category);
 
         // A vendor with one global endpoint has no other address to switch to.

@@ -8,6 +8,8 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3015() : UnprotectedClientRule(Rule)
 {
+    private const string UnknownService = "a remote service";
+
     private const string HttpFixText =
         "Add 'AddStandardResilienceHandler' (package Microsoft.Extensions.Http.Resilience) and call 'Retry.DisableForUnsafeHttpMethods()' in its options.";
 
@@ -47,14 +49,15 @@ internal sealed class Spof3015() : UnprotectedClientRule(Rule)
         var configuredService = address.Key is { } key ? $"the service at '{key}'" : null;
         if (endpoint is not { Host: var host })
         {
-            return configuredService ?? "a remote service";
+            return configuredService ?? UnknownService;
         }
 
         return HostClassifier.Classify(host, context.Options.Hosts) switch
         {
             { Category: KnownHosts.TelemetryCategory } => null,
             _ when HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, host) => null,
-            { Class: HostClass.Loopback or HostClass.Placeholder or HostClass.Documentation } => configuredService,
+            { Class: HostClass.Loopback or HostClass.Documentation } => configuredService,
+            { Class: HostClass.Placeholder } => configuredService ?? UnknownService,
             _ => $"'{host}'",
         };
     }

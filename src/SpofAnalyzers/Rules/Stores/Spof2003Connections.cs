@@ -206,14 +206,8 @@ internal sealed class Spof2003Connections() : OperationRule(Spof2003.Rule)
             "DbException",
             "Dapper",
         ];
-        if (
-            RetryWords
-                .SelectMany(FindFiles)
-                .Any(tree =>
-                    driverWords.Any(FileWordFilter.Get(tree, cancellationToken).MayMention)
-                    && !FileWordFilter.Get(tree, cancellationToken).MayMention("AddHttpClient")
-                )
-        )
+        var filesWithRetries = RetryWords.SelectMany(FindFiles).Select(tree => FileWordFilter.Get(tree, cancellationToken));
+        if (filesWithRetries.Any(file => driverWords.Any(file.MayMention) && !file.MayMention("AddHttpClient")))
         {
             return true;
         }

@@ -53,6 +53,7 @@ service "App Service" {
   zones       = this.plan.zonal && !any([for s in known(this.plan.sku) : is(s, "B1", "B2", "B3", "S1", "S2", "S3")]) ? 3 : null # These tiers cannot be zone redundant.
   containers  = { image = this.image, env = all(this.env, users("service connection", "program").env, [for c in this.connections : { name = "ConnectionStrings__${c.name}", value = c.value }]) }
   azd_service = tags["azd-service-name"]
+  shares_keys = true
   grants      = all(users("grant", "holder").scope, mentioned(identity.identity_ids, identity.user_assigned_identities).grants)
   hosts       = "${this.name}.azurewebsites.net"
   worker      = this.is_function == true
@@ -126,6 +127,7 @@ service "Container Apps" {
     liveness = first(c.liveness_probe.path, named(c.probes, "type", "Liveness").http_get.path)
   }]
   azd_service = tags["azd-service-name"]
+  shares_keys = configuration.runtime.dotnet.auto_configure_data_protection
   grants      = all(users("grant", "holder").scope, mentioned(identity.identity_ids, identity.user_assigned_identities).grants)
   hosts       = [this.name, "${this.name}.?", "${this.name}.internal.?", "${this.name}.*.azurecontainerapps.io"]
   public      = (this.ingress.external_enabled ?? this.ingress.external) == true

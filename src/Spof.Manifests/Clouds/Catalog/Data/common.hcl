@@ -62,6 +62,8 @@ defaults {
   dapr_components = null
   # The name of the service in azure.yaml.
   azd_service     = null
+  # True if the platform gives all instances the same ASP.NET Core Data Protection keys.
+  shares_keys     = false
 
   # Checks and fixes
   checks        = {} # The result for each concept: true, false, unknown, or null if the check does not apply.
