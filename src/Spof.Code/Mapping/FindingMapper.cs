@@ -73,6 +73,8 @@ internal static class FindingMapper
         location
             .SourceTree?.GetRoot()
             .FindNode(location.SourceSpan)
-            .FirstAncestorOrSelf<Microsoft.CodeAnalysis.CSharp.Syntax.TypeDeclarationSyntax>()
+            .FirstAncestorOrSelf<Microsoft.CodeAnalysis.CSharp.Syntax.TypeDeclarationSyntax>(type =>
+                type.Identifier.ValueText.Length > 0
+            )
             ?.Identifier.ValueText;
 }

@@ -91,9 +91,7 @@ internal sealed class LongLivedMemoryFinder(INamedTypeSymbol owner, FactContext 
 
     /// <summary>Returns the locals of startup code that its request handlers capture.</summary>
     private IEnumerable<LongLivedMemory> FindCapturedLocals() =>
-        from body in FindCalls(HandlerMethodNames, call => call.ArgumentList.Arguments.Count > 0 && IsInRoutingCode(call))
-            .Select(call => call.GetRootOperation())
-            .Distinct()
+        from body in FindRoutingBodies()
         from variable in body.GetOperationsInSameFunction().OfType<IVariableDeclaratorOperation>()
         let local = variable.Symbol
         let references = body.Descendants()
@@ -104,6 +102,40 @@ internal sealed class LongLivedMemoryFinder(INamedTypeSymbol owner, FactContext 
             references.Exists(IsInNestedFunction)
             && !references.Exists(reference => ServiceRegistrations.IsSingleton(reference.Parent?.Parent))
         select CreateMemory(local.Name, local.Type, local.Locations[0], references, variable.Initializer?.Value);
+
+    /// <summary>Returns the methods that map handlers and may share a local with them. Binding all others would slow the build.</summary>
+    private IEnumerable<IOperation> FindRoutingBodies()
+    {
+        var calls =
+            from call in FindCalls(HandlerMethodNames)
+            where call.ArgumentList.Arguments.Count > 0 && IsInRoutingCode(call)
+            group call by call.Ancestors()
+                .First(a => a is CompilationUnitSyntax or (MemberDeclarationSyntax and not GlobalStatementSyntax)) into body
+            where MayCaptureLocal(body.Key)
+            select body.First();
+        return Bind(calls).Select(call => call.GetRootOperation());
+    }
+
+    private static bool MayCaptureLocal(SyntaxNode body)
+    {
+        var nodes = body.DescendantNodes(node => !IsFunction(node) && node is not TypeDeclarationSyntax).ToList();
+        var locals = new HashSet<string>(nodes.OfType<VariableDeclaratorSyntax>().Select(local => local.Identifier.ValueText));
+        return locals.Count > 0
+            && nodes
+                .Where(IsFunction)
+                .SelectMany(function => function.DescendantTokens())
+                .Any(token => locals.Contains(token.Text));
+
+        static bool IsFunction(SyntaxNode node) => node is AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax;
+    }
+
+    /// <summary>Returns false for a registration whose service type is written without type arguments.</summary>
+    private static bool MayRegisterCollection(InvocationExpressionSyntax call) =>
+        call.Expression
+            is not MemberAccessExpressionSyntax
+            {
+                Name: GenericNameSyntax { TypeArgumentList.Arguments: [IdentifierNameSyntax, ..] }
+            };
 
     private static bool IsInRoutingCode(InvocationExpressionSyntax call) =>
         SyntaxNameIndex.GetSimpleName(call) is not ("Map" or "Use")
@@ -120,7 +152,8 @@ internal sealed class LongLivedMemoryFinder(INamedTypeSymbol owner, FactContext 
     /// <summary>Returns the collections and channels that are themselves registered as singletons.</summary>
     private IEnumerable<LongLivedMemory> FindRegisteredCollections()
     {
-        foreach (var registration in FindCalls(ServiceRegistrations.SingletonMethods, _ => true).OfType<IInvocationOperation>())
+        var calls = FindCalls(ServiceRegistrations.SingletonMethods).Where(MayRegisterCollection);
+        foreach (var registration in Bind(calls).OfType<IInvocationOperation>())
         {
             if (
                 registration.TargetMethod.TypeArguments is not [INamedTypeSymbol type, ..]
@@ -203,17 +236,18 @@ internal sealed class LongLivedMemoryFinder(INamedTypeSymbol owner, FactContext 
         MemoryCacheEntries.Get(context, cancellationToken).FindWrittenBy(owner);
 
     /// <summary>Returns the calls in the type's own code that have one of the names and match a syntactic filter.</summary>
-    private IEnumerable<IOperation> FindCalls(IEnumerable<string> names, Func<InvocationExpressionSyntax, bool> filter) =>
+    private IEnumerable<InvocationExpressionSyntax> FindCalls(IEnumerable<string> names) =>
         from reference in owner.DeclaringSyntaxReferences
         from name in names
         where FileWordFilter.Get(reference.SyntaxTree, cancellationToken).MayMention(name)
         from call in SyntaxNameIndex.Get(reference.SyntaxTree, cancellationToken).GetCalls(name)
         let declaration = call.Ancestors()
             .First(a => a is TypeDeclarationSyntax { Identifier.ValueText.Length: > 0 } or CompilationUnitSyntax)
-        where declaration == reference.GetSyntax(cancellationToken) && filter(call)
-        let operation = _sources.GetOperation(call, cancellationToken)
-        where operation is not null
-        select operation;
+        where declaration == reference.GetSyntax(cancellationToken)
+        select call;
+
+    private IEnumerable<IOperation> Bind(IEnumerable<SyntaxNode> calls) =>
+        calls.Select(call => _sources.GetOperation(call, cancellationToken)).OfType<IOperation>();
 
     private LongLivedMemory CreateMemory(
         string name,

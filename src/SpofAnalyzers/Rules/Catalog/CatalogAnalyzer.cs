@@ -21,18 +21,16 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
     private protected sealed override void RegisterActions(CompilationStartAnalysisContext context, FactContext facts)
     {
         var rules = _rules.Where(r => r.AppliesTo(facts) && r.HasTriggerAssembly(facts)).ToArray();
-        foreach (var rule in rules.OfType<FactRule>())
+        var factRules = rules.OfType<FactRule>().ToArray();
+        if (factRules.Length > 0)
         {
             context.RegisterOperationAction(
-                c => Report(rule.AnalyzeOperation(c.Operation, facts, c.CancellationToken), facts, c.ReportDiagnostic),
+                c => AnalyzeFactsOfOperation(c, factRules, facts),
                 OperationKind.Invocation,
                 OperationKind.ObjectCreation,
                 OperationKind.SimpleAssignment
             );
-            context.RegisterSymbolAction(
-                c => Report(rule.AnalyzeType((INamedTypeSymbol)c.Symbol, facts, c.CancellationToken), facts, c.ReportDiagnostic),
-                SymbolKind.NamedType
-            );
+            context.RegisterSymbolAction(c => AnalyzeFactsOfType(c, factRules, facts), SymbolKind.NamedType);
         }
 
         var table = new RuleTable(rules, facts.Options.Models);
@@ -70,6 +68,27 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
                     facts,
                     c.ReportDiagnostic
                 )
+            );
+        }
+    }
+
+    private static void AnalyzeFactsOfOperation(OperationAnalysisContext context, FactRule[] rules, FactContext facts)
+    {
+        var report = context.ReportDiagnostic;
+        foreach (var rule in rules)
+        {
+            Report(rule.AnalyzeOperation(context.Operation, facts, context.CancellationToken), facts, report);
+        }
+    }
+
+    private static void AnalyzeFactsOfType(SymbolAnalysisContext context, FactRule[] rules, FactContext facts)
+    {
+        foreach (var rule in rules)
+        {
+            Report(
+                rule.AnalyzeType((INamedTypeSymbol)context.Symbol, facts, context.CancellationToken),
+                facts,
+                context.ReportDiagnostic
             );
         }
     }
