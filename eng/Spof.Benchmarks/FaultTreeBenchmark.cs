@@ -4,13 +4,12 @@ using Spof.Benchmarks.Measurement;
 namespace Spof.Benchmarks;
 
 /// <summary>
-/// Compares the CPU seconds of <c>spof faulttree</c> on published fault trees, including startup, with the fastest algorithm of
+/// Compares the CPU seconds of our solver on published fault trees, including startup, with the fastest algorithm of
 /// the reference solver in the same run. A model is an <c>.xml</c> file, plus <c>NAME-basic-events.xml</c> if it exists.
 /// </summary>
-/// <param name="tool">The path of <c>spof.dll</c>.</param>
 /// <param name="scram">The reference solver, or null to skip it.</param>
 /// <param name="output">Receives the result table.</param>
-internal sealed class FaultTreeBenchmark(string tool, string? scram, TextWriter output)
+internal sealed class FaultTreeBenchmark(string? scram, TextWriter output)
 {
     private const string EventsSuffix = "-basic-events.xml";
     private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(60);
@@ -47,7 +46,7 @@ internal sealed class FaultTreeBenchmark(string tool, string? scram, TextWriter 
                     await FindFastestAsync(
                         "dotnet",
                         [
-                            [tool, "faulttree", .. files, "--limit", "0", .. ours],
+                            [typeof(SolveCommand).Assembly.Location, SolveCommand.Name, .. files, .. ours],
                         ],
                         folder,
                         repetitions

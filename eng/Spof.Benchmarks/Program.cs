@@ -130,14 +130,12 @@ var models = new Option<DirectoryInfo>("--models") { Required = true, Descriptio
 var scram = new Option<string?>("--scram") { Description = "Path of the reference solver; without it only spof is measured." };
 var faultTree = new Command("faulttree", "Cost of solving fault trees, beside a reference solver.")
 {
-    models,
-    scram,
-    tool,
+    models, scram,
     repetitions,
 };
 faultTree.SetAction(
     (parsed, _) =>
-        new FaultTreeBenchmark(parsed.GetValue(tool)!.FullName, parsed.GetValue(scram), Console.Out).RunAsync(
+        new FaultTreeBenchmark(parsed.GetValue(scram), Console.Out).RunAsync(
             parsed.GetValue(models)!.FullName,
             parsed.GetValue(repetitions)
         )
@@ -373,6 +371,7 @@ return await new RootCommand("Measures spof against references in the same run."
     analyzers,
     editor,
     faultTree,
+    SolveCommand.Create(),
     cutSets,
     advice,
     assess,

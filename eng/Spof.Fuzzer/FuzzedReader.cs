@@ -48,7 +48,6 @@ internal sealed record FuzzedReader(string Name, string Files)
             Pack = Archives.PackFragments,
             Run = Pipeline.MergeAsync,
         },
-        new("fault-tree", "") { IsStrict = true, Run = Pipeline.SolveFaultTreeAsync },
     ];
 
     /// <summary>Matches the paths that are mutated.</summary>

@@ -98,7 +98,7 @@ internal static class Pipeline
             1 => ["explain", PickName([.. findings, .. nodes], random), "--from", file],
             2 => ["diff", file, file],
             < 7 => [random.Pick(["advise", "routes", "doctor", "graph"]), "--from", file],
-            _ => ["report", file, "-o", $"{random.Pick(Formats)}=-"],
+            _ => ["scan", folder, "--from", file, "-o", $"{random.Pick(Formats)}=-"],
         };
         await InvokeAsync(command, cancellation);
         return nodes.Length > 1;
@@ -112,13 +112,6 @@ internal static class Pipeline
             : [];
         await InvokeAsync(["merge", folder, "-o", $"{random.Pick(Formats)}=-", .. changed], cancellation);
         return FragmentLoader.Read([folder], new()).Values.All(stored => FragmentLoader.Deserialize(stored).Head.Error is null);
-    }
-
-    /// <summary>Solves the Open-PSA file of a folder.</summary>
-    public static async Task<bool> SolveFaultTreeAsync(string folder, Random random, CancellationToken cancellation)
-    {
-        await InvokeAsync(["faulttree", Path.Join(folder, "tree.xml"), "--format", random.Pick(["text", "json"])], cancellation);
-        return true;
     }
 
     /// <summary>Adds the baseline of a tree to it.</summary>

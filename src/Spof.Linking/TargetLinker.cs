@@ -90,8 +90,6 @@ internal sealed class TargetLinker(
         RedirectAddresses.RemoveRedirectEdges(graph, code);
         new DestinationEdges(graph, clusters).AddDestinationEdges(GetUnreplicatedDestinationFindings(graph));
         RouteEdges.AddRouteEdges(graph, linker);
-        new StaleAddressDefects(graph, hosts).AddDefects();
-        new ConnectionLimitDefects(graph, hosts).AddDefects();
         new PlatformEdges(graph, linker).AddPlatformEdges();
         CloudEdges.AddInfrastructureEdges(graph);
         ProxiedCalls.AddProxiedCalls(graph);

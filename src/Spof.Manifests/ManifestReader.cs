@@ -52,7 +52,6 @@ public static class ManifestReader
         {
             ConfiguredDeployments = options.ConfiguredDeployments,
             Models = DeploymentModels.Read(files, options.Catalogs),
-            AreWorkloadChecksEnabled = options.AreWorkloadChecksEnabled,
             Editor = options.Editor,
             Cancellation = cancellation,
         };

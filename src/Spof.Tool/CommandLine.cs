@@ -116,8 +116,6 @@ internal static class CommandLine
             DoctorCommand.Create(output, error),
             RulesCommand.Create(output),
             GraphCommand.Create(output, error),
-            ReportCommand.Create(output, error),
-            FaultTreeCommand.Create(output),
             DiffCommand.Create(output),
             WatchCommand.Create(output, error),
             BaselineCommand.Create(output, error),

@@ -100,9 +100,6 @@ internal static class ConfigurationAccessGenerator
             : SyntaxFactory.ParenthesizedExpression(read);
     }
 
-    public static string FormatReadWithDefault(string configuration, string key, string fallback) =>
-        FormatIndexerAccess(configuration, key) + " ?? " + fallback;
-
     private static string FormatKeyRead(string key, SyntaxNode node, SemanticModel model) =>
         key.StartsWith(ConfigurationKey.ConnectionStringsPrefix, StringComparison.Ordinal)
             ? FormatConnectionStringRead(key.Substring(ConfigurationKey.ConnectionStringsPrefix.Length), node, model)!

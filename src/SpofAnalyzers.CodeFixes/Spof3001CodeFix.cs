@@ -4,11 +4,11 @@ using SpofAnalyzers.Code;
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
-/// Fixes SPOF3001 and SPOF3015 by adding the standard resilience handler at the end of the registration. A second action also
+/// Fixes SPOF3001 by adding the standard resilience handler at the end of the registration. A second action also
 /// adds a fallback strategy that the user must complete.
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof3001CodeFix))]
-public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001", "SPOF3015")
+public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001")
 {
     private const string Title = "Add the standard resilience handler";
     private const string MissingPackageTitle =

@@ -19,13 +19,10 @@ internal static class AllRules
             .Select(t => (DiagnosticAnalyzer)Activator.CreateInstance(t)!),
     ];
 
-    /// <summary>
-    /// The rules that report problems. The rule that lists route dependencies is excluded because it also reports correct code.
-    /// </summary>
+    /// <summary>The descriptors of all rules.</summary>
     public static ImmutableSortedDictionary<string, DiagnosticDescriptor> ById { get; } =
         Analyzers
             .SelectMany(a => a.SupportedDiagnostics)
-            .Where(d => d.Id != "SPOF5008")
             .DistinctBy(d => d.Id)
             .ToImmutableSortedDictionary(d => d.Id, d => d, StringComparer.Ordinal);
 }

@@ -17,7 +17,7 @@ public sealed class RandomEditTests
         "SPOF2001",
         "SPOF2003",
         "SPOF3001",
-        "SPOF3015",
+        "SPOF3001",
         "SPOF4001",
         "SPOF4002",
         "SPOF4004",

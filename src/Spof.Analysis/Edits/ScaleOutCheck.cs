@@ -51,8 +51,7 @@ public sealed class ScaleOutCheck(SystemModel system)
     }
 
     private static bool IsStateRule(string ruleId) =>
-        ruleId is "SPOF2005" or "SPOF2006" or "SPOF2017"
-        || (ruleId.StartsWith("SPOF40", StringComparison.Ordinal) && ruleId != "SPOF4012");
+        ruleId is "SPOF2005" or "SPOF2006" or "SPOF2017" || ruleId.StartsWith("SPOF40", StringComparison.Ordinal);
 
     private static ScaleOutObstacle Describe(Component component, ScaleOutBlocker blocker)
     {

@@ -4,23 +4,13 @@ using Spof.Analysis.CutSets;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>
-/// Reports entry points that miss their declared SLO (SPOF7030), and hard dependencies that are not one nine more available than
-/// that SLO (SPOF7031). Entry points without an SLO are skipped.
-/// </summary>
+/// <summary>Reports entry points whose estimated availability is below their SLO.</summary>
 internal sealed class AvailabilityFindings(TargetAnalysis analysis)
 {
     private const string MissedSloRuleId = "SPOF7030";
-    private const string ExtraNineRuleId = "SPOF7031";
-
-    /// <summary>The largest share of an entry point's error budget that one hard dependency should use.</summary>
-    private const double MaxErrorBudgetShare = 0.1;
-
     private readonly DeploymentTarget _target = analysis.Index.Target;
 
-    public IEnumerable<Finding> FindAll() => FindMissedSlos().Concat(FindDependenciesWithoutExtraNine());
-
-    private IEnumerable<Finding> FindMissedSlos()
+    public IEnumerable<Finding> FindAll()
     {
         var estimates = analysis.Assessment.Availability?.EntryPoints.ToLookup(e => e.EntryPointId, StringComparer.Ordinal);
         foreach (var entryPoint in _target.EntryPoints)
@@ -79,73 +69,6 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
             Confidence = confidence,
             Verdict = certainty,
             Fix = Fixes.ReduceMainDowntimeCause.ToString(),
-        }.ToFinding(analysis);
-    }
-
-    private IEnumerable<Finding> FindDependenciesWithoutExtraNine() =>
-        FindUnmetRequirements()
-            .GroupBy(r => (r.Component, r.Figure), r => (r.Mode, r.EntryPoint, r.Allowed))
-            .Select(requirements =>
-                CreateExtraNineFinding(requirements.Key.Component, requirements.Key.Figure, [.. requirements])
-            );
-
-    /// <summary>Returns the required components that use more than their share of an entry point's error budget.</summary>
-    private IEnumerable<(
-        Component Component,
-        ComponentAvailability Figure,
-        OperationMode Mode,
-        EntryPoint EntryPoint,
-        double Allowed
-    )> FindUnmetRequirements()
-    {
-        const double RelativeTolerance = 1e-9;
-        foreach (var impact in EntryPointImpact.FindAll(analysis, order: 1))
-        {
-            var failure = impact.Cut.Events[0];
-            var entryPoint = _target.EntryPoints[impact.EntryPoint];
-            if (impact.Cut.Verdict != OutageCertainty.Certain || failure.Class > FailureClass.ThirdParty)
-            {
-                continue;
-            }
-
-            if (entryPoint.GetSlo(impact.Mode) is not { } slo)
-            {
-                continue;
-            }
-
-            var component = analysis.Index.Components[analysis.Index.IndexOf(failure.NodeId)];
-            var figure = ComponentAvailability.FromComponent(component, AvailabilityDefaults.Default);
-            var allowedUnavailability = MaxErrorBudgetShare * (100 - slo) / 100;
-            if (figure.IsComponentSpecific && figure.Unavailability.Expected > allowedUnavailability * (1 + RelativeTolerance))
-            {
-                yield return (component, figure, impact.Mode, entryPoint, allowedUnavailability);
-            }
-        }
-    }
-
-    private Finding CreateExtraNineFinding(
-        Component component,
-        ComponentAvailability figure,
-        (OperationMode Mode, EntryPoint EntryPoint, double Allowed)[] requirements
-    )
-    {
-        var strictest = requirements.MinBy(n => n.Allowed);
-        return new FindingDraft
-        {
-            RuleId = ExtraNineRuleId,
-            Level = SeverityDecision.CreateNote("a missing margin causes no outage by itself"),
-            Message =
-                $"'{component.Name}' has {FormatPercent(figure.ReportedFigure.Percent)} availability. '{strictest.EntryPoint.Name}' requires it and needs "
-                + $"{FormatPercent(100 * (1 - strictest.Allowed))} for its SLO of {FormatPercent(strictest.EntryPoint.GetSlo(strictest.Mode)!.Value)}.",
-            NodeId = component.Id,
-            NodeName = component.Name,
-            Modes = [.. requirements.Select(n => n.Mode).Distinct().Order()],
-            EntryPoints = [.. requirements.Select(n => n.EntryPoint).DistinctBy(e => e.Id)],
-            Chain = [.. strictest.EntryPoint.Evidence.Take(1), .. GetDeclarationEvidence(component.Id)],
-            Confidence = Confidence.Medium,
-            Verdict = OutageCertainty.Possible,
-            Fix = Fixes.AddFallbackOrRedundancy.ToString(),
-            Properties = ImmutableSortedDictionary<string, string>.Empty.Add("source", figure.ReportedFigure.Source),
         }.ToFinding(analysis);
     }
 

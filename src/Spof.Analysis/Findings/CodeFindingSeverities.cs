@@ -103,10 +103,10 @@ internal sealed class CodeFindingSeverities(SystemModel system)
             _ when finding.Mitigation is { } mitigation => mitigation,
             _ when _undeployedProjectIds.Contains(finding.ProjectId) => "no program that runs in production contains this code",
             _ when _commandLineToolIds.Contains(finding.ProjectId) => "it is in a command-line tool beside the services",
-            "SPOF3001" or "SPOF3015" when _callerKindsByDependency[finding.NodeId].ToArray() is [EntryKind.Background] =>
+            "SPOF3001" when _callerKindsByDependency[finding.NodeId].ToArray() is [EntryKind.Background] =>
                 "only background work calls it",
-            "SPOF3001" or "SPOF3015" when IsMarginalClient(finding) => MarginalUse.Reason,
-            "SPOF3001" or "SPOF3015" when FindUnreadServiceDefaults(finding) is { } package =>
+            "SPOF3001" when IsMarginalClient(finding) => MarginalUse.Reason,
+            "SPOF3001" when FindUnreadServiceDefaults(finding) is { } package =>
                 $"the package {package} was not read, and may add resilience to all clients",
             "SPOF2003" when IsRepeatedInProject(finding) => "another warning reports the same cause in this project",
             "SPOF2006" when NonProductFolders.GetPurpose(finding.Evidence[0].At.Path) == FolderPurpose.Example =>

@@ -7,7 +7,6 @@ namespace Spof.Analysis.Findings;
 /// </summary>
 internal static class CodeRuleFindings
 {
-    private const string ThirdPartyClientRuleId = "SPOF3001";
     private const string MinorThirdPartyReason = "the primary function is not known to require this third party";
 
     public static IEnumerable<Finding> Merge(SystemModel system, IReadOnlyList<Finding> systemFindings)
@@ -43,7 +42,7 @@ internal static class CodeRuleFindings
 
         IEnumerable<int> FindMatchingFindings(CodeFinding code)
         {
-            if (code.RuleId == ThirdPartyClientRuleId)
+            if (code.Properties.ContainsKey("isThirdParty"))
             {
                 return GetThirdPartyIds(code).SelectMany(name => byThirdParty[name]).Distinct();
             }

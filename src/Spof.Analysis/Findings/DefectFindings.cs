@@ -5,8 +5,7 @@ namespace Spof.Analysis.Findings;
 
 /// <summary>
 /// Reports settings that keep instances from serving although nothing has failed: in scaling (SPOF7014), in scheduling
-/// (SPOF7015), in probes (SPOF7016), in routing (SPOF7025), in the registry (SPOF7026), in restarts (SPOF7027), in recovery
-/// (SPOF7028) and in capacity (SPOF7029).
+/// (SPOF7015) and in probes (SPOF7016).
 /// </summary>
 /// <param name="analysis">The analyzed target.</param>
 /// <param name="singleFailureFindings">The single-failure findings of the target.</param>
@@ -16,66 +15,19 @@ internal sealed class DefectFindings(TargetAnalysis analysis, IReadOnlyList<Find
 
     private readonly OutageFinder _outages = new(analysis);
 
-    public IEnumerable<Finding> FindAll()
-    {
-        var occurrences =
-            from component in analysis.Index.Components
-            where component is { Defects: not null, CanFail: true, PartOf: null }
-            let dependents = FindDependentEntryPoints(component)
-            from defect in component.Defects!.Value.DistinctBy(defect => defect.Kind)
-            where IsRelevant(component, defect.Kind, dependents)
-            select new Occurrence(component, defect, dependents);
-        return occurrences
-            .GroupBy(o => (o.Defect.Kind, o.Defect.Fix, Id: IsReportedOncePerTarget(o.Defect.Kind) ? null : o.Component.Id))
-            .Select(group => Combine([.. group]))
-            .Select(o => CreateFinding(o.Component, o.Defect, o.Dependents));
-    }
-
-    /// <summary>Returns true for an omission that usually affects many workloads of a target.</summary>
-    private static bool IsReportedOncePerTarget(DefectKind kind) =>
-        kind is DefectKind.UnlimitedEviction or DefectKind.NoRestart or DefectKind.BlockedSchedule or DefectKind.NoScalingMetric;
-
-    /// <summary>Returns the first occurrence, extended by the names, evidence and entry points of the others.</summary>
-    private static Occurrence Combine(Occurrence[] occurrences)
-    {
-        var first = occurrences[0];
-        if (occurrences.Length == 1)
-        {
-            return first;
-        }
-
-        var others = Messages.FormatNames([.. occurrences.Skip(1).Select(o => o.Component.Name)]);
-        var defect = first.Defect with
-        {
-            Problem = $"{first.Defect.Problem} Also affects {others}.",
-            Evidence = [.. occurrences.SelectMany(o => o.Defect.Evidence)],
-        };
-        return new(first.Component, defect, [.. occurrences.SelectMany(o => o.Dependents).DistinctBy(e => e.Id)]);
-    }
-
-    private bool IsRelevant(Component component, DefectKind kind, EntryPoint[] dependents) =>
-        kind switch
-        {
-            DefectKind.NoWakeUpForRequests => dependents.Any(e => e.Kind <= EntryPointKind.PublishedPort),
-            DefectKind.UnlimitedEviction => dependents.Length > 0,
-            DefectKind.OrderedStart => component.Replication != ReplicationStyle.Independent,
-            DefectKind.NoRestart => dependents.Length > 0
-                && analysis.Index.Target is { Role: TargetRole.Judged, IsUnpublished: false, StandsInFor: null }
-                && !IsReportedAsNotRestarted(component),
-            _ => true,
-        };
+    public IEnumerable<Finding> FindAll() =>
+        from component in analysis.Index.Components
+        where component is { Defects: not null, CanFail: true, PartOf: null }
+        let dependents = FindDependentEntryPoints(component)
+        from defect in component.Defects!.Value.DistinctBy(defect => defect.Kind)
+        where defect.Kind != DefectKind.NoWakeUpForRequests || dependents.Any(e => e.Kind <= EntryPointKind.PublishedPort)
+        select CreateFinding(component, defect, dependents);
 
     private static string GetRuleId(DefectKind kind) =>
         kind switch
         {
             DefectKind.FailingProbe or DefectKind.InterruptedStartup => ProbeRuleId,
             DefectKind.NoRoom or DefectKind.BlockedRollout or DefectKind.NoReplacement => "SPOF7015",
-            DefectKind.StaleAddress or DefectKind.EarlyShutdown or DefectKind.InterruptedShutdown => "SPOF7025",
-            DefectKind.ExpiringImage => "SPOF7026",
-            DefectKind.HastyRestart or DefectKind.HeapAboveMemoryLimit or DefectKind.OnlySpotNodes => "SPOF7027",
-            DefectKind.UnlimitedEviction => "SPOF7027",
-            DefectKind.NoEviction or DefectKind.OrderedStart or DefectKind.NoRestart or DefectKind.BlockedSchedule => "SPOF7028",
-            DefectKind.NoScalingMetric or DefectKind.StoreAboveMemoryLimit or DefectKind.PoolsAboveConnectionLimit => "SPOF7029",
             _ => "SPOF7014",
         };
 
@@ -113,10 +65,6 @@ internal sealed class DefectFindings(TargetAnalysis analysis, IReadOnlyList<Find
             f is { Class: FailureClass.Instance, Level: > FindingLevel.Note } && f.NodeId == component.Id
         );
 
-    private bool IsReportedAsNotRestarted(Component component) =>
-        component is { Repair: SelfHealingPolicy.None, Instances.Max: 1 }
-        && singleFailureFindings.Any(f => f.Class == FailureClass.Instance && f.NodeId == component.Id);
-
     private Finding CreateFinding(Component component, DeploymentDefect defect, EntryPoint[] dependents) =>
         new FindingDraft
         {
@@ -133,6 +81,4 @@ internal sealed class DefectFindings(TargetAnalysis analysis, IReadOnlyList<Find
             Fix = defect.Fix.ToString(),
             Discriminator = defect.Kind.ToString(),
         }.ToFinding(analysis);
-
-    private sealed record Occurrence(Component Component, DeploymentDefect Defect, EntryPoint[] Dependents);
 }

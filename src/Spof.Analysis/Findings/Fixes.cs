@@ -178,16 +178,6 @@ internal static class Fixes
             + "under 'nodes' in spof.yml."
     );
 
-    public static readonly Remedy AddFallbackOrRedundancy = new(
-        "Add a fallback or redundancy.",
-        "A plan with a higher SLA also helps. An SLA is a refund threshold, so set measured figures under 'nodes' in spof.yml."
-    );
-
-    public static readonly Remedy AddFallbackOrRaiseTier = new(
-        "Add a fallback, or raise its tier.",
-        "A higher tier means the same on-call duty and change control as its callers. More instances do not prevent planned downtime."
-    );
-
     public static readonly Remedy MoveFromComposeToCluster = new(
         "Run the system on several hosts (Kubernetes, Docker Swarm).",
         "Compose runs a project on one host, so more containers do not help. Alternatively, accept the risk."

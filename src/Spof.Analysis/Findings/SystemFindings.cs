@@ -44,7 +44,6 @@ internal static class SystemFindings
             .. new ColdStartFindings(target).FindAll(),
             .. new CapacityFindings(target, evidence).FindAll(),
             .. new AvailabilityFindings(target).FindAll(),
-            .. new TierFindings(target).FindAll(),
             .. new CallFindings(target).FindAll(),
             .. new RecoveryFindings(target).FindAll(),
         ];

@@ -1,4 +1,4 @@
-using SpofAnalyzers.EntryPoints;
+using Spof.Code.EntryPoints;
 using SpofAnalyzers.Flow;
 
 namespace Spof.Code.Entries;

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Spof.Code.EntryPoints;
 using Spof.Code.Mapping;
 using Spof.Libraries;
 using Spof.Text;
-using SpofAnalyzers.EntryPoints;
 using SpofAnalyzers.Flow;
 
 namespace Spof.Code.Entries;

@@ -1,5 +1,5 @@
+using Spof.Code.EntryPoints;
 using Spof.Code.Mapping;
-using SpofAnalyzers.EntryPoints;
 using SpofAnalyzers.Flow;
 
 namespace Spof.Code.Entries;

@@ -1,9 +1,9 @@
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
+using Spof.Code.EntryPoints;
 using Spof.Code.Mapping;
 using Spof.Text;
 using SpofAnalyzers.Code;
-using SpofAnalyzers.EntryPoints;
 using SpofAnalyzers.Flow;
 using SpofAnalyzers.Health;
 using SpofAnalyzers.Rules;

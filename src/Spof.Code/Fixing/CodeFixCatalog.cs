@@ -30,9 +30,6 @@ internal static class CodeFixCatalog
     public static ImmutableArray<CodeFixEntry> Entries { get; } =
     [
         new(new Spof1001CodeFix()),
-        new(new Spof1004CodeFix()),
-        new(new Spof1006CodeFix()),
-        new(new Spof1006SettingsCodeFix()),
         new(new Spof2002CodeFix()),
         new(new Spof2003CodeFix()) { Caution = "A transaction that starts outside the execution strategy then throws." },
         new(new Spof2004CodeFix()),
@@ -50,7 +47,6 @@ internal static class CodeFixCatalog
         new(new Spof3004CodeFix()),
         new(new Spof3005CodeFix()),
         new(new Spof3006CodeFix()),
-        new(new Spof3008CodeFix()),
         new(new Spof3010CodeFix()) { Caution = "The caller now gets an exception when the retries are used up." },
         new(new Spof4001CodeFix())
         {

@@ -1,9 +1,9 @@
 using System.Globalization;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Code.Entries;
+using Spof.Code.EntryPoints;
 using Spof.Libraries;
 using SpofAnalyzers.Code;
-using SpofAnalyzers.EntryPoints;
 using SpofAnalyzers.Flow;
 using SpofAnalyzers.Rules;
 

@@ -245,11 +245,6 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             };
         }
 
-        if (node.Tier is { } tier)
-        {
-            changed = changed with { Tier = new StatedTier(tier, node.At) };
-        }
-
         foreach (var (kind, names) in node.Domains)
         {
             var instanceCount = changed.Instances.Min ?? names.Length;

@@ -230,7 +230,6 @@ internal sealed partial class CloudTargetBuilder
             UpdateAt = redundancy.UpdateOfAllInstances,
             Rollout = redundancy.Rollout,
             ScaleToZero = redundancy.ScaleToZero,
-            Defects = [.. new ImageExpiryDefects(resource, _index).FindAll(_components[resource].Name)],
             Cloud = redundancy.Service with
             {
                 NodePools =

@@ -60,7 +60,6 @@ internal sealed class ComposeTargetReader(
                 GetDefinitionLocations(service),
                 _context
             );
-            workload = Clouds.WorkloadCheckRunner.AddComposeChecks(workload, service.Node, scanContext);
             workload = DaprSidecarDetector.ClassifyControlPlaneWorkload(
                 workload with
                 {

@@ -65,7 +65,6 @@ internal static class ComposeWorkloadFactory
             Update = updateStyle,
             UpdateAt = updateOfAllTasks,
             Repair = GetRestartBehavior(service.Node, isSwarm),
-            Defects = isJob || isSwarm ? [] : FindRestartDefects(service),
             Relocation = relocation,
             Volumes =
             [
@@ -125,33 +124,6 @@ internal static class ComposeWorkloadFactory
                 ? SettingFactory.CreateUnknown(key, "a variable on the command line is not set", [evidence])
                 : SettingFactory.Create(key, value, [evidence]);
         }
-    }
-
-    /// <summary>Docker does not apply the policy <c>on-failure</c> when the daemon restarts.</summary>
-    private static ImmutableArray<DeploymentDefect> FindRestartDefects(ComposeService service)
-    {
-        var hasPolicy = GetRestartBehavior(service.Node, isSwarm: false) != SelfHealingPolicy.None;
-        var restart = service.Node["restart"];
-        if (hasPolicy && restart?.Text?.StartsWith("on-failure", StringComparison.Ordinal) != true)
-        {
-            return [];
-        }
-
-        // The value of a variable may be set only on the host.
-        if (!hasPolicy && restart?.Text is not (null or "no"))
-        {
-            return [];
-        }
-
-        var problem = hasPolicy
-            ? $"The restart policy of '{service.Name}' does not start it after a reboot."
-            : $"'{service.Name}' has no restart policy, so it stays down after a crash or a reboot.";
-        var evidence = ComposeContext.CreateEvidence(service.At, $"{service.Name}:");
-        var defect = new DeploymentDefect(DefectKind.NoRestart, problem, new("Set 'restart: unless-stopped'."), [evidence])
-        {
-            MinorReason = "a service of the host may start it",
-        };
-        return [defect];
     }
 
     private static SelfHealingPolicy GetRestartBehavior(YamlNode service, bool isSwarm)

@@ -252,10 +252,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             .. proxyRouteReader.Gaps,
         ]);
 
-        var shutdownDefects = new ShutdownDefects(new DirectLoadBalancers(objects, pods, routes));
         var workloadDeclarations = workloads
-            .Select(w => w.WithDefects([.. shutdownDefects.FindAll(w), .. RestartDefects.FindAll(w)]))
-            .Select(w => w.WithDefects([.. RecoveryDefects.FindAll(w), .. CapacityDefects.FindAll(w, objects)]))
             .Select(platform.AddDependencies)
             .Select(pods.ResolveAntiAffinity)
             .Select(new SessionAffinityReader(objects, services.Names, routes).AddBalancer)

@@ -116,16 +116,11 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
             Kind = part.Kind,
             Technology = part.Technology,
             Replication = replication,
-            MaxConnections = part.Kind.IsStore() ? ReadMaxConnections(resource) : null,
             At = resource.ToEvidence(),
             Variants = [.. resource.Variants.Select(v => v.ToEvidence())],
             Unknowns = unknowns.ToImmutable(),
         };
     }
-
-    /// <summary>Reads the PostgreSQL parameter from the place where CloudNativePG and Zalando's operator declare it.</summary>
-    private static int? ReadMaxConnections(KubernetesObject resource) =>
-        int.TryParse(resource.Spec?.Find("postgresql", "parameters", "max_connections")?.Text, out var limit) ? limit : null;
 
     private ReplicationDeclaration CreateReplication(
         KubernetesObject resource,

@@ -73,7 +73,6 @@ internal sealed class ServiceReader(KubernetesObjectSet objects, PodIndex pods)
                 ExternalAddress = externalAddress,
                 ServedAccess = servedAccess,
                 Ports = ports,
-                IsHeadless = isHeadless,
                 HasOnlyListedPorts =
                     !isExternal
                     && service.Variants.Count == 0

@@ -18,16 +18,6 @@ internal sealed record ParsedWorkload(
 
     /// <summary>Gets the spec of its pods.</summary>
     public YamlNode? PodSpec { get; init; }
-
-    /// <summary>Gets the spec of the workload; null if it is inferred, in which case a missing setting means nothing.</summary>
-    public YamlNode? DeclaredSpec { get; init; }
-
-    /// <summary>Returns a copy with additional defects.</summary>
-    public ParsedWorkload WithDefects(IEnumerable<DeploymentDefect> defects) =>
-        this with
-        {
-            Declaration = Declaration with { Defects = [.. Declaration.Defects, .. defects] },
-        };
 }
 
 /// <summary>Reads all Kubernetes objects that run pods.</summary>
@@ -203,15 +193,10 @@ internal sealed class WorkloadReader(
         var classified = DaprSidecarDetector.ClassifyControlPlaneWorkload(declaration);
 
         // A chart that was not read may set anything that the checks would miss.
-        var withChecks =
-            source.Certainty == EvidenceCertainty.Inferred
-                ? classified
-                : Clouds.WorkloadCheckRunner.AddKubernetesChecks(classified, source.Node, podSpec!, objects, scanContext);
-        return new ParsedWorkload(withChecks, labels, containers)
+        return new ParsedWorkload(classified, labels, containers)
         {
             AntiAffinitySelectors = PlacementReader.GetAntiAffinitySelectors(podSpec!),
             PodSpec = podSpec,
-            DeclaredSpec = source.Certainty == EvidenceCertainty.Inferred ? null : source.Spec,
         };
     }
 

@@ -24,9 +24,6 @@ public sealed record ManifestReaderOptions
     /// <summary>Gets the catalogs outside <see cref="Root"/>, in order of precedence. Catalogs inside it override them.</summary>
     public ImmutableArray<ExternalCatalogFile> Catalogs { get; init; } = [];
 
-    /// <summary>Gets whether the checks of <see cref="ConceptCheck.WorkloadRuleId"/> are run.</summary>
-    public bool AreWorkloadChecksEnabled { get; init; }
-
     /// <summary>Gets the work budget of the enclosing scan, or null to use a new budget with the default step limit.</summary>
     public Files.ScanBudget? Budget { get; init; }
 

@@ -37,9 +37,6 @@ internal sealed class ManifestScanContext(ScannedFiles files, string environment
     /// <summary>Gets the deployments that Terraform installs into a cluster, each with its location.</summary>
     public List<(Kubernetes.Deployments.DeploymentSource Deployment, SourcePosition At)> TerraformDeployments { get; } = [];
 
-    /// <inheritdoc cref="ManifestReaderOptions.AreWorkloadChecksEnabled"/>
-    public bool AreWorkloadChecksEnabled { get; init; }
-
     /// <inheritdoc cref="ManifestReaderOptions.Editor"/>
     public Editing.ManifestEditor? Editor { get; init; }
 

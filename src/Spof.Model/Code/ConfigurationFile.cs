@@ -58,10 +58,6 @@ public sealed partial record Setting
     /// <summary>The command timeout of the connection, in seconds; 0 for no timeout; null if none is specified.</summary>
     public double? CommandSeconds { get; init; }
 
-    /// <summary>The maximum pool size if the value is an ADO.NET connection string with pooling; otherwise null.</summary>
-    [JsonIgnore]
-    public int? MaxPoolSize => ConnectionPools.ReadMaxSize(RawConnectionString);
-
     /// <summary>The numeric timeouts of a connection string, each as <c>name=value</c>.</summary>
     [JsonIgnore]
     public ImmutableArray<string> TimeoutOptions =>

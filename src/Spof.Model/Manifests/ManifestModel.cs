@@ -219,9 +219,6 @@ public sealed record WorkloadDeclaration
     /// <summary>The ids of the alternative gateways for calls to third parties; empty if none is needed or known.</summary>
     public ImmutableArray<string> EgressGatewayIds { get; init; } = [];
 
-    /// <summary>The <c>max_connections</c> that an operator configures for a database; null if there is none.</summary>
-    public int? MaxConnections { get; init; }
-
     /// <summary>The PodDisruptionBudget that applies when nodes are drained; null if there is none.</summary>
     public DisruptionBudget? DisruptionBudget { get; init; }
 

@@ -33,9 +33,6 @@ public sealed record HostNameDeclaration
     /// <summary>True if it forwards only its <see cref="Ports"/>, as a Service with a cluster IP does.</summary>
     public bool HasOnlyListedPorts { get; init; }
 
-    /// <summary>True if it resolves to the addresses of pods instead of a cluster IP.</summary>
-    public bool IsHeadless { get; init; }
-
     public required Evidence At { get; init; }
 }
 
@@ -110,13 +107,6 @@ public sealed record BackendDeclaration(EndpointAddress Address, string Scope, b
 {
     /// <summary>True if the proxy resolves the host name at startup and exits if it does not exist.</summary>
     public bool IsResolvedAtStart { get; init; }
-
-    /// <summary>True if the proxy does not resolve the host name again until it is reloaded.</summary>
-    public bool IsResolvedOnce
-    {
-        get => field || IsResolvedAtStart;
-        init;
-    }
 }
 
 /// <summary>A custom domain or DNS zone of a cloud resource. It shows that the user owns the domain.</summary>

@@ -43,9 +43,6 @@ public sealed record SpofSettings
     /// <summary>The path of the baseline file, relative to the scanned folder; null if there is none.</summary>
     public string? BaselinePath { get; init; }
 
-    /// <summary>True to omit the findings that are in the baseline from reports.</summary>
-    public bool ShouldReportOnlyNewFindings { get; init; }
-
     public DeploymentSettings Deployments { get; init; } = new();
 
     /// <summary>The glob patterns of the manifests to read; empty for all.</summary>
@@ -122,9 +119,6 @@ public sealed record NodeSetting
     /// The provider's SLA, in percent. An SLA only says when refunds are due, so <see cref="Availability"/> overrides it.
     /// </summary>
     public double? Sla { get; init; }
-
-    /// <summary>The tier of the node, from 0 (most critical) to 3.</summary>
-    public int? Tier { get; init; }
 
     /// <summary>The mean time to repair.</summary>
     public TimeSpan? RepairTime { get; init; }

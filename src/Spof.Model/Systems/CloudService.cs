@@ -60,9 +60,6 @@ public sealed record Taint(string? Key, string? Value, string? Effect);
 /// <param name="At">The location of the deciding property, or of the resource if the property is absent.</param>
 public sealed record ConceptCheck(string Concept, string RuleId, string Problem, Evidence At)
 {
-    /// <summary>The rule for Kubernetes and Compose workloads. It runs only if the user configures its severity.</summary>
-    public const string WorkloadRuleId = "SPOF6010";
-
     /// <summary>The rule for an address whose port the server does not offer.</summary>
     public const string PortRuleId = "SPOF7017";
 

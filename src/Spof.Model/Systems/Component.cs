@@ -173,9 +173,6 @@ public sealed record Component
     /// <summary>The availability that the user specifies; null if a default applies.</summary>
     public StatedAvailability? Availability { get; init; }
 
-    /// <summary>The tier that the user configures; null if none is configured.</summary>
-    public StatedTier? Tier { get; init; }
-
     /// <summary>Cloud-specific facts; null if it is not a cloud resource.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public CloudService? Cloud { get; init; }

@@ -29,51 +29,6 @@ public enum DefectKind
 
     /// <summary>A probe restarts the program before its startup work is complete.</summary>
     InterruptedStartup,
-
-    /// <summary>A proxy keeps the first address of a backend whose addresses change.</summary>
-    StaleAddress,
-
-    /// <summary>An instance stops before its load balancer has stopped sending requests to it.</summary>
-    EarlyShutdown,
-
-    /// <summary>The pause before a shutdown leaves the program no time to finish its work.</summary>
-    InterruptedShutdown,
-
-    /// <summary>A cleanup rule of the registry can delete the deployed image.</summary>
-    ExpiringImage,
-
-    /// <summary>One failed liveness check restarts an instance.</summary>
-    HastyRestart,
-
-    /// <summary>The heap may grow until the platform kills the instance.</summary>
-    HeapAboveMemoryLimit,
-
-    /// <summary>All instances run on machines that the provider can reclaim together.</summary>
-    OnlySpotNodes,
-
-    /// <summary>Node drains may evict all instances at once.</summary>
-    UnlimitedEviction,
-
-    /// <summary>An instance stays assigned to a failed host, so it is not replaced.</summary>
-    NoEviction,
-
-    /// <summary>The members of a cluster start in order, but each waits for the others.</summary>
-    OrderedStart,
-
-    /// <summary>Nothing starts an instance again after a crash or a reboot.</summary>
-    NoRestart,
-
-    /// <summary>A run that hangs blocks all later runs of a scheduled job.</summary>
-    BlockedSchedule,
-
-    /// <summary>An autoscaler cannot compute the utilization that it scales on.</summary>
-    NoScalingMetric,
-
-    /// <summary>A store may grow until the platform kills it.</summary>
-    StoreAboveMemoryLimit,
-
-    /// <summary>The connection pools of the callers can open more connections than a database accepts.</summary>
-    PoolsAboveConnectionLimit,
 }
 
 /// <summary>A setting that makes the platform run fewer working instances than the manifest suggests.</summary>

@@ -11,16 +11,15 @@ namespace Spof.Tool.Commands;
 /// <param name="names">An optional or repeatable argument that precedes the path; null for none.</param>
 internal sealed class AssessmentSource(FormatOptions? output = null, Argument? names = null)
 {
-    private readonly Option<string?> _from = new("--from")
-    {
-        HelpName = "file",
-        Description = "Use the spof.json of an earlier scan instead of scanning again.",
-    };
+    private readonly Option<string?> _from = CreateFromOption();
 
     public ScanOptions Scan { get; } = new(output, names);
 
     /// <inheritdoc cref="ScanOptions.Output"/>
     public FormatOptions Output => Scan.Output;
+
+    public static Option<string?> CreateFromOption() =>
+        new("--from") { HelpName = "file", Description = "Use the spof.json of an earlier scan instead of scanning again." };
 
     public void AddTo(Command command)
     {

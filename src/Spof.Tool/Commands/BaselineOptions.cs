@@ -13,10 +13,6 @@ internal sealed class BaselineOptions(ScanOptions scan)
         Description =
             "Fail only on findings that are new or worse than in this baseline, result or commit. git:REF is always a commit.",
     };
-    private readonly Option<bool> _newOnly = new("--new-only")
-    {
-        Description = $"Show only the differences from the baseline. Default baseline: {BaselineLoader.DefaultBaselineFile}.",
-    };
     private readonly Option<string?> _since = new("--since")
     {
         HelpName = "ref",
@@ -27,19 +23,15 @@ internal sealed class BaselineOptions(ScanOptions scan)
         Description = "Do not use a baseline, even if spof.yml names one.",
     };
 
-    public Option[] All => [_baseline, _newOnly, _since, _ignore];
+    public Option[] All => [_baseline, _since, _ignore];
 
     /// <summary>
     /// Returns true if --baseline or --since is set, so that the result may depend on more than the scanned files.
     /// </summary>
     public bool HasExplicitBaseline(ParseResult parsed) => (parsed.GetValue(_baseline) ?? parsed.GetValue(_since)) is not null;
 
-    public bool ShouldShowNewOnly(ParseResult parsed, SpofSettings settings) =>
-        !parsed.GetValue(_ignore)
-        && (parsed.GetValue(_newOnly) || parsed.GetValue(_since) is not null || settings.ShouldReportOnlyNewFindings);
-
-    /// <summary>Returns true if the baseline may come from a second scan.</summary>
-    public bool MayScanCommit(ParseResult parsed) => (parsed.GetValue(_since) ?? parsed.GetValue(_baseline)) is not null;
+    /// <summary>Returns true if the text report shows only what changed.</summary>
+    public bool ShouldShowNewOnly(ParseResult parsed) => !parsed.GetValue(_ignore) && parsed.GetValue(_since) is not null;
 
     /// <summary>Loads the baseline that the options or settings select. Returns null if none is requested.</summary>
     /// <exception cref="UserError">The options conflict, or the baseline cannot be loaded.</exception>
@@ -56,9 +48,7 @@ internal sealed class BaselineOptions(ScanOptions scan)
             (not null, not null) => throw new UserError("Use either --baseline or --since, not both."),
             ({ } named, _) => await baselineLoader.LoadFileOrCommitAsync(named),
             (_, { } since) => await baselineLoader.LoadCommitAsync(since, fromMergeBase: true),
-            _ => request.Settings.BaselinePath is not null || ShouldShowNewOnly(parsed, request.Settings)
-                ? new(BaselineLoader.LoadFile(request.BaselineFile))
-                : null,
+            _ => request.Settings.BaselinePath is not null ? new(BaselineLoader.LoadFile(request.BaselineFile)) : null,
         };
     }
 }

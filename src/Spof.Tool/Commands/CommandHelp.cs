@@ -19,6 +19,7 @@ internal static class CommandHelp
             ("spof scan src/Shop.slnx -v normal", "Scan one solution and show the evidence"),
             ("spof scan -o report.html", "Also write the HTML report"),
             ("spof scan -o spof.sarif -o spof.json", "Also write SARIF, and a result for use with --from"),
+            ("spof scan --from spof.json -o report.html", "Write the HTML report of an earlier scan"),
             ("spof scan --since origin/main", "Show only what this branch makes worse"),
             ("spof scan --fail-on warning", "Exit with code 1 on warnings too"),
         ],
@@ -65,14 +66,13 @@ internal static class CommandHelp
             ("spof graph --format dot", "Export the whole system for Graphviz"),
             ("spof graph --focus orders --depth 2", "Export the components near orders as Mermaid"),
         ],
-        ["report"] = [("spof report spof.json -o report.html", "Write the HTML report of an earlier scan")],
         ["diff"] =
         [
             ("spof diff HEAD", "Show the effect of uncommitted changes"),
             ("spof diff v1.2 v1.3 --format md", "Compare two commits, as a pull request comment"),
         ],
         ["watch"] = [("spof watch", "Show the effect of each save until you press Ctrl+C")],
-        ["baseline"] = [("spof baseline create", "Record the current findings, so 'spof scan --new-only' ignores them")],
+        ["baseline"] = [("spof baseline create", "Record the current findings, so that only new ones fail the gate")],
         ["risk"] =
         [
             ("spof risk accept orders-db --owner shop --reason \"moves in May\" --until 90d", ""),
@@ -90,24 +90,22 @@ internal static class CommandHelp
         ["fleet"] = [("spof fleet scan --repos repos.txt --work work --shard auto --resume", ""), ("spof fleet status work", "")],
         ["lsp"] = [("spof lsp", "Register this command as a language server in your editor")],
         ["mcp"] = [("spof mcp src/Shop.slnx", "Register this command as an MCP server in your assistant")],
-        ["faulttree"] = [("spof faulttree plant.xml --order 2", "List the events and pairs that cause the top event")],
     };
 
-    /// <summary>The groups of the overview. Every command must be in one of them.</summary>
-    private static readonly (string Heading, string[] Commands)[] CommandGroups =
+    /// <summary>The commands that the overview describes, by task.</summary>
+    private static readonly (string Heading, string[] Commands)[] MainCommands =
     [
-        ("Everyday commands:", ["scan", "fail", "explain", "advise", "fix", "prove", "routes", "doctor"]),
-        ("Changes and CI:", ["init", "diff", "watch", "baseline", "risk"]),
-        ("Export and integration:", ["report", "graph", "faulttree", "lsp", "mcp"]),
-        ("Multiple repositories:", ["fragment", "merge", "fleet"]),
-        ("Reference:", ["rules", "config", "completions"]),
+        ("Find and understand:", ["scan", "fail", "explain", "routes", "doctor"]),
+        ("Fix and verify:", ["advise", "fix", "prove"]),
     ];
 
-    private static readonly (string Command, string Description)[] OverviewExamples =
+    /// <summary>The commands that the overview only names, so that it fits on one screen.</summary>
+    private static readonly (string Task, string Commands)[] OtherCommands =
     [
-        ("spof scan", "Scan the current folder"),
-        ("spof scan -o report.html", "Also write the HTML report"),
-        ("spof fail orders-db", "Show the blast radius of orders-db"),
+        ("Changes and CI", "init, diff, watch, baseline, risk"),
+        ("Other tools", "graph, lsp, mcp"),
+        ("Many repositories", "fragment, merge, fleet"),
+        ("Reference", "rules, config, completions"),
     ];
 
     private static readonly (string Code, string Meaning)[] ExitCodes =
@@ -135,13 +133,13 @@ internal static class CommandHelp
         output.WriteLine("Usage: spof <command> [<path>] [options]");
         output.WriteLine();
         var descriptions = root.Subcommands.ToDictionary(command => command.Name, command => command.Description ?? "");
-        var width = descriptions.Keys.Max(name => name.Length);
-        foreach (var (heading, names) in CommandGroups)
+        var width = MainCommands.SelectMany(group => group.Commands).Max(name => name.Length);
+        foreach (var (heading, names) in MainCommands)
         {
             WriteSection(output, heading, [.. names.Select(name => (name.PadRight(width), descriptions[name]))]);
         }
 
-        WriteSection(output, "Examples:", OverviewExamples);
+        WriteSection(output, "More commands:", OtherCommands);
         output.WriteLine("Run 'spof <command> --help' for options and exit codes, or 'spof --version' for the version.");
     }
 

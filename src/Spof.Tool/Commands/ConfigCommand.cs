@@ -16,7 +16,6 @@ internal static class ConfigCommand
         ("gate.failOn", "error"),
         ("gate.coverage", $"{Assessment.DefaultMinimumCoverage}"),
         ("gate.budget", "false"),
-        ("gate.newOnly", "false"),
     ];
 
     public static Command Create(TextWriter stdout)
@@ -97,7 +96,6 @@ internal static class ConfigCommand
             "--environment" => "inputs.environment",
             "--fail-on" => "gate.failOn",
             "--baseline" => "gate.baseline",
-            "--new-only" => "gate.newOnly",
             var other => other,
         };
 

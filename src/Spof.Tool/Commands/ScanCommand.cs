@@ -57,8 +57,9 @@ internal static class ScanCommand
             Description =
                 "The edits of 'spof fix' to include: manifests, all, none. Default: manifests for SARIF, HTML and Markdown, else none.",
         }.AcceptOnlyFromAmong("manifests", "all", "none");
+        var from = AssessmentSource.CreateFromOption();
         var command = new Command("scan", "Find single points of failure and write reports");
-        foreach (var option in (Option[])[.. outputs.FileOutputOptions, failOn, strict, .. baselines.All, order, fixes])
+        foreach (var option in (Option[])[.. outputs.FileOutputOptions, failOn, strict, .. baselines.All, order, fixes, from])
         {
             command.Options.Add(option);
         }
@@ -67,6 +68,14 @@ internal static class ScanCommand
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
+                var resultFile = parsed.GetValue(from);
+                if (resultFile is not null && baselines.HasExplicitBaseline(parsed))
+                {
+                    throw new UserError(
+                        "--from cannot be used with --baseline or --since. To compare a result, use 'spof diff'."
+                    );
+                }
+
                 var watch = Stopwatch.StartNew();
                 var paths = options.ResolvePaths(parsed);
                 var targets = outputs.GetOutputTargets(parsed, paths.Root);
@@ -130,20 +139,18 @@ internal static class ScanCommand
                     {
                         MaxCutSetOrder = parsed.GetValue(order) ?? AnalysisOptions.Default.MaxOrder,
                         Compilations =
-                            baselines.MayScanCommit(parsed) || fixScope == ReportFixScope.All ? new() : CompilationCache.None,
+                            baselines.HasExplicitBaseline(parsed) || fixScope == ReportFixScope.All
+                                ? new()
+                                : CompilationCache.None,
                     };
                     var failOnSeverity = parsed.GetValue(failOn) is { } text
                         ? Enum.Parse<FindingLevel>(text, ignoreCase: true)
                         : request.Settings.FailOnSeverity ?? FindingLevel.Error;
-                    var baseline = await baselines.LoadAsync(parsed, request, timeoutToken);
-                    budget = request.CreateBudget();
-                    var assessment =
-                        fixScope == ReportFixScope.None
-                            ? await ScanPipeline.RunAsync(request, budget, progress, timeoutToken)
-                            : await ReportFixes.ScanAsync(request, budget, progress, fixScope, timeoutToken);
-                    assessment = baseline is null ? assessment : await baseline.CompareAsync(assessment, request, timeoutToken);
+                    var assessment = resultFile is null
+                        ? await ScanAndCompareAsync(request, fixScope, timeoutToken)
+                        : AssessmentSource.ReadResult(resultFile);
                     isComplete = !assessment.System.Gaps.Any(gap => gap.IsOverLimit);
-                    using var monitored = budget.StartMonitoring("preparing the reports");
+                    using var monitored = budget?.StartMonitoring("preparing the reports");
                     scanDuration = watch.Elapsed;
                     var gateResult = QualityGate.Evaluate(
                         assessment,
@@ -154,11 +161,11 @@ internal static class ScanCommand
                     );
                     var followUpCommands = options.CreateFollowUpCommands(
                         parsed,
-                        targets.FirstOrDefault(t => t.IsReadableJsonFile)?.Path
+                        targets.FirstOrDefault(t => t.IsReadableJsonFile)?.Path ?? resultFile
                     );
                     var style = outputs.CreateReportStyle(parsed, detail, followUpCommands) with
                     {
-                        IsNewOnly = baselines.ShouldShowNewOnly(parsed, request.Settings),
+                        IsNewOnly = baselines.ShouldShowNewOnly(parsed),
                         ReadFile = request.ReadFile,
                     };
                     var runContext = new RunContext(
@@ -171,10 +178,26 @@ internal static class ScanCommand
                     return (new RenderedReports(assessment, runContext, style, targets, GetScreen), gateResult);
                 }
 
+                async Task<Assessment> ScanAndCompareAsync(
+                    ScanRequest request,
+                    ReportFixScope fixScope,
+                    CancellationToken timeoutToken
+                )
+                {
+                    var baseline = await baselines.LoadAsync(parsed, request, timeoutToken);
+                    budget = request.CreateBudget();
+                    var assessment =
+                        fixScope == ReportFixScope.None
+                            ? await ScanPipeline.RunAsync(request, budget, progress, timeoutToken)
+                            : await ReportFixes.ScanAsync(request, budget, progress, fixScope, timeoutToken);
+                    return baseline is null ? assessment : await baseline.CompareAsync(assessment, request, timeoutToken);
+                }
+
                 // Output is cached only if it all goes to the console and the scan depends on no file outside the repository
                 // root.
                 bool CanCacheOutput() =>
                     detail != TextDetail.Diagnostic
+                    && resultFile is null
                     && targets.All(t => t.Path is OutputTarget.Stdout or OutputTarget.Stderr && t.Format != OutputFormat.Opsa)
                     && !parsed.GetValue(options.ExactEvaluationOption)
                     && !parsed.GetValue(options.RestoreOption)

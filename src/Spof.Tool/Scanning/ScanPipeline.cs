@@ -192,10 +192,6 @@ internal static class ScanPipeline
             Root = request.Folder,
             Budget = budget,
             Environment = request.Environment ?? request.Settings.Environment ?? "Production",
-            AreWorkloadChecksEnabled = request.Settings.Rules.Any(rule =>
-                rule.Level > FindingLevel.None
-                && rule.Pattern.Equals(ConceptCheck.WorkloadRuleId, StringComparison.OrdinalIgnoreCase)
-            ),
             ConfiguredDeployments = request.Settings.Deployments,
             Include = request.Settings.IncludePatterns,
             Exclude = request.Settings.ExcludePatterns,

@@ -37,7 +37,7 @@ internal static class SettingsReader
 
         var inputs = GetMapping(root, "inputs", "environment", "manifests");
         var manifests = GetMapping(inputs, "manifests", "include", "exclude", "helm", "kustomize", "terraform", "parameters");
-        var gate = GetMapping(root, "gate", "failOn", "coverage", "budget", "baseline", "newOnly");
+        var gate = GetMapping(root, "gate", "failOn", "coverage", "budget", "baseline");
         var settings = new SpofSettings
         {
             SystemName = GetOptionalString(root, "system"),
@@ -63,7 +63,6 @@ internal static class SettingsReader
             BaselinePath = GetOptionalString(gate, "baseline") is { } baseline
                 ? Path.Combine(Path.GetDirectoryName(path) ?? "", baseline)
                 : null,
-            ShouldReportOnlyNewFindings = GetBoolean(gate, "newOnly") ?? false,
         };
         var hasSlo = settings.EntryPoints.Any(e => (e.Target ?? e.ReadTarget ?? e.WriteTarget) is not null);
         if (settings.IsAvailabilityGateEnabled && !hasSlo)
@@ -144,7 +143,6 @@ internal static class SettingsReader
             "availability",
             "sla",
             "mttr",
-            "tier",
             "ignore"
         );
         var domains = GetMapping(node, "domains", "host", "zone", "region", "provider");
@@ -164,7 +162,6 @@ internal static class SettingsReader
             Availability = GetNumber(node, "availability", 0, 100),
             Sla = GetNumber(node, "sla", 0, 100),
             RepairTime = GetDuration(node, "mttr"),
-            Tier = GetInteger(node, "tier", 0, 3),
             IsIgnored = GetBoolean(node, "ignore") ?? false,
             At = node.At,
         };

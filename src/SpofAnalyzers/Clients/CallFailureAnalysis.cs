@@ -76,18 +76,6 @@ internal sealed class CallFailureAnalysis(FactContext context, CancellationToken
     public bool MayAlwaysBeHandled(IOperation call, CallFailureMode failure) =>
         GetCallerPathContexts(call, failure).All(path => path.Outcome is CallOutcome.Substitutes or CallOutcome.Unknown);
 
-    /// <summary>Returns true if no path of callers catches or retries the failure of a call.</summary>
-    public bool IsNeverHandled(IOperation call) =>
-        GetCallerPathContexts(call, CallFailureMode.HttpClientErrors)
-            .All(path =>
-                path
-                    is {
-                        Outcome: CallOutcome.Propagates or CallOutcome.Rethrows,
-                        IsInResiliencePipeline: false,
-                        EnclosingCatchBlocks: []
-                    }
-            );
-
     /// <summary>
     /// Returns the calls for which this call is the fallback. The list is empty if they are unknown, and null if it is no
     /// fallback.

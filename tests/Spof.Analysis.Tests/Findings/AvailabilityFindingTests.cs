@@ -5,7 +5,7 @@ using static Spof.Analysis.Tests.SystemBuilder;
 namespace Spof.Analysis.Tests.Findings;
 
 /// <summary>
-/// Tests SPOF7030 and SPOF7031. Only a declared target can be missed, and only figures that the user has measured prove a miss.
+/// Tests SPOF7030. Only a declared target can be missed, and only figures that the user has measured prove a miss.
 /// </summary>
 public sealed class AvailabilityFindingTests
 {
@@ -65,38 +65,7 @@ public sealed class AvailabilityFindingTests
     public void Nothing_is_reported_if_the_target_is_absent_or_met()
     {
         Assert.Empty(GetFindings("SPOF7030", null, PublishedAnswerTests.WithAvailability(CreateComponent("orders-db"), 90)));
-        Assert.Empty(GetFindings("SPOF7031", null, PublishedAnswerTests.WithAvailability(CreateComponent("orders-db"), 90)));
         Assert.Empty(GetFindings("SPOF7030", 99, PublishedAnswerTests.WithAvailability(CreateComponent("orders-db"), 99.9)));
-    }
-
-    [Fact]
-    public void A_dependency_needs_one_nine_more_than_the_target()
-    {
-        var finding = Assert.Single(
-            GetFindings("SPOF7031", Target, PublishedAnswerTests.WithAvailability(CreateComponent("orders-db"), 99.99))
-        );
-        Assert.Equal((FindingLevel.Note, "orders-db"), (finding.Level, finding.NodeId));
-        Assert.Equal(
-            "'orders-db' has 99.99% availability. 'shop' requires it and needs 99.995% for its SLO of 99.95%. "
-                + "Add a fallback or redundancy.",
-            finding.Message
-        );
-        Assert.Empty(
-            GetFindings("SPOF7031", Target, PublishedAnswerTests.WithAvailability(CreateComponent("orders-db"), 99.995))
-        );
-    }
-
-    [Fact]
-    public void A_generic_default_and_a_redundant_dependency_do_not_need_an_extra_nine()
-    {
-        Assert.Empty(GetFindings("SPOF7031", Target, CreateComponent("orders-db")));
-        Assert.Empty(
-            GetFindings(
-                "SPOF7031",
-                Target,
-                PublishedAnswerTests.WithAvailability(CreateComponent("orders-db") with { Instances = Count.FromExact(2) }, 99.9)
-            )
-        );
     }
 
     [Fact]

@@ -53,7 +53,6 @@ internal static class FullAssessment
             },
             Update = UpdateStyle.Rolling,
             Availability = new StatedAvailability(99.95, true, true, 240, at),
-            Tier = new StatedTier(2, at),
             Projects = ["code:Orders"],
             Evidence = [evidence],
             Unknowns = [unknown],

@@ -170,7 +170,7 @@ public sealed class IndirectClientTests
             """public class Tides(HttpClient client) { public async Task<string> ReadAsync() => await client.GetStringAsync("now"); }"""
         );
 
-        Assert.Equal(isReported, model.Findings.Any(finding => finding.RuleId == "SPOF3015"));
+        Assert.Equal(isReported, model.Findings.Any(finding => finding.RuleId == "SPOF3001"));
     }
 
     [Theory]

@@ -1,5 +1,5 @@
+using Spof.Code.EntryPoints;
 using Spof.Model;
-using SpofAnalyzers.EntryPoints;
 using SpofAnalyzers.Flow;
 
 namespace Spof.Code.Tests.Entries;

@@ -17,15 +17,11 @@ public sealed class PresetTests(PackedPackage package)
         "SPOF2009",
         "SPOF2011",
         "SPOF2013",
-        "SPOF2016",
         "SPOF3002",
         "SPOF3006",
-        "SPOF3008",
         "SPOF4004",
-        "SPOF4010",
         "SPOF5001",
         "SPOF5003",
-        "SPOF5004",
     ];
 
     private static readonly DiagnosticDescriptor[] Rules =

@@ -11,7 +11,7 @@ namespace Spof.Manifests.Tests.Clouds;
 /// </summary>
 public sealed class ConceptTests
 {
-    private static readonly string[] Formats = ["Terraform", "Bicep, ARM", "CloudFormation", "Kubernetes", "Compose"];
+    private static readonly string[] Formats = ["Terraform", "Bicep, ARM", "CloudFormation"];
 
     private static readonly (string Line, int Variant, string Format)[] All =
     [
@@ -76,7 +76,6 @@ public sealed class ConceptTests
         Assert.Empty(
             Services
                 .Select(cell => cell.Key)
-                .Where(cell => Formats[..3].Contains(cell.Format))
                 .Except(All.SelectMany(c => c.Line.Split(" | ")[0].Split(' '), (c, concept) => (concept, c.Format)))
         );
         Assert.Equal(
@@ -86,66 +85,7 @@ public sealed class ConceptTests
     }
 
     [Fact]
-    public void Opt_in_checks_all_fail_for_minimal_workloads_and_all_pass_for_hardened_ones()
-    {
-        const string Bare =
-            "{ hostname: a, restartPolicy: Never, volumes: [{ name: v, hostPath: { path: /v } }], containers: [{ name: a, image: a, ports: [{ containerPort: 1 }], PROBE }] }";
-        const string Careful =
-            "{ priorityClassName: high, containers: [{ name: a, image: 'a:1', ports: [{ containerPort: 1 }], readinessProbe: {}, livenessProbe: {}, startupProbe: {}, "
-            + "lifecycle: { preStop: {} }, resources: { limits: { memory: 1Gi } } }] }";
-        var bare = $"template: {{ spec: {Bare.Replace("PROBE", "livenessProbe: {}")} }}";
-        var careful = $"template: {{ metadata: {{ labels: {{ is: careful }} }}, spec: {Careful} }}";
-        string[] objects =
-        [
-            $"v1 Pod bare {Bare[1..^1].Replace("PROBE", "")}",
-            $"apps/v1 Deployment bare replicas: 2, {bare}",
-            $"apps/v1 Deployment fixed {bare}",
-            $"apps/v1 StatefulSet bare {bare}",
-            $"argoproj.io/v1alpha1 Rollout bare {bare}",
-            $"batch/v1 CronJob bare jobTemplate: {{ spec: {{ {bare} }} }}",
-            $"apps/v1 Deployment careful {careful}",
-            $"apps/v1 StatefulSet careful serviceName: all, {careful}",
-            $"argoproj.io/v1alpha1 Rollout careful progressDeadlineAbort: true, {careful}",
-            $"batch/v1 CronJob careful startingDeadlineSeconds: 60, jobTemplate: {{ spec: {{ activeDeadlineSeconds: 60, {careful} }} }}",
-            "v1 Service all clusterIP: None",
-            "policy/v1 PodDisruptionBudget all maxUnavailable: 1, selector: { matchLabels: { is: careful } }",
-            .. new[] { "bare", "careful" }.Select(name =>
-                $"autoscaling/v2 HorizontalPodAutoscaler {name} minReplicas: 2, maxReplicas: 4, scaleTargetRef: {{ kind: Deployment, name: {name} }}"
-            ),
-        ];
-        using var tree = new TempTree(
-            (
-                "all.yaml",
-                string.Join(
-                    "\n---\n",
-                    objects
-                        .Select(o => o.Split(' ', 4))
-                        .Select(o => $"{{ apiVersion: {o[0]}, kind: {o[1]}, metadata: {{ name: {o[2]} }}, spec: {{ {o[3]} }} }}")
-                )
-            ),
-            (
-                "compose.yaml",
-                "services:\n  bare: { image: a }\n  careful: { image: a, restart: always, mem_limit: 1g, healthcheck: { test: [CMD, check] } }"
-            )
-        );
-
-        var failed = tree.Read(o => o with { AreWorkloadChecksEnabled = true })
-            .Targets.SelectMany(t =>
-                t.Workloads.SelectMany(w => w.FailedChecks, (w, check) => (w.Name, Cell: (check.Concept, $"{t.Kind}")))
-            )
-            .ToList();
-
-        Assert.Equal(
-            Services.Select(cell => cell.Key).Where(cell => Formats[3..].Contains(cell.Format)).Order(),
-            failed.Select(f => f.Cell).Distinct().Order()
-        );
-        Assert.DoesNotContain(failed, f => f.Name == "careful");
-        Assert.Empty(tree.Read().Targets.SelectMany(t => t.Workloads).SelectMany(w => w.FailedChecks));
-    }
-
-    [Fact]
-    public void Each_resource_type_can_be_read_without_properties() =>
-        Assert.All(ResourceCatalog.EntriesByType.Keys.Except(Formats), type =>
+    public void Each_resource_type_can_be_read_without_properties() => Assert.All(ResourceCatalog.EntriesByType.Keys, type =>
         {
             using var tree = new TempTree(Write([(type, new ValueMap())]));
             Assert.Empty(tree.Read().Gaps);
@@ -172,21 +112,6 @@ public sealed class ConceptTests
         Assert.Contains(table + "\n", File.ReadAllText(path), StringComparison.Ordinal);
     }
 
-    /// <summary>Covers the redundancy, health and capacity categories.</summary>
-    [Fact]
-    public void Every_table_cell_that_other_scanners_cover_is_covered()
-    {
-        string[] names = ["terraform", "arm", "cloudformation", "kubernetes", "compose"];
-        var rows = File.ReadLines(Path.Join(Corpus.GetFolder("."), "..", "design", "manifest-concepts.csv"))
-            .Select(line => Regex.Match(line, "^[RHK],([^,]+),(?:\"[^\"]*\"|[^,]*),(\\w+),"));
-        var cells = rows.Where(row => names.Contains(row.Groups[2].Value))
-            .Select(row => (Concept: row.Groups[1].Value, Format: Formats[Array.IndexOf(names, row.Groups[2].Value)]))
-            .ToList();
-
-        Assert.NotEmpty(cells);
-        Assert.DoesNotContain(cells, cell => FormatCell(cell.Concept, cell.Format) == "");
-    }
-
     private static string? GetRule(string concept) => ResourceCatalog.Concepts[concept].GetConstantText("rule");
 
     private static bool IsGraphConcept(string concept) => GetRule(concept)?[4] == '7';
@@ -194,33 +119,18 @@ public sealed class ConceptTests
     /// <summary>The services that have a check, and the first letters of the cloud formats in which they have it.</summary>
     private static string DescribeScope(string concept)
     {
-        var cloudFormats = Formats[..3].Where(f => Services.Contains((concept, f))).ToArray();
+        var cloudFormats = Formats.Where(f => Services.Contains((concept, f))).ToArray();
         var cloudServices = string.Join(", ", cloudFormats.SelectMany(f => Services[(concept, f)]).Distinct());
-        string[] inClouds =
-            cloudFormats.Length == 0 ? [] : [$"{cloudServices} ({string.Join('/', cloudFormats.Select(f => f[0]))})"];
-        return IsGraphConcept(concept)
-            ? "all formats"
-            : string.Join("; ", inClouds.Concat(Formats[3..].Where(f => Services.Contains((concept, f)))));
+        var initials = string.Join('/', cloudFormats.Select(f => f[0]));
+        return IsGraphConcept(concept) ? "all formats" : $"{cloudServices} ({initials})";
     }
 
-    private static string FormatCell(string concept, string format) =>
-        IsGraphConcept(concept) ? "the graph"
-        : ResourceCatalog.Concepts[concept].GetBlocks("live").FirstOrDefault(live => live.Labels.Contains(format)) is { } only
-            ? $"*live only: {only.GetConstantText("because")}*"
-        : string.Join(
-            ", ",
-            Services[(concept, format)]
-                .Concat(Formats[..3].Contains(format) && Services.Contains((concept, "Kubernetes")) ? ["*pods*"] : [])
-        );
-
     private static string GetFormat(string type) =>
-        Formats.Contains(type)
-            ? type
-            : Formats[
-                type.Contains('_') ? 0
-                : type.Contains('/') ? 1
-                : 2
-            ];
+        Formats[
+            type.Contains('_') ? 0
+            : type.Contains('/') ? 1
+            : 2
+        ];
 
     /// <summary>Writes the resources r0, r1, … in the JSON syntax of their format.</summary>
     private static (string Path, string Text) Write((string Type, Value Properties)[] all)

@@ -476,7 +476,7 @@ public sealed class ChangeGateTests : IDisposable
     {
         _shop.Write(".spof/baseline.json", """{ "baselineVersion": 1, "findings": [], "entryPoints": [], "broken": [] }""");
 
-        var (code, _, error) = await _shop.ScanAsync("--new-only");
+        var (code, _, error) = await _shop.ScanAsync("--baseline", _shop.GetPath(".spof/baseline.json"));
 
         Assert.Equal(2, code);
         Assert.Contains("Run 'spof baseline create' again", error, StringComparison.Ordinal);
@@ -525,7 +525,7 @@ public sealed class ChangeGateTests : IDisposable
         var results = new List<string[]>();
         foreach (var baseline in new[] { "HEAD", _shop.GetPath(".spof/baseline.json") })
         {
-            var (code, text, error) = await _shop.ScanAsync("--baseline", baseline, "--new-only");
+            var (code, text, error) = await _shop.ScanAsync("--baseline", baseline);
             Assert.True(code == exitCode, text + error);
             var changes = JsonElement
                 .Parse((await _shop.RunOnFolderAsync("diff", baseline, "--format", "json")).Out)

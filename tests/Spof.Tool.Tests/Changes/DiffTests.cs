@@ -297,7 +297,19 @@ public sealed class DiffTests : IDisposable
         Assert.Equal(1, (await ShopFixture.RunAsync("scan", folder["mine"], "--fail-on", "warning")).Code);
         await ShopFixture.RunAsync("baseline", "create", "--path", folder["mine"]);
         Directory.Move(folder["mine"], folder["agent"]);
-        Assert.Equal(0, (await ShopFixture.RunAsync("scan", folder["agent"], "--new-only", "--fail-on", "warning")).Code);
+        Assert.Equal(
+            0,
+            (
+                await ShopFixture.RunAsync(
+                    "scan",
+                    folder["agent"],
+                    "--baseline",
+                    folder["agent/.spof/baseline.json"],
+                    "--fail-on",
+                    "warning"
+                )
+            ).Code
+        );
     }
 
     [Fact]

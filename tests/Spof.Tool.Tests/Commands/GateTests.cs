@@ -169,7 +169,7 @@ public sealed class GateTests
     [Theory]
     [InlineData(true, "SPOF7030", FindingLevel.Note, ExitCode.GateFailed, "1 entry point misses its SLO (gate.budget)")]
     [InlineData(false, "SPOF7030", FindingLevel.Note, ExitCode.Passed, "passed (fail-on error)")]
-    [InlineData(true, "SPOF7031", FindingLevel.Note, ExitCode.Passed, "passed (fail-on error)")]
+    [InlineData(true, "SPOF7005", FindingLevel.Note, ExitCode.Passed, "passed (fail-on error)")]
     [InlineData(true, "SPOF7030", FindingLevel.None, ExitCode.Passed, "passed (fail-on error)")]
     internal void A_missed_availability_target_fails_the_gate_if_the_budget_is_enforced(
         bool budget,

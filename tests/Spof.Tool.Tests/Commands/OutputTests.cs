@@ -35,16 +35,12 @@ public sealed class OutputTests : IDisposable
     [Theory]
     [InlineData("shop.opsa.xml", "")]
     [InlineData("shop.xml", "opsa=")]
-    public async Task The_exported_fault_tree_can_be_solved_separately(string file, string format)
+    public async Task The_exported_fault_tree_has_a_gate_for_the_entry_point(string file, string format)
     {
-        _shop.Write("spof.yml", "nodes:\n  - { match: web, availability: 99.5 }\n  - { match: orders-db, availability: 99.5 }\n");
         await _shop.ScanAsync("-o", format + _shop.GetPath(file));
-        var (code, text, error) = await ShopFixture.RunAsync("faulttree", _shop.GetPath(file), "--top", "web-read");
+        var tree = System.Xml.Linq.XDocument.Load(_shop.GetPath(file));
 
-        // There are two instances with 99.5% availability, and the failure of either one takes the system down.
-        Assert.Equal((0, ""), (code, error));
-        Assert.Contains("order 1                      2\n", text.ReplaceLineEndings("\n"), StringComparison.Ordinal);
-        Assert.Contains("Probability of the top event  0.009975", text, StringComparison.Ordinal);
+        Assert.Contains("web-read", tree.Descendants("define-gate").Select(gate => gate.Attribute("name")?.Value));
     }
 
     [Fact]
@@ -132,7 +128,6 @@ public sealed class OutputTests : IDisposable
         Assert.Equal((1, false), (code, error.Contains("spof: ", StringComparison.Ordinal)));
         var written = Directory.GetFiles(folder.Root).Select(Path.GetFileName).Order(StringComparer.Ordinal);
         Assert.Equal(["all.compose-blog.opsa.xml", "all.compose-shop.opsa.xml", "all.json"], written);
-        Assert.Equal(0, (await ShopFixture.RunAsync("faulttree", folder["all.compose-blog.opsa.xml"], "--top", "web-read")).Code);
     }
 
     [Fact]

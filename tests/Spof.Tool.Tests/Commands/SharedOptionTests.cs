@@ -15,8 +15,6 @@ public sealed class SharedOptionTests : IDisposable
     private static readonly string[] WithoutRepository =
     [
         "rules",
-        "report",
-        "faulttree",
         "config schema",
         "completions",
         "merge",

@@ -7,7 +7,7 @@ namespace Spof.Tool.Tests.Fixing;
 /// <summary>Runs each code fix in the tool, which has fewer Roslyn services than an IDE, on the example of its rule.</summary>
 public sealed class CodeFixExampleTests
 {
-    /// <summary>A scan merges this rule into a system finding. SPOF3015 has the same code fix.</summary>
+    /// <summary>A scan merges this rule into a system finding. SPOF3001 has the same code fix.</summary>
     private const string MergedRule = "SPOF3001";
 
     public static async Task<TheoryData<string>> ListRulesWithFixAsync()

@@ -102,8 +102,8 @@ public sealed class CodeFixTests
             .Add(ProjectPath, Project.Replace(" Version=\"10.0.0\"", ""))
             .Add("Directory.Packages.props", Versions);
 
-        await folder.AssertBlockedAsync("cancels a call after 10 s", "SPOF3015");
-        await folder.WriteAsync("SPOF3015", "--unsafe");
+        await folder.AssertBlockedAsync("cancels a call after 10 s", "SPOF3001");
+        await folder.WriteAsync("SPOF3001", "--unsafe");
 
         Assert.Contains(".AddStandardResilienceHandler(", folder.Read(ProgramPath), StringComparison.Ordinal);
         Assert.Contains(

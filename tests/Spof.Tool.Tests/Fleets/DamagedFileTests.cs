@@ -65,8 +65,8 @@ public sealed class DamagedFileTests : IDisposable
             .WithFile("whole.json", withProbe)
             .WithFile("damaged.json", Change(withProbe, "targets/0/dependencies/0/evidence", "[]"));
 
-        Assert.NotEqual(2, (await ShopFixture.RunAsync("report", _folder["whole.json"])).Code);
-        Assert.Equal(2, (await ShopFixture.RunAsync("report", _folder["damaged.json"])).Code);
+        Assert.NotEqual(2, (await ShopFixture.RunAsync("scan", "--from", _folder["whole.json"])).Code);
+        Assert.Equal(2, (await ShopFixture.RunAsync("scan", "--from", _folder["damaged.json"])).Code);
     }
 
     [Fact]
@@ -89,7 +89,7 @@ public sealed class DamagedFileTests : IDisposable
         var (_, result, _) = await ShopFixture.RunAsync("scan", _folder["shop"], "-o", "json=-");
         _folder.WithFile("spof.json", Change(result, "targets/0/" + path, value));
 
-        var (code, _, error) = await ShopFixture.RunAsync("report", _folder["spof.json"]);
+        var (code, _, error) = await ShopFixture.RunAsync("scan", "--from", _folder["spof.json"]);
 
         Assert.Equal(2, code);
         Assert.Contains("is not a result of 'spof scan'", error, StringComparison.Ordinal);
@@ -117,7 +117,7 @@ public sealed class DamagedFileTests : IDisposable
         var (_, result, _) = await ShopFixture.RunAsync("scan", _folder["shop"], "-o", "json=-");
         _folder.WithFile("spof.json", result.Replace("\"line\":1,", "\"line\":0,", StringComparison.Ordinal));
 
-        var (code, sarif, _) = await ShopFixture.RunAsync("report", _folder["spof.json"], "-o", "sarif=-");
+        var (code, sarif, _) = await ShopFixture.RunAsync("scan", "--from", _folder["spof.json"], "-o", "sarif=-");
 
         Assert.Contains("\"line\":1,", result, StringComparison.Ordinal);
         Assert.Equal(0, code);

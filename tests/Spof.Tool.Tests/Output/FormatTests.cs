@@ -129,7 +129,18 @@ public sealed class FormatTests : IDisposable
         await _shop.RunOnFolderAsync("baseline", "create");
         _shop.Write("deploy/app.yaml", ShopFixture.Manifest);
         var run = JsonElement
-            .Parse((await _shop.ScanAsync("--format", "sarif", "--sarif-titles", "finding", "--new-only")).Out)
+            .Parse(
+                (
+                    await _shop.ScanAsync(
+                        "--format",
+                        "sarif",
+                        "--sarif-titles",
+                        "finding",
+                        "--baseline",
+                        _shop.GetPath(".spof/baseline.json")
+                    )
+                ).Out
+            )
             .GetProperty("runs")[0];
         var alerts = run.GetProperty("results")
             .EnumerateArray()
@@ -194,7 +205,7 @@ public sealed class FormatTests : IDisposable
     {
         // A saved result has no source text, and therefore no edits.
         var (_, page, _) = await _shop.ScanAsync("--format", "html", "--fixes", "none", "-o", _shop.GetPath("spof.json"));
-        Assert.Equal(page, (await ShopFixture.RunAsync("report", _shop.GetPath("spof.json"), "--format", "html")).Out);
+        Assert.Equal(page, (await ShopFixture.RunAsync("scan", "--from", _shop.GetPath("spof.json"), "--format", "html")).Out);
     }
 
     [Fact]

@@ -43,7 +43,7 @@ public sealed class KubernetesExamplesTests
             Assert.Single(assessment.System.AnalyzedTargets).EntryPoints.Select(e => e.Id)
         );
         Assert.Equal(
-            ["SPOF7003 Note Possible frontend", "SPOF7003 Note Possible guestbook", "SPOF7027 Note Certain frontend"],
+            ["SPOF7003 Note Possible frontend", "SPOF7003 Note Possible guestbook"],
             assessment.Findings.Select(f => $"{f.RuleId} {f.Level} {f.Verdict} {f.NodeName}").Order(StringComparer.Ordinal)
         );
         Assert.Empty(assessment.System.Gaps);

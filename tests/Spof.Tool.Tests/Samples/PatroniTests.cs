@@ -95,7 +95,6 @@ public sealed class PatroniTests
         Assert.Equal(["citusdemo-workers", "citusdemo-0", "patronidemo"], target.EntryPoints.Select(e => e.Name));
         Assert.Equal(
             [
-                ("SPOF7027", "k8s:default/StatefulSet/citusdemo-0", OutageCertainty.Certain, FindingLevel.Note),
                 ("SPOF7003", "k8s:default/Service/citusdemo-workers", OutageCertainty.Possible, FindingLevel.Note),
                 ("SPOF7003", "k8s:default/StatefulSet/citusdemo-0", OutageCertainty.Possible, FindingLevel.Note),
                 ("SPOF7003", "k8s:default/StatefulSet/patronidemo", OutageCertainty.Possible, FindingLevel.Note),

@@ -343,7 +343,7 @@ public sealed class SystemChoiceTests : IDisposable
             }
             """
         );
-        Assert.Equal(level, (await Scanned.ScanFolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF3015").Level);
+        Assert.Equal(level, (await Scanned.ScanFolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF3001").Level);
     }
 
     [Theory]

@@ -31,8 +31,8 @@ public sealed class LimitFactorTests
         shop.Write("spof.yml", "gate: { coverage: 0 }");
         await shop.RunOnFolderAsync(["baseline", "create", .. Small]);
 
-        Assert.Equal(4, (await shop.ScanAsync(["--new-only", .. Small])).Code);
-        Assert.Equal(0, (await shop.ScanAsync("--new-only")).Code);
+        Assert.Equal(4, (await shop.ScanAsync(["--baseline", shop.GetPath(".spof/baseline.json"), .. Small])).Code);
+        Assert.Equal(0, (await shop.ScanAsync("--baseline", shop.GetPath(".spof/baseline.json"))).Code);
     }
 
     [Fact]

@@ -124,7 +124,7 @@ public sealed class LinkTests : IDisposable
     [InlineData("src=../outside", "scan src")]
     [InlineData("src=.git", "scan src/.")]
     [InlineData("known.json=../outside/note.txt", "scan --baseline known.json")]
-    [InlineData("known.json=../outside/note.txt", "report known.json")]
+    [InlineData("known.json=../outside/note.txt", "scan --from known.json")]
     [InlineData("prices.yml=../outside/note.txt", "advise --prices prices.yml")]
     [InlineData("door=../outside/below spof.yml=door/../note.txt", "scan")]
     public async Task No_command_follows_a_link_out_of_the_repository(string links, string command)

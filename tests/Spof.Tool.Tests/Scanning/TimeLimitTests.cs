@@ -64,7 +64,6 @@ public sealed class TimeLimitTests
     [InlineData("advise")]
     [InlineData("explain", "SPOF7001")]
     [InlineData("doctor")]
-    [InlineData("faulttree", "a.xml")]
     public void Every_command_that_reads_files_accepts_a_timeout(params string[] args) =>
         Assert.Empty(
             CommandLine.CreateRootCommand(TextWriter.Null, TextWriter.Null).Parse([.. args, "--time-limit", "5"]).Errors

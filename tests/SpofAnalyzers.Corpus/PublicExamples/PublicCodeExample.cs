@@ -36,7 +36,7 @@ internal sealed record PublicCodeExample(
     public static IReadOnlyList<PublicCodeExample> Read(string path)
     {
         var parts = File.ReadAllText(path).ReplaceLineEndings("\n").Split("\n//# ");
-        return [.. parts.Skip(1).Select(p => Parse(Path.GetFileNameWithoutExtension(path), parts[0], p))];
+        return [.. parts.Skip(1).Select(p => Parse(Path.GetFileName(path).Split('.')[0], parts[0], p))];
     }
 
     private static PublicCodeExample Parse(string rule, string shared, string text)

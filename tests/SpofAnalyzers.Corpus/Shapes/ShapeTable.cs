@@ -14,7 +14,7 @@ internal static class ShapeTable
         new(
             "02-client-of-private-address",
             "named client of a private IP address",
-            ["SPOF1002", "SPOF3015"],
+            ["SPOF1002", "SPOF3001"],
             "logical name through service discovery"
         ),
         new(
@@ -29,7 +29,7 @@ internal static class ShapeTable
             ["SPOF3002"],
             "charged later from a table"
         ),
-        new("05-infinite-timeout", "client that waits for ever", ["SPOF3007", "SPOF3015"], "time limits in the pipeline"),
+        new("05-infinite-timeout", "client that waits for ever", ["SPOF3007", "SPOF3001"], "time limits in the pipeline"),
         new(
             "06-npgsql-one-host",
             "PostgreSQL data source of one host",
@@ -59,7 +59,7 @@ internal static class ShapeTable
         new(
             "12-kafka-one-broker",
             "Kafka producer with one broker that waits for the leader only",
-            ["SPOF2013", "SPOF2016"],
+            ["SPOF2013"],
             "several brokers, all replicas acknowledge"
         ),
         new("13-static-sessions", "static map of sessions", ["SPOF4001"], "copy of what a database holds, read through"),
@@ -69,12 +69,6 @@ internal static class ShapeTable
             "sessions over the memory cache",
             ["SPOF4003"],
             "memory cache in development only"
-        ),
-        new(
-            "16-semaphore-guards-settlement",
-            "semaphore of one process around a settlement",
-            ["SPOF4010"],
-            "semaphore around data of the process"
         ),
         new("17-periodic-worker", "periodic worker without an owner", ["SPOF4009"], "worker that takes a lease"),
         new("18-state-in-local-files", "business data in files of the server", ["SPOF4011"], "temporary file, mounted share"),

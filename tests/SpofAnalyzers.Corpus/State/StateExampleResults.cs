@@ -8,7 +8,7 @@ namespace SpofAnalyzers.Corpus.State;
 /// </summary>
 internal static class StateExampleResults
 {
-    private static readonly HashSet<string> Judged = ["SPOF4001", "SPOF4002", "SPOF4008", "SPOF4010"];
+    private static readonly HashSet<string> Judged = ["SPOF4001", "SPOF4002", "SPOF4008"];
 
     public static IEnumerable<Spof4001Case> Cases => [.. Spof4001CriticalCases.All, .. Spof4001BenignCases.All];
 

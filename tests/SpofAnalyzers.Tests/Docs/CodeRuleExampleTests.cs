@@ -13,10 +13,7 @@ namespace SpofAnalyzers.Tests.Docs;
 /// </remarks>
 public sealed class CodeRuleExampleTests
 {
-    /// <summary>This rule lists dependencies instead of reporting a problem, so its "Good" example has a diagnostic too.</summary>
-    private const string DependencyList = "SPOF5008";
-
-    public static TheoryData<string> Rules => [.. RuleCatalog.All.Select(rule => rule.Descriptor.Id).Except([DependencyList])];
+    public static TheoryData<string> Rules => [.. RuleCatalog.All.Select(rule => rule.Descriptor.Id).Distinct()];
 
     [Theory]
     [MemberData(nameof(Rules))]
@@ -36,17 +33,6 @@ public sealed class CodeRuleExampleTests
         var diagnostics = await AnalyzeAsync(ReadExample(rule, RuleExample.Good));
 
         Assert.DoesNotContain(diagnostics, d => d.Id == rule);
-    }
-
-    [Theory]
-    [InlineData(RuleExample.Bad, false)]
-    [InlineData(RuleExample.Good, true)]
-    public async Task Only_the_good_example_of_the_dependency_list_has_a_soft_dependency(string section, bool isSoft)
-    {
-        var diagnostics = await AnalyzeAsync(ReadExample(DependencyList, section));
-
-        var message = Assert.Single(diagnostics, d => d.Id == DependencyList).GetMessage(CultureInfo.InvariantCulture);
-        Assert.Equal(isSoft, message.Contains("soft dependency", StringComparison.Ordinal));
     }
 
     private static RuleExample ReadExample(string rule, string section) =>

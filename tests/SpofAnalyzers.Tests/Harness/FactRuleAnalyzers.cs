@@ -15,7 +15,7 @@ internal sealed class Spof2001Analyzer() : CatalogAnalyzer([new Spof2001()]);
 
 /// <inheritdoc cref="Spof1001Analyzer" />
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-internal sealed class Spof3001Analyzer() : CatalogAnalyzer([new Spof3001()]);
+internal sealed class Spof3001Analyzer() : CatalogAnalyzer([new UnprotectedClientRule()]);
 
 /// <inheritdoc cref="Spof1001Analyzer" />
 [DiagnosticAnalyzer(LanguageNames.CSharp)]

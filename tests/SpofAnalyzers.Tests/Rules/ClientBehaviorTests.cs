@@ -46,7 +46,7 @@ public sealed class ClientBehaviorTests
     [InlineData(1, Defaults + "AddDefaults();", "new HttpClient()")]
     [InlineData(1, Defaults + "if (builder.Environment.IsDevelopment()) AddDefaults();", "http")]
     public Task The_pipeline_of_a_call_decides_even_if_its_address_is_unknown(int count, string setup, string client) =>
-        VerifyAsync("SPOF3015", count, setup, $"await {client}.GetAsync(text);");
+        VerifyAsync("SPOF3001", count, setup, $"await {client}.GetAsync(text);");
 
     [Theory]
     [InlineData(1, "await new HttpClient().GetAsync(text); await new HttpClient().GetAsync(text);")]
@@ -56,13 +56,13 @@ public sealed class ClientBehaviorTests
     [InlineData(1, "await http.GetAsync($\"https://{text}/token\");")]
     [InlineData(0, "await Retry(Read); Task Read() => http.GetAsync(text);")]
     public Task Only_a_retry_or_a_fallback_protects_a_call(int count, string statements) =>
-        VerifyAsync("SPOF3015", count, "", statements);
+        VerifyAsync("SPOF3001", count, "", statements);
 
     [Theory]
     [InlineData(0, "services.AddHealthChecks().AddAsyncCheck(\"tides\", async () => { await Ping(); return default; });")]
     [InlineData(1, "builder.Build().MapGet(\"/ping\", Ping);")]
     public Task A_health_check_needs_no_retries(int count, string use) =>
-        VerifyAsync("SPOF3015", count, use + " Task Ping() => new HttpClient().GetAsync(args[0]);", "");
+        VerifyAsync("SPOF3001", count, use + " Task Ping() => new HttpClient().GetAsync(args[0]);", "");
 
     [Theory]
     [InlineData(1, "", Open + Open)]
@@ -90,7 +90,7 @@ public sealed class ClientBehaviorTests
     [InlineData("\"tides\"", "tides")]
     [InlineData("", "")]
     public Task The_fix_registers_a_client_that_has_no_registration(string argument, string name) =>
-        new FixTest<FactRulesAnalyzer, Spof3001CodeFix>("SPOF3015").VerifyAsync(
+        new FixTest<FactRulesAnalyzer, Spof3001CodeFix>("SPOF3001").VerifyAsync(
             $"""
             using Microsoft.Extensions.Http.Resilience;
             var builder = WebApplication.CreateBuilder(args);

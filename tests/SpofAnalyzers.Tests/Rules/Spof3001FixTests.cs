@@ -126,7 +126,13 @@ public sealed class Spof3001FixTests
         var root = await document.GetSyntaxRootAsync(TestContext.Current.CancellationToken);
         var name = root!.DescendantTokens().Single(t => t.ValueText == "AddHttpClient");
         var actions = new List<CodeAction>();
-        var diagnostic = Diagnostic.Create(new Spof3001().Descriptor, name.GetLocation(), "stripe", "Stripe", "PostAsync");
+        var diagnostic = Diagnostic.Create(
+            new UnprotectedClientRule().Descriptor,
+            name.GetLocation(),
+            "stripe",
+            "Stripe",
+            "PostAsync"
+        );
         await new Spof3001CodeFix().RegisterCodeFixesAsync(
             new CodeFixContext(document, diagnostic, (action, _) => actions.Add(action), TestContext.Current.CancellationToken)
         );

@@ -46,7 +46,7 @@ public sealed class Spof3015Tests
         new RuleTest
         {
             Analyzer = new FactRulesAnalyzer(),
-            Rule = "SPOF3015",
+            Rule = "SPOF3001",
             AdditionalFiles = [("appsettings.json", """{ "Berths": "http://localhost:5004" }""")],
         }.VerifyAsync(
             isReported,
@@ -65,7 +65,7 @@ public sealed class Spof3015Tests
         new RuleTest
         {
             Analyzer = new FactRulesAnalyzer(),
-            Rule = "SPOF3015",
+            Rule = "SPOF3001",
             LacksLibrary = true,
         }.VerifyAsync(
             $$"""
@@ -77,7 +77,7 @@ public sealed class Spof3015Tests
 
     [Fact]
     public Task Both_clients_of_a_conditional_are_reported() =>
-        new RuleTest { Analyzer = new FactRulesAnalyzer(), Rule = "SPOF3015" }.VerifyAsync(
+        new RuleTest { Analyzer = new FactRulesAnalyzer(), Rule = "SPOF3001" }.VerifyAsync(
             """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.[|AddHttpClient|]("east", c => c.BaseAddress = new Uri("http://east"));
@@ -90,7 +90,7 @@ public sealed class Spof3015Tests
     [Fact]
     public Task The_fix_adds_the_standard_handler()
     {
-        return new FixTest<FactRulesAnalyzer, Spof3001CodeFix>("SPOF3015")
+        return new FixTest<FactRulesAnalyzer, Spof3001CodeFix>("SPOF3001")
         {
             CodeActionEquivalenceKey = SpofFixAllProvider.RepeatableEquivalenceKey,
         }.VerifyAsync(

@@ -22,7 +22,7 @@ internal sealed record ResourceCatalogEntry(string Service, params HclBlock[] La
 internal static class ResourceCatalog
 {
     public static HclBlock Definitions { get; } =
-        ParseEmbeddedFiles("common.hcl", "aws.hcl", "azure.hcl", "google.hcl", "containers.hcl", "inferred.hcl", "concepts.hcl");
+        ParseEmbeddedFiles("common.hcl", "aws.hcl", "azure.hcl", "google.hcl", "inferred.hcl", "concepts.hcl");
 
     public static Dictionary<string, ResourceCatalogEntry> EntriesByType { get; } =
         (

@@ -183,10 +183,7 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
 
         if (collector.CreateBackend(text, options.Contains("backup"), at) is { } server)
         {
-            var backend = server with
-            {
-                IsResolvedOnce = !section.Settings.HasDefaultResolvers && !options.Contains("resolvers"),
-            };
+            var backend = server with { };
             section.Servers.Add(backend);
             var enablesHealthCheck =
                 section.Settings.HasDefaultHealthCheck || options.Contains("check") || options.Contains("track");

@@ -28,9 +28,6 @@ internal sealed record HAProxyResilienceSettings(
     /// <summary>Gets whether <c>default-server</c> enables health checks for all servers.</summary>
     public bool HasDefaultHealthCheck { get; private init; }
 
-    /// <summary>Gets whether <c>default-server</c> names resolvers, with which servers follow changes in DNS.</summary>
-    public bool HasDefaultResolvers { get; private init; }
-
     /// <summary>Gets whether a request is sent to another server when its server refuses the connection.</summary>
     public bool IsRedispatchEnabled { get; private init; }
 
@@ -50,7 +47,6 @@ internal sealed record HAProxyResilienceSettings(
             ["no", "option", "redispatch", ..] => this with { IsRedispatchEnabled = false },
             ["default-server", .. var options] => this with
             {
-                HasDefaultResolvers = HasDefaultResolvers || options.Contains("resolvers"),
                 HasDefaultHealthCheck = (HasDefaultHealthCheck || options.Contains("check")) && !options.Contains("no-check"),
             },
             _ => this,

@@ -4,7 +4,7 @@ namespace SpofAnalyzers.Rules;
 
 /// <summary>
 /// SPOF1002: Reports a configuration file in which the only address of a service is a public IP address. A private address may be
-/// a virtual IP, so SPOF1003 reports it instead.
+/// a virtual IP, so it is not reported.
 /// </summary>
 internal sealed class Spof1002Settings() : SettingsRule(Spof1002.Rule)
 {

@@ -23,13 +23,6 @@ internal static class RetryHandlerClassifier
             _ => false,
         };
 
-    /// <summary>Returns true if the handler options exclude requests from retries based on their HTTP method.</summary>
-    public static bool FiltersByHttpMethod(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        GetConfigurationDelegateBodies(call, context, cancellationToken)
-            .SelectMany(body => body.Descendants().OfType<IInvocationOperation>())
-            .Select(invocation => invocation.TargetMethod.Name)
-            .Any(name => name.StartsWith("DisableFor", StringComparison.Ordinal) || name == "GetRequestMessage");
-
     /// <summary>Returns true if the handler options assign their own <c>ShouldHandle</c> predicate.</summary>
     private static bool HasCustomFailurePredicate(
         IInvocationOperation call,

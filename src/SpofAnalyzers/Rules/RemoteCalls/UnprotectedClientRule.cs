@@ -5,13 +5,29 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>
-/// The base class of the rules that report an HTTP or gRPC client without resilience. Each derived rule covers one kind of
-/// destination.
-/// </summary>
-internal abstract class UnprotectedClientRule(DiagnosticDescriptor descriptor) : FactRule(descriptor)
+/// <summary>SPOF3001: Reports an HTTP or gRPC client without retries or a fallback.</summary>
+internal sealed class UnprotectedClientRule() : FactRule(Rule)
 {
     private const int StandardTotalTimeoutSeconds = 30;
+
+    private const string UnknownService = "a remote service";
+
+    private const string ThirdPartyFixText =
+        "Add a resilience handler and a fallback. Use 'AddStandardResilienceHandler' (package Microsoft.Extensions.Http.Resilience) with retries disabled for unsafe methods. The fallback can be a second provider, a queue or a degraded response.";
+
+    private const string HttpFixText =
+        "Add 'AddStandardResilienceHandler' (package Microsoft.Extensions.Http.Resilience) and call 'Retry.DisableForUnsafeHttpMethods()' in its options.";
+
+    private const string GrpcFixText =
+        "Add a 'RetryPolicy' or a 'HedgingPolicy' to the channel's 'ServiceConfig', and give each call a deadline. Retry only methods that are safe to repeat.";
+
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
+        "SPOF3001",
+        DiagnosticSeverity.Warning,
+        "HTTP client has no retries or fallback",
+        "'{0}' calls {1} without retries or a fallback{3}. {2}. {4}.",
+        "Services restart and third parties have outages. Without retries or a fallback, each one fails the calls of your service."
+    );
 
     /// <summary>
     /// Analyzes only the clients that have <see cref="ClientFact.IsAnalyzedByRules"/> set. The other clients get no diagnostic, but
@@ -26,19 +42,59 @@ internal abstract class UnprotectedClientRule(DiagnosticDescriptor descriptor) :
         CancellationToken cancellationToken
     ) => AnalyzeClients(HttpFacts.GetClientsCreatedBy(operation, context, cancellationToken), context, cancellationToken);
 
-    /// <summary>
-    /// Returns the finding for a call whose failure reaches its caller, or null if another rule covers the call's destination.
-    /// </summary>
-    protected abstract RuleFinding? AnalyzeCall(ClientFact client, ClientCallSite call, FactContext context);
+    /// <summary>Returns the finding for a call whose failure reaches its caller, or null if its destination is exempt.</summary>
+    private RuleFinding? AnalyzeCall(ClientFact client, ClientCallSite call, FactContext context)
+    {
+        var action = DescribeRecommendedAction(client);
+        if (ThirdPartyDestination.FindForCall(client, call, context) is { } thirdParty)
+        {
+            var name = thirdParty.Host is { } host ? $"'{host}'" : thirdParty.Description;
+            return CreateClientFinding(client, call, name, action + " and a fallback", ThirdPartyFixText, context)
+                .WithProperty("isThirdParty", "true")
+                .WithProperty("host", thirdParty.Host)
+                .WithProperty("category", thirdParty.Category);
+        }
+
+        var fix = client.IsGrpc ? GrpcFixText : HttpFixText;
+        return call.IsFailurePropagated && DescribeService(call.GetEffectiveAddress(client), context) is { } service
+            ? CreateClientFinding(client, call, service, action, fix, context)
+            : null;
+    }
+
+    /// <summary>Describes the called service. Returns null for this machine, a telemetry provider or an allowed host.</summary>
+    private static string? DescribeService(AddressFact address, FactContext context)
+    {
+        var configuredValues = address.Key is { } setting ? context.Configuration.GetValues(setting) : [];
+        var endpoint = configuredValues
+            .Select(s => s.Value)
+            .Append(address.Text?.TrimEnd(':') ?? "")
+            .SelectMany(t => UriEndpointParser.Parse(t)?.Endpoints ?? [])
+            .FirstOrDefault();
+        var configuredService = address.Key is { } key ? $"the service at '{key}'" : null;
+        if (endpoint is not { Host: var host })
+        {
+            return configuredService ?? UnknownService;
+        }
+
+        return HostClassifier.Classify(host, context.Options.Hosts) switch
+        {
+            { Category: KnownHosts.TelemetryCategory } => null,
+            _ when HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, host) => null,
+            { Class: HostClass.Loopback or HostClass.Documentation } => configuredService,
+            { Class: HostClass.Placeholder } => configuredService ?? UnknownService,
+            _ => $"'{host}'",
+        };
+    }
 
     /// <summary>
     /// Creates a finding. The message arguments are the client name, the destination, the consequence, an optional scope
     /// qualifier and the recommended action.
     /// </summary>
-    protected RuleFinding CreateClientFinding(
+    private RuleFinding CreateClientFinding(
         ClientFact client,
         ClientCallSite call,
         string destination,
+        string action,
         string fix,
         FactContext context
     )
@@ -51,15 +107,7 @@ internal abstract class UnprotectedClientRule(DiagnosticDescriptor descriptor) :
         var dependencyKind = client.IsGrpc ? "grpc" : "http";
         var readsOnly = client.Calls.All(c => !c.IsUnsafeHttpMethod) ? "true" : "false";
         var hasLongTimeout = HasLongTimeout(client) ? "true" : "false";
-        var finding = CreateFinding(
-                client.Location,
-                fix,
-                client.Name,
-                destination,
-                consequence,
-                scopeQualifier,
-                DescribeRecommendedAction(client)
-            )
+        var finding = CreateFinding(client.Location, fix, client.Name, destination, consequence, scopeQualifier, action)
             .WithAdditionalLocations(
                 client.ExternalRegistration is { } registration ? [registration, call.Location] : [call.Location]
             )

@@ -44,32 +44,6 @@ internal sealed class Spof2001() : FactRule(Rule)
             : [];
 
     /// <summary>
-    /// Returns true if a configuration value is a single-machine connection string that the project's code refers to. This rule
-    /// reports it where the connection is created, so other rules do not need to report the value.
-    /// </summary>
-    public static bool CoversConfigurationValue(string key, string value, FactContext context)
-    {
-        var parsed = EndpointParser.Parse(value);
-        var name = ConfigurationKey.GetLeafName(key);
-        if (
-            parsed is not { Form: AddressForm.ConnectionString, Endpoints: [var endpoint] }
-            || !ConnectionValues.IsSingleMachine(endpoint.Host, context)
-        )
-        {
-            return false;
-        }
-
-        var isServerWithDriver =
-            context.Options.ApplicationKind == ApplicationKind.Server
-            && DriverAssemblyNames.Any(context.ReferencedAssemblies.Contains);
-        return isServerWithDriver && context.Compilation.SyntaxTrees.Any(MentionsKey);
-
-        bool MentionsKey(SyntaxTree tree) =>
-            FileWordFilter.Get(tree, CancellationToken.None).MayMention(name)
-            && tree.ToString().IndexOf(name + "\"", StringComparison.OrdinalIgnoreCase) >= 0;
-    }
-
-    /// <summary>
     /// Returns the finding for a connection, or null if its address cannot be determined, it can fail over, or it is ignored.
     /// </summary>
     public static RuleFinding? AnalyzeConnection(ConnectionFact fact, FactContext context)

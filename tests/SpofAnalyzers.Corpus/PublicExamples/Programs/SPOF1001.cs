@@ -125,7 +125,7 @@ class Books(HttpClient http)
     public Task<string> ReadAsync(string isbn) => http.GetStringAsync("isbn/" + isbn);
 }
 
-//# SPOF1001 SPOF3015 | The web site of the same owner, on a cloud platform, called by a timer
+//# SPOF1001 SPOF3001 | The web site of the same owner, on a cloud platform, called by a timer
 var builder = Host.CreateApplicationBuilder(args);
 builder.Services.AddHostedService<Nightly>();
 builder.Build().Run();
@@ -165,7 +165,7 @@ class Leads(HttpClient http)
     public Task<string> ReadAsync(int id) => http.GetStringAsync("leads/" + id);
 }
 
-//# SPOF1001 SPOF3015 | first SPOF1001 | A payment sandbox of which only the tutorial knows the address
+//# SPOF1001 SPOF3001 | first SPOF1001 | A payment sandbox of which only the tutorial knows the address
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddHttpClient();
 builder.Services.AddControllersWithViews();

@@ -35,7 +35,7 @@ public class Cards
     public Task<string> ReadAsync(string card) => _http.GetStringAsync("cards/" + card);
 }
 
-//# SPOF1002 SPOF3015 | A controller asks the machine of another team
+//# SPOF1002 SPOF3001 | A controller asks the machine of another team
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddControllers();
 builder.Build().Run();
@@ -159,7 +159,7 @@ public class ParcelsController : ControllerBase
     }
 }
 
-//# none | now SPOF3015 | A lamp in the house, switched by an actor; it has no second
+//# none | now SPOF3001 | A lamp in the house, switched by an actor; it has no second
 var builder = Host.CreateApplicationBuilder(args);
 builder.Services.AddSingleton<Lamp>();
 builder.Build().Run();

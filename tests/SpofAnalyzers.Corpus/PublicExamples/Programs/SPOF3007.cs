@@ -5,7 +5,7 @@ global using Microsoft.EntityFrameworkCore;
 public class Ticket { public int Id { get; set; } public bool Open { get; set; } public DateTime Due { get; set; } }
 public class Desk(DbContextOptions<Desk> options) : DbContext(options) { public DbSet<Ticket> Tickets => Set<Ticket>(); }
 
-//# SPOF3007 SPOF3015 | first SPOF3007 | A proxy for a file checker turns off the timeout and passes no token
+//# SPOF3007 SPOF3001 | first SPOF3007 | A proxy for a file checker turns off the timeout and passes no token
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton(new Checker(builder.Configuration["CheckerHost"]!));
 var app = builder.Build();

@@ -232,7 +232,7 @@ public static class SessionStorage
     public static bool Contains(string id) => sessions.ContainsKey(id);
 }
 
-//# SPOF3015 | first none | Results of an agent that the server fetches with the next beat; they are made anew after a restart
+//# SPOF3001 | first none | Results of an agent that the server fetches with the next beat; they are made anew after a restart
 var builder = Host.CreateApplicationBuilder(args);
 builder.Services.AddHostedService<Beat>();
 builder.Build().Run();

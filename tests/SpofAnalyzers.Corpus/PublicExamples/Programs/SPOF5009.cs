@@ -49,7 +49,7 @@ class Pinger(HttpClient http) : BackgroundService
     }
 }
 
-//# SPOF3015 SPOF5009 | A worker polls an API with a named client made before the loop
+//# SPOF3001 SPOF5009 | A worker polls an API with a named client made before the loop
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddHttpClient("rates", http => http.BaseAddress = new Uri(builder.Configuration["Rates"]!));
 builder.Services.AddHostedService<Poller>();

@@ -4,20 +4,6 @@
 
 # ---- Compute
 
-service "image repository" {
-  source = "Amazon ECR User Guide, Lifecycle policy evaluation rules."
-  type "aws_ecr_repository" { policy = first(users("image lifecycle policy", "repository")).policy }
-  type "AWS::ECR::Repository" { policy = lifecycle_policy.lifecycle_policy_text }
-  name         = name ?? repository_name
-  expiry_rules = json(this.policy).rules
-}
-
-service "image lifecycle policy" {
-  type "aws_ecr_lifecycle_policy" {}
-  repository = find(repository, "image repository")
-  policy     = policy
-}
-
 service "ECS service" {
   source = "Without a count Terraform runs none (the provider's page aws_ecs_service), CloudFormation one (its page AWS::ECS::Service). API, DeploymentConfiguration: a rolling update keeps 100% of the tasks and runs up to 200%."
   type "aws_ecs_service" { count = is(0, known(desired_count ?? 0)) ? unknown("Terraform starts no task, so the task count is set elsewhere") : desired_count }

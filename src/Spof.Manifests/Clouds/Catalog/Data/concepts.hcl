@@ -1,6 +1,5 @@
 # Describes each catalog check: its rule, the problem that a failed check indicates, the default fix, and the equivalent checks
-# of other scanners. "live" lists the formats whose files cannot show the problem, although other scanners check for it in
-# deployed resources.
+# of other scanners.
 
 concept "paas.instance-count" {
   rule    = "SPOF6001"
@@ -444,7 +443,6 @@ concept "k8s.control-plane-ha" {
   problem = "has a single-zone or free-tier control plane"
   fix     = "Choose a regional cluster or a paid tier. Without the control plane, pods keep running but are not replaced."
   peers   = "checkov:CKV_AZURE_170 psrule-azure:Azure.AKS.UptimeSLA"
-  live "Kubernetes" { because = "no manifest lists the control plane nodes" }
 }
 
 concept "lb.sku" {
@@ -501,7 +499,6 @@ concept "k8s.nodepool-autoscale" {
   problem = "cannot add nodes for the pods of a failed node"
   fix     = "Enable the autoscaler, or keep spare capacity for one node."
   peers   = "checkov:CKV_AZURE_169"
-  live "Kubernetes" { because = "only the running cluster shows its autoscalers" }
 }
 
 concept "k8s.system-pool-isolation" {
@@ -586,7 +583,6 @@ concept "k8s.capacity" {
   problem = "allows fewer than 50 pods on a node"
   fix     = "Allow enough pods per node for the remaining nodes to run the pods of a failed one."
   peers   = "checkov:CKV_AZURE_168"
-  live "Kubernetes" { because = "load and spare capacity are run-time measurements" }
 }
 
 concept "net.snat" {
@@ -627,7 +623,6 @@ concept "vpc.limits" {
 concept "ops.quota" {
   problem = "has no quota left to scale out or fail over"
   peers   = "aprl:a01afc4c-7439-4919-b2da-3565992ea2a7 aws-config-packs:DYNAMODB_THROUGHPUT_LIMIT_CHECK cloudsploit:aws/ec2/instanceLimit"
-  live "Terraform" "Bicep, ARM" "CloudFormation" { because = "quotas and their usage belong to the account" }
 }
 
 concept "wl.local-storage" {
@@ -635,111 +630,6 @@ concept "wl.local-storage" {
   problem = "stores files on one host or instance"
   fix     = "Keep persistent data in a data store, or on a volume that can move with the instance."
   peers   = "psrule-azure:Azure.ContainerApp.Storage"
-}
-
-concept "wl.naked-pod" {
-  rule    = "SPOF6010"
-  problem = "is a bare pod that no controller re-creates"
-  fix     = "Run it as a Deployment."
-  peers   = "polaris:nakedPod"
-}
-
-concept "wl.readiness-probe" {
-  rule    = "SPOF6010"
-  problem = "receives requests before it is ready"
-  fix     = "Add a readiness probe that checks only the process."
-  peers   = "checkov:CKV_K8S_9 kube-linter:no-readiness-probe kube-score:pod-probes polaris:readinessProbeMissing"
-}
-
-concept "wl.liveness-probe" {
-  rule    = "SPOF6010"
-  problem = "is not restarted when it hangs"
-  fix     = "Add a liveness probe that checks only the process. If it checks a database, all instances restart together."
-  peers   = "checkov:CKV_K8S_8 kube-linter:no-liveness-probe kube-score:pod-probes(liveness) polaris:livenessProbeMissing"
-}
-
-concept "wl.startup-probe" {
-  rule    = "SPOF6010"
-  problem = "can be restarted by its liveness probe during startup"
-  fix     = "Add a startup probe."
-  peers   = "certsuite:lifecycle-startup-probe"
-}
-
-concept "wl.graceful-shutdown" {
-  rule    = "SPOF6010"
-  problem = "may terminate while it still receives requests"
-  fix     = "Wait a few seconds in a preStop hook, within the grace period."
-  peers   = "certsuite:lifecycle-container-poststart certsuite:lifecycle-container-prestop"
-}
-
-concept "wl.restart-policy" {
-  rule    = "SPOF6010"
-  problem = "is not restarted when it exits"
-  fix     = "Add a restart policy."
-  peers   = "kube-linter:restart-policy"
-}
-
-concept "wl.image-availability" {
-  rule    = "SPOF6010"
-  problem = "needs its image registry at every startup"
-  fix     = "Use a fixed tag or digest, and pull the image only if it is not present."
-  peers   = "checkov:CKV_K8S_14 checkov:CKV_K8S_15 kube-linter:latest-tag kube-score:container-image-pull-policy kube-score:container-image-tag polaris:pullPolicyNotAlways polaris:tagNotSpecified"
-}
-
-concept "wl.pdb-present" {
-  rule    = "SPOF6010"
-  problem = "can lose all its instances when nodes are drained"
-  fix     = "Add a PodDisruptionBudget with 'maxUnavailable: 1'. A stricter one can block drains."
-  peers   = "kube-score:deployment-has-poddisruptionbudget kube-score:statefulset-has-poddisruptionbudget polaris:missingPodDisruptionBudget"
-}
-
-concept "wl.statefulset-service" {
-  rule    = "SPOF6010"
-  problem = "has no headless Service, so its pods have no DNS names"
-  fix     = "Declare the Service that 'serviceName' refers to, with 'clusterIP: None'."
-  peers   = "kube-score:statefulset-has-servicename"
-}
-
-concept "wl.cronjob-robustness" {
-  rule    = "SPOF6010"
-  problem = "has no deadline for a missed start"
-  fix     = "Set 'startingDeadlineSeconds'."
-  peers   = "kube-linter:job-ttl-seconds-after-finished kube-score:cronjob-has-deadline kube-score:cronjob-restartpolicy"
-}
-
-concept "wl.retry-policy" {
-  rule    = "SPOF6010"
-  problem = "has no progress deadline for rollouts"
-  fix     = "Set 'progressDeadlineAbort'."
-  peers   = "aprl:84e44da6-8cd7-b349-b02c-c8bf72cf587c aprl:c0e22580-3819-444d-8546-a80e4ed85c83"
-}
-
-concept "wl.hpa-present" {
-  rule    = "SPOF6010"
-  problem = "does not autoscale"
-  fix     = "Add an autoscaler with a minimum of two."
-  peers   = "hardeneks:check_horizontal_pod_autoscaling_exists hardeneks:check_metrics_server_is_running"
-}
-
-concept "wl.hpa-valid" {
-  rule    = "SPOF6010"
-  problem = "resets its replica count at each deployment, which overrides its autoscaler"
-  fix     = "Take 'replicas' out."
-  peers   = "kube-linter:dangling-horizontalpodautoscaler kube-score:deployment-targeted-by-hpa-does-not-have-replicas-configured kube-score:horizontalpodautoscaler-has-target polaris:hpaMaxAvailability"
-}
-
-concept "wl.priority-class" {
-  rule    = "SPOF6010"
-  problem = "has no priority when node capacity is low"
-  fix     = "Set a priority class on critical workloads. They then preempt other pods."
-  peers   = "kube-linter:priority-class-name polaris:priorityClassNotSet"
-}
-
-concept "wl.resource-requests" {
-  rule    = "SPOF6010"
-  problem = "has no resource requests and is evicted first"
-  fix     = "Request CPU and memory."
-  peers   = "checkov:CKV_K8S_10 checkov:CKV_K8S_13 kube-linter:unset-cpu-requirements kube-score:container-resources polaris:cpuRequestsMissing polaris:memoryRequestsMissing"
 }
 
 # The remaining concepts are evaluated on the dependency graph, for all formats.

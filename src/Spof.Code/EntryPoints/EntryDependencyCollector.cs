@@ -1,0 +1,246 @@
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
+using Spof.Libraries;
+using Spof.Text;
+using SpofAnalyzers.Code;
+using SpofAnalyzers.Flow;
+
+namespace Spof.Code.EntryPoints;
+
+/// <summary>
+/// Derives the dependencies of an entry point from its outages, that is, from the effects that the failure of each remote call
+/// has on it.
+/// </summary>
+internal static class EntryDependencyCollector
+{
+    /// <summary>
+    /// The maximum number of setting combinations to report for one dependency. With more, no setting is listed.
+    /// </summary>
+    private const int MaxConjunctions = 16;
+
+    /// <summary>
+    /// Returns the dependencies of the entry point. Returns null for a hosted service's start method that leaves no work running,
+    /// and for an unreached class that has no dependencies.
+    /// </summary>
+    public static EntryPointAnalysisResult? Collect(ProgramEntryPoint entry, ExceptionFlow flow)
+    {
+        var hostCondition = entry.Scope.Graph.HostCondition;
+        var candidates = new List<DependencyCandidate>();
+        var unresolved = new List<(string, SyntaxNode)>();
+        var outages = flow.GetOutages(entry.Scope.Node);
+        foreach (var pair in outages)
+        {
+            var condition = pair
+                .Value.Condition.Assume(hostCondition)
+                .Substitute(variable => RequestMatching.Evaluate(variable, entry));
+            if (condition.IsFalse || (entry.Category == EntryCategory.Startup && pair.Key.Effect == Outage.Abandoned))
+            {
+                continue;
+            }
+
+            if (pair.Key.Dependency is not null)
+            {
+                candidates.Add(ClassifyOutage(entry, pair.Key, pair.Value with { Condition = condition }));
+            }
+            else if (pair.Key.MaxStrength == CallDependencyStrength.Unknown && pair.Key.IsFailure)
+            {
+                unresolved.Add((pair.Value.Reason!, pair.Value.Path!.Locations.Last()));
+            }
+        }
+
+        var leavesWorkRunning = outages.Keys.Any(outage =>
+            outage.Effect == Outage.Abandoned || outage.Dependency is { IsBroker: true }
+        );
+        if (
+            (entry.IsHostedServiceStart && !leavesWorkRunning) || (entry.Category == EntryCategory.Other && candidates.Count == 0)
+        )
+        {
+            return null;
+        }
+
+        var dependencies = candidates
+            .GroupBy(candidate => (candidate.Dependency, candidate.Route))
+            .SelectMany(group => MergeCandidates(entry, [.. group]))
+            .ToList();
+        if (entry.AspireHealthChecks is { } checks)
+        {
+            dependencies.AddRange(GetAspireHealthCheckDependencies(entry, flow.GetOutages(checks), dependencies));
+        }
+
+        if (entry.LibraryUses?.Node is { } libraryUses)
+        {
+            dependencies.AddRange(GetLibraryUses(entry, flow.GetOutages(libraryUses)));
+        }
+
+        var strongestFirst = dependencies
+            .OrderByDescending(dependency => dependency.Strength)
+            .ThenBy(dependency => dependency.Dependency.Id, StringComparer.Ordinal);
+        return new(entry, [.. strongestFirst], [.. unresolved.Distinct()]);
+    }
+
+    private static IEnumerable<EntryDependency> GetLibraryUses(
+        ProgramEntryPoint entry,
+        IReadOnlyDictionary<Outage, OutageDetails> outages
+    ) =>
+        from pair in outages
+        let condition = pair.Value.Condition.Assume(entry.Scope.Graph.HostCondition).GetPossibleSettings()
+        from dependency in ExpandByCondition(entry, ClassifyOutage(entry, pair.Key, pair.Value).WithCondition(condition))
+        select dependency with
+        {
+            IsLibraryUse = true,
+        };
+
+    private static List<EntryDependency> GetAspireHealthCheckDependencies(
+        ProgramEntryPoint entry,
+        IReadOnlyDictionary<Outage, OutageDetails> outages,
+        List<EntryDependency> others
+    )
+    {
+        var dependencies = new List<EntryDependency>();
+        foreach (var pair in outages)
+        {
+            if (pair.Key.Dependency is not { } checkedServer || IsAlreadyHardDependency(checkedServer))
+            {
+                continue;
+            }
+
+            var details = pair.Value with { Condition = pair.Value.Condition.Assume(entry.Scope.Graph.HostCondition) };
+            var candidate = ClassifyOutage(entry, pair.Key, details);
+            foreach (var dependency in MergeCandidates(entry, [candidate]))
+            {
+                dependencies.Add(dependency with { IsOnlyInAspireHealthCheck = true });
+            }
+        }
+
+        return dependencies;
+
+        bool IsAlreadyHardDependency(RemoteDependency server) =>
+            others.Exists(other => other.Strength == CallDependencyStrength.Hard && other.Dependency.Equals(server));
+    }
+
+    private static DependencyCandidate ClassifyOutage(ProgramEntryPoint entry, Outage outage, OutageDetails details)
+    {
+        var (strength, reason) = GetStrength(entry, outage);
+        if (outage.MaxStrength <= strength && outage.MaxStrength != CallDependencyStrength.Hard)
+        {
+            return new(outage.Dependency!, outage.Route, outage.MaxStrength, details);
+        }
+
+        return new(outage.Dependency!, outage.Route, strength, details with { Reason = reason });
+    }
+
+    private static (CallDependencyStrength Strength, string? Reason) GetStrength(ProgramEntryPoint entry, Outage outage)
+    {
+        var isWorker = entry.Category is EntryCategory.Background or EntryCategory.Job or EntryCategory.Consumer;
+        if (
+            outage.IsFailure
+            || (outage.Effect == Outage.Abandoned && (isWorker || outage.MaxStrength == CallDependencyStrength.Unknown))
+        )
+        {
+            return (CallDependencyStrength.Hard, null);
+        }
+
+        if (outage.Effect == Value.False)
+        {
+            return (CallDependencyStrength.Unknown, "a handler returns false, which can report a failure");
+        }
+
+        if (outage.Effect == Outage.Abandoned)
+        {
+            return (CallDependencyStrength.Soft, ExceptionFlow.NotAwaitedReason);
+        }
+
+        var exitsWithError = entry.Category == EntryCategory.Startup && outage.Effect is Constant { Content: int and not 0 };
+        return exitsWithError ? (CallDependencyStrength.Hard, null) : (CallDependencyStrength.Soft, ExceptionFlow.HandledReason);
+    }
+
+    /// <summary>
+    /// Merges the candidates for one dependency, strongest first. A candidate is omitted if stronger ones already apply under
+    /// every combination of settings under which it applies.
+    /// </summary>
+    private static IEnumerable<EntryDependency> MergeCandidates(
+        ProgramEntryPoint entry,
+        List<DependencyCandidate> unmergedCandidates
+    )
+    {
+        // Join the conditions of equal strength first: together they may cover every case, which makes the dependency certain.
+        var mergedCandidates = new List<DependencyCandidate>();
+        foreach (var group in unmergedCandidates.GroupBy(current => current.Strength))
+        {
+            var condition = group.Aggregate(Condition.False, (combined, current) => combined.Or(current.Details.Condition));
+            var best = group.OrderByDescending(current => current.Details.Condition.IsTrue).First();
+            var reason = condition.GetVariables().FirstOrDefault(variable => variable.Kind != VariableKind.Setting)?.Reason
+                ?? ExceptionFlow.FallbackCallReason;
+            mergedCandidates.Add(best.WithCondition(condition.GetCertainSettings()));
+            var possible = best.WithCondition(condition.GetPossibleSettings());
+            mergedCandidates.Add(group.Key == CallDependencyStrength.Hard ? possible.WithUnknownStrength(reason) : possible);
+        }
+
+        var covered = Condition.False;
+        foreach (var current in mergedCandidates.OrderByDescending(candidate => candidate.Strength))
+        {
+            var uncovered = current.Details.Condition.And(covered.Not());
+            if (!uncovered.IsFalse)
+            {
+                covered = covered.Or(current.Details.Condition);
+                foreach (var dependency in ExpandByCondition(entry, current))
+                {
+                    yield return dependency;
+                }
+            }
+        }
+    }
+
+    /// <summary>Returns one dependency for each combination of settings under which the candidate applies.</summary>
+    private static IEnumerable<EntryDependency> ExpandByCondition(ProgramEntryPoint entry, DependencyCandidate candidate)
+    {
+        var conjunctions = candidate.Details.Condition.GetConjunctions().Take(MaxConjunctions + 1).ToList();
+        if (conjunctions.Count > MaxConjunctions)
+        {
+            candidate =
+                candidate.Strength == CallDependencyStrength.Hard
+                    ? candidate.WithUnknownStrength("it depends on many settings")
+                    : candidate;
+
+            // One empty conjunction: the dependency is reported once, without required settings.
+            conjunctions =
+            [
+                [],
+            ];
+        }
+
+        IReadOnlyList<SyntaxNode> path = [entry.Location, .. candidate.Details.Path!.Locations];
+        return conjunctions.Select(terms => new EntryDependency(
+            candidate.Dependency,
+            candidate.Strength,
+            candidate.Details.Reason,
+            path
+        )
+        {
+            RequiredSettings = terms,
+            Route = candidate.Route,
+        });
+    }
+
+    private sealed record DependencyCandidate(
+        RemoteDependency Dependency,
+        string? Route,
+        CallDependencyStrength Strength,
+        OutageDetails Details
+    )
+    {
+        public DependencyCandidate WithCondition(Condition condition) =>
+            this with
+            {
+                Details = Details with { Condition = condition },
+            };
+
+        public DependencyCandidate WithUnknownStrength(string reason) =>
+            this with
+            {
+                Strength = CallDependencyStrength.Unknown,
+                Details = Details with { Reason = reason },
+            };
+    }
+}

@@ -1,0 +1,104 @@
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
+using Spof.Libraries;
+using Spof.Text;
+using SpofAnalyzers.Code;
+using SpofAnalyzers.Flow;
+
+namespace Spof.Code.EntryPoints;
+
+/// <summary>Finds the entry points of a program and their dependencies.</summary>
+internal static class ProgramAnalysis
+{
+    /// <summary>Evaluates the startup code, then each entry point, then the failure of each remote call.</summary>
+    /// <param name="graph">An empty call graph of the program.</param>
+    /// <param name="adjustEntries">Adjusts the entry points before their dependencies are determined; null to keep them.</param>
+    public static IReadOnlyList<EntryPointAnalysisResult> Run(
+        CallGraph graph,
+        Func<IReadOnlyList<ProgramEntryPoint>, IEnumerable<ProgramEntryPoint>>? adjustEntries = null
+    )
+    {
+        var views = new RazorViewRenderer(graph);
+        var libraryUses = new LibraryUses(graph);
+        var bus = new ConventionBusIntrinsics(graph, libraryUses);
+
+        // These models refine what ClientIntrinsics assumes of every client.
+        graph.Intrinsics.InsertRange(
+            graph.Intrinsics.FindIndex(intrinsic => intrinsic is ClientIntrinsics),
+            [
+                new OutboxIntrinsics(graph, libraryUses),
+                bus,
+                new BackgroundClientIntrinsics(graph, libraryUses),
+                new MajorityClientIntrinsics(graph, libraryUses),
+                new StartupProviderIntrinsics(graph, libraryUses),
+            ]
+        );
+        graph.Intrinsics.AddRange([views, new UnregisteredClientIntrinsics(graph)]);
+        graph.Log.ObservedNames.UnionWith(
+            QueuedJobEntryPoints.EnqueueMethodNames.Concat(MessageFactFinder.GetMethodNames(graph.Dependencies.Models))
+        );
+        var startup = StartupEvaluator.Evaluate(graph);
+        var web = new WebApplicationModel(graph);
+        List<ProgramEntryPoint> entries =
+        [
+            .. HostedServiceEntryPoints.Find(graph, startup),
+            .. MinimalApiEntryPoints.Find(web),
+            .. new ControllerEntryPoints(web).Find(),
+            .. RazorPageEntryPoints.Find(web, views),
+            .. BlazorEntryPoints.Find(web, views),
+            .. FastEndpointsEntryPoints.Find(web),
+            .. RpcEntryPoints.Find(web),
+            .. HealthCheckEntryPoints.Find(web),
+            .. ConsumerEntryPoints.Find(graph, bus),
+            .. AzureFunctionEntryPoints.Find(graph),
+        ];
+        graph.Dispatcher.Delegates.ResolvePendingInvocations();
+        entries.AddRange(QueuedJobEntryPoints.Find(graph));
+        entries.ForEach(web.Pipeline.AddToEntryPoint);
+        entries = [.. entries.Select(web.NormalizeRouteName)];
+        entries.AddRange(startup is null ? [] : [startup with { LibraryUses = libraryUses }]);
+        graph.Dispatcher.Delegates.ResolvePendingInvocations();
+        entries.AddRange(UnreachedClassEntryPoints.Find(graph));
+        graph.Dispatcher.Delegates.ResolvePendingInvocations();
+
+        var flow = new ExceptionFlow(graph, OutageExceptions.Create);
+        var adjustedEntries = adjustEntries?.Invoke(entries) ?? entries;
+        var possibleEntries = adjustedEntries
+            .Select(entry => entry with { Condition = entry.Condition.Assume(graph.HostCondition).GetPossibleSettings() })
+            .Where(entry => !entry.Condition.IsFalse);
+        var results = possibleEntries
+            .Select(entry => EntryDependencyCollector.Collect(entry, flow))
+            .OfType<EntryPointAnalysisResult>()
+            .ToList();
+        var timeoutFlow = new ExceptionFlow(graph, OutageExceptions.CreateForTimeout);
+        return results.ConvertAll(result => MarkUnhandledTimeouts(result, timeoutFlow));
+    }
+
+    /// <summary>Marks the dependencies whose fallback handles a refused connection, but not a timeout.</summary>
+    private static EntryPointAnalysisResult MarkUnhandledTimeouts(EntryPointAnalysisResult result, ExceptionFlow timeoutFlow)
+    {
+        if (!result.Dependencies.Any(MayMissTimeout))
+        {
+            return result;
+        }
+
+        var afterTimeout = EntryDependencyCollector.Collect(result.Entry, timeoutFlow)?.Dependencies ?? [];
+        return result with
+        {
+            Dependencies = [.. result.Dependencies.Select(use => use with { FailsOnTimeout = FailsOnTimeout(use) })],
+        };
+
+        bool FailsOnTimeout(EntryDependency use) =>
+            MayMissTimeout(use)
+            && afterTimeout.Any(other =>
+                other.Strength == CallDependencyStrength.Hard
+                && other.Dependency.Equals(use.Dependency)
+                && other.Route == use.Route
+                && other.RequiredSettings.Count == use.RequiredSettings.Count
+            );
+    }
+
+    private static bool MayMissTimeout(EntryDependency use) =>
+        use.Reason == ExceptionFlow.HandledReason && OutageExceptions.HasSeparateTimeoutException(use.Dependency);
+}

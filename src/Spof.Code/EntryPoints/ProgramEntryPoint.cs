@@ -1,0 +1,97 @@
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
+using Spof.Libraries;
+using Spof.Text;
+using SpofAnalyzers.Code;
+using SpofAnalyzers.Flow;
+
+namespace Spof.Code.EntryPoints;
+
+/// <summary>Specifies the kind of an entry point. The member names match those of the result model.</summary>
+internal enum EntryCategory
+{
+    Route,
+    GrpcMethod,
+    HubMethod,
+    Consumer,
+    Job,
+    Background,
+    Startup,
+    Health,
+    Other,
+}
+
+/// <summary>Represents an entry point of a program, such as a route, a message consumer or a job.</summary>
+/// <param name="Category">The kind of entry point.</param>
+/// <param name="Name">The HTTP method and path, or the name of the class that does the work.</param>
+/// <param name="Scope">The root of the entry point's call graph, located at its declaration.</param>
+internal sealed record ProgramEntryPoint(EntryCategory Category, string Name, CallScope Scope)
+{
+    public SyntaxNode Location => Scope.Location;
+
+    /// <summary>The startup call that maps the entry point, or null if a framework discovers it.</summary>
+    public EvaluatedCall? MappingCall { get; init; }
+
+    /// <summary>The attributes of the handler method, its parameters and its class.</summary>
+    public IReadOnlyList<AttributeData> Attributes { get; init; } = [];
+
+    /// <summary>The condition under which the entry point exists.</summary>
+    public Condition Condition { get; init; } = Condition.True;
+
+    /// <summary>True for a hosted service's <c>StartAsync</c>, which is an entry point only if it leaves work running.</summary>
+    public bool IsHostedServiceStart { get; init; }
+
+    /// <summary>The health checks that Aspire integrations add and that a setting can disable.</summary>
+    public CallNode? AspireHealthChecks { get; init; }
+
+    /// <summary>For startup, what the libraries that it configures do on their own; null for other entry points.</summary>
+    public LibraryUses? LibraryUses { get; init; }
+
+    /// <summary>The value that the handler returns.</summary>
+    public Value Result => Scope.Node.Result;
+
+    public bool IsWeb =>
+        Category is EntryCategory.Route or EntryCategory.Health or EntryCategory.GrpcMethod or EntryCategory.HubMethod;
+}
+
+/// <summary>Represents one dependency of an entry point.</summary>
+/// <param name="Dependency">The remote dependency.</param>
+/// <param name="Strength">The effect of the dependency's outage on the entry point.</param>
+/// <param name="Reason">The reason that the dependency is not hard, or null for a hard dependency.</param>
+/// <param name="Path">The calls from the entry point to the remote call.</param>
+internal sealed record EntryDependency(
+    RemoteDependency Dependency,
+    CallDependencyStrength Strength,
+    string? Reason,
+    IReadOnlyList<SyntaxNode> Path
+)
+{
+    /// <summary>The settings that must all hold for the entry point to have this dependency.</summary>
+    public IReadOnlyList<ConditionTerm> RequiredSettings { get; init; } = [];
+
+    /// <summary>The route that is called; null if it is unknown.</summary>
+    public string? Route { get; init; }
+
+    /// <summary>True if the dependency is called only after another call has failed.</summary>
+    public bool IsFallback => Strength == CallDependencyStrength.Soft && Reason == ExceptionFlow.FallbackCallReason;
+
+    /// <summary>True if only the health check of an Aspire integration calls the dependency.</summary>
+    public bool IsOnlyInAspireHealthCheck { get; init; }
+
+    /// <summary>True if a fallback handles a refused connection, but the exception of a timeout escapes it.</summary>
+    public bool FailsOnTimeout { get; init; }
+
+    /// <summary>True for one of the <see cref="LibraryUses"/>.</summary>
+    public bool IsLibraryUse { get; init; }
+}
+
+/// <summary>Represents an entry point with the dependencies that the analysis found.</summary>
+/// <param name="Entry">The entry point.</param>
+/// <param name="Dependencies">The dependencies, strongest first.</param>
+/// <param name="UnresolvedCalls">The calls that could not be followed, with the reason.</param>
+internal sealed record EntryPointAnalysisResult(
+    ProgramEntryPoint Entry,
+    IReadOnlyList<EntryDependency> Dependencies,
+    IReadOnlyList<(string Reason, SyntaxNode Location)> UnresolvedCalls
+);

@@ -1,0 +1,125 @@
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
+using Spof.Libraries;
+using Spof.Text;
+using SpofAnalyzers.Code;
+using SpofAnalyzers.Flow;
+
+namespace Spof.Code.EntryPoints;
+
+/// <summary>
+/// Finds classes that no entry point reaches but that an unmodeled framework can run, such as GraphQL resolvers. Each becomes a
+/// separate entry point so that its dependencies are still reported.
+/// </summary>
+internal static class UnreachedClassEntryPoints
+{
+    /// <summary>Base types of code that serves no request, or that is an entry point only if the startup code adds it.</summary>
+    private static readonly HashSet<string> ExcludedBaseTypeNames =
+    [
+        "Migration",
+        "ModelSnapshot",
+        "IDesignTimeDbContextFactory",
+        "Exception",
+        "Attribute",
+        "IHealthCheck",
+        "ICommand",
+        "Command",
+        "IHostedService",
+        "BackgroundService",
+        "IMiddleware",
+        "ControllerBase",
+        "PageModel",
+        "Hub",
+        "DbContext",
+        "DelegatingHandler",
+    ];
+
+    public static List<ProgramEntryPoint> Find(CallGraph graph)
+    {
+        var typesNamedInSetupCalls = graph
+            .Log.StartupCalls.Where(IsFrameworkSetupCall)
+            .SelectMany(call => call.TypeArguments)
+            .Select(type => type.Definition)
+            .ToImmutableHashSet();
+        var mediatorHandlerNames = graph
+            .Dependencies.Models.Mediators.SelectMany(mediator =>
+                mediator.Handlers.Concat(mediator.NotificationHandlers).Concat(mediator.Behaviors)
+            )
+            .ToList();
+        var candidates = graph
+            .Types.SourceTypes.Where(type => type.IsConcrete && !graph.ReachedTypes.Contains(type.Definition))
+            .Where(type => typesNamedInSetupCalls.Contains(type.Definition) || IsDiscoverable(type, graph))
+            .Where(type => !type.Supertypes.Any(IsExcludedSupertype) && CanUseServices(type, graph))
+            .ToList();
+        return [.. candidates.Select(type => CreateEntryPoint(type, graph))];
+
+        bool IsExcludedSupertype(ClosedType supertype) =>
+            !supertype.IsSource
+            && (ExcludedBaseTypeNames.Contains(supertype.Name) || mediatorHandlerNames.Exists(supertype.HasName));
+    }
+
+    private static bool IsFrameworkSetupCall(EvaluatedCall call) =>
+        call.Kind == CallKind.Method
+        && LibraryCalls.IsSetupMethodName(call.Name)
+        && !ServiceIntrinsics.RegistrationNames.Contains(call.Name)
+        && !call.Name.StartsWith("Register", StringComparison.Ordinal)
+        && call.Name is not (HttpClientIntrinsics.AddHttpClient or "UseMiddleware" or "UseStartup" or "Decorate");
+
+    /// <summary>
+    /// Returns true if a framework may discover the class by base type or attribute. Classes of referenced projects are excluded
+    /// because a program may use only part of a library.
+    /// </summary>
+    private static bool IsDiscoverable(ClosedType type, CallGraph graph)
+    {
+        if (!SymbolEqualityComparer.Default.Equals(type.Symbol.ContainingAssembly, graph.Program.Compilations[0].Assembly))
+        {
+            return false;
+        }
+
+        var hasLibrarySupertype = type.Supertypes.Any(supertype => !supertype.IsSource && !supertype.IsSystem);
+        return hasLibrarySupertype || RazorViewRenderer.IsView(type) || type.GetAttributes().Any(IsLibraryAttribute);
+
+        bool IsLibraryAttribute(AttributeData attribute) =>
+            graph.Types.Close(attribute.AttributeClass, bindings: null) is { IsSource: false, IsSystem: false };
+    }
+
+    /// <summary>Returns false if the class cannot obtain a client, which avoids binding classes such as mappings.</summary>
+    private static bool CanUseServices(ClosedType type, CallGraph graph) =>
+        type.Symbol.GetMembers().Any(member => CanReceiveService(member, graph));
+
+    private static bool CanReceiveService(ISymbol member, CallGraph graph)
+    {
+        return member switch
+        {
+            IMethodSymbol { MethodKind: MethodKind.Constructor, IsImplicitlyDeclared: false } constructor =>
+                constructor.Parameters.Any(CanBeService),
+            IMethodSymbol method => method.IsAsync || method.Parameters.Any(CanBeInjected),
+            _ => member.GetAttributes().Any(attribute => attribute.IsOrDerivesFrom("Inject")),
+        };
+
+        bool CanBeInjected(IParameterSymbol parameter) =>
+            graph.Types.Close(parameter.Type, bindings: null) is { } type && graph.Services.CanInferValue(type);
+    }
+
+    private static bool CanBeService(IParameterSymbol parameter) =>
+        parameter.Type is { IsValueType: false, SpecialType: SpecialType.None };
+
+    private static ProgramEntryPoint CreateEntryPoint(ClosedType type, CallGraph graph)
+    {
+        var scope = graph.CreateScope(type.Symbol.GetSyntax());
+        var instance = HandlerInvoker.CreateInstance(type, scope);
+        var methods = MemberLookup
+            .GetMethods(type)
+            .Where(candidate => candidate.Method.MethodKind is MethodKind.Ordinary or MethodKind.ExplicitInterfaceImplementation);
+        foreach (var method in methods)
+        {
+            HandlerInvoker.CallWithInjection(instance, method, scope);
+        }
+
+        var name = RazorViewRenderer.IsView(type)
+            ? Path.GetFileNameWithoutExtension(scope.Location.SyntaxTree.FilePath)
+            : type.Name;
+        return new(EntryCategory.Other, "class " + name, scope);
+    }
+}

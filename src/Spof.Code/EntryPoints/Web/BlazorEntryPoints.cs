@@ -1,0 +1,89 @@
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
+using Spof.Libraries;
+using Spof.Text;
+using SpofAnalyzers.Code;
+using SpofAnalyzers.Flow;
+
+namespace Spof.Code.EntryPoints;
+
+/// <summary>
+/// Finds routable Blazor components. <c>GET</c> renders a page with its layouts and children; <c>POST</c> also runs its event
+/// handlers.
+/// </summary>
+internal static class BlazorEntryPoints
+{
+    public static List<ProgramEntryPoint> Find(WebApplicationModel web, RazorViewRenderer views)
+    {
+        var graph = web.Graph;
+        var pages = graph
+            .Types.GetSubclassesOfLibraryType("IComponent")
+            .Where(type => type.Symbol.GetAttributes().Any(attribute => attribute.IsOrDerivesFrom("Route")))
+            .ToList();
+        if (pages.Count == 0 || web.GetMappings("MapRazorComponents", "MapBlazorHub") is not [var mapping, ..])
+        {
+            return [];
+        }
+
+        // The root component contains the router, which names the default layout.
+        var roots = mapping?.TypeArguments is [{ IsSource: true } root]
+            ? [root]
+            : graph.Types.GetSubclassesOfLibraryType("IComponent").Where(type => type.Name == "App").ToList();
+        roots.ForEach(type => views.Render(type));
+        var entries = new List<ProgramEntryPoint>();
+        foreach (var page in pages)
+        {
+            var components = GetLayouts(page, views, graph).Prepend(page).Concat(roots).Select(views.Render).ToList();
+            var hasEvents = views.Render(page).Events.Edges.Any(edge => edge.Callee is not { Context: null, Edges.Count: 0 });
+            var routeAttributes = page.Symbol.GetAttributes().Where(attribute => attribute.IsOrDerivesFrom("Route"));
+            foreach (var route in routeAttributes.Select(attribute => attribute.ToCall(graph)))
+            {
+                entries.Add(CreateEntryPoint("GET", route, components.Select(component => component.Render)));
+                if (hasEvents)
+                {
+                    entries.Add(
+                        CreateEntryPoint(
+                            "POST",
+                            route,
+                            components.Select(component => component.Render).Append(components[0].Events)
+                        )
+                    );
+                }
+            }
+
+            ProgramEntryPoint CreateEntryPoint(string method, EvaluatedCall route, IEnumerable<CallNode> nodes)
+            {
+                var scope = graph.CreateScope(route.Syntax);
+                nodes.ToList().ForEach(scope.AddEdge);
+                var path = RouteNames.Join(WebApplicationModel.GetPrefix(mapping), WebApplicationModel.GetTemplate(route));
+                return web.CreateEndpoint(EntryCategory.Route, $"{method} {path}", scope, mapping, page.GetAttributes());
+            }
+        }
+
+        return entries;
+    }
+
+    private static List<ClosedType> GetLayouts(ClosedType page, RazorViewRenderer views, CallGraph graph)
+    {
+        var layouts = new List<ClosedType>();
+        for (
+            var layout = FindLayout(page, graph) ?? views.DefaultLayout;
+            layout is { IsSource: true } && !layouts.Contains(layout);
+            layout = FindLayout(layout, graph)
+        )
+        {
+            layouts.Add(layout);
+        }
+
+        return layouts;
+    }
+
+    private static ClosedType? FindLayout(ClosedType component, CallGraph graph) =>
+        component
+            .GetAttributes()
+            .FirstOrDefault(attribute => attribute.IsOrDerivesFrom("Layout"))
+            ?.ToCall(graph)
+            .GetNamedTypes()
+            .FirstOrDefault();
+}

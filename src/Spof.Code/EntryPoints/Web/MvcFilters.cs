@@ -1,0 +1,132 @@
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
+using Spof.Libraries;
+using Spof.Text;
+using SpofAnalyzers.Code;
+using SpofAnalyzers.Flow;
+
+namespace Spof.Code.EntryPoints;
+
+/// <summary>Models the MVC filters of an action or page handler: global filters, attributes and the class itself.</summary>
+/// <param name="graph">The call graph.</param>
+/// <param name="filterMethodNames"><see cref="ActionFilterMethodNames"/> or <see cref="PageFilterMethodNames"/>.</param>
+internal sealed class MvcFilters(CallGraph graph, string[] filterMethodNames)
+{
+    private static readonly string[] CommonMethodNames =
+    [
+        "OnAuthorization",
+        "OnAuthorizationAsync",
+        "OnResourceExecuting",
+        "OnResourceExecuted",
+        "OnResourceExecutionAsync",
+        "OnResultExecuting",
+        "OnResultExecuted",
+        "OnResultExecutionAsync",
+    ];
+
+    private readonly Dictionary<AttributeData, CallNode> _attributeFilters = [];
+    private List<(EvaluatedCall Call, CallNode Node)>? _globalFilters;
+
+    /// <summary>The filter methods that run around an action. Exception filters are omitted: they run after a failure.</summary>
+    public static string[] ActionFilterMethodNames { get; } =
+    [.. CommonMethodNames, "OnActionExecuting", "OnActionExecuted", "OnActionExecutionAsync"];
+
+    public static string[] PageFilterMethodNames { get; } =
+    [
+        .. CommonMethodNames,
+        "OnPageHandlerSelected",
+        "OnPageHandlerSelectionAsync",
+        "OnPageHandlerExecuting",
+        "OnPageHandlerExecuted",
+        "OnPageHandlerExecutionAsync",
+    ];
+
+    /// <summary>Adds the calls of all filters that apply to an action or page handler.</summary>
+    /// <param name="scope">The scope of the entry point.</param>
+    /// <param name="owner">The controller or page model.</param>
+    /// <param name="attributes">The attributes of the action and of its class.</param>
+    public void AddToEntryPoint(CallScope scope, Value owner, IEnumerable<AttributeData> attributes)
+    {
+        _globalFilters ??= FindGlobalFilters();
+        foreach (var (call, node) in _globalFilters)
+        {
+            (scope with { Location = call.NameSyntax }).WithCondition(call.Condition).AddEdge(node);
+        }
+
+        HandlerInvoker.CallWithInjection(owner, scope with { IsFilter = true }, filterMethodNames);
+        foreach (var attribute in attributes.Where(IsFilter))
+        {
+            scope.AddEdge(_attributeFilters.GetOrAdd(attribute, CreateAttributeFilterNode));
+        }
+    }
+
+    private List<(EvaluatedCall Call, CallNode Node)> FindGlobalFilters()
+    {
+        var registrations = graph
+            .Log.Find("Add", "AddService", "Insert")
+            .Where(call => call.ReceiverType?.Name == "FilterCollection");
+        return [.. registrations.Select(call => (call, CreateGlobalFilterNode(call)))];
+    }
+
+    private CallNode CreateGlobalFilterNode(EvaluatedCall registration) =>
+        HandlerInvoker.CreateSharedStep(graph, registration.NameSyntax, step =>
+            RunFilter(RequestPipeline.GetOrCreateTargetObject(registration, step), step)
+        );
+
+    private bool IsFilter(AttributeData attribute) =>
+        graph.Types.Close(attribute.AttributeClass, bindings: null) is { } type
+        && (type.IsSource || type.FindLibraryType("IFilterMetadata") is not null);
+
+    private CallNode CreateAttributeFilterNode(AttributeData attribute)
+    {
+        var call = attribute.ToCall(graph);
+        return HandlerInvoker.CreateSharedStep(graph, call.Syntax, step =>
+        {
+            var filter = call.DeclaringType is { IsSource: true }
+                ? AttributeValues.Instantiate(attribute, step with { IsFilter = false })
+                : RequestPipeline.GetOrCreateTargetObject(call, step);
+            RunFilter(filter, step);
+        });
+    }
+
+    private void RunFilter(Value filter, CallScope scope)
+    {
+        HandlerInvoker.CallWithInjection(filter, scope, filterMethodNames);
+        if (filter is not Instance { Type: { } type } || type.FindLibraryType("IFilterFactory") is null)
+        {
+            return;
+        }
+
+        // A filter factory attribute either creates the filter or passes the filter's type to its base class.
+        var creationScope = scope with { IsFilter = false };
+        var createdFilter = creationScope.CallByName(filter, "CreateInstance");
+        HandlerInvoker.CallWithInjection(createdFilter, scope, filterMethodNames);
+        var baseTypeArguments = type
+            .Supertypes.Where(supertype => !supertype.IsSource)
+            .SelectMany(supertype => supertype.Arguments);
+        var filterTypes = baseTypeArguments.Concat(GetTypesPassedToBase(type)).Where(candidate => candidate.IsSource);
+        foreach (var filterType in filterTypes)
+        {
+            HandlerInvoker.CallWithInjection(HandlerInvoker.CreateInstance(filterType, creationScope), scope, filterMethodNames);
+        }
+    }
+
+    private IEnumerable<ClosedType> GetTypesPassedToBase(ClosedType attribute)
+    {
+        foreach (var argument in attribute.Symbol.GetSyntax().DescendantNodes().OfType<ArgumentSyntax>())
+        {
+            var isPassedToBase = argument.Parent!.Parent is ConstructorInitializerSyntax or PrimaryConstructorBaseTypeSyntax;
+            if (!isPassedToBase || argument.Expression is not TypeOfExpressionSyntax typeOf)
+            {
+                continue;
+            }
+
+            var symbol = graph.Program.GetModel(typeOf.SyntaxTree).GetTypeInfo(typeOf.Type).Type;
+            if (graph.Types.Close(symbol, attribute.Bindings) is { } type)
+            {
+                yield return type;
+            }
+        }
+    }
+}

@@ -1,0 +1,74 @@
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
+using Spof.Libraries;
+using Spof.Text;
+using SpofAnalyzers.Code;
+using SpofAnalyzers.Flow;
+
+namespace Spof.Code.EntryPoints;
+
+/// <summary>
+/// Finds hosted services. The host awaits <c>StartAsync</c>, so that method is part of startup. Code that keeps running afterward
+/// is background work.
+/// </summary>
+internal static class HostedServiceEntryPoints
+{
+    private static readonly string[] StartMethodNames = ["StartingAsync", "StartAsync", "StartedAsync"];
+
+    public static List<ProgramEntryPoint> Find(CallGraph graph, ProgramEntryPoint? startup)
+    {
+        var entries = new List<ProgramEntryPoint>();
+        if (startup is null)
+        {
+            return entries;
+        }
+
+        var host = startup.Scope with { StartupCondition = null };
+        var startupDependencies = graph.Dependencies.ExtractedDependencies.Where(dependency =>
+            dependency.Library?.IsRequiredAtStartup == true
+        );
+        foreach (var dependency in startupDependencies)
+        {
+            host.AddRemoteCall(new(ClientConnection.FromDependency(dependency), startup.Location));
+        }
+
+        var hostedServiceType = graph.Types.GetByName(ServiceIntrinsics.HostedServiceTypeName);
+        foreach (var (registration, value) in graph.Services.CreateServiceForEachRegistration(hostedServiceType, key: null, host))
+        {
+            foreach (var (option, condition) in value.GetAlternatives())
+            {
+                if (option is Instance { Type: { IsSource: true } type } service)
+                {
+                    service.IsWorker = true;
+                    var registrationScope = host with { Location = registration.Call.NameSyntax };
+                    var serviceScope = registrationScope.WithCondition(registration.Call.Condition.And(condition));
+                    entries.Add(CreateEntryPoint(service, type, serviceScope));
+                }
+            }
+        }
+
+        // A service that is registered several times is one entry point, which exists if any registration applies.
+        var duplicates = entries.GroupBy(entry => entry.Name);
+        return [.. duplicates.Select(group => group.Aggregate(MergeConditions))];
+
+        static ProgramEntryPoint MergeConditions(ProgramEntryPoint first, ProgramEntryPoint next) =>
+            first with
+            {
+                Condition = first.Condition.Or(next.Condition),
+            };
+    }
+
+    private static ProgramEntryPoint CreateEntryPoint(Instance service, ClosedType type, CallScope host)
+    {
+        HandlerInvoker.CallWithInjection(service, host, StartMethodNames);
+        var scope = host.Graph.CreateScope(type.Symbol.GetSyntax());
+        var isBackgroundService = type.FindLibraryType("BackgroundService") is not null;
+        HandlerInvoker.CallWithInjection(service, scope, isBackgroundService ? ["ExecuteAsync"] : StartMethodNames);
+        return new(EntryCategory.Background, "background " + type.Name, scope)
+        {
+            Condition = host.Condition,
+            IsHostedServiceStart = !isBackgroundService,
+        };
+    }
+}
