@@ -56,7 +56,7 @@ def read_findings(repository, document):
         location = _get_location(evidence, is_instance_failure=item.get("class") == "instance")
         return Finding(repository, item["ruleId"], location, component, item["level"], item["message"], item.get("fix", ""))
 
-    shown = [create_finding(item, item["chain"], item["nodeName"]) for item in document["findings"] if item["targetRole"] == "judged"]
+    shown = [create_finding(item, item["chain"], item["nodeName"]) for item in document["findings"] if item["targetRole"] != "development"]
     shown_places = {(finding.rule, finding.location) for finding in shown}
     in_code = {create_finding(item, item["evidence"], item["nodeId"]) for item in document["codeFindings"]}
     return sorted(shown + [finding for finding in in_code if (finding.rule, finding.location) not in shown_places])

@@ -3,6 +3,7 @@ using Spof.Analysis.CutSets;
 using Spof.Analysis.Findings;
 using Spof.Analysis.Graphs;
 using Spof.Analysis.Recommendations;
+using Spof.Analysis.Rules;
 
 namespace Spof.Analysis;
 
@@ -48,7 +49,10 @@ public static class SystemAnalyzer
     /// <param name="today">The date of the scan, used to check whether acceptances have expired.</param>
     public static Assessment ApplySettings(Assessment assessment, SpofSettings settings, AcceptedRisks risks, DateOnly today)
     {
-        var withSeverities = ConfiguredSeverities.Apply(assessment, settings);
+        var withSeverities = assessment with
+        {
+            Findings = [.. assessment.Findings.Select(f => SeverityPolicy.ApplySettings(f, settings.Rules))],
+        };
         var withSuppressions = ManifestSuppressions.Apply(withSeverities);
         var withAcceptances = RiskAcceptance.Apply(withSuppressions, risks, today);
         return withAcceptances with { LeastCoverage = settings.MinimumCoverage };
@@ -100,7 +104,7 @@ public static class SystemAnalyzer
     /// <summary>Returns the advice that the scan already computed for a target, or null if it computed none.</summary>
     private static ImmutableArray<Advice>? FindExistingAdvice(Assessment assessment, DeploymentTarget target)
     {
-        if (target.Role != TargetRole.Judged)
+        if (target.Role != TargetRole.Analyzed)
         {
             return null;
         }
@@ -124,7 +128,7 @@ public static class SystemAnalyzer
     {
         var (index, assessment) = (analysis.Index, analysis.Assessment);
         var availabilityNotes = OmissionNotes.CreateAvailabilityNotes(assessment.Availability);
-        if (index.Target.Role != TargetRole.Judged)
+        if (index.Target.Role != TargetRole.Analyzed)
         {
             return assessment with { LeftOut = [.. availabilityNotes] };
         }
@@ -160,8 +164,7 @@ public static class SystemAnalyzer
         return finding with
         {
             Advice = best.Id,
-            Fix =
-                $"{best.Text} {best.Caution} {finding.Properties.GetValueOrDefault(CapacityFindings.OverloadsProperty)}".TrimEnd(),
+            Fix = $"{best.Text} {best.Caution} {finding.Properties.GetValueOrDefault(OverloadRule.OverloadsProperty)}".TrimEnd(),
         };
     }
 }

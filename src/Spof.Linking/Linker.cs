@@ -48,7 +48,7 @@ public static class Linker
         var isProduction = options.AnalyzedTarget is not null || options.Settings.MinimumCoverage <= 0;
         var manifestGaps = isProduction ? [] : manifests.Gaps.Select(selection.DowngradeIfOutOfScope);
         var analyzedTargets = selection.AnalyzedDeployments.Select(f =>
-            targets.Link(f.Target, TargetRole.Judged) with
+            targets.Link(f.Target, TargetRole.Analyzed) with
             {
                 StandsInFor = f.FindUnreadProductionFormat(manifestGaps),
                 IsUnpublished = !isProduction && (f.Target.IsUnpublished || (options.IsFragment && f.IsDevelopmentCompose)),
@@ -56,7 +56,7 @@ public static class Linker
         );
         var forwardingTargets = manifests
             .Targets.Where(t => options.IsFragment && IsForwardingOnly(t))
-            .Select(t => targets.Link(t, TargetRole.Judged));
+            .Select(t => targets.Link(t, TargetRole.Analyzed));
         var developmentTargets = selection.SkippedTargets.Select(t =>
             targets.Link(t, TargetRole.Development) with
             {
@@ -70,7 +70,7 @@ public static class Linker
             .Concat(developmentTargets)
             .Concat(codeOnlyTargets)
             .OrderBy(t => t.Role)
-            .ThenBy(t => t is { Role: TargetRole.Judged, Kind.HasManifests: false })
+            .ThenBy(t => t is { Role: TargetRole.Analyzed, Kind.HasManifests: false })
             .ThenBy(t => t.Id, StringComparer.Ordinal)
             .Select(t => DeploymentFindingRefiner.AddScaleOutBlockers(t, code, targets.RunningPrograms))
             .ToImmutableArray();
@@ -119,7 +119,7 @@ public static class Linker
         }
 
         var isSelected = target.Id == selectedIdOrName || target.Name == selectedIdOrName;
-        return target with { Role = isSelected ? TargetRole.Judged : TargetRole.Development };
+        return target with { Role = isSelected ? TargetRole.Analyzed : TargetRole.Development };
     }
 
     /// <summary>
@@ -151,7 +151,7 @@ public static class Linker
             return developmentTargets;
         }
 
-        var combined = targetLinker.LinkCodeOnlyTarget("code", selection.UndeployedPrograms, TargetRole.Judged);
+        var combined = targetLinker.LinkCodeOnlyTarget("code", selection.UndeployedPrograms, TargetRole.Analyzed);
         var systems = ConnectedPrograms.GroupIntoSystems(selection.UndeployedPrograms, code.Projects, combined);
 
         // If there is a server, unconnected console programs without endpoints are treated as development tools.
@@ -163,7 +163,7 @@ public static class Linker
 
         var separateTargets = systems.Select(system =>
         {
-            var target = targetLinker.LinkCodeOnlyTarget("code:" + system.Name, [.. system.Programs], TargetRole.Judged);
+            var target = targetLinker.LinkCodeOnlyTarget("code:" + system.Name, [.. system.Programs], TargetRole.Analyzed);
             var isTool = hasServer && system.Programs.All(p => p.Kind == ProjectKind.Console) && target.Coverage.Endpoints == 0;
             return isTool ? target with { Role = TargetRole.Development } : target;
         });

@@ -70,7 +70,7 @@ internal sealed class TargetLinker(
         // If a cloud target declares only backing services, the programs are assumed to be deployed by other means.
         var expected = notDeployed.Where(matcher.IsExpected).ToList();
         var externallyDeployed = (expected.Count > 0 ? expected : notDeployed.AsEnumerable()).Where(p =>
-            role == TargetRole.Judged && HasOnlyBackingServices(declaration) && graph.FindComponent(p.Id) is null
+            role == TargetRole.Analyzed && HasOnlyBackingServices(declaration) && graph.FindComponent(p.Id) is null
         );
         foreach (var project in externallyDeployed)
         {

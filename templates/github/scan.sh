@@ -40,6 +40,6 @@ cat "$REPORTS/summary.md" >>"$GITHUB_STEP_SUMMARY"
 {
   echo "exit-code=$code"
   for format in sarif html json; do echo "$format=$REPORTS/spof.$format"; done
-  jq -r '[.findings[] | select(.targetRole == "judged" and (.level == "error" or .level == "warning") and .acceptance.state != "accepted")]
+  jq -r '[.findings[] | select(.targetRole == "analyzed" and (.level == "error" or .level == "warning") and .acceptance.state != "accepted")]
     | "spof-count=\(length)", "new-count=\(map(select(.isInBaseline | not)) | length)"' "$REPORTS/spof.json"
 } >>"$GITHUB_OUTPUT"

@@ -625,14 +625,14 @@ public sealed class EntryPointTests
         );
 
         Assert.Equal(
-            [("k8s", TargetRole.Judged), ("k8s:dev", TargetRole.Development)],
+            [("k8s", TargetRole.Analyzed), ("k8s:dev", TargetRole.Development)],
             system.Targets.Select(t => (t.Id, t.Role))
         );
     }
 
     [Theory]
-    [InlineData(ComponentKind.Workload, null, "k8s", TargetRole.Judged, TargetRole.Development)]
-    [InlineData(ComponentKind.Workload, "compose:shop", "compose:shop", TargetRole.Development, TargetRole.Judged)]
+    [InlineData(ComponentKind.Workload, null, "k8s", TargetRole.Analyzed, TargetRole.Development)]
+    [InlineData(ComponentKind.Workload, "compose:shop", "compose:shop", TargetRole.Development, TargetRole.Analyzed)]
     public void By_default_a_cluster_is_analyzed_and_Compose_is_a_development_target(
         ComponentKind kind,
         string? judged,

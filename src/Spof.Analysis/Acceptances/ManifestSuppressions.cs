@@ -1,4 +1,6 @@
 using Spof.Analysis.Findings;
+using Spof.Analysis.Rules;
+using Spof.Text;
 
 namespace Spof.Analysis.Acceptances;
 
@@ -11,15 +13,15 @@ internal static class ManifestSuppressions
     /// </summary>
     private static readonly Dictionary<string, string[]> EquivalentChecksByRule = new(StringComparer.Ordinal)
     {
-        ["SPOF7001"] = ["kube-linter:minimum-three-replicas", "kube-score:deployment-replicas"],
-        ["SPOF7003"] =
+        [RuleIds.SinglePointOfFailure] = ["kube-linter:minimum-three-replicas", "kube-score:deployment-replicas"],
+        [RuleIds.SingleHost] =
         [
             "kube-linter:no-anti-affinity",
             "kube-score:deployment-has-host-podantiaffinity",
             "kube-score:statefulset-has-host-podantiaffinity",
         ],
-        ["SPOF7004"] = ["kube-score:pod-topology-spread-constraints"],
-        ["SPOF7008"] = ["kube-linter:pdb-max-unavailable", "kube-linter:pdb-min-available"],
+        [RuleIds.SingleZone] = ["kube-score:pod-topology-spread-constraints"],
+        [RuleIds.BlockedDrain] = ["kube-linter:pdb-max-unavailable", "kube-linter:pdb-min-available"],
     };
 
     public static Assessment Apply(Assessment assessment)
@@ -35,7 +37,7 @@ internal static class ManifestSuppressions
             .Targets.SelectMany(t => t.Components, (t, c) => (t.Id, Component: c))
             .ToLookup(c => ((string?)c.Id, c.Component.Id), c => c.Component.Evidence.Take(1));
         var redundancyFindings = assessment
-            .Findings.Where(f => ResourceFindings.RedundancyRuleIds.Contains(f.RuleId))
+            .Findings.Where(f => ResourceCheckRule.RedundancyRuleIds.Contains(f.RuleId))
             .ToLookup(f => (f.TargetId, f.NodeId));
         Finding[] findings = [.. assessment.Findings.Select(ApplySuppressions)];
         var stale = system
@@ -58,7 +60,7 @@ internal static class ManifestSuppressions
                 ? redundancyFindings[(finding.TargetId, finding.NodeId)]
                 : [finding];
             var equivalentChecks = relatedFindings
-                .SelectMany(f => f.Properties.GetValueOrDefault(ResourceFindings.OtherScannersProperty, "").Split(' '))
+                .SelectMany(f => f.Properties.GetValueOrDefault(ResourceCheckRule.OtherScannersProperty, "").Split(' '))
                 .Concat(EquivalentChecksByRule.GetValueOrDefault(finding.RuleId, []));
             var otherScannerSuppression = Array.Find(suppressions, s => s.Stated is null && equivalentChecks.Contains(s.Check));
             return finding with

@@ -56,7 +56,7 @@ internal static class RepositorySettingsApplier
             }
 
             var affectsOnlyOwnEntryPoints = finding.Stops.All(id => repositoryByEntryPoint[id] == repository);
-            return affectsOnlyOwnEntryPoints ? ConfiguredSeverities.Apply(finding, severities) : finding;
+            return affectsOnlyOwnEntryPoints ? SeverityPolicy.ApplySettings(finding, severities) : finding;
         }
     }
 }

@@ -188,7 +188,7 @@ internal static class RiskAcceptance
     /// such an entry is stale.
     /// </summary>
     private static bool IsForChangeRule(RiskEntry entry) =>
-        entry.Rule is { } rule && ChangeRuleIds.Contains(rule.ToUpperInvariant());
+        entry.Rule is { } rule && RuleIds.IsChangeRule(rule.ToUpperInvariant());
 
     private static bool IsFingerprintAndRuleMatch(Finding finding, RiskEntry entry) =>
         (
@@ -247,15 +247,6 @@ internal static class RiskAcceptance
                     ? finding.Message
                     : Findings.Messages.Shorten($"{finding.Message} Its acceptance expired on {entry.ExpiryDate:yyyy-MM-dd}."),
         };
-        if (state == AcceptanceState.Grace && finding.Level > FindingLevel.Warning)
-        {
-            return accepted with
-            {
-                Level = FindingLevel.Warning,
-                LevelReason = $"not an error for {GraceDays} days after its acceptance expired",
-            };
-        }
-
-        return accepted;
+        return state == AcceptanceState.Grace ? SeverityPolicy.ApplyGracePeriod(accepted, GraceDays) : accepted;
     }
 }

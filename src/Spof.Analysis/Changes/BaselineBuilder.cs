@@ -1,4 +1,6 @@
+using Spof.Text;
 using Spof.Analysis.Findings;
+using Spof.Analysis.Rules;
 
 namespace Spof.Analysis.Changes;
 
@@ -48,7 +50,7 @@ public static class BaselineBuilder
             .DistinctBy(c => c.Key)
             .ToDictionary();
         return assessment
-            .AnalyzedFindings.Where(f => !ChangeRuleIds.Contains(f.RuleId))
+            .AnalyzedFindings.Where(f => !RuleIds.IsChangeRule(f.RuleId))
             .Select(CreateBaselineFinding)
             .OrderBy(f => f.RuleId, StringComparer.Ordinal)
             .ThenBy(f => f.NodeId, StringComparer.Ordinal)
@@ -56,7 +58,7 @@ public static class BaselineBuilder
 
         BaselineFinding CreateBaselineFinding(Finding finding)
         {
-            var checkedDependencies = finding.Properties.GetValueOrDefault(HealthCheckFindings.CheckedDependenciesProperty);
+            var checkedDependencies = finding.Properties.GetValueOrDefault(WeakHealthCheckRule.CheckedDependenciesProperty);
             return new BaselineFinding(
                 finding.RuleId,
                 finding.NodeId,
@@ -77,7 +79,7 @@ public static class BaselineBuilder
     }
 
     private static BaselineTarget DescribeTarget(DeploymentTarget target) =>
-        target.Role == TargetRole.Judged
+        target.Role == TargetRole.Analyzed
             ? new(target.Id, IsAnalyzed: true, [.. target.Unknowns.Select(u => u.What).Distinct()])
             : new(target.Id, IsAnalyzed: false, []);
 }

@@ -1,3 +1,5 @@
+using Spof.Text;
+
 namespace Spof.Analysis.Changes;
 
 /// <summary>Compares an assessment with a baseline to find what a change makes worse.</summary>
@@ -38,13 +40,13 @@ public sealed class BaselineComparison
     /// Applies the user's severities and accepted risks to the findings about the change; null for none.
     /// </param>
     /// <returns>
-    /// The result with its <see cref="Assessment.Changes"/>, with the findings of <see cref="ChangeRuleIds"/>, and with a mark on
+    /// The result with its <see cref="Assessment.Changes"/>, with the findings of the change rules, and with a mark on
     /// each finding that the baseline has.
     /// </returns>
     public static Assessment Compare(Assessment now, Baseline before, Func<Assessment, Assessment>? applySettings = null)
     {
         // A stored result may come from an earlier comparison, so remove the findings that the comparison added.
-        var withoutChangeFindings = now with { Findings = now.Findings.RemoveAll(f => ChangeRuleIds.Contains(f.RuleId)) };
+        var withoutChangeFindings = now with { Findings = now.Findings.RemoveAll(f => RuleIds.IsChangeRule(f.RuleId)) };
         return new BaselineComparison(withoutChangeFindings, before).CompareWithBaseline(
             applySettings ?? (assessment => assessment)
         );
@@ -145,7 +147,7 @@ public sealed class BaselineComparison
 
         // If the change may cause an outage, such as by deleting a database, findings that disappear are not improvements.
         var mayCauseOutage = changeAssessment.UnacceptedFindings.Any(f =>
-            f is { RuleId: ChangeRuleIds.Outage or ChangeRuleIds.NewUnknown, Level: >= FindingLevel.Warning }
+            f is { RuleId: RuleIds.ChangeCausesOutage or RuleIds.ChangeAddsUnknown, Level: >= FindingLevel.Warning }
         );
         if (mayCauseOutage)
         {

@@ -1,9 +1,10 @@
 using Spof.Analysis.Findings;
+using Spof.Text;
 
 namespace Spof.Analysis.Changes;
 
 /// <summary>A finding about a change, before it becomes a <see cref="Finding"/>.</summary>
-/// <param name="RuleId">One of <see cref="ChangeRuleIds"/>.</param>
+/// <param name="RuleId">One of the change rules.</param>
 /// <param name="NodeId">The ID of the component or target, which may no longer exist.</param>
 /// <param name="NodeName">The name of the component or target.</param>
 /// <param name="Problem">The effect of the change, in complete sentences.</param>
@@ -44,26 +45,21 @@ internal sealed record ChangeFinding(
 
     public Finding ToFinding()
     {
-        var level = this switch
-        {
-            { RuleId: ChangeRuleIds.NewUnknown } => SeverityDecision.CreateWarning("the effect of the change is unknown"),
-            { RuleId: ChangeRuleIds.LostRedundancy } => new SeverityDecision(FindingLevel.Error, "the change removes redundancy"),
-            { HasFallback: true } => SeverityDecision.CreateWarning("the callers have a fallback"),
-            _ => new SeverityDecision(FindingLevel.Error, "the change causes an outage"),
-        };
+        var isRisk = RuleId == RuleIds.ChangeAddsUnknown || (RuleId == RuleIds.ChangeCausesOutage && HasFallback);
+        var level = SeverityPolicy.Decide(new(isRisk ? FindingEffect.RiskyChange : FindingEffect.HarmfulChange));
         return SystemFindings.AddTemplateValueEvidence(
             new Finding
             {
                 RuleId = RuleId,
                 Level = level.Level,
-                LevelReason = level.Reason,
+                LevelReasons = level.Reasons,
                 Message = Messages.Shorten($"{Problem} {Remedy.GetAction(Fix)}"),
                 NodeId = NodeId,
                 NodeName = NodeName,
                 TargetId = TargetId,
                 Chain = EvidenceChain,
                 Confidence = Confidence.High,
-                Verdict = RuleId == ChangeRuleIds.NewUnknown ? OutageCertainty.Possible : OutageCertainty.Certain,
+                Verdict = RuleId == RuleIds.ChangeAddsUnknown ? OutageCertainty.Possible : OutageCertainty.Certain,
                 Fix = Fix,
                 Fingerprint = Fingerprints.Compute(RuleId, NodeId, $"{TargetId}/{FingerprintDiscriminator}"),
                 Rank = FindingRanks.RankSystemFinding(
@@ -72,7 +68,7 @@ internal sealed record ChangeFinding(
                     downServiceShare: 1,
                     FailureClass.Instance,
                     Confidence.VeryHigh,
-                    TargetRole.Judged
+                    TargetRole.Analyzed
                 ),
             }
         );

@@ -10,7 +10,7 @@ internal static class ChangeFindings
     /// <param name="system">The system after the change.</param>
     /// <param name="before">The state before the change.</param>
     /// <param name="changes">The changes in the ordinary findings.</param>
-    /// <returns>The findings of <see cref="ChangeRuleIds"/>, errors first.</returns>
+    /// <returns>The findings of the change rules, errors first.</returns>
     public static ImmutableArray<Finding> Find(SystemModel system, Baseline before, IReadOnlyCollection<FindingChange> changes)
     {
         var diff = new SystemDiff(system, before);

@@ -1,3 +1,5 @@
+using Spof.Text;
+
 namespace Spof.Analysis.Changes;
 
 /// <summary>SPOF7071: a change makes a fact unknown on which the result depends.</summary>
@@ -69,7 +71,7 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
         ImmutableArray<Evidence> chain = finding.PrimaryEvidence is { } location
             ? [location, .. finding.Chain.Remove(location)]
             : [];
-        return new(ChangeRuleIds.NewUnknown, finding.NodeId, finding.NodeName, problem, finding.Fix, chain)
+        return new(RuleIds.ChangeAddsUnknown, finding.NodeId, finding.NodeName, problem, finding.Fix, chain)
         {
             TargetId = finding.TargetId,
         };
@@ -96,7 +98,7 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
             var problem = $"{Phrases.Capitalize(unknown.What)} is unknown: {reason}.";
             var fix =
                 $"Set it in the manifest, or under 'nodes' in spof.yml. The entry starts with match: '{component.Facts.Id}'.";
-            yield return ChangeFinding.Create(ChangeRuleIds.NewUnknown, component, problem, fix, component.Component.Evidence);
+            yield return ChangeFinding.Create(RuleIds.ChangeAddsUnknown, component, problem, fix, component.Component.Evidence);
         }
 
         bool IsNewlyRequired(ComponentState component) =>
@@ -128,7 +130,7 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
             var problem =
                 $"'{current.Facts.Name}' cannot start without {required.Name}, which the scanned files no longer declare.";
             Evidence[] chain = [ChangeFinding.CreateEvidence(required.At, required.Name)];
-            yield return ChangeFinding.Create(ChangeRuleIds.NewUnknown, current, problem, Fix, chain) with
+            yield return ChangeFinding.Create(RuleIds.ChangeAddsUnknown, current, problem, Fix, chain) with
             {
                 FingerprintDiscriminator = required.Name,
             };
@@ -149,7 +151,7 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
         var problem =
             $"'{current.Facts.Name}' no longer matches the project {project.AssemblyName}, so its dependencies are unknown.";
         return ChangeFinding.Create(
-            ChangeRuleIds.NewUnknown,
+            RuleIds.ChangeAddsUnknown,
             current,
             problem,
             "Check its image and its Dockerfile.",
@@ -174,7 +176,7 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
                 $"'{address.Facts.Caller}' may require '{endpoint.Describe()}', whose address is unresolved: {endpoint.Reason}.";
 
             yield return new(
-                ChangeRuleIds.NewUnknown,
+                RuleIds.ChangeAddsUnknown,
                 caller,
                 address.Facts.Caller,
                 problem,
@@ -220,7 +222,7 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
                 var problem =
                     $"'{baselineComponent.Name}' {change}, and '{caller.Facts.Caller}' may reach it through the unresolved '{caller.Endpoint.Describe()}'.";
                 yield return new(
-                    ChangeRuleIds.NewUnknown,
+                    RuleIds.ChangeAddsUnknown,
                     baselineComponent.Id,
                     baselineComponent.Name,
                     problem,
@@ -254,7 +256,7 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
         let unknown = component.Component.Unknowns.First(u => u.What == UnknownFact.RunningSubject)
         let problem = $"It is unknown whether '{component.Facts.Name}' runs: {unknown.Reason}."
         select ChangeFinding.Create(
-            ChangeRuleIds.NewUnknown,
+            RuleIds.ChangeAddsUnknown,
             component,
             problem,
             "Keep one definition, or exclude the others in spof.yml.",
@@ -278,7 +280,7 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
             from store in target.Target.Unreached.Select(target.FindComponent).OfType<ComponentState>()
             where WasRequiredStore(store) && !addedKinds.Contains(store.Facts.Kind)
             let problem = $"'{store.Facts.Name}' was required, and now no caller is found."
-            select ChangeFinding.Create(ChangeRuleIds.NewUnknown, store, problem, Fix, store.Component.Evidence);
+            select ChangeFinding.Create(RuleIds.ChangeAddsUnknown, store, problem, Fix, store.Component.Evidence);
 
         bool WasRequiredStore(ComponentState component) =>
             component.Facts.Kind.IsStore() && diff.FindBaselineComponent(component)?.Usage == ComponentUsage.Required;

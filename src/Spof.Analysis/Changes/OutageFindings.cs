@@ -1,3 +1,5 @@
+using Spof.Text;
+
 namespace Spof.Analysis.Changes;
 
 /// <summary>SPOF7070: a change removes, stops or disconnects something that is still required.</summary>
@@ -50,13 +52,13 @@ internal sealed class OutageFindings
             if (_diff.System.Targets.Any(t => t.Id == id) || _diff.System.Variants.Any(v => v.Id == id))
             {
                 var fix = $"Select it with '--target {id}', or accept the change.";
-                yield return new(ChangeRuleIds.NewUnknown, id, id, $"The deployment '{id}' is no longer analyzed.", fix, []);
+                yield return new(RuleIds.ChangeAddsUnknown, id, id, $"The deployment '{id}' is no longer analyzed.", fix, []);
             }
             else
             {
                 var problem = $"The deployment '{id}' was removed, so none of its services run.";
                 var outage = new ChangeFinding(
-                    ChangeRuleIds.Outage,
+                    RuleIds.ChangeCausesOutage,
                     id,
                     id,
                     problem,
@@ -139,7 +141,7 @@ internal sealed class OutageFindings
             var problem = $"Requests no longer reach '{name}': {brokenService.Reason}.";
             Evidence[] chain = brokenService.At is { } location ? [ChangeFinding.CreateEvidence(location)] : [];
             return ChangeFinding.Create(
-                ChangeRuleIds.Outage,
+                RuleIds.ChangeCausesOutage,
                 current,
                 problem,
                 "Fix the Service or the address.",
@@ -151,7 +153,7 @@ internal sealed class OutageFindings
         {
             var problem =
                 $"'{address.Facts.Caller}' can no longer reach '{name}' as '{address.Facts.Text}': {address.Endpoint.Reason}.";
-            return ChangeFinding.Create(ChangeRuleIds.Outage, current, problem, "Fix the address.", []);
+            return ChangeFinding.Create(RuleIds.ChangeCausesOutage, current, problem, "Fix the address.", []);
         }
 
         var isWorker = current.Target.Services.FindByComponentId(current.Facts.Id)?.Role == ServiceRole.Worker;
@@ -164,7 +166,7 @@ internal sealed class OutageFindings
             const string Fix =
                 "Restore its route. If a route outside the scanned files leads to it, add it to entryPoints in spof.yml.";
             var problem = $"'{name}' was public, and no route leads to it now.";
-            return ChangeFinding.Create(ChangeRuleIds.Outage, current, problem, Fix, current.Component.Evidence);
+            return ChangeFinding.Create(RuleIds.ChangeCausesOutage, current, problem, Fix, current.Component.Evidence);
         }
 
         return null;
@@ -252,7 +254,7 @@ internal sealed class OutageFindings
 
         ChangeFinding CreateOutageFinding(string problem, SourcePosition? location) =>
             new(
-                ChangeRuleIds.Outage,
+                RuleIds.ChangeCausesOutage,
                 baselineComponent.Id,
                 baselineComponent.Name,
                 problem,
@@ -301,7 +303,7 @@ internal sealed class OutageFindings
         return from remark in _diff.System.Remarks
             where remark.EntryPoint is not null && baselineNames.Contains(remark.EntryPoint)
             select new ChangeFinding(
-                ChangeRuleIds.Outage,
+                RuleIds.ChangeCausesOutage,
                 remark.EntryPoint!,
                 remark.EntryPoint!,
                 $"The entry point '{remark.EntryPoint}' no longer exists.",
@@ -319,7 +321,7 @@ internal sealed class OutageFindings
             where !alreadyMissing.Contains(missing)
             let problem = $"'{current.Facts.Name}' cannot start: {required.Name} has no key '{required.MissingKey}'."
             select ChangeFinding.Create(
-                ChangeRuleIds.Outage,
+                RuleIds.ChangeCausesOutage,
                 current,
                 problem,
                 "Add the key, or fix the reference.",
@@ -346,7 +348,7 @@ internal sealed class OutageFindings
         _reportedAddresses.Add(address);
         var problem =
             $"'{address.Facts.Caller}' calls '{address.Facts.Text}', which does not exist, and no longer reaches '{intended.Facts.Name}'.";
-        return ChangeFinding.Create(ChangeRuleIds.Outage, intended, problem, "Fix the address.", address.Evidence);
+        return ChangeFinding.Create(RuleIds.ChangeCausesOutage, intended, problem, "Fix the address.", address.Evidence);
 
         bool IsDisconnected(ComponentState current) =>
             _diff.FindBaselineComponent(current) is { } earlier
@@ -367,7 +369,7 @@ internal sealed class OutageFindings
         var names = Phrases.FormatList(uncertain.Select(f => $"'{f.NodeName}'").Distinct(), maxShown: 2);
         var unknown = first with
         {
-            RuleId = ChangeRuleIds.NewUnknown,
+            RuleId = RuleIds.ChangeAddsUnknown,
             Problem = $"The state of {names} is now unknown, because {gap.At.Path} is not read completely.",
             Fix = $"Make that input readable, or accept the change. The reason is: {gap.Reason.TrimEnd('.')}.",
             EvidenceChain = [ChangeFinding.CreateEvidence(gap.At), .. first.EvidenceChain],

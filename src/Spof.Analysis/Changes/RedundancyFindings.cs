@@ -1,3 +1,5 @@
+using Spof.Text;
+
 namespace Spof.Analysis.Changes;
 
 /// <summary>SPOF7072: a change takes redundancy away from a component that an entry point may require.</summary>
@@ -96,7 +98,7 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
         var placements = isPlacement ? current.Component.Placements.SelectMany(p => p.Evidence) : [];
         var chain = placements.Concat(current.Component.Evidence).Distinct();
         return ChangeFinding.Create(
-            ChangeRuleIds.LostRedundancy,
+            RuleIds.ChangeRemovesRedundancy,
             current,
             $"'{current.Facts.Name}' {loss}.{counts}",
             RestoreRedundancyFix,

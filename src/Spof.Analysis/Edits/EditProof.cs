@@ -1,3 +1,5 @@
+using Spof.Text;
+
 namespace Spof.Analysis.Edits;
 
 /// <summary>Compares the scans before and after an edit, and decides whether the edit may be offered.</summary>
@@ -6,7 +8,7 @@ namespace Spof.Analysis.Edits;
 public sealed class EditProof(Assessment before, Assessment after)
 {
     /// <summary>The rules that show harm even as notes: a transaction that throws, and pods that cannot be scheduled.</summary>
-    private static readonly string[] BreakingRuleIds = ["SPOF2004", "SPOF7015"];
+    private static readonly string[] BreakingRuleIds = [RuleIds.TransactionOutsideRetry, RuleIds.UnschedulableInstances];
 
     private readonly ILookup<FindingKey, Finding> _findingsBefore = before.AnalyzedFindings.ToLookup(GetKey);
     private readonly ILookup<FindingKey, Finding> _findingsAfter = after.AnalyzedFindings.ToLookup(GetKey);
@@ -123,7 +125,7 @@ public sealed class EditProof(Assessment before, Assessment after)
 
     /// <summary>Returns true for the host or zone of a changed component. Its single instance depended on these too.</summary>
     private static bool IsNextWeakness(Finding finding, string[] changedIds) =>
-        (finding.Class is FailureClass.Host or FailureClass.Zone || finding.RuleId == "SPOF6002")
+        (finding.Class is FailureClass.Host or FailureClass.Zone || finding.RuleId == RuleIds.SingleCloudZone)
         && finding.Witness.Append(finding.NodeId).Any(changedIds.Contains);
 
     /// <summary>Returns the components that ran one instance and now run several, such as all apps of an App Service plan.</summary>

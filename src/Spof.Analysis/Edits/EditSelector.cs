@@ -1,5 +1,7 @@
 using System.Text.RegularExpressions;
 using Spof.Analysis.Findings;
+using Spof.Analysis.Rules;
+using Spof.Text;
 
 namespace Spof.Analysis.Edits;
 
@@ -7,10 +9,14 @@ namespace Spof.Analysis.Edits;
 /// <param name="assessment">The result that contains the findings.</param>
 public sealed partial class EditSelector(Assessment assessment)
 {
-    private const string RedisStartupRuleId = "SPOF2008";
-
     /// <summary>The code rules that are reported as evidence of a system finding, and whose fix resolves that finding.</summary>
-    private static readonly string[] MergedCodeRuleIds = [RedisStartupRuleId, "SPOF4001", "SPOF5002", "SPOF5003"];
+    private static readonly string[] MergedCodeRuleIds =
+    [
+        RuleIds.RedisBlocksStartup,
+        RuleIds.CriticalState,
+        RuleIds.DevelopmentOnlyHealthEndpoint,
+        RuleIds.RemoteLivenessCheck,
+    ];
 
     /// <summary>
     /// Returns the findings that are not accepted risks, in the order of <c>spof advise</c>. Findings without advice follow in
@@ -29,7 +35,7 @@ public sealed partial class EditSelector(Assessment assessment)
     /// <summary>Returns the changes to manifests that may resolve a finding, in order of preference.</summary>
     public IEnumerable<(Component Component, EditKind Kind)> GetManifestEdits(Finding finding)
     {
-        if (FindComponent(finding) is not { } component || finding.Properties.ContainsKey(SingleFailureFindings.CauseProperty))
+        if (FindComponent(finding) is not { } component || finding.Properties.ContainsKey(SingleFailureRule.CauseProperty))
         {
             return [];
         }
@@ -38,12 +44,12 @@ public sealed partial class EditSelector(Assessment assessment)
         var hasSeveralInstances = component.Instances.Min > 1;
         EditKind[] kinds = finding.RuleId switch
         {
-            "SPOF7001" or "SPOF6001" => addInstance,
-            "SPOF7003" => hasSeveralInstances ? [EditKind.SpreadOverHosts] : addInstance,
-            "SPOF7004" or "SPOF6002" => hasSeveralInstances ? [EditKind.SpreadOverZones] : addInstance,
-            "SPOF7006" or "SPOF6003" => [EditKind.EnableFailover],
-            "SPOF7008" => [EditKind.AllowEviction],
-            DefectFindings.ProbeRuleId when IsAboutSlowStartup(finding, component) => [EditKind.AllowLongerStartup],
+            RuleIds.SinglePointOfFailure or RuleIds.SingleCloudInstance => addInstance,
+            RuleIds.SingleHost => hasSeveralInstances ? [EditKind.SpreadOverHosts] : addInstance,
+            RuleIds.SingleZone or RuleIds.SingleCloudZone => hasSeveralInstances ? [EditKind.SpreadOverZones] : addInstance,
+            RuleIds.ManualFailover or RuleIds.StandbyWithoutFailover => [EditKind.EnableFailover],
+            RuleIds.BlockedDrain => [EditKind.AllowEviction],
+            RuleIds.FailingProbe when IsAboutSlowStartup(finding, component) => [EditKind.AllowLongerStartup],
             _ => [],
         };
         return kinds.Select(kind => (component, kind));
@@ -61,13 +67,13 @@ public sealed partial class EditSelector(Assessment assessment)
     /// <summary>Returns the option that resolves a finding, for each setting that may hold the connection string.</summary>
     public IEnumerable<(SourcePosition Setting, string Option, char Separator)> GetConnectionOptions(Finding finding)
     {
-        if (finding.RuleId == RecoveryDelay.RuleId && GetConnectionOptionRegex().Match(finding.Fix) is { Success: true } fix)
+        if (finding.RuleId == RuleIds.SlowRecovery && GetConnectionOptionRegex().Match(finding.Fix) is { Success: true } fix)
         {
             return GetSettings(finding.Chain).Select(at => (at, fix.Groups["option"].Value, ';'));
         }
 
         return GetCodeFindings(finding)
-            .Where(code => code.RuleId == RedisStartupRuleId && !code.Properties.ContainsKey("isEmbedded"))
+            .Where(code => code.RuleId == RuleIds.RedisBlocksStartup && !code.Properties.ContainsKey("isEmbedded"))
             .SelectMany(code => GetSettings(code.Evidence))
             .Select(at => (at, "abortConnect=false", ','));
 
@@ -79,7 +85,7 @@ public sealed partial class EditSelector(Assessment assessment)
     /// <summary>Returns the finding that the instances of a component can share a host; null if there is none.</summary>
     public Finding? FindHostFinding(string targetId, Component component) =>
         assessment.AnalyzedFindings.FirstOrDefault(finding =>
-            finding.RuleId == "SPOF7003" && finding.TargetId == targetId && finding.NodeId == component.Id
+            finding.RuleId == RuleIds.SingleHost && finding.TargetId == targetId && finding.NodeId == component.Id
         );
 
     /// <summary>Returns the deployment target of a finding; null for a finding that is based only on the code.</summary>

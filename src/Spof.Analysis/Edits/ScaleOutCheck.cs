@@ -1,4 +1,5 @@
 using Spof.Analysis.Findings;
+using Spof.Text;
 
 namespace Spof.Analysis.Edits;
 
@@ -51,7 +52,8 @@ public sealed class ScaleOutCheck(SystemModel system)
     }
 
     private static bool IsStateRule(string ruleId) =>
-        ruleId is "SPOF2005" or "SPOF2006" or "SPOF2017" || ruleId.StartsWith("SPOF40", StringComparison.Ordinal);
+        ruleId is RuleIds.LocalDatabaseFile or RuleIds.InMemoryDatabase or RuleIds.InMemoryTransport
+        || ruleId.StartsWith("SPOF40", StringComparison.Ordinal);
 
     private static ScaleOutObstacle Describe(Component component, ScaleOutBlocker blocker)
     {

@@ -1,3 +1,6 @@
+using Spof.Analysis.Rules;
+using Spof.Text;
+
 namespace Spof.Analysis.Findings;
 
 /// <summary>
@@ -24,7 +27,7 @@ internal static class CodeRuleFindings
                 {
                     Chain = [.. findings[i].Chain.Concat(code.Evidence).DistinctBy(e => (e.At, e.Text)).OrderBy(e => e.Layer)],
                 };
-                isMergedIntoAnalyzedTarget |= findings[i].TargetRole == TargetRole.Judged;
+                isMergedIntoAnalyzedTarget |= findings[i].TargetRole == TargetRole.Analyzed;
             }
 
             // The quality gate ignores development targets, so merging only into such a target would hide the code finding.
@@ -34,7 +37,7 @@ internal static class CodeRuleFindings
             }
         }
 
-        return findings.Concat(CreateStandaloneFindings(unmerged, new CodeFindingSeverities(system)));
+        return findings.Concat(CreateStandaloneFindings(unmerged, new CodeFindingMitigations(system)));
 
         bool IsMinorThirdPartyAddress(CodeFinding code) =>
             code.Properties.ContainsKey("thirdPartyAddress")
@@ -71,13 +74,15 @@ internal static class CodeRuleFindings
         code.RuleId switch
         {
             var id when id.StartsWith("SPOF40", StringComparison.Ordinal) => systemFinding.Properties.ContainsKey(
-                InMemoryStateFindings.HeldStateProperty
+                InMemoryStateRule.HeldStateProperty
             ),
-            "SPOF2008" => systemFinding is { RuleId: "SPOF7001", Verdict: OutageCertainty.Certain, Modes: [OperationMode.Start] },
-            "SPOF5002" => systemFinding is { RuleId: DefectFindings.ProbeRuleId, Level: > FindingLevel.Note },
-            "SPOF5003" => systemFinding.RuleId == HealthCheckFindings.ProbeRuleId,
+            RuleIds.RedisBlocksStartup => systemFinding
+                is { RuleId: RuleIds.SinglePointOfFailure, Verdict: OutageCertainty.Certain, Modes: [OperationMode.Start] },
+            RuleIds.DevelopmentOnlyHealthEndpoint => systemFinding
+                is { RuleId: RuleIds.FailingProbe, Level: > FindingLevel.Note },
+            RuleIds.RemoteLivenessCheck => systemFinding.RuleId == RuleIds.DependentProbe,
             _ => code.Properties.ContainsKey("destination")
-                && systemFinding.Properties.ContainsKey(SingleFailureFindings.CauseProperty),
+                && systemFinding.Properties.ContainsKey(SingleFailureRule.CauseProperty),
         };
 
     /// <summary>Maps each id and alias of a third party to the indexes of the findings about its failure.</summary>
@@ -90,7 +95,7 @@ internal static class CodeRuleFindings
             .ToLookup(x => (x.Target, x.Component.Id), x => x.Component.Aliases);
         return Enumerable
             .Range(0, findings.Length)
-            .Where(i => findings[i] is { RuleId: "SPOF7001", Class: FailureClass.ThirdParty })
+            .Where(i => findings[i] is { RuleId: RuleIds.SinglePointOfFailure, Class: FailureClass.ThirdParty })
             .SelectMany(i => GetNames(findings[i]), (i, name) => (Name: name, Finding: i))
             .ToLookup(x => x.Name, x => x.Finding, StringComparer.Ordinal);
 
@@ -101,7 +106,7 @@ internal static class CodeRuleFindings
     private static IEnumerable<string> GetThirdPartyIds(CodeFinding code) =>
         code.Properties.TryGetValue("host", out var host) ? [code.NodeId, "host:" + host] : [code.NodeId];
 
-    private static IEnumerable<Finding> CreateStandaloneFindings(List<CodeFinding> findings, CodeFindingSeverities severities)
+    private static IEnumerable<Finding> CreateStandaloneFindings(List<CodeFinding> findings, CodeFindingMitigations mitigations)
     {
         var groups = findings
             .GroupBy(f => (f.RuleId, f.NodeId, f.ProjectId))
@@ -111,7 +116,7 @@ internal static class CodeRuleFindings
             var number = 0;
             foreach (var finding in group.GroupBy(f => (f.Message, f.Level, f.Stated)).Select(CombineLocations))
             {
-                yield return CreateFinding(finding, severities.GetSeverity(finding), ++number);
+                yield return CreateFinding(finding, SeverityPolicy.Decide(finding, mitigations), ++number);
             }
         }
     }
@@ -134,7 +139,7 @@ internal static class CodeRuleFindings
         {
             RuleId = code.RuleId,
             Level = severity.Level,
-            LevelReason = severity.Reason,
+            LevelReasons = severity.Reasons,
             Message = code.Message,
             NodeId = code.NodeId,
             NodeName = nodeName,

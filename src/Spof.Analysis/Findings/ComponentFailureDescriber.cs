@@ -1,4 +1,6 @@
 using Spof.Analysis.Graphs;
+using Spof.Analysis.Rules;
+using Spof.Text;
 
 namespace Spof.Analysis.Findings;
 
@@ -8,9 +10,6 @@ namespace Spof.Analysis.Findings;
 /// </summary>
 internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChainBuilder evidence, CriticalStateFinder state)
 {
-    private const string SinglePointOfFailureRuleId = "SPOF7001";
-    private const string ManualFailoverRuleId = "SPOF7006";
-
     private readonly RedundancyFixBuilder _redundancyFixes = new(index, state);
     private readonly Lazy<ScheduledJobCalls> _jobCalls = new(() => new ScheduledJobCalls(index.Target));
     private readonly ClusterMembers _clusterMembers = new(index);
@@ -25,7 +24,7 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
         var cause = FindCausingWeakness(impacts);
         return new SingleFailureDescription
         {
-            RuleId = needsManualFailover ? ManualFailoverRuleId : SinglePointOfFailureRuleId,
+            RuleId = needsManualFailover ? RuleIds.ManualFailover : RuleIds.SinglePointOfFailure,
             Class = failureClass,
             NodeId = componentId,
             NodeName = component.Name,
@@ -34,7 +33,7 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
             StartFix = impacts.StartOnlyImpacts.IsEmpty ? null : ChooseStartupFix(component, impacts.StartOnlyImpacts),
             Message = cause?.Reason ?? Phrases.Capitalize(DescribeProblem(component, impacts, onlyPrimaryFails)),
             GetFailedFunctions = GetFailedFunctions,
-            DowngradeReason = GetDowngradeReason(component, impacts),
+            Mitigation = FindMitigation(component, impacts),
             Properties = CreateProperties(component, cause, onlyPrimaryFails),
         };
 
@@ -65,16 +64,16 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
         var properties = SingleFailureDescription.CreateComponentProperties(component);
         if (cause is not null)
         {
-            properties = properties.Add(SingleFailureFindings.CauseProperty, cause.Kind.ToString());
+            properties = properties.Add(SingleFailureRule.CauseProperty, cause.Kind.ToString());
         }
 
         if (onlyPrimaryFails)
         {
-            return properties.Add(SingleFailureFindings.OnlyPrimaryProperty, "true");
+            return properties.Add(SingleFailureRule.OnlyPrimaryProperty, "true");
         }
 
         var requiresAllInstances = component is { Instances.Min: > 1, Kind: not ComponentKind.ThirdParty };
-        return requiresAllInstances ? properties.Add(SingleFailureFindings.AllInstancesRequiredProperty, "true") : properties;
+        return requiresAllInstances ? properties.Add(SingleFailureRule.AllInstancesRequiredProperty, "true") : properties;
     }
 
     private string DescribeProblem(Component component, FailureImpacts impacts, bool onlyPrimaryFails)
@@ -176,7 +175,7 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
 
     private Remedy ChooseSingleInstanceFix(Component component)
     {
-        if (SingleFailureFindings.IsExternallyHostedService(component))
+        if (SingleFailureRule.IsExternallyHostedService(component))
         {
             return Fixes.AddFallback;
         }
@@ -202,7 +201,7 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
     /// <summary>
     /// Returns the reason why a fix is rarely worthwhile, or null.
     /// </summary>
-    private string? GetDowngradeReason(Component failed, FailureImpacts impacts)
+    private string? FindMitigation(Component failed, FailureImpacts impacts)
     {
         if (failed is { Kind: ComponentKind.ThirdParty, Technology: "identity" } && impacts.Modes is [OperationMode.Start])
         {
@@ -262,7 +261,7 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
     }
 
     private static bool IsCriticalOrHasSlo(EntryPoint entryPoint) =>
-        entryPoint.Tier <= FailureSeverities.MaxCriticalTier || HasSlo(entryPoint);
+        entryPoint.Tier <= SeverityPolicy.MaxCriticalTier || HasSlo(entryPoint);
 
     private static bool HasSlo(EntryPoint entryPoint) =>
         (entryPoint.GetSlo(OperationMode.Read) ?? entryPoint.GetSlo(OperationMode.Write)) is not null;

@@ -1,6 +1,7 @@
 using Spof.Analysis.CutSets;
 using Spof.Analysis.Graphs;
 using Spof.Analysis.Scenarios;
+using Spof.Text;
 
 namespace Spof.Analysis.Findings;
 
@@ -178,9 +179,9 @@ internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceCh
     private static string GetRuleId(FailureClass failureClass) =>
         failureClass switch
         {
-            FailureClass.Host => "SPOF7003",
-            FailureClass.Zone => "SPOF7004",
-            _ => "SPOF7005",
+            FailureClass.Host => RuleIds.SingleHost,
+            FailureClass.Zone => RuleIds.SingleZone,
+            _ => RuleIds.SingleRegion,
         };
 
     private static string FormatFailureClass(FailureClass failureClass) => failureClass.ToString().ToLowerInvariant();

@@ -94,28 +94,18 @@ internal sealed class FailureImpacts
         return new FailureImpacts(entryPoints, [.. triggeringImpacts.Where(i => i.Cut.Verdict == highestCertainty)], all);
     }
 
-    /// <summary>Returns the impact with the highest severity, then the highest confidence, then the shortest witness.</summary>
-    public (EntryPointImpact Impact, SeverityDecision Level, Confidence Confidence) FindMostSevere(
-        Func<EntryPointImpact, Confidence> getConfidence,
-        Func<EntryPointImpact, int, Confidence, SeverityDecision> getSeverity
-    )
-    {
-        var rated = TriggeringImpacts.Select(i =>
-        {
-            var confidence = getConfidence(i);
-            return (Impact: i, Level: getSeverity(i, _entryPoints[i.EntryPoint].Tier, confidence), Confidence: confidence);
-        });
-        var mostSevere = rated.MinBy(j =>
-            (-(int)j.Level.Level, -(int)j.Confidence, j.Impact.Cut.Path.Length, j.Impact.EntryPoint, (int)j.Impact.Mode)
-        );
-        if (TriggeringImpacts.All(i => i.EntryPoint == TriggeringImpacts[0].EntryPoint))
-        {
-            return mostSevere;
-        }
-
-        // Several entry points are affected, so name the one that determines the severity.
-        var entryPointName = _entryPoints[mostSevere.Impact.EntryPoint].Name;
-        var severity = mostSevere.Level with { Reason = $"{mostSevere.Level.Reason} (entry point '{entryPointName}')" };
-        return (mostSevere.Impact, severity, mostSevere.Confidence);
-    }
+    /// <summary>Returns the triggering impact with the highest level. Ties go to the highest confidence, then to the shortest path.</summary>
+    /// <param name="getFacts">Returns the effect, certainty and confidence of an impact.</param>
+    public (EntryPointImpact Impact, SeverityFacts Facts) FindMostSevere(Func<EntryPointImpact, SeverityFacts> getFacts) =>
+        TriggeringImpacts
+            .Select(impact => (Impact: impact, Facts: getFacts(impact) with { EntryPoint = _entryPoints[impact.EntryPoint] }))
+            .MinBy(item =>
+                (
+                    -(int)SeverityPolicy.Decide(item.Facts).Level,
+                    -(int)item.Facts.Confidence,
+                    item.Impact.Cut.Path.Length,
+                    item.Impact.EntryPoint,
+                    (int)item.Impact.Mode
+                )
+            );
 }

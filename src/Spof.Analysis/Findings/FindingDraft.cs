@@ -17,7 +17,8 @@ internal sealed record FindingDraft
 
     public required string RuleId { get; init; }
 
-    public required SeverityDecision Level { get; init; }
+    /// <summary>The facts that determine the level. The draft adds its confidence and, if none is set, its most critical entry point.</summary>
+    public required SeverityFacts Severity { get; init; }
 
     public required string NodeId { get; init; }
 
@@ -118,11 +119,18 @@ internal sealed record FindingDraft
     private Finding CreateFinding(DeploymentTarget target, SystemImpact impact)
     {
         ImmutableArray<string> downEntryPoints = AreEntryPointsDown ? [.. EntryPoints.Select(e => e.Id)] : [];
+        var severity = SeverityPolicy.Decide(
+            Severity with
+            {
+                Confidence = Confidence,
+                EntryPoint = Severity.EntryPoint ?? EntryPoints.MinBy(e => e.Tier),
+            }
+        );
         return new()
         {
             RuleId = RuleId,
-            Level = Level.Level,
-            LevelReason = Level.Reason,
+            Level = severity.Level,
+            LevelReasons = severity.Reasons,
             Message = Message,
             NodeId = NodeId,
             NodeName = NodeName,
@@ -141,7 +149,7 @@ internal sealed record FindingDraft
             Unknowns = Unknowns,
             Fingerprint = Fingerprints.Compute(RuleId, NodeId, $"{target.Id}/{Discriminator ?? Class?.ToString() ?? "state"}"),
             Rank = FindingRanks.RankSystemFinding(
-                Level.Level,
+                severity.Level,
                 EntryPoints.Select(e => e.Tier).DefaultIfEmpty(LeastCriticalTier).Min(),
                 impact.Share,
                 RankingClass ?? Class,

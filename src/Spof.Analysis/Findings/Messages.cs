@@ -1,3 +1,4 @@
+using Spof.Analysis.Rules;
 using Spof.Text;
 
 namespace Spof.Analysis.Findings;
@@ -59,7 +60,7 @@ internal static class Messages
             (ending, consequence) => $"{finding.Message} {consequence}{ending}"
         );
         var withoutConsequence = actions.Select(action => $"{finding.Message} {action}");
-        var shorterMessages = finding.Properties.ContainsKey(SingleFailureFindings.CauseProperty)
+        var shorterMessages = finding.Properties.ContainsKey(SingleFailureRule.CauseProperty)
             ? withoutConsequence
             : withoutAction.Concat(withoutConsequence);
         foreach (var form in shorterMessages)
@@ -115,19 +116,17 @@ internal static class Messages
 
     private static string GetComponentCondition(Finding finding)
     {
-        if (finding.Properties.ContainsKey(SingleFailureFindings.OnlyPrimaryProperty))
+        if (finding.Properties.ContainsKey(SingleFailureRule.OnlyPrimaryProperty))
         {
             return "If the primary fails";
         }
 
-        if (finding.Properties.ContainsKey(SingleFailureFindings.AllInstancesRequiredProperty))
+        if (finding.Properties.ContainsKey(SingleFailureRule.AllInstancesRequiredProperty))
         {
             return "If one instance fails";
         }
 
-        return finding.Properties.ContainsKey(SingleFailureFindings.CauseProperty)
-            ? $"If '{finding.NodeName}' fails"
-            : "If it fails";
+        return finding.Properties.ContainsKey(SingleFailureRule.CauseProperty) ? $"If '{finding.NodeName}' fails" : "If it fails";
     }
 
     private static string DescribeEffect(Finding finding, bool isPlural)

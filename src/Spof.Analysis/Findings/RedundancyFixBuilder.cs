@@ -1,4 +1,5 @@
 using Spof.Analysis.Graphs;
+using Spof.Analysis.Rules;
 
 namespace Spof.Analysis.Findings;
 
@@ -116,5 +117,5 @@ internal sealed class RedundancyFixBuilder(TargetIndex index, CriticalStateFinde
 
     // The first redundancy rule is about instances; the others are about zones.
     private static bool HasZoneCheck(Component component) =>
-        component.Checks.Any(check => ResourceFindings.RedundancyRuleIds.AsSpan(1).Contains(check.RuleId));
+        component.Checks.Any(check => ResourceCheckRule.RedundancyRuleIds.AsSpan(1).Contains(check.RuleId));
 }

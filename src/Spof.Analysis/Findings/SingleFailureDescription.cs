@@ -29,8 +29,8 @@ internal sealed record SingleFailureDescription
     /// <summary>Returns the evidence that places the failed component of an impact in the failed domain.</summary>
     public Func<EntryPointImpact, ImmutableArray<Evidence>> GetPlacementEvidence { get; init; } = _ => [];
 
-    /// <summary>The reason to report the finding as a note at most; null if there is none.</summary>
-    public string? DowngradeReason { get; init; }
+    /// <inheritdoc cref="SeverityFacts.Mitigation"/>
+    public string? Mitigation { get; init; }
 
     /// <summary>The evidence of the finding; null to use the evidence along the witness of the most severe impact.</summary>
     public ImmutableArray<Evidence>? EvidenceOverride { get; init; }

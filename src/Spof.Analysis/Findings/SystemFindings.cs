@@ -1,4 +1,5 @@
 using Spof.Analysis.CutSets;
+using Spof.Analysis.Rules;
 
 namespace Spof.Analysis.Findings;
 
@@ -8,12 +9,17 @@ internal static class SystemFindings
     public static ImmutableArray<Finding> FindInSystem(SystemModel system, IEnumerable<TargetAnalysis> targets)
     {
         var state = new CriticalStateFinder(system.Projects);
-        var found = targets.SelectMany(target => FindInTarget(target, state)).ToList();
+        var found = targets
+            .SelectMany(
+                target => FindInTarget(target, state),
+                (target, finding) => SeverityPolicy.ApplyDeployment(finding, target.Index.Target)
+            )
+            .ToList();
 
         return
         [
             .. CodeRuleFindings
-                .Merge(system, found.ConvertAll(f => DowngradeForDevelopmentSetup(f, system)))
+                .Merge(system, found)
                 .Select(AddTemplateValueEvidence)
                 .OrderByDescending(f => f.Rank)
                 .ThenBy(f => f.RuleId, StringComparer.Ordinal)
@@ -26,60 +32,9 @@ internal static class SystemFindings
     /// <summary>Returns the findings of the system rules for one target. Their messages state only the problem.</summary>
     public static List<Finding> FindInTarget(TargetAnalysis target, CriticalStateFinder state)
     {
-        var evidence = new EvidenceChainBuilder(target.Index);
-        var singleFailureFindings = new SingleFailureFindings(target, evidence, state).FindAll().ToList();
-        return
-        [
-            .. new ResourceFindings(target, singleFailureFindings).FindAll(),
-            .. InMemoryStateFindings.MergeWithSingleInstanceFindings([
-                .. singleFailureFindings,
-                .. new InMemoryStateFindings(target, state).FindAll(),
-            ]),
-            .. new DoubleFailureFindings(target, evidence).FindAll(),
-            .. new UpdateStrategyFindings(target).FindAll(),
-            .. new DefectFindings(target, singleFailureFindings).FindAll(),
-            .. new DrainFindings(target).FindAll(),
-            .. new ReplicationFindings(target).FindAll(),
-            .. new HealthCheckFindings(target).FindAll(),
-            .. new ColdStartFindings(target).FindAll(),
-            .. new CapacityFindings(target, evidence).FindAll(),
-            .. new AvailabilityFindings(target).FindAll(),
-            .. new CallFindings(target).FindAll(),
-            .. new RecoveryFindings(target).FindAll(),
-        ];
+        var findings = SystemRuleCatalog.CreateRules(target, state).SelectMany(rule => rule.FindAll());
+        return [.. InMemoryStateRule.MergeWithSingleInstanceFindings([.. findings])];
     }
-
-    /// <summary>
-    /// Reduces a finding in a development setup to a note, except for third parties, which production also uses.
-    /// </summary>
-    private static Finding DowngradeForDevelopmentSetup(Finding finding, SystemModel system)
-    {
-        if (finding.Level <= FindingLevel.Note || finding.Class == FailureClass.ThirdParty)
-        {
-            return finding;
-        }
-
-        var target = system.Targets.FirstOrDefault(t => t.Id == finding.TargetId);
-        if (GetNonProductionReason(target) is not { } reason)
-        {
-            return finding;
-        }
-
-        return finding with
-        {
-            Level = FindingLevel.Note,
-            LevelReason = "this is a development setup; " + reason,
-        };
-    }
-
-    private static string? GetNonProductionReason(DeploymentTarget? target) =>
-        target switch
-        {
-            { StandsInFor: { } format } => $"{format}, which deploys production, was not read",
-            { IsUnpublished: true, Kind.IsSingleHost: true } => "the Compose project is for developers",
-            { IsUnpublished: true } => "the AppHost is not known to be published",
-            _ => null,
-        };
 
     /// <summary>Adds the location of the substituted value after each piece of evidence that comes from a template.</summary>
     public static Finding AddTemplateValueEvidence(Finding finding)

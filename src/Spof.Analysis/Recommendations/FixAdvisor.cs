@@ -1,5 +1,6 @@
 using Spof.Analysis.Findings;
 using Spof.Analysis.Graphs;
+using Spof.Text;
 
 namespace Spof.Analysis.Recommendations;
 
@@ -66,7 +67,7 @@ internal sealed class FixAdvisor
     /// <summary>Returns true if the finding reports a certain single point of failure that a fix may remove.</summary>
     public static bool IsFixable(Finding finding) =>
         finding.Verdict == OutageCertainty.Certain
-        && (finding.Class is not null || finding.RuleId == "SPOF7010")
+        && (finding.Class is not null || finding.RuleId == RuleIds.Overload)
         && finding.Nodes.IsEmpty;
 
     /// <summary>

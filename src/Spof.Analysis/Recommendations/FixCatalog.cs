@@ -1,5 +1,6 @@
 using Spof.Analysis.Findings;
 using Spof.Analysis.Graphs;
+using Spof.Analysis.Rules;
 
 namespace Spof.Analysis.Recommendations;
 
@@ -111,7 +112,7 @@ internal sealed class FixCatalog
         }
 
         var kind = component.StoreBehind
-            ?? (SingleFailureFindings.IsExternallyHostedService(component) ? ComponentKind.ThirdParty : component.Kind);
+            ?? (SingleFailureRule.IsExternallyHostedService(component) ? ComponentKind.ThirdParty : component.Kind);
         var allowsFallback =
             kind == ComponentKind.ThirdParty || (kind == ComponentKind.Cache && !_redundancyFixes.HoldsOnlyCopy(component));
         if (allowsFallback && callers.Any(d => d.Phase != UsagePhases.Startup))

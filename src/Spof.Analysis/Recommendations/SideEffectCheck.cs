@@ -1,5 +1,6 @@
 using Spof.Analysis.CutSets;
 using Spof.Analysis.Findings;
+using Spof.Analysis.Rules;
 
 namespace Spof.Analysis.Recommendations;
 
@@ -23,8 +24,7 @@ internal sealed class SideEffectCheck(DeploymentTarget original, CriticalStateFi
     /// Returns true for a finding about state that the fix moves out of the process. The code model still has that state.
     /// </summary>
     private static bool IsMovedStateFinding(Finding finding, CandidateFix fix) =>
-        finding.Properties.ContainsKey(InMemoryStateFindings.HeldStateProperty)
-        && fix.StatefulComponentIds.Contains(finding.NodeId);
+        finding.Properties.ContainsKey(InMemoryStateRule.HeldStateProperty) && fix.StatefulComponentIds.Contains(finding.NodeId);
 
     private List<Finding> Analyze(DeploymentTarget target) =>
         SystemFindings.FindInTarget(TargetAnalysis.AnalyzeTarget(target, Options, cancellation), state);

@@ -1,4 +1,5 @@
 using Spof.Analysis.Findings;
+using Spof.Analysis.Rules;
 
 namespace Spof.Analysis.Recommendations;
 
@@ -93,7 +94,7 @@ internal static class TargetTransforms
             c with
             {
                 UpdateAt = null,
-                Checks = c.Checks.RemoveAll(check => ResourceFindings.RedundancyRuleIds.Contains(check.RuleId)),
+                Checks = c.Checks.RemoveAll(check => ResourceCheckRule.RedundancyRuleIds.Contains(check.RuleId)),
             }
         );
         return sharedDomain is { } kind ? SpreadAcrossDomains(changed, kind, new HashSet<string> { id }) : changed;

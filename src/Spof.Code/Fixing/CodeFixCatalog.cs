@@ -29,47 +29,59 @@ internal static class CodeFixCatalog
 
     public static ImmutableArray<CodeFixEntry> Entries { get; } =
     [
-        new(new Spof1001CodeFix()),
-        new(new Spof2002CodeFix()),
-        new(new Spof2003CodeFix()) { Caution = "A transaction that starts outside the execution strategy then throws." },
-        new(new Spof2004CodeFix()),
-        new(new Spof2007CodeFix()),
-        new(new Spof2008CodeFix()),
-        new(new Spof2010CodeFix()),
-        new(new Spof2011CodeFix()) { RemainingWork = "Add the addresses of the other nodes." },
-        new(new Spof2012CodeFix()) { UnsafeReason = "The request fails in an environment with fewer than three nodes." },
-        new(new Spof2014CodeFix()),
-        new(new Spof2015CodeFix()) { UnsafeReason = "The broker rejects the declaration until the existing queue is deleted." },
-        new(new Spof2018CodeFix()) { Caution = "While the cache is down, the source of its data carries the full load." },
-        new(new Spof3001CodeFix()) { Package = ResiliencePackage, UnsafeReason = ResilienceRisk },
-        new(new Spof3002CodeFix()) { RemainingWork = "Write the response of the fallback." },
-        new(new Spof3003CodeFix()) { Package = ResiliencePackage, UnsafeReason = ResilienceRisk },
-        new(new Spof3004CodeFix()),
-        new(new Spof3005CodeFix()),
-        new(new Spof3006CodeFix()),
-        new(new Spof3010CodeFix()) { Caution = "The caller now gets an exception when the retries are used up." },
-        new(new Spof4001CodeFix())
+        new(new HardCodedEndpointCodeFix()),
+        new(new ConflictingFailoverSettingsCodeFix()),
+        new(new DatabaseWithoutRetryCodeFix())
+        {
+            Caution = "A transaction that starts outside the execution strategy then throws.",
+        },
+        new(new TransactionOutsideRetryCodeFix()),
+        new(new SingleMongoServerCodeFix()),
+        new(new RedisBlocksStartupCodeFix()),
+        new(new PinnedCosmosRegionCodeFix()),
+        new(new SingleClusterNodeCodeFix()) { RemainingWork = "Add the addresses of the other nodes." },
+        new(new UnreplicatedTopicCodeFix()) { UnsafeReason = "The request fails in an environment with fewer than three nodes." },
+        new(new DisabledConnectionRecoveryCodeFix()),
+        new(new NonDurableQueueCodeFix())
+        {
+            UnsafeReason = "The broker rejects the declaration until the existing queue is deleted.",
+        },
+        new(new UnhandledCacheFailureCodeFix())
+        {
+            Caution = "While the cache is down, the source of its data carries the full load.",
+        },
+        new(new UnprotectedClientCodeFix()) { Package = ResiliencePackage, UnsafeReason = ResilienceRisk },
+        new(new MissingFallbackCodeFix()) { RemainingWork = "Write the response of the fallback." },
+        new(new IneffectiveResilienceCodeFix()) { Package = ResiliencePackage, UnsafeReason = ResilienceRisk },
+        new(new StackedResilienceHandlersCodeFix()),
+        new(new RetryToFailedInstanceCodeFix()),
+        new(new StaleDnsCodeFix()),
+        new(new UnlimitedRetriesCodeFix()) { Caution = "The caller now gets an exception when the retries are used up." },
+        new(new CriticalStateCodeFix())
         {
             RemainingWork = "Register a distributed cache that keeps the entries, and check concurrent updates.",
         },
-        new(new Spof4003CodeFix())
+        new(new InMemorySessionCodeFix())
         {
             Package = "Microsoft.Extensions.Caching.StackExchangeRedis",
             Caution = "Sessions then require Redis.",
         },
-        new(new Spof4004CodeFix())
+        new(new LocalDataProtectionKeysCodeFix())
         {
             Package = "Microsoft.AspNetCore.DataProtection.StackExchangeRedis",
             Caution = "Users are signed out once. Redis then holds the keys unencrypted, and must persist them.",
         },
-        new(new Spof4005CodeFix())
+        new(new MissingBackplaneCodeFix())
         {
             Package = "Microsoft.AspNetCore.SignalR.StackExchangeRedis",
             Caution = "The hubs then require Redis.",
         },
-        new(new Spof5001CodeFix()),
-        new(new Spof5002CodeFix()) { UnsafeReason = "The health check endpoints become reachable in production." },
-        new(new Spof5003CodeFix()),
+        new(new MissingHealthEndpointCodeFix()),
+        new(new DevelopmentOnlyHealthEndpointCodeFix())
+        {
+            UnsafeReason = "The health check endpoints become reachable in production.",
+        },
+        new(new RemoteLivenessCheckCodeFix()),
     ];
 
     public static IEnumerable<CodeFixEntry> Find(string ruleId) =>

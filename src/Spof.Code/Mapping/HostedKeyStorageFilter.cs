@@ -42,5 +42,5 @@ internal static class HostedKeyStorageFilter
     }
 
     private static bool IsAboutDefaultKeys(CodeFinding finding) =>
-        !finding.Evidence.IsEmpty && finding.Properties.ContainsKey(Spof4004.DefaultKeysPropertyKey);
+        !finding.Evidence.IsEmpty && finding.Properties.ContainsKey(LocalDataProtectionKeysRule.DefaultKeysPropertyKey);
 }

@@ -30,7 +30,7 @@ internal static class DeploymentFindingRefiner
         // Skip a development deployment that is analyzed only because the production one could not be read. Its settings do
         // not apply to production.
         var analyzedTargetIds = targets
-            .Where(t => t is { Role: TargetRole.Judged, StandsInFor: null })
+            .Where(t => t is { Role: TargetRole.Analyzed, StandsInFor: null })
             .Select(t => t.Id)
             .ToHashSet(StringComparer.Ordinal);
         var programsByProjectId = running
@@ -111,13 +111,13 @@ internal static class DeploymentFindingRefiner
         var type = NodeNameResolver.GetLastSegment(finding.NodeId);
         ScaleOutBlocker blocker = finding.RuleId switch
         {
-            "SPOF2005" => new("the database file"),
-            "SPOF4003" => new("the in-memory cache"),
-            "SPOF4004" => new("the Data Protection keys"),
-            "SPOF4005" => new("the SignalR messages"),
-            "SPOF4006" => new("the job schedule"),
-            "SPOF4009" => new(type, IsTimer: true),
-            "SPOF4011" => new("the local files"),
+            RuleIds.LocalDatabaseFile => new("the database file"),
+            RuleIds.InMemorySession => new("the in-memory cache"),
+            RuleIds.LocalDataProtectionKeys => new("the Data Protection keys"),
+            RuleIds.MissingBackplane => new("the SignalR messages"),
+            RuleIds.InMemoryJobStore => new("the job schedule"),
+            RuleIds.JobWithoutLeader => new(type, IsTimer: true),
+            RuleIds.LocalFileStorage => new("the local files"),
             _ => new(program.Projects.SelectMany(p => p.State).FirstOrDefault(s => s.Id == finding.NodeId)?.Name ?? type),
         };
         return blocker with { At = finding.Evidence.FirstOrDefault()?.At, RuleId = finding.RuleId };
@@ -126,7 +126,7 @@ internal static class DeploymentFindingRefiner
     /// <summary>Returns true for a queue without an explicit type if every RabbitMQ broker replicates it.</summary>
     private static bool IsReplicatedQueue(CodeFinding finding, IEnumerable<RunningProgram> programs)
     {
-        if (finding.RuleId != "SPOF2015" || finding.Properties.ContainsKey("queueType"))
+        if (finding.RuleId != RuleIds.NonDurableQueue || finding.Properties.ContainsKey("queueType"))
         {
             return false;
         }
@@ -247,7 +247,8 @@ internal static class DeploymentFindingRefiner
         if (path is null)
         {
             var isSingleHub =
-                finding.RuleId == "SPOF4005" && program.Graph.FindComponent(program.Workload.Id)?.Instances.Max == 1;
+                finding.RuleId == RuleIds.MissingBackplane
+                && program.Graph.FindComponent(program.Workload.Id)?.Instances.Max == 1;
             return isSingleHub ? "a single instance needs no backplane" : null;
         }
 
@@ -311,7 +312,9 @@ internal static class DeploymentFindingRefiner
     {
         var alternativeIds = program.Graph.Dependencies.Where(d => d.Targets.Contains(component.Id)).SelectMany(d => d.Targets);
         var identicalWorkloadIds = program
-            .Graph.Declaration.Workloads.Where(w => finding.RuleId == "SPOF4009" && AreIdenticallyConfigured(w, program.Workload))
+            .Graph.Declaration.Workloads.Where(w =>
+                finding.RuleId == RuleIds.JobWithoutLeader && AreIdenticallyConfigured(w, program.Workload)
+            )
             .Select(w => w.Id);
         var candidates = alternativeIds
             .Concat(identicalWorkloadIds)

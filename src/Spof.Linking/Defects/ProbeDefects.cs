@@ -85,7 +85,7 @@ internal sealed class ProbeDefects(
             .OfType<ProbeDeclaration>()
             .Select(FindDefect)
             .OfType<DeploymentDefect>()
-            .MinBy(defect => defect.MinorReason is not null);
+            .MinBy(defect => !defect.StopsAllInstances());
 
     private DeploymentDefect? FindDefect(ProbeDeclaration probe)
     {
@@ -275,7 +275,8 @@ internal sealed class ProbeDefects(
             [probe.At, .. evidence, .. deployed.Evidence]
         )
         {
-            MinorReason = doubt ?? harmlessReason,
+            Uncertainty = doubt,
+            Mitigation = harmlessReason,
         };
     }
 
@@ -294,7 +295,7 @@ internal sealed class ProbeDefects(
             $"'{workload.Name}' migrates its database before it listens. If that takes over {limit.Seconds} s, its {probe} probe restarts it every time.";
         return new(DefectKind.InterruptedStartup, problem, AllowLongerStartup, [limit.At, migration])
         {
-            MinorReason = "the duration of a migration is unknown",
+            Uncertainty = "the duration of a migration is unknown",
         };
     }
 }

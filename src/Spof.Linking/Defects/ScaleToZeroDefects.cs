@@ -62,7 +62,7 @@ internal static class ScaleToZeroDefects
         var problem = $"{subject} without requests. '{work.Name}' then stops until the next request.";
         yield return new(DefectKind.NoWakeUpForBackgroundWork, problem, KeepOneInstanceOrAddRule, [evidence, work.At!])
         {
-            MinorReason = work.Kind == EntryKind.Consumer ? null : "the work may be needed only while there are requests",
+            Uncertainty = work.Kind == EntryKind.Consumer ? null : "the work may be needed only while there are requests",
         };
     }
 }

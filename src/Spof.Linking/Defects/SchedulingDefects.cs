@@ -92,7 +92,7 @@ internal sealed class SchedulingDefects(WorkloadDeclaration workload)
                 $"'{workload.Name}' asks for {instances} replicas, but its {FormatKind(rule)}s have room for only {room}. The others stay Pending.";
             return new(DefectKind.NoRoom, problem, MakeRoom, GetEvidence(rule))
             {
-                MinorReason = instances.Min > room ? null : "only the instances that the autoscaler adds are affected",
+                Mitigation = instances.Min > room ? null : "only the instances that the autoscaler adds are affected",
             };
         }
 
@@ -100,7 +100,7 @@ internal sealed class SchedulingDefects(WorkloadDeclaration workload)
         {
             var problem =
                 $"'{workload.Name}' asks for {instances} replicas, one in each zone. With {UsualZoneCount} zones, the others stay Pending.";
-            return new(DefectKind.NoRoom, problem, MakeRoom, GetEvidence(antiAffinity)) { MinorReason = UnknownZoneCountReason };
+            return new(DefectKind.NoRoom, problem, MakeRoom, GetEvidence(antiAffinity)) { Uncertainty = UnknownZoneCountReason };
         }
 
         return null;
@@ -119,7 +119,7 @@ internal sealed class SchedulingDefects(WorkloadDeclaration workload)
             var problem = $"{subject} hangs, because its percentages allow neither an extra instance nor a missing one.";
             return new(DefectKind.BlockedRollout, problem, WidenUpdateLimits, [workload.InstancesAt])
             {
-                MinorReason = workload.Instances.IsExact ? null : "it depends on the current number of instances",
+                Uncertainty = workload.Instances.IsExact ? null : "it depends on the current number of instances",
             };
         }
 
@@ -139,7 +139,7 @@ internal sealed class SchedulingDefects(WorkloadDeclaration workload)
                 $"{subject} hangs if there are only {UsualZoneCount} zones: the new pod stays Pending, and no old pod may stop first.";
             return new(DefectKind.BlockedRollout, problem, RemoveOldInstanceFirst, GetEvidence(antiAffinity))
             {
-                MinorReason = UnknownZoneCountReason,
+                Uncertainty = UnknownZoneCountReason,
             };
         }
 
@@ -148,7 +148,7 @@ internal sealed class SchedulingDefects(WorkloadDeclaration workload)
             var problem = $"{subject} hangs if the new pod gets another host, because the old pod keeps the volume attached.";
             return new(DefectKind.BlockedRollout, problem, ReleaseVolumeFirst, [volume, workload.At])
             {
-                MinorReason = "it depends on the host that the scheduler chooses",
+                Uncertainty = "it depends on the host that the scheduler chooses",
             };
         }
 
@@ -176,7 +176,7 @@ internal sealed class SchedulingDefects(WorkloadDeclaration workload)
             $"After a zone fails, new pods of '{workload.Name}' stay Pending, because its spread constraint still counts that zone.";
         return new(DefectKind.NoReplacement, problem, IgnoreFailedZones, [rule.At, workload.InstancesAt])
         {
-            MinorReason = "the pods in the other zones keep running",
+            Mitigation = "the pods in the other zones keep running",
         };
     }
 

@@ -1,3 +1,5 @@
+using Spof.Text;
+
 namespace Spof.Linking;
 
 /// <summary>
@@ -309,7 +311,7 @@ internal sealed class DaprEdges(TargetGraph graph, string programId, Func<CodeDe
                 program with
                 {
                     Checks = program.Checks.Add(
-                        new("dapr.in-memory " + component.Name, "SPOF6013", problem, component.At)
+                        new("dapr.in-memory " + component.Name, RuleIds.LocalDaprComponent, problem, component.At)
                         {
                             Fix = "Use a component type that is backed by a server, such as Redis or PostgreSQL.",
                         }

@@ -1,3 +1,5 @@
+using Spof.Text;
+
 namespace Spof.Linking;
 
 /// <summary>Finds addresses whose port the server does not offer.</summary>
@@ -31,7 +33,7 @@ internal sealed class PortCheck(TargetGraph graph, HostResolver hosts)
         var offered = string.Join(" or ", server.Ports.Select(mapping => mapping.Port).Distinct().Take(3));
         _failedChecks.TryAdd(
             (caller.ComponentId, concept),
-            new(concept, ConceptCheck.PortRuleId, problem, at) { Fix = $"Use port {offered}." }
+            new(concept, RuleIds.WrongPort, problem, at) { Fix = $"Use port {offered}." }
         );
     }
 

@@ -67,7 +67,7 @@ internal sealed class MergedGraphBuilder
             .Where(t => analyzedRepositories?.Contains(t.Repository) != false)
             .SelectMany(t => t.Target.Unreached)
             .Where(id => !reached.Contains(id) && !_hostingWorkloadById.ContainsKey(id));
-        return _graph.ToTarget(TargetRole.Judged, entryPoints, [.. unreached]);
+        return _graph.ToTarget(TargetRole.Analyzed, entryPoints, [.. unreached]);
     }
 
     private void AddEventEdges(ImmutableArray<EntryPoint> entryPoints)

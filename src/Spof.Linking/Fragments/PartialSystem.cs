@@ -61,9 +61,9 @@ public sealed class PartialSystem
             .ToArray();
         var providedNames = CollectProvidedNames();
         var requiredNames = CollectRequiredNames();
-        var reportedFindings = findings.Where(f => f is { TargetRole: TargetRole.Judged, Level: >= FindingLevel.Warning });
+        var reportedFindings = findings.Where(f => f is { TargetRole: TargetRole.Analyzed, Level: >= FindingLevel.Warning });
         var acceptedFindings = findingsWithAcceptances
-            .Where(f => f is { TargetRole: TargetRole.Judged, Acceptance: not null })
+            .Where(f => f is { TargetRole: TargetRole.Analyzed, Acceptance: not null })
             .Where(f => f is not { TargetId: null, Stated: not null });
         return new(
             header with

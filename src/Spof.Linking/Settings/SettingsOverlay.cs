@@ -1,10 +1,10 @@
+using Spof.Text;
+
 namespace Spof.Linking;
 
 /// <summary>Applies the user's settings from <c>spof.yml</c>, which override the values read from the repository.</summary>
 internal sealed class SettingsOverlay(SpofSettings settings)
 {
-    private const string NoFallbackRule = "SPOF3001";
-
     private readonly SettingMatcher _matches = new();
     private readonly HashSet<string> _idsWithFallback = new(StringComparer.Ordinal);
 
@@ -107,7 +107,7 @@ internal sealed class SettingsOverlay(SpofSettings settings)
 
     /// <summary>Returns true if a finding reports a missing fallback for a host that the user declares one for.</summary>
     public bool IsFindingOverridden(CodeFinding finding) =>
-        finding.RuleId == NoFallbackRule
+        finding.RuleId == RuleIds.UnprotectedClient
         && (
             _idsWithFallback.Contains(finding.NodeId)
             || (finding.Properties.TryGetValue("host", out var host) && _idsWithFallback.Contains("host:" + host))

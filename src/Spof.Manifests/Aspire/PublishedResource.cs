@@ -1,6 +1,7 @@
 using Spof.Manifests.Aspire.CSharp;
 using Spof.Manifests.Clouds;
 using Spof.Manifests.Values;
+using Spof.Text;
 
 namespace Spof.Manifests.Aspire;
 
@@ -11,9 +12,6 @@ namespace Spof.Manifests.Aspire;
 /// <param name="publisher">The publisher that deploys the resource.</param>
 internal sealed class PublishedResource(AppModel model, AppResource resource, AppResource? environment, AspirePublisher publisher)
 {
-    private const string LostInPublishingRuleId = "SPOF6011";
-    private const string LostStartupGuaranteeRuleId = "SPOF6012";
-
     public AppResource Resource => resource;
 
     public AspirePublisher Publisher => publisher;
@@ -390,7 +388,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         if (IsDroppedByPublisher)
         {
             yield return CreateDifferenceCheck(
-                LostInPublishingRuleId,
+                RuleIds.LostInPublishing,
                 "resource",
                 location: null,
                 $"is in the app model, but {deployerName} does not deploy it",
@@ -404,7 +402,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         if (!resource.IsConnectionString.IsNull)
         {
             yield return CreateDifferenceCheck(
-                LostInPublishingRuleId,
+                RuleIds.LostInPublishing,
                 "connection string",
                 resource.IsConnectionString.At,
                 $"is a connection string in the app model, but {deployerName} deploys it as one container",
@@ -419,7 +417,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         )
         {
             yield return CreateDifferenceCheck(
-                LostInPublishingRuleId,
+                RuleIds.LostInPublishing,
                 "replicas",
                 resource.Replicas.At,
                 $"has {requestedCount} replicas in the app model, but {deployerName} deploys {deployedCount}",
@@ -438,7 +436,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
                     ? ("an emptyDir", "Set 'DefaultStorageType' to \"pvc\" in 'WithProperties' of the environment.")
                     : ("none", "Keep the data in a storage account or a database.");
             yield return CreateDifferenceCheck(
-                LostInPublishingRuleId,
+                RuleIds.LostInPublishing,
                 "volume",
                 volume.At.At,
                 $"has a volume in the app model, but {deployerName} gives it {replacement}, so its data is lost with the instance",
@@ -449,7 +447,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         if (publisher.IgnoresDaprSidecars && IsDaprSidecarMissing(deployed))
         {
             yield return CreateDifferenceCheck(
-                LostInPublishingRuleId,
+                RuleIds.LostInPublishing,
                 "sidecar",
                 resource.Sidecar.At,
                 $"has a Dapr sidecar in the app model, but {deployerName} deploys none, so all Dapr calls fail",
@@ -467,7 +465,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             var awaitedNames = ListBriefly(lostWaits.Select(wait => wait.Other.Name));
             var limitation = publisher.WaitForCondition is null ? "has no startup order" : "does not wait for health checks";
             yield return CreateDifferenceCheck(
-                LostStartupGuaranteeRuleId,
+                RuleIds.LostStartOrder,
                 "start order",
                 first.At,
                 $"waits for {awaitedNames} in the app model, but {deployerName} {limitation}",
@@ -478,7 +476,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         if (resource.HasHealthCheck.Data is true && container.Probes.IsEmpty && publisher.SupportsProbes)
         {
             yield return CreateDifferenceCheck(
-                LostStartupGuaranteeRuleId,
+                RuleIds.LostStartOrder,
                 "health check",
                 resource.HasHealthCheck.At,
                 $"has a health check in the app model, but {deployerName} creates no probe for it",

@@ -86,7 +86,7 @@ internal sealed class CloudFormat(
     }
 
     /// <summary>Evaluates all deployments and their resources. A template that another one nests is not returned.</summary>
-    public (List<CloudDeployment> Judged, List<CloudDeployment> Variants) EvaluateDeployments(
+    public (List<CloudDeployment> Analyzed, List<CloudDeployment> Variants) EvaluateDeployments(
         IReadOnlyList<ManifestFile> claimed,
         ManifestScanContext scanContext
     )
@@ -98,7 +98,7 @@ internal sealed class CloudFormat(
         var parameterSetSelector = new ParameterSetSelector(roots, scanContext);
         var deployments = roots
             .SelectMany(parameterSetSelector.GetParameterSets, (root, choice) =>
-                (Deployment: CreateDeployment(root, choice.Set), IsAnalyzed: choice.IsJudged)
+                (Deployment: CreateDeployment(root, choice.Set), IsAnalyzed: choice.IsAnalyzed)
             )
             .ToList();
         foreach (var (deployment, isAnalyzed) in deployments)

@@ -49,7 +49,7 @@ internal sealed class ParameterSetSelector(IReadOnlyList<CloudRootModule> roots,
     ).ReadParameterSets();
 
     /// <summary>Returns the parameter sets of a root and whether each one is analyzed.</summary>
-    public IEnumerable<(ParameterSet Set, bool IsJudged)> GetParameterSets(CloudRootModule root)
+    public IEnumerable<(ParameterSet Set, bool IsAnalyzed)> GetParameterSets(CloudRootModule root)
     {
         var filesByVariant = GroupFilesByVariant(root);
         var variantSets = GetVariantNames(root, filesByVariant).ConvertAll(name => CombineSets(root, name, filesByVariant));

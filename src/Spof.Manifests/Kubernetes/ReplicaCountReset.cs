@@ -37,10 +37,10 @@ internal sealed record ReplicaCountReset(
         var cause = IsContinuous ? "GitOps sync keeps resetting" : "Each deployment resets";
         var replicas = Phrases.FormatCount(Replicas, "replica", "replicas");
         var problem = $"{cause} '{Workload}' to {replicas}, although its autoscaler runs {Autoscaled}.";
-        return new(DefectKind.CountReset, problem, Fix, [At, AutoscalerAt]) { MinorReason = GetMinorReason() };
+        return new(DefectKind.CountReset, problem, Fix, [At, AutoscalerAt]) { Mitigation = GetMitigation() };
     }
 
-    private string? GetMinorReason()
+    private string? GetMitigation()
     {
         if (!IsBelowMinimum)
         {

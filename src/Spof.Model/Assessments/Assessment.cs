@@ -19,7 +19,7 @@ public sealed record Assessment
 
     /// <summary>The findings of the analyzed targets and of the code, except those that are turned off.</summary>
     public IEnumerable<Finding> AnalyzedFindings =>
-        Findings.Where(f => f is { TargetRole: TargetRole.Judged, Level: > FindingLevel.None });
+        Findings.Where(f => f is { TargetRole: TargetRole.Analyzed, Level: > FindingLevel.None });
 
     /// <summary>The findings of <see cref="AnalyzedFindings"/> that are not accepted risks.</summary>
     public IEnumerable<Finding> UnacceptedFindings => AnalyzedFindings.Where(f => !f.IsAccepted);
@@ -232,8 +232,8 @@ public sealed record Finding
     /// <summary>The severity.</summary>
     public required FindingLevel Level { get; init; }
 
-    /// <summary>The reason for the severity; null in results of earlier versions.</summary>
-    public string? LevelReason { get; init; }
+    /// <summary>The reasons for the severity, as clauses in the order in which they applied.</summary>
+    public ImmutableArray<string> LevelReasons { get; init; } = [];
 
     /// <summary>The problem, its consequence and the action, in at most <see cref="MaxMessageLength"/> characters.</summary>
     public required string Message { get; init; }
@@ -346,7 +346,7 @@ public sealed record Finding
     /// True when the finding is about the failure of a component or a failure domain, alone or as one of a pair.
     /// </summary>
     [JsonIgnore]
-    public bool IsAboutFailure => Class is not null || RuleId is "SPOF7010" or "SPOF7011";
+    public bool IsAboutFailure => Class is not null || RuleId is RuleIds.Overload or RuleIds.CascadingOverload;
 
     /// <summary>
     /// True if a single failure certainly takes down requests or background work (not just the start of new instances), and

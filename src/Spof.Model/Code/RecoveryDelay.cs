@@ -26,9 +26,6 @@ public enum RecoveryTrigger
 /// <param name="Source">The library version that was measured, or the documentation that was read.</param>
 public sealed record RecoveryDelay(RecoveryTrigger After, string Effect, double? Seconds, string Fix, string Source)
 {
-    /// <summary>The ID of the rule that reports a recovery delay.</summary>
-    public const string RuleId = "SPOF7024";
-
     /// <summary>The connection string options, of which any one removes the delay.</summary>
     public ImmutableArray<string> FixOptions { get; init; } = [];
 

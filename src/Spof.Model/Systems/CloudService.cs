@@ -60,12 +60,6 @@ public sealed record Taint(string? Key, string? Value, string? Effect);
 /// <param name="At">The location of the deciding property, or of the resource if the property is absent.</param>
 public sealed record ConceptCheck(string Concept, string RuleId, string Problem, Evidence At)
 {
-    /// <summary>The rule for an address whose port the server does not offer.</summary>
-    public const string PortRuleId = "SPOF7017";
-
-    /// <summary>The rule for a hub whose instances are balanced without session affinity.</summary>
-    public const string AffinityRuleId = "SPOF7018";
-
     /// <summary>The recommended fix; null if the service's own fix for instances or zones applies.</summary>
     public string? Fix { get; init; }
 

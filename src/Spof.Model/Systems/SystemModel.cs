@@ -17,7 +17,7 @@ public sealed record SystemModel
 
     /// <summary>The targets whose findings count for the quality gate.</summary>
     [JsonIgnore]
-    public IEnumerable<DeploymentTarget> AnalyzedTargets => Targets.Where(t => t.Role == TargetRole.Judged);
+    public IEnumerable<DeploymentTarget> AnalyzedTargets => Targets.Where(t => t.Role == TargetRole.Analyzed);
 
     /// <summary>The alternative values files and overlays of the analyzed targets.</summary>
     public ImmutableArray<Variant> Variants { get; init; } = [];
@@ -70,7 +70,7 @@ public sealed record SystemModel
     /// <summary>True if an analyzed target describes how the system runs in production.</summary>
     [JsonIgnore]
     public bool HasProductionDeployment =>
-        Targets.Any(t => t is { Role: TargetRole.Judged, Kind.HasManifests: true, StandsInFor: null, IsUnpublished: false });
+        Targets.Any(t => t is { Role: TargetRole.Analyzed, Kind.HasManifests: true, StandsInFor: null, IsUnpublished: false });
 
     /// <summary>The programs that should run in production, but that no analyzed workload is known to run.</summary>
     [JsonIgnore]
@@ -111,14 +111,14 @@ public sealed record Variant(string Id, string Name, ImmutableArray<VariantDiffe
 /// <summary>Represents a workload whose replica count differs between a variant and the analyzed target.</summary>
 /// <param name="Workload">The name of the workload in the analyzed target.</param>
 /// <param name="Instances">The replica count in the variant.</param>
-/// <param name="Judged">The replica count in the analyzed target.</param>
-public sealed record VariantDifference(string Workload, Count Instances, Count Judged);
+/// <param name="Analyzed">The replica count in the analyzed target.</param>
+public sealed record VariantDifference(string Workload, Count Instances, Count Analyzed);
 
 /// <summary>Specifies whether a deployment target counts for the quality gate.</summary>
 public enum TargetRole
 {
     /// <summary>The target's findings count for the quality gate.</summary>
-    Judged,
+    Analyzed,
 
     /// <summary>The target is for development. It is analyzed but reported separately.</summary>
     Development,

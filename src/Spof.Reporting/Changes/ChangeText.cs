@@ -1,3 +1,4 @@
+using Spof.Text;
 namespace Spof.Reporting;
 
 /// <summary>Describes the differences from a baseline for both the terminal report and the pull request comment.</summary>
@@ -142,7 +143,7 @@ internal static class ChangeText
         }
 
         var changeFinding = assessment.UnacceptedFindings.FirstOrDefault(f =>
-            ChangeRuleIds.Contains(f.RuleId) && f.Level >= FindingLevel.Warning
+            RuleIds.IsChangeRule(f.RuleId) && f.Level >= FindingLevel.Warning
         );
         if (changeFinding is not null)
         {

@@ -72,7 +72,7 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
             [.. routes],
             finding.Fix,
             finding.Edit is { } edit ? new(FixPreview.Describe(edit), [.. FixPreview.FormatLines(edit)]) : null,
-            string.Join("; ", unknowns.Prepend(finding.LevelReason)),
+            string.Join("; ", finding.LevelReasons.Concat(unknowns)),
             [.. evidence]
         );
     }

@@ -1,3 +1,5 @@
+using Spof.Text;
+
 namespace Spof.Reporting;
 
 /// <summary>Summarizes a scan in one sentence. All reports take their counts from this class.</summary>
@@ -26,7 +28,7 @@ internal sealed class ScanHeadline
     public bool IsAllClear =>
         _assessment.Basis == AssessmentBasis.Deployment
         && SpofCount + PossibleSpofCount == 0
-        && !Findings.Any(f => f.RuleId == RecoveryDelay.RuleId)
+        && !Findings.Any(f => f.RuleId == RuleIds.SlowRecovery)
         && !_assessment.UnacceptedFindings.Any(IsPossibleDomainFailure)
         && !(_assessment.System.Coverage.Share < 1);
 

@@ -1,3 +1,4 @@
+using Spof.Text;
 using System.Globalization;
 using Spof.Analysis;
 
@@ -118,7 +119,7 @@ internal static class DisplayText
     public static string FormatAcceptCommand(Finding finding, SystemModel system)
     {
         var source = system.Repositories.IsEmpty ? "" : " --from RESULT";
-        source = ChangeRuleIds.Contains(finding.RuleId) ? " --from spof.json" : source;
+        source = RuleIds.IsChangeRule(finding.RuleId) ? " --from spof.json" : source;
         return $"spof risk accept {finding.Fingerprint[..8]}{source} --owner WHO --reason WHY --until DATE";
     }
 

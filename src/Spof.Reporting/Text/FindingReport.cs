@@ -29,8 +29,9 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
         }
 
         output.WriteLine($"Component   {SafeText.MakeSafe(finding.NodeId)}");
-        if (finding.LevelReason is { } reason)
+        if (!finding.LevelReasons.IsEmpty)
         {
+            var reason = SafeText.MakeSafe(string.Join("; ", finding.LevelReasons), 2000);
             output.WriteWithHangingIndent("Severity    ", $"{SarifText.FormatSeverity(finding.Level)}: {reason}", screen.Width);
         }
 

@@ -16,7 +16,7 @@ internal sealed class FindingTextWriter(TextWriter output, Assessment assessment
         .DistinctBy(c => c.Key)
         .ToDictionary(c => c.Key, c => c.Component);
 
-    private readonly bool _hasSeveralTargets = assessment.System.Targets.Count(t => t.Role == TargetRole.Judged) > 1;
+    private readonly bool _hasSeveralTargets = assessment.System.Targets.Count(t => t.Role == TargetRole.Analyzed) > 1;
 
     private readonly OwnershipResolver _ownership = new(assessment.System);
 

@@ -53,7 +53,7 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, Fo
         string[] others =
         [
             .. _system
-                .Targets.Where(t => t.Role != TargetRole.Judged)
+                .Targets.Where(t => t.Role != TargetRole.Analyzed)
                 .OrderByDescending(t => t.Components.Length)
                 .Select(t => t.Id),
             .. _system.Variants.Select(v => v.Id),
@@ -71,7 +71,7 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, Fo
             var rest = more.IsEmpty
                 ? ""
                 : $"; {Phrases.FormatCount(more.Length, "more workload differs", "more workloads differ")}";
-            yield return $"{first.Workload} has a replica count of {first.Instances} in {variant.Name} and {first.Judged} in {_analyzed[0].Variant ?? "the analyzed target"}{rest}";
+            yield return $"{first.Workload} has a replica count of {first.Instances} in {variant.Name} and {first.Analyzed} in {_analyzed[0].Variant ?? "the analyzed target"}{rest}";
         }
     }
 

@@ -1,3 +1,5 @@
+using Spof.Text;
+
 namespace Spof.Reporting;
 
 /// <summary>Writes a scan result for the terminal: the inputs, the outcome, the ranked findings and the coverage.</summary>
@@ -17,7 +19,7 @@ public sealed class TextReport(
 
     public void Write()
     {
-        var analyzed = assessment.Findings.Where(f => f.TargetRole == TargetRole.Judged).ToArray();
+        var analyzed = assessment.Findings.Where(f => f.TargetRole == TargetRole.Analyzed).ToArray();
         var unaccepted = analyzed.Where(f => !f.IsAccepted).ToArray();
         if (detail == TextDetail.Quiet && !unaccepted.Any(f => f.Level >= FindingLevel.Warning))
         {
@@ -98,9 +100,9 @@ public sealed class TextReport(
     /// overloads the remaining ones. Findings about a host, zone or region do not count.
     /// </summary>
     private static bool IsSinglePoint(Finding finding) =>
-        finding.RuleId is "SPOF7001" or "SPOF7006"
+        finding.RuleId is RuleIds.SinglePointOfFailure or RuleIds.ManualFailover
         || (
-            finding is { RuleId: "SPOF7010" or "SPOF7011", Stops.IsEmpty: false }
+            finding is { RuleId: RuleIds.Overload or RuleIds.CascadingOverload, Stops.IsEmpty: false }
             && !finding.NodeId.StartsWith("domain:", StringComparison.Ordinal)
         );
 

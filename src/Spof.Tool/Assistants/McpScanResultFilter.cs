@@ -30,7 +30,7 @@ internal static class McpScanResultFilter
         document["findings"]!
             .AsArray()
             .RemoveAll(finding =>
-                (string?)finding!["level"] is not ("error" or "warning") || (string?)finding["targetRole"] != "judged"
+                (string?)finding!["level"] is not ("error" or "warning") || (string?)finding["targetRole"] != "analyzed"
             );
         return document;
     }

@@ -66,7 +66,7 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
         var targetName = parsed.GetValue(Scan.TargetOption);
         var selectedTargets = assessment
             .System.Targets.Where(t =>
-                targetName is null ? t.Role == TargetRole.Judged : t.Id == targetName || t.Name == targetName
+                targetName is null ? t.Role == TargetRole.Analyzed : t.Id == targetName || t.Name == targetName
             )
             .ToArray();
         var reason = NothingToAnalyzeException.FindReasonDeploymentCannotBeAnalyzed(

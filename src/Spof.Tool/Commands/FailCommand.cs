@@ -86,7 +86,7 @@ internal static class FailCommand
             }
 
             // A problem with an analyzed target is an error, even if another target has a result.
-            if (problems.Count > 0 && (results.Count == 0 || problems.Exists(p => p.Target.Role == TargetRole.Judged)))
+            if (problems.Count > 0 && (results.Count == 0 || problems.Exists(p => p.Target.Role == TargetRole.Analyzed)))
             {
                 throw new UserError(string.Join(" ", problems.Select(p => p.Text).Distinct()));
             }
@@ -99,9 +99,9 @@ internal static class FailCommand
             }
 
             // Development targets are shown next to analyzed ones only if --target selects them.
-            if (targetName is null && results.Exists(a => a.Target.Role == TargetRole.Judged))
+            if (targetName is null && results.Exists(a => a.Target.Role == TargetRole.Analyzed))
             {
-                results.RemoveAll(a => a.Target.Role != TargetRole.Judged);
+                results.RemoveAll(a => a.Target.Role != TargetRole.Analyzed);
             }
 
             if (source.Output.IsJson(parsed))
@@ -113,7 +113,7 @@ internal static class FailCommand
                 foreach (var (target, result) in results)
                 {
                     var showsTarget =
-                        results.Count > 1 || system.AnalyzedTargets.Skip(1).Any() || target.Role != TargetRole.Judged;
+                        results.Count > 1 || system.AnalyzedTargets.Skip(1).Any() || target.Role != TargetRole.Analyzed;
                     var ownership = new OwnershipResolver(assessment.System);
                     var report = new FailCommandReport(stdout, target, result, source.Output.GetTerminalStyle(parsed), ownership)
                     {
@@ -153,7 +153,7 @@ internal static class FailCommand
     private static ExitCode GetSurvivalExitCode(List<(DeploymentTarget Target, FailureSimulationResult Result)> results)
     {
         var worst = results
-            .Where(a => a.Target.Role == TargetRole.Judged)
+            .Where(a => a.Target.Role == TargetRole.Analyzed)
             .SelectMany(a => GetServingStates(a.Result))
             .DefaultIfEmpty()
             .Max();

@@ -48,7 +48,7 @@ internal static class FindingSearch
         ];
         if (found.Length > 0)
         {
-            Finding[] analyzed = [.. found.Where(f => f.TargetRole == TargetRole.Judged)];
+            Finding[] analyzed = [.. found.Where(f => f.TargetRole == TargetRole.Analyzed)];
             return analyzed.Length > 0 ? analyzed : found;
         }
 

@@ -1,3 +1,4 @@
+using Spof.Text;
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Text.Json.Nodes;
@@ -101,7 +102,7 @@ internal static class RiskCommand
             {
                 Ticket = parsed.GetValue(ticket),
             };
-            if (isInline && ChangeRuleIds.Contains(finding.RuleId))
+            if (isInline && RuleIds.IsChangeRule(finding.RuleId))
             {
                 throw new UserError("A finding about a change is accepted in .spof/risks.yml. Omit --where.");
             }
@@ -176,7 +177,7 @@ internal static class RiskCommand
 
                 // Findings about a change exist only in the stored comparison, so a new scan would not report them.
                 var updatedRequest = source.CreateScanRequest(parsed);
-                return ChangeRuleIds.Contains(finding.RuleId)
+                return RuleIds.IsChangeRule(finding.RuleId)
                     ? SystemAnalyzer.ApplySettings(
                         assessment,
                         updatedRequest.Settings,

@@ -48,7 +48,7 @@ internal sealed class NothingToAnalyzeException(string reason) : Exception(reaso
             return "Nothing to analyze: no manifest describes the services and their replicas.";
         }
 
-        return analyzedTargets.Count == 0 && system.Targets.All(t => t.Role != TargetRole.Judged)
+        return analyzedTargets.Count == 0 && system.Targets.All(t => t.Role != TargetRole.Analyzed)
             ? "Nothing to analyze: all targets are for tests, examples or development. Select one with --target."
             : null;
     }

@@ -1,3 +1,5 @@
+using Spof.Text;
+
 namespace Spof.Tool.Scanning;
 
 /// <summary>The pass or fail decision for a scan.</summary>
@@ -8,8 +10,6 @@ internal sealed record GateResult(ExitCode Code, string Reason);
 /// <summary>Determines the exit code of a finished scan.</summary>
 internal static class QualityGate
 {
-    private const string MissedSloRuleId = "SPOF7030";
-
     /// <summary>Decides whether an assessment passes, fails or is inconclusive.</summary>
     /// <param name="assessment">The result of the scan.</param>
     /// <param name="failOn">The lowest severity that fails the gate; with <c>None</c>, no finding fails it.</param>
@@ -93,7 +93,7 @@ internal static class QualityGate
         // An outage or lost redundancy that the change causes is certain, so it fails the gate even if the scan is inconclusive.
         if (
             Array.Exists(activeFindings, f =>
-                f.RuleId is ChangeRuleIds.Outage or ChangeRuleIds.LostRedundancy && f.Level >= failOn
+                f.RuleId is RuleIds.ChangeCausesOutage or RuleIds.ChangeRemovesRedundancy && f.Level >= failOn
             )
         )
         {
@@ -141,7 +141,7 @@ internal static class QualityGate
     )
     {
         var prefix = hasBaseline ? "new " : "";
-        var failingFindings = activeFindings.Where(f => f.Level >= failOn && f.RuleId != ChangeRuleIds.NewUnknown);
+        var failingFindings = activeFindings.Where(f => f.Level >= failOn && f.RuleId != RuleIds.ChangeAddsUnknown);
         var severityGroups = failingFindings.GroupBy(f => f.Level).OrderByDescending(group => group.Key);
         string[] counts =
         [
@@ -154,7 +154,7 @@ internal static class QualityGate
             yield return $"{string.Join(" and ", counts)} (fail-on {FormatSeverity(failOn)})";
         }
 
-        var missed = activeFindings.Count(f => f.RuleId == MissedSloRuleId);
+        var missed = activeFindings.Count(f => f.RuleId == RuleIds.MissedSlo);
         if (enforceSlos && missed > 0)
         {
             yield return $"{Phrases.FormatCount(missed, "entry point misses its SLO", "entry points miss their SLOs")} (gate.budget)";
@@ -199,13 +199,13 @@ internal static class QualityGate
         string[] names =
         [
             .. activeFindings
-                .Where(f => f is { RuleId: ChangeRuleIds.NewUnknown, Level: >= FindingLevel.Warning })
+                .Where(f => f is { RuleId: RuleIds.ChangeAddsUnknown, Level: >= FindingLevel.Warning })
                 .Select(f => $"'{f.NodeName}'")
                 .Distinct(),
         ];
         if (names.Length > 0)
         {
-            return $"the change makes facts about {SafeText.MakeSafe(Phrases.FormatList(names, maxShown: 2))} unknown ({ChangeRuleIds.NewUnknown})";
+            return $"the change makes facts about {SafeText.MakeSafe(Phrases.FormatList(names, maxShown: 2))} unknown ({RuleIds.ChangeAddsUnknown})";
         }
 
         string[] programs = [.. assessment.System.UnjoinedPrograms.Select(program => program.Text)];

@@ -127,7 +127,7 @@ internal static class ScanPipeline
         const string Linking = "linking code and manifests";
         var linked = budget.Run(Linking, () => InternalErrors.RunPhase(Linking, () => link(code, manifestModel, options)));
         var system = getSystem(linked);
-        if (request.Target is { } target && system.Targets.All(t => t.Role != TargetRole.Judged))
+        if (request.Target is { } target && system.Targets.All(t => t.Role != TargetRole.Analyzed))
         {
             var availableIds = system.Targets.Select(t => t.Id).Concat(system.Variants.Select(v => v.Id));
             throw new UserError($"The target '{target}' does not exist. Found: {string.Join(", ", availableIds)}");

@@ -24,49 +24,43 @@ public sealed class LevelReasonTests
         EvidenceCertainty.Declared,
         UsagePhases.Request,
         FindingLevel.Error,
-        "it certainly takes down an entry point of tier 0"
+        "one failure takes down an entry point; 'web' has tier 0"
     )]
     [InlineData(
         1,
         EvidenceCertainty.Declared,
         UsagePhases.Request,
         FindingLevel.Error,
-        "it certainly takes down an entry point of tier 1"
+        "one failure takes down an entry point; 'web' has tier 1"
     )]
     [InlineData(
         2,
         EvidenceCertainty.Declared,
         UsagePhases.Request,
         FindingLevel.Warning,
-        "not an error, because the entry point has tier 2"
+        "one failure takes down an entry point; 'web' has tier 2"
     )]
-    [InlineData(
-        0,
-        EvidenceCertainty.Declared,
-        UsagePhases.Startup,
-        FindingLevel.Warning,
-        "not an error, because it only blocks startup"
-    )]
+    [InlineData(0, EvidenceCertainty.Declared, UsagePhases.Startup, FindingLevel.Warning, "it blocks startup; 'web' has tier 0")]
     [InlineData(
         0,
         EvidenceCertainty.Inferred,
         UsagePhases.Request,
         FindingLevel.Warning,
-        "not an error, because the confidence is medium"
+        "one failure takes down an entry point; the confidence is medium; 'web' has tier 0"
     )]
     [InlineData(
         2,
         EvidenceCertainty.Inferred,
         UsagePhases.Request,
         FindingLevel.Warning,
-        "not an error, because the entry point has tier 2 and the confidence is medium"
+        "one failure takes down an entry point; the confidence is medium; 'web' has tier 2"
     )]
     [InlineData(
         3,
         EvidenceCertainty.Declared,
         UsagePhases.Request,
         FindingLevel.Note,
-        "the entry point has tier 3, the least critical"
+        "one failure takes down an entry point; 'web' has tier 3"
     )]
     public void A_single_point_of_failure_explains_why_it_is_not_an_error(
         int tier,
@@ -77,7 +71,7 @@ public sealed class LevelReasonTests
     )
     {
         var finding = GetDatabaseFinding(tier, how, phase);
-        Assert.Equal((level, reason), (finding.Level, finding.LevelReason));
+        Assert.Equal((level, reason), (finding.Level, string.Join("; ", finding.LevelReasons)));
     }
 
     [Fact]
@@ -93,7 +87,7 @@ public sealed class LevelReasonTests
             .AddEntryPoint("web", 1)
             .Analyze()
             .Findings.Single();
-        Assert.Equal("it certainly takes down an entry point of tier 1 (entry point 'web')", finding.LevelReason);
+        Assert.Equal("one failure takes down an entry point; 'web' has tier 1", string.Join("; ", finding.LevelReasons));
     }
 
     [Fact]
@@ -106,12 +100,12 @@ public sealed class LevelReasonTests
             .AddEntryPoint("web")
             .Analyze()
             .Findings.First(f => f.RuleId == "SPOF7001");
-        Assert.Equal((FindingLevel.Note, "the outage depends on an unknown value"), (finding.Level, finding.LevelReason));
+        Assert.Equal((FindingLevel.Note, "the outage depends on an unknown value"), (finding.Level, finding.LevelReasons[1]));
     }
 
     [Theory]
-    [InlineData(0, FindingLevel.Warning, "a host failure is at most a warning, and this one takes down an entry point of tier 0")]
-    [InlineData(2, FindingLevel.Note, "a host failure that takes down an entry point of tier 2 is a note")]
+    [InlineData(0, FindingLevel.Warning, "the failure of a host or zone takes down an entry point; 'web' has tier 0")]
+    [InlineData(2, FindingLevel.Note, "the failure of a host or zone takes down an entry point; 'web' has tier 2")]
     public void A_host_failure_is_not_an_error(int tier, FindingLevel level, string reason)
     {
         var onOne = new Placement { Kind = FailureDomainKind.Host, Shares = [new DomainShare("domain:host/h1", 2)] };
@@ -120,16 +114,12 @@ public sealed class LevelReasonTests
             .AddEntryPoint("web", tier)
             .Analyze()
             .Findings.Single(f => f.RuleId == "SPOF7003");
-        Assert.Equal((level, reason), (finding.Level, finding.LevelReason));
+        Assert.Equal((level, reason), (finding.Level, string.Join("; ", finding.LevelReasons)));
     }
 
     [Theory]
-    [InlineData(
-        0,
-        FindingLevel.Warning,
-        "a double failure is at most a warning, and this one takes down an entry point of tier 0"
-    )]
-    [InlineData(1, FindingLevel.Note, "a double failure that takes down an entry point of tier 1 is a note")]
+    [InlineData(0, FindingLevel.Warning, "two failures together take down an entry point; 'web' has tier 0")]
+    [InlineData(1, FindingLevel.Note, "two failures together take down an entry point; 'web' has tier 1")]
     public void A_double_failure_is_not_an_error(int tier, FindingLevel level, string reason)
     {
         var finding = new SystemBuilder()
@@ -140,6 +130,6 @@ public sealed class LevelReasonTests
             .AddEntryPoint("web", tier)
             .Analyze()
             .Findings.Single(f => f.RuleId == "SPOF7002");
-        Assert.Equal((level, reason), (finding.Level, finding.LevelReason));
+        Assert.Equal((level, reason), (finding.Level, string.Join("; ", finding.LevelReasons)));
     }
 }

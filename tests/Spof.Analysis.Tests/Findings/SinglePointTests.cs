@@ -365,7 +365,7 @@ public sealed class SinglePointTests
         var development = CreateShop();
         development.Role = TargetRole.Development;
         var (a, b) = (judged.Analyze().Findings[0], development.Analyze().Findings[0]);
-        Assert.Equal((TargetRole.Judged, TargetRole.Development), (a.TargetRole, b.TargetRole));
+        Assert.Equal((TargetRole.Analyzed, TargetRole.Development), (a.TargetRole, b.TargetRole));
         Assert.Equal(a.Level, b.Level);
         Assert.True(b.Rank < a.Rank);
     }

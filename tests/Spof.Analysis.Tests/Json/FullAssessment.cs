@@ -401,7 +401,7 @@ internal static class FullAssessment
                 {
                     RuleId = "SPOF7001",
                     Level = FindingLevel.Error,
-                    LevelReason = "it certainly stops an entry point of tier 0",
+                    LevelReasons = ["it certainly stops an entry point of tier 0"],
                     Message = "Losing 'orders-db' stops checkout → admin.",
                     NodeId = component.Id,
                     NodeName = "orders-db",

@@ -41,7 +41,7 @@ internal sealed class EcosystemFolder : IDisposable
                     nodeName = parts[2],
                     chain = new[] { new { layer = "code", at = new { path = "a.cs", line = parts[3] } } },
                     message = "It fails.",
-                    targetRole = "judged",
+                    targetRole = "analyzed",
                 }),
         };
         return $"echo '{screen}' >&2; echo '{JsonSerializer.Serialize(result)}'";

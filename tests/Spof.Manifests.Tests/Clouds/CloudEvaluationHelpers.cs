@@ -20,7 +20,7 @@ internal static class CloudEvaluationHelpers
         ];
         return format
             .EvaluateDeployments(claimed, new(files, "Production") { ConfiguredDeployments = stated ?? new() })
-            .Judged.MaxBy(d => Path.GetFileName(d.Root.Path).StartsWith("main.", StringComparison.Ordinal))!;
+            .Analyzed.MaxBy(d => Path.GetFileName(d.Root.Path).StartsWith("main.", StringComparison.Ordinal))!;
     }
 
     /// <summary>Formats a value as JSON, with "?" for each unknown value.</summary>

@@ -43,7 +43,7 @@ public sealed class InstanceLimitTests
 
         Assert.Equal(minimum, workload.Instances.Min);
         var resets = workload.Defects.Where(d => d.Kind == DefectKind.CountReset);
-        Assert.Equal(severity, resets.Select(d => d.MinorReason is null ? "warning" : "note").SingleOrDefault());
+        Assert.Equal(severity, resets.Select(d => d.Mitigation is null ? "warning" : "note").SingleOrDefault());
     }
 
     [Theory]

@@ -52,7 +52,7 @@ public sealed class DeploymentTests
 
     private static string DescribeResult(ManifestModel model) =>
         DescribeAnalyzedWorkloads(model)
-        + (model.Gaps.Any(g => g is { IsError: true, Subject: GapSubject.Rendering }) ? ", not judged" : "");
+        + (model.Gaps.Any(g => g is { IsError: true, Subject: GapSubject.Rendering }) ? ", not analyzed" : "");
 
     private static (string, string) CreateApplication(string name, int count, string? release = null) =>
         (
@@ -294,11 +294,11 @@ public sealed class DeploymentTests
     [InlineData("helm upgrade a $ROOT/chart -f $ROOT/more/four.yaml $WAIT", "a 4")]
     [InlineData("helm upgrade a $(dirname $0)/../chart -f more/four.yaml", "a 4")]
     [InlineData("helm upgrade a chart -f sites/$SITE.yaml", "a 2; k8s@us a 3")]
-    [InlineData("helm upgrade a chart -f $VALUES --set count=2", "a 2, not judged")]
-    [InlineData("helm upgrade a chart -f $TEMP/values.yaml", "a 1, not judged")]
-    [InlineData("helm upgrade a chart -f made.yaml", "a 1, not judged")]
-    [InlineData("helm upgrade a chart -n prod --set $ALL", "a 1, not judged")]
-    [InlineData("helm upgrade a $CHART -n prod --set count=2", "a 2, not judged")]
+    [InlineData("helm upgrade a chart -f $VALUES --set count=2", "a 2, not analyzed")]
+    [InlineData("helm upgrade a chart -f $TEMP/values.yaml", "a 1, not analyzed")]
+    [InlineData("helm upgrade a chart -f made.yaml", "a 1, not analyzed")]
+    [InlineData("helm upgrade a chart -n prod --set $ALL", "a 1, not analyzed")]
+    [InlineData("helm upgrade a $CHART -n prod --set count=2", "a 2, not analyzed")]
     [InlineData("CHART=others/mailer\nhelm upgrade a $CHART -n prod --set count=2", "desk 1")]
     [InlineData("helm upgrade a others/$NAME -f $VALUES", "desk 1")]
     [InlineData("helm upgrade a chart -f $VALUES", "desk 1", "smoke.sh")]
@@ -365,12 +365,12 @@ public sealed class DeploymentTests
     [InlineData(
         "app.yaml",
         Release + "spec: { chart: { spec: { chart: desk } }, valuesFrom: [{ kind: ConfigMap, name: c }] }",
-        "a 1, not judged"
+        "a 1, not analyzed"
     )]
     [InlineData(
         "app.yaml",
         Release + "spec: { chart: { spec: { chart: desk } }, valuesFrom: [{ kind: Secret, name: c }] }",
-        "a 1, not judged"
+        "a 1, not analyzed"
     )]
     [InlineData(
         "app.yaml",
@@ -390,17 +390,17 @@ public sealed class DeploymentTests
     [InlineData(
         "app.yaml",
         Argo + "kind: Application\nmetadata: { name: a }\nspec: { source: { path: chart, plugin: {} } }",
-        "a 1, not judged"
+        "a 1, not analyzed"
     )]
     [InlineData(
         "app.yaml",
         Argo + "kind: Application\nmetadata: { name: a }\nspec: { source: { path: more, plugin: {} } }",
-        "desk 1, not judged"
+        "desk 1, not analyzed"
     )]
     [InlineData(
         "app.yaml",
         Argo + "kind: ApplicationSet\nspec: { generators: [{ merge: {} }], template: { spec: { source: { path: chart } } } }",
-        "desk 1, not judged"
+        "desk 1, not analyzed"
     )]
     [InlineData(
         "app.yaml",
@@ -408,10 +408,10 @@ public sealed class DeploymentTests
             + "kind: ApplicationSet\nspec: { generators: [{ pullRequest: {} }], template: { spec: { source: { path: chart } } } }",
         "desk 1"
     )]
-    [InlineData("kustomization.yaml", "components: ['https://example.com/small']", "desk 1, not judged")]
+    [InlineData("kustomization.yaml", "components: ['https://example.com/small']", "desk 1, not analyzed")]
     [InlineData("kustomization.yaml", "resources: ['https://example.com/more.yaml']", "desk 1")]
-    [InlineData("helmfile.yaml", "helmfiles: ['git::https://example.com/all.git@part.yaml']", "desk 1, not judged")]
-    [InlineData("helmfile.yaml", "releases: [{ name: a, chart: chart, jsonPatches: [{}] }]", "a 1, not judged")]
+    [InlineData("helmfile.yaml", "helmfiles: ['git::https://example.com/all.git@part.yaml']", "desk 1, not analyzed")]
+    [InlineData("helmfile.yaml", "releases: [{ name: a, chart: chart, jsonPatches: [{}] }]", "a 1, not analyzed")]
     public void Unread_input_that_may_change_a_replica_count_makes_the_result_inconclusive(
         string path,
         string text,
@@ -437,7 +437,7 @@ public sealed class DeploymentTests
     [Theory]
     [InlineData("parts/desk.yaml", "parts/*.yaml", "a 2")]
     [InlineData("parts/helmfile.yaml", "{ path: parts/helmfile.yaml, values: [count: 3] }", "a 3")]
-    [InlineData("parts/desk.yaml", "helmfile.yaml", "desk 1, not judged")]
+    [InlineData("parts/desk.yaml", "helmfile.yaml", "desk 1, not analyzed")]
     public void A_Helmfile_can_include_other_Helmfiles(string path, string entry, string verdict) =>
         Assert.Equal(
             verdict,

@@ -182,7 +182,7 @@ public sealed class TextReportTests
         };
 
     [Theory]
-    [InlineData(TargetRole.Judged, TextDetail.Normal, true)]
+    [InlineData(TargetRole.Analyzed, TextDetail.Normal, true)]
     [InlineData(TargetRole.Development, TextDetail.Normal, false)]
     [InlineData(TargetRole.Development, TextDetail.Detailed, true)]
     public void Unreachable_components_are_shown_for_analyzed_targets_and_for_other_targets_only_in_detail(

@@ -23,7 +23,7 @@ public sealed class GateTests
         Coverage = new Coverage(3, 4, 4, 4),
     };
 
-    private static Assessment CreateAssessment(FindingLevel? level, TargetRole role = TargetRole.Judged, params Gap[] gaps) =>
+    private static Assessment CreateAssessment(FindingLevel? level, TargetRole role = TargetRole.Analyzed, params Gap[] gaps) =>
         new()
         {
             System = new SystemModel
@@ -105,9 +105,9 @@ public sealed class GateTests
     {
         var gap = InternalErrors.ToGap(new FormatException(), new("deploy/db.yaml", 1), "reading a Kubernetes object");
 
-        var result = QualityGate.Evaluate(CreateAssessment(null, TargetRole.Judged, gap), FindingLevel.Error, strict: false);
+        var result = QualityGate.Evaluate(CreateAssessment(null, TargetRole.Analyzed, gap), FindingLevel.Error, strict: false);
         var ordinary = QualityGate.Evaluate(
-            CreateAssessment(null, TargetRole.Judged, gap with { IsInternalError = false }),
+            CreateAssessment(null, TargetRole.Analyzed, gap with { IsInternalError = false }),
             FindingLevel.Error,
             strict: false
         );
@@ -130,7 +130,7 @@ public sealed class GateTests
     [InlineData(FailureClass.ThirdParty, false)]
     public void A_certain_single_instance_fails_the_gate_at_any_coverage(FailureClass failureClass, bool fails)
     {
-        var finding = CreateFinding(FindingLevel.Error, TargetRole.Judged) with
+        var finding = CreateFinding(FindingLevel.Error, TargetRole.Analyzed) with
         {
             Class = failureClass,
             Verdict = OutageCertainty.Certain,
@@ -181,7 +181,7 @@ public sealed class GateTests
     {
         var assessment = CreateAssessment(null) with
         {
-            Findings = [CreateFinding(level, TargetRole.Judged) with { RuleId = rule }],
+            Findings = [CreateFinding(level, TargetRole.Analyzed) with { RuleId = rule }],
         };
         Assert.Equal(new GateResult(code, reason), QualityGate.Evaluate(assessment, FindingLevel.Error, strict: false, budget));
     }
@@ -231,7 +231,7 @@ public sealed class GateTests
     {
         var assessment = CreateAssessment(
             null,
-            TargetRole.Judged,
+            TargetRole.Analyzed,
             new Gap(new SourcePosition("a.yaml", 3), "broken", GapKind.Error)
         );
         Assert.Equal(ExitCode.Incomplete, QualityGate.Evaluate(assessment, FindingLevel.Error, strict: true).Code);
@@ -243,7 +243,7 @@ public sealed class GateTests
     {
         var assessment = CreateAssessment(
             null,
-            TargetRole.Judged,
+            TargetRole.Analyzed,
             new Gap(new SourcePosition("main.tf", 1), "not read by this version: Terraform")
         );
         Assert.Equal(
@@ -299,7 +299,7 @@ public sealed class GateTests
     {
         var assessment = CreateAssessment(
             null,
-            TargetRole.Judged,
+            TargetRole.Analyzed,
             new Gap(new SourcePosition("override.yml", 1), "not used", GapKind.Note)
         );
         Assert.Equal(

@@ -61,7 +61,7 @@ public sealed class SystemRuleExampleTests
             ? SettingsReader.Read(SettingsFile, yaml)
             : SpofSettings.Default;
         var assessment = await system.ScanAsync(settings);
-        return ChangeRuleIds.Contains(rule)
+        return rule.StartsWith("SPOF707", StringComparison.Ordinal)
             ? BaselineComparison.Compare(assessment, BaselineBuilder.Build(await earlier.ScanAsync(settings)))
             : assessment;
     }

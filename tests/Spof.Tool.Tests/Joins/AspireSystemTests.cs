@@ -304,7 +304,7 @@ public sealed class AspireSystemTests
             judged,
             Assert
                 .Single((await (hasCluster ? system.Deploy("desk", 2) : system).ScanAsync()).System.Targets, t =>
-                    t.Role == TargetRole.Judged
+                    t.Role == TargetRole.Analyzed
                 )
                 .Kind
         );

@@ -162,7 +162,7 @@ public sealed class MinorLossTests
 
         var finding = Assert.Single(await system.GetSinglePointsAsync());
         Assert.Equal(FindingLevel.Note, finding.Level);
-        Assert.Contains(reason, finding.LevelReason, StringComparison.Ordinal);
+        Assert.Contains(reason, string.Join("; ", finding.LevelReasons), StringComparison.Ordinal);
     }
 
     [Theory]

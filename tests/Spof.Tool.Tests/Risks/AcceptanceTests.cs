@@ -102,7 +102,8 @@ public sealed class AcceptanceTests : IDisposable
         );
         Assert.Equal(
             state == "grace",
-            finding.GetProperty("levelReason").GetString() == "not an error for 14 days after its acceptance expired"
+            finding.GetProperty("levelReasons").EnumerateArray().Last().GetString()
+                == "not an error for 14 days after its acceptance expired"
         );
         Assert.Equal(
             state != "accepted",

@@ -29,7 +29,7 @@ public sealed class ChartTests : IDisposable
 
         static IEnumerable<string> Verdicts(Assessment assessment) =>
             assessment
-                .Findings.Where(f => f.TargetRole == TargetRole.Judged)
+                .Findings.Where(f => f.TargetRole == TargetRole.Analyzed)
                 .Select(f =>
                     $"{f.RuleId} {f.Level} {f.Verdict} {f.NodeId} {f.Class} {string.Join(',', f.Modes)} {string.Join(',', f.Stops)}"
                 )
@@ -55,7 +55,7 @@ public sealed class ChartTests : IDisposable
 
         static IEnumerable<string> Points(Assessment assessment) =>
             assessment
-                .Findings.Where(f => f is { TargetRole: TargetRole.Judged, RuleId: "SPOF7001", Level: > FindingLevel.Note })
+                .Findings.Where(f => f is { TargetRole: TargetRole.Analyzed, RuleId: "SPOF7001", Level: > FindingLevel.Note })
                 .Select(f => $"{f.Level} {f.NodeName} {string.Join(',', f.Modes)}")
                 .Order(StringComparer.Ordinal);
     }
@@ -209,7 +209,13 @@ public sealed class ChartTests : IDisposable
         return Model
             .Json.SpofJson.Read(new MemoryStream(System.Text.Encoding.UTF8.GetBytes(json)))
             .Findings.Any(f =>
-                f is { RuleId: "SPOF7001", NodeName: "catalogue-db", TargetRole: TargetRole.Judged, IsCertainSingleFailure: true }
+                f
+                    is {
+                        RuleId: "SPOF7001",
+                        NodeName: "catalogue-db",
+                        TargetRole: TargetRole.Analyzed,
+                        IsCertainSingleFailure: true
+                    }
             );
     }
 

@@ -21,7 +21,7 @@ public sealed class EShopOnContainersTests
     {
         var assessment = await Scanned.ScanCorpusAsync("eshoponcontainers");
 
-        Assert.Equal("compose:src", Assert.Single(assessment.System.Targets, t => t.Role == TargetRole.Judged).Id);
+        Assert.Equal("compose:src", Assert.Single(assessment.System.Targets, t => t.Role == TargetRole.Analyzed).Id);
         var cluster = assessment.System.Targets.Single(t => t.Id == "k8s");
         Assert.Equal(
             "nginx-ingress-controller",

@@ -26,7 +26,7 @@ internal sealed record ExpectedFinding(
     public static string Write(Assessment assessment)
     {
         var findings = assessment
-            .Findings.Where(f => f.TargetRole == TargetRole.Judged)
+            .Findings.Where(f => f.TargetRole == TargetRole.Analyzed)
             .Select(FromFinding)
             .OrderBy(f => f.Rule, StringComparer.Ordinal)
             .ThenBy(f => f.Node, StringComparer.Ordinal)

@@ -9,7 +9,7 @@ public sealed class PracticalCleanArchitectureTests
     public async Task The_three_systems_are_assessed_separately()
     {
         var targets = (await Scanned.ScanCorpusAsync("practical-clean-architecture"))
-            .System.Targets.Where(t => t is { Role: TargetRole.Judged, Kind: TargetKind.Kubernetes })
+            .System.Targets.Where(t => t is { Role: TargetRole.Analyzed, Kind: TargetKind.Kubernetes })
             .ToArray();
 
         Assert.Equal(["k8s:src/Microservices", "k8s:src/ModularMonolith", "k8s:src/Monolith"], targets.Select(t => t.Id));

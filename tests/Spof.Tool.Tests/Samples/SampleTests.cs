@@ -27,7 +27,7 @@ public sealed class SampleTests
     public async Task FragileShop_has_exactly_its_intended_single_points_of_failure()
     {
         var points = (await Scanned.ScanSampleAsync("FragileShop"))
-            .Findings.Where(f => f is { RuleId: "SPOF7001", TargetRole: TargetRole.Judged, Verdict: OutageCertainty.Certain })
+            .Findings.Where(f => f is { RuleId: "SPOF7001", TargetRole: TargetRole.Analyzed, Verdict: OutageCertainty.Certain })
             .Select(f => (f.NodeName, Modes: string.Join(' ', f.Modes)))
             .Order();
         Assert.Equal(
@@ -70,7 +70,7 @@ public sealed class SampleTests
     [Fact]
     public async Task ResilientShop_has_no_instance_third_party_host_or_zone_single_point_of_failure()
     {
-        var findings = (await Scanned.ScanSampleAsync("ResilientShop")).Findings.Where(f => f.TargetRole == TargetRole.Judged);
+        var findings = (await Scanned.ScanSampleAsync("ResilientShop")).Findings.Where(f => f.TargetRole == TargetRole.Analyzed);
         Assert.All(findings, f => Assert.Equal(FailureClass.Region, f.Class));
     }
 
@@ -78,7 +78,7 @@ public sealed class SampleTests
     public async Task The_evidence_chain_of_every_code_dependency_runs_from_code_to_manifest()
     {
         var orders = (await Scanned.ScanSampleAsync("FragileShop")).Findings.Single(f =>
-            f is { RuleId: "SPOF7001", NodeName: "orders-db", TargetRole: TargetRole.Judged }
+            f is { RuleId: "SPOF7001", NodeName: "orders-db", TargetRole: TargetRole.Analyzed }
         );
         Assert.Equal(
             [EvidenceLayer.Code, EvidenceLayer.Config, EvidenceLayer.Manifest],
@@ -115,7 +115,7 @@ public sealed class SampleTests
     {
         var system = (await Scanned.ScanSampleAsync(sample)).System;
         Assert.Empty(system.Gaps);
-        var judged = system.Targets.Single(t => t.Role == TargetRole.Judged);
+        var judged = system.Targets.Single(t => t.Role == TargetRole.Analyzed);
         Assert.Empty(judged.Unlinked);
         Assert.Empty(judged.Unreached);
         Assert.All(system.Projects, p => Assert.Empty(p.Load.PackagesMissing));

@@ -12,12 +12,12 @@ public sealed class SiblingTests
         {
             var alone = await Scanned.ScanSampleAsync(sample);
             var target = together.System.Targets.Single(t =>
-                t.Role == TargetRole.Judged && t.Id.Contains(sample, StringComparison.Ordinal)
+                t.Role == TargetRole.Analyzed && t.Id.Contains(sample, StringComparison.Ordinal)
             );
             Assert.Empty(target.Unlinked);
-            Assert.Equal(alone.System.Targets.Single(t => t.Role == TargetRole.Judged).Coverage, target.Coverage);
+            Assert.Equal(alone.System.Targets.Single(t => t.Role == TargetRole.Analyzed).Coverage, target.Coverage);
             Assert.Equal(
-                alone.Findings.Where(f => f.TargetRole == TargetRole.Judged && f.Class is not null).Select(Told).Order(),
+                alone.Findings.Where(f => f.TargetRole == TargetRole.Analyzed && f.Class is not null).Select(Told).Order(),
                 together.Findings.Where(f => f.TargetId == target.Id && f.Class is not null).Select(Told).Order()
             );
         }

@@ -215,7 +215,7 @@ public sealed class SystemChoiceTests : IDisposable
             .WithFile("base/kustomization.yaml", "resources: [all.yaml]")
             .WithFile("extra/kustomization.yaml", "kind: Component\nresources: [all.yaml]\nreplicas: [{ name: ferry, count: 4 }]")
             .WithFile(overlay + "/kustomization.yaml", "resources: [../../base]\ncomponents: [../../extra]");
-        var target = (await Scanned.ScanFolderAsync(_folder.Root)).System.Targets.Single(t => t.Role == TargetRole.Judged);
+        var target = (await Scanned.ScanFolderAsync(_folder.Root)).System.Targets.Single(t => t.Role == TargetRole.Analyzed);
         Assert.Equal(running, string.Join(", ", target.Components.Select(c => $"{c.Name} {c.Instances}")));
     }
 
@@ -423,7 +423,7 @@ public sealed class SystemChoiceTests : IDisposable
         (await Scanned.ScanFolderAsync(_folder.Root))
             .Findings.Single(f =>
                 f.RuleId == "SPOF7001"
-                && f.TargetRole == TargetRole.Judged
+                && f.TargetRole == TargetRole.Analyzed
                 && f.NodeName.Equals(node, StringComparison.OrdinalIgnoreCase)
             )
             .Level;
@@ -431,7 +431,9 @@ public sealed class SystemChoiceTests : IDisposable
     private async Task<string> GetAnalyzedTargetIdsAsync() =>
         string.Join(
             ' ',
-            (await Scanned.ScanFolderAsync(_folder.Root)).System.Targets.Where(t => t.Role == TargetRole.Judged).Select(t => t.Id)
+            (await Scanned.ScanFolderAsync(_folder.Root))
+                .System.Targets.Where(t => t.Role == TargetRole.Analyzed)
+                .Select(t => t.Id)
         );
 
     private static string GetProjectFilePath(string project) => $"{project}/{Path.GetFileName(project)}.csproj";

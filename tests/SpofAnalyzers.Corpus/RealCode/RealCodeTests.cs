@@ -23,7 +23,7 @@ public sealed class RealCodeTests
         using var tree = await NewProjects.CreateAsync(TestContext.Current.CancellationToken);
         var scan = await tree.ScanAsync(TestContext.Current.CancellationToken);
         Assert.All(scan.Model.Projects, p => Assert.Equal(p.Load.Candidates, p.Load.Bound));
-        AssertJudged(scan);
+        AssertAnalyzed(scan);
     }
 
     [Fact]
@@ -33,7 +33,7 @@ public sealed class RealCodeTests
         foreach (var folder in Corpus)
         {
             using var tree = RealTree.CopyOf(folder);
-            AssertJudged(await tree.ScanAsync(TestContext.Current.CancellationToken));
+            AssertAnalyzed(await tree.ScanAsync(TestContext.Current.CancellationToken));
         }
     }
 
@@ -58,7 +58,7 @@ public sealed class RealCodeTests
     }
 
     /// <summary>No diagnostic without a verdict, and no verdict on what is not reported any more.</summary>
-    private static void AssertJudged(RealScan scan)
+    private static void AssertAnalyzed(RealScan scan)
     {
         var judged = VerdictFile.Read().Where(v => v.Tree == scan.Tree.Name).Select(v => v.Key).ToHashSet();
         var found = scan

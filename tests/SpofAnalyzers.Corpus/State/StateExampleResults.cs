@@ -8,17 +8,17 @@ namespace SpofAnalyzers.Corpus.State;
 /// </summary>
 internal static class StateExampleResults
 {
-    private static readonly HashSet<string> Judged = ["SPOF4001", "SPOF4002", "SPOF4008"];
+    private static readonly HashSet<string> Analyzed = ["SPOF4001", "SPOF4002", "SPOF4008"];
 
-    public static IEnumerable<Spof4001Case> Cases => [.. Spof4001CriticalCases.All, .. Spof4001BenignCases.All];
+    public static IEnumerable<CriticalStateCase> Cases => [.. CriticalStateCriticalCases.All, .. CriticalStateBenignCases.All];
 
     /// <summary>A critical example that no rule reports, with the reason.</summary>
-    public static IEnumerable<Spof4001Case> KnownMisses =>
+    public static IEnumerable<CriticalStateCase> KnownMisses =>
         Cases.Where(c => c.Expected.StartsWith("known miss:", StringComparison.Ordinal));
 
     /// <summary>A benign example that is reported anyway.</summary>
-    public static IEnumerable<Spof4001Case> KnownFalseAlarms =>
-        Spof4001BenignCases.All.Where(c => GetExpectedRule(c) is not null);
+    public static IEnumerable<CriticalStateCase> KnownFalseAlarms =>
+        CriticalStateBenignCases.All.Where(c => GetExpectedRule(c) is not null);
 
     public static async Task<IReadOnlyList<ProgramResult>> RunAsync()
     {
@@ -31,7 +31,7 @@ internal static class StateExampleResults
             verdicts.Add(
                 new ProgramResult(
                     row.Number,
-                    Judged,
+                    Analyzed,
                     isCritical ? [GetExpectedRule(row) ?? "SPOF4001"] : new HashSet<string>(),
                     found
                 )
@@ -42,6 +42,6 @@ internal static class StateExampleResults
     }
 
     /// <summary>Returns the rule that the row expects, or null for known misses and benign rows.</summary>
-    private static string? GetExpectedRule(Spof4001Case row) =>
-        row.Expected[..8] is var rule && Judged.Contains(rule) ? rule : null;
+    private static string? GetExpectedRule(CriticalStateCase row) =>
+        row.Expected[..8] is var rule && Analyzed.Contains(rule) ? rule : null;
 }

@@ -43,14 +43,18 @@ public sealed class ReferencedProjectTests
             reported,
             (
                 await RunAsync(
-                    new Spof3001Analyzer(),
+                    new UnprotectedClientAnalyzer(),
                     Shop,
                     ClientCode.Compile("Platform", [CreateDefaultsSource(body)], []).ToMetadataReference()
                 )
             ).Length
         );
         Assert.Empty(
-            await RunAsync(new Spof3001Analyzer(), Shop, ClientCode.CompileLibrary("Platform", CreateDefaultsSource(body)))
+            await RunAsync(
+                new UnprotectedClientAnalyzer(),
+                Shop,
+                ClientCode.CompileLibrary("Platform", CreateDefaultsSource(body))
+            )
         );
     }
 
@@ -64,7 +68,7 @@ public sealed class ReferencedProjectTests
         );
         var found = Assert.Single(
             await RunAsync(
-                new Spof1001Analyzer(),
+                new HardCodedEndpointAnalyzer(),
                 """
                 var http = new HttpClient();
                 var app = WebApplication.Create(args);
@@ -96,15 +100,17 @@ public sealed class ReferencedProjectTests
         );
         Assert.Empty(
             await RunAsync(
-                new Spof3001Analyzer(),
+                new UnprotectedClientAnalyzer(),
                 program[..program.IndexOf("class StripeGateway", StringComparison.Ordinal)],
                 ClientCode.Compile("Platform", [Registration], []).ToMetadataReference()
             )
         );
         Assert.Single(
-            await new RuleTest { Analyzer = new Spof3001Analyzer(), Options = ["spof.application_kind = server"] }.RunAsync(
-                Registration
-            )
+            await new RuleTest
+            {
+                Analyzer = new UnprotectedClientAnalyzer(),
+                Options = ["spof.application_kind = server"],
+            }.RunAsync(Registration)
         );
     }
 

@@ -7,16 +7,16 @@ namespace SpofAnalyzers.Tests.Harness;
 #pragma warning disable RS1036 // No compiler loads them.
 /// <summary>Runs a single fact-based rule, so that a test sees only that rule's diagnostics.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-internal sealed class Spof1001Analyzer() : CatalogAnalyzer([new Spof1001()]);
+internal sealed class HardCodedEndpointAnalyzer() : CatalogAnalyzer([new HardCodedEndpointRule()]);
 
-/// <inheritdoc cref="Spof1001Analyzer" />
+/// <inheritdoc cref="HardCodedEndpointAnalyzer" />
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-internal sealed class Spof2001Analyzer() : CatalogAnalyzer([new Spof2001()]);
+internal sealed class DatabaseWithoutFailoverAnalyzer() : CatalogAnalyzer([new DatabaseWithoutFailoverRule()]);
 
-/// <inheritdoc cref="Spof1001Analyzer" />
+/// <inheritdoc cref="HardCodedEndpointAnalyzer" />
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-internal sealed class Spof3001Analyzer() : CatalogAnalyzer([new UnprotectedClientRule()]);
+internal sealed class UnprotectedClientAnalyzer() : CatalogAnalyzer([new UnprotectedClientRule()]);
 
-/// <inheritdoc cref="Spof1001Analyzer" />
+/// <inheritdoc cref="HardCodedEndpointAnalyzer" />
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-internal sealed class Spof4001Analyzer() : CatalogAnalyzer([new Spof4001()]);
+internal sealed class CriticalStateAnalyzer() : CatalogAnalyzer([new CriticalStateRule()]);

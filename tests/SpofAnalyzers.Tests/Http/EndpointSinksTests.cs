@@ -72,7 +72,7 @@ public sealed class EndpointSinksTests
         );
         var sinks = EndpointSinks.Extract(context, trees, TestContext.Current.CancellationToken);
         Assert.Equal(2, sinks.Count);
-        var finding = Assert.Single(new Spof1001().AnalyzeFacts(new CompilationFacts { Sinks = sinks }, context));
+        var finding = Assert.Single(new HardCodedEndpointRule().AnalyzeFacts(new CompilationFacts { Sinks = sinks }, context));
         Assert.Equal(sinks[0].Location, Assert.Single(finding.AdditionalLocations));
     }
 
@@ -86,11 +86,11 @@ public sealed class EndpointSinksTests
             var configured = new System.Net.Mail.SmtpClient(args[0]);
             """;
         var (context, trees) = ClientCode.CreateContext(FactOptions.Default, program);
-        var extracted = new Spof1001().AnalyzeFacts(
+        var extracted = new HardCodedEndpointRule().AnalyzeFacts(
             FactExtractor.Extract(context, trees, TestContext.Current.CancellationToken),
             context
         );
-        var reported = await new RuleTest { Analyzer = new Spof1001Analyzer() }.RunAsync(program);
+        var reported = await new RuleTest { Analyzer = new HardCodedEndpointAnalyzer() }.RunAsync(program);
         Assert.Equal(reported.Select(d => d.Location.SourceSpan), extracted.Select(f => f.Location.SourceSpan));
         Assert.Equal(3, reported.Length);
     }

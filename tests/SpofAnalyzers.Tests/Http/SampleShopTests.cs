@@ -30,14 +30,20 @@ public sealed class SampleShopTests
     [Fact]
     public async Task Only_the_fragile_order_service_is_reported()
     {
-        var fragile = await new RuleTest { Analyzer = new Spof3001Analyzer() }.RunAsync(ReadSources("FragileShop", "Orders"));
+        var fragile = await new RuleTest { Analyzer = new UnprotectedClientAnalyzer() }.RunAsync(
+            ReadSources("FragileShop", "Orders")
+        );
         Assert.Contains(
             "'StripePayments' calls 'api.stripe.com'",
             Assert.Single(fragile).GetMessage(null),
             StringComparison.Ordinal
         );
-        Assert.Empty(await new RuleTest { Analyzer = new Spof3001Analyzer() }.RunAsync(ReadSources("ResilientShop", "Orders")));
-        Assert.Empty(await new RuleTest { Analyzer = new Spof1001Analyzer() }.RunAsync(ReadSources("ResilientShop", "Orders")));
+        Assert.Empty(
+            await new RuleTest { Analyzer = new UnprotectedClientAnalyzer() }.RunAsync(ReadSources("ResilientShop", "Orders"))
+        );
+        Assert.Empty(
+            await new RuleTest { Analyzer = new HardCodedEndpointAnalyzer() }.RunAsync(ReadSources("ResilientShop", "Orders"))
+        );
     }
 
     [Fact]

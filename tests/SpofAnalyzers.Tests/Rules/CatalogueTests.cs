@@ -88,7 +88,7 @@ public sealed class CatalogueTests
     public Task A_method_listed_in_a_catalog_counts_as_resilience() =>
         new RuleTest
         {
-            Analyzer = new Spof3001Analyzer(),
+            Analyzer = new UnprotectedClientAnalyzer(),
             AdditionalFiles = [("Contoso.spof.catalogue.json", """{ "resilienceMethods": ["Shielded"] }""")],
         }.VerifyAsync(Client);
 
@@ -96,7 +96,7 @@ public sealed class CatalogueTests
     [InlineData("Contoso.spof.catalogue.json", """{ "resilienceMethods": ["Shielded" }""")]
     [InlineData("Contoso.catalogue.json", """{ "resilienceMethods": ["Shielded"] }""")]
     public Task A_malformed_catalog_and_a_file_with_another_name_have_no_effect(string path, string text) =>
-        new RuleTest { Analyzer = new Spof3001Analyzer(), AdditionalFiles = [(path, text)] }.VerifyAsync(
+        new RuleTest { Analyzer = new UnprotectedClientAnalyzer(), AdditionalFiles = [(path, text)] }.VerifyAsync(
             Client.Replace("AddHttpClient<Pay>", "[|AddHttpClient<Pay>|]", StringComparison.Ordinal)
         );
 }

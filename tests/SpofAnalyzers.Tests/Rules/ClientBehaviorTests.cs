@@ -90,7 +90,7 @@ public sealed class ClientBehaviorTests
     [InlineData("\"tides\"", "tides")]
     [InlineData("", "")]
     public Task The_fix_registers_a_client_that_has_no_registration(string argument, string name) =>
-        new FixTest<FactRulesAnalyzer, Spof3001CodeFix>("SPOF3001").VerifyAsync(
+        new FixTest<FactRulesAnalyzer, UnprotectedClientCodeFix>("SPOF3001").VerifyAsync(
             $"""
             using Microsoft.Extensions.Http.Resilience;
             var builder = WebApplication.CreateBuilder(args);
@@ -108,7 +108,7 @@ public sealed class ClientBehaviorTests
 
     [Fact]
     public Task The_fix_enables_retries_in_AddNpgsql() =>
-        new FixTest<DefaultRulesAnalyzer, Spof2003CodeFix>("SPOF2003").VerifyAsync(
+        new FixTest<DefaultRulesAnalyzer, DatabaseWithoutRetryCodeFix>("SPOF2003").VerifyAsync(
             "WebApplication.CreateBuilder(args).Services.[|AddNpgsql<Microsoft.EntityFrameworkCore.DbContext>|](args[0]);",
             "WebApplication.CreateBuilder(args).Services.AddNpgsql<Microsoft.EntityFrameworkCore.DbContext>(args[0], npgsql => npgsql.EnableRetryOnFailure());"
         );

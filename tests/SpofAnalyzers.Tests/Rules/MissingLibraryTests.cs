@@ -90,7 +90,7 @@ public sealed class MissingLibraryTests
     [InlineData("builder.AddShopServiceDefaults();")]
     [InlineData("builder.Services.AddShopResilience();")]
     public Task Unresolved_defaults_may_make_every_client_resilient(string setup) =>
-        VerifyAsync(new Spof3001Analyzer(), "SPOF3001", setup + Payments, Charge);
+        VerifyAsync(new UnprotectedClientAnalyzer(), "SPOF3001", setup + Payments, Charge);
 
     [Theory]
     [InlineData("builder.Services.AddSwaggerGen();")]
@@ -98,7 +98,7 @@ public sealed class MissingLibraryTests
     [InlineData("if (builder.Environment.IsDevelopment()) { builder.AddServiceDefaults(); }")]
     public Task A_setup_method_unrelated_to_resilience_makes_no_client_resilient(string setup) =>
         VerifyAsync(
-            new Spof3001Analyzer(),
+            new UnprotectedClientAnalyzer(),
             "SPOF3001",
             setup + Payments.Replace("AddHttpClient", "[|AddHttpClient|]", StringComparison.Ordinal),
             Charge

@@ -74,8 +74,8 @@ public sealed class NearMissTests
         {
             Analyzer = rule switch
             {
-                "SPOF2001" => new Spof2001Analyzer(),
-                "SPOF4001" => new Spof4001Analyzer(),
+                "SPOF2001" => new DatabaseWithoutFailoverAnalyzer(),
+                "SPOF4001" => new CriticalStateAnalyzer(),
                 _ => new DefaultRulesAnalyzer(),
             },
             Rule = rule,

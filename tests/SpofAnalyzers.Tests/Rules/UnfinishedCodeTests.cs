@@ -59,7 +59,7 @@ public sealed class UnfinishedCodeTests
         );
         var thrown = new List<Exception>();
         var run = compilation.WithAnalyzers(
-            [new Spof1001Analyzer(), new Spof3001Analyzer()],
+            [new HardCodedEndpointAnalyzer(), new UnprotectedClientAnalyzer()],
             new CompilationWithAnalyzersOptions(
                 new AnalyzerOptions([]),
                 (e, _, _) => thrown.Add(e),

@@ -28,15 +28,15 @@ public sealed class StateFactsTests
         }
         """;
 
-    public static TheoryData<Spof4001Case> Rows =>
-        [.. Spof4001CriticalCases.All, .. Spof4001BenignCases.All.Where(c => c.Number != "N32")];
+    public static TheoryData<CriticalStateCase> Rows =>
+        [.. CriticalStateCriticalCases.All, .. CriticalStateBenignCases.All.Where(c => c.Number != "N32")];
 
     [Theory, MemberData(nameof(Rows))]
-    public async Task The_tool_finds_what_the_compiler_reports(Spof4001Case row)
+    public async Task The_tool_finds_what_the_compiler_reports(CriticalStateCase row)
     {
-        var reported = await new Harness.RuleTest { Analyzer = new Spof4001Analyzer() }.RunAsync(row.Source);
+        var reported = await new Harness.RuleTest { Analyzer = new CriticalStateAnalyzer() }.RunAsync(row.Source);
         var context = StateCompilation.CreateContext(StateCompilation.Compile(row.Source));
-        var found = new Spof4001()
+        var found = new CriticalStateRule()
             .AnalyzeFacts(new() { State = StateCompilation.ExtractFacts(context) }, context)
             .Select(f => f.ToDiagnostic(context.Compilation));
         Assert.Equal(reported.Select(Show), found.Select(Show));
@@ -94,12 +94,16 @@ public sealed class StateFactsTests
         );
 
     public static TheoryData<string> BrokenPrograms =>
-        [.. Spof4001CriticalCases.All.Where(c => c.Number is "P02" or "P08" or "P11" or "P25" or "P28").Select(c => c.Number)];
+        [
+            .. CriticalStateCriticalCases
+                .All.Where(c => c.Number is "P02" or "P08" or "P11" or "P25" or "P28")
+                .Select(c => c.Number),
+        ];
 
     [Theory, MemberData(nameof(BrokenPrograms))]
     public void Incomplete_programs_do_not_cause_an_exception(string number)
     {
-        var source = Spof4001CriticalCases.All.Single(c => c.Number == number).Source.Replace("[|", "").Replace("|]", "");
+        var source = CriticalStateCriticalCases.All.Single(c => c.Number == number).Source.Replace("[|", "").Replace("|]", "");
         for (var length = 40; length < source.Length; length += 37)
         {
             foreach (var text in new[] { source[..length], source.Remove(length, Math.Min(9, source.Length - length)) })

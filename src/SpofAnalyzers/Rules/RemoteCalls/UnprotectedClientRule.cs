@@ -22,7 +22,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         "Add a 'RetryPolicy' or a 'HedgingPolicy' to the channel's 'ServiceConfig', and give each call a deadline. Retry only methods that are safe to repeat.";
 
     private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
-        "SPOF3001",
+        RuleIds.UnprotectedClient,
         DiagnosticSeverity.Warning,
         "HTTP client has no retries or fallback",
         "'{0}' calls {1} without retries or a fallback{3}. {2}. {4}.",

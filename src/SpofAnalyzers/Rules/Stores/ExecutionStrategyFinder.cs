@@ -61,7 +61,7 @@ internal static class ExecutionStrategyFinder
             var providerCall = enclosingCalls.FirstOrDefault(outer =>
                 context.Options.Models.FindConnectionApi(outer.TargetMethod) is not null
             );
-            if (providerCall is not null && Spof2003.HasConnectionStringOrDataSource(providerCall))
+            if (providerCall is not null && DatabaseWithoutRetryRule.HasConnectionStringOrDataSource(providerCall))
             {
                 return false;
             }

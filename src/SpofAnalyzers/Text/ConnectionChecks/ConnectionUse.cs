@@ -72,12 +72,20 @@ internal sealed record ConnectionUse(
         var locationSuffix = location is null ? "" : " (" + location + ")";
         return ruleId switch
         {
-            "SPOF2001" => SingleHostChecks.AnalyzeRelationalConnection(connectionString, locationSuffix, this),
-            "SPOF2002" => AnalyzeFailoverConflicts(connectionString, locationSuffix),
-            "SPOF2005" => LocalDatabaseFileCheck.Analyze(connectionString, isFromConfiguration: location is not null, this),
-            "SPOF2007" => SingleHostChecks.AnalyzeMongoConnection(connectionString, locationSuffix, this),
-            "SPOF2008" => RedisConfigurationChecks.AnalyzeAbortOnConnect(connectionString, this),
-            "SPOF2009" => RedisConfigurationChecks.AnalyzeSingleEndpoint(connectionString, locationSuffix, this),
+            RuleIds.DatabaseWithoutFailover => SingleHostChecks.AnalyzeRelationalConnection(
+                connectionString,
+                locationSuffix,
+                this
+            ),
+            RuleIds.ConflictingFailoverSettings => AnalyzeFailoverConflicts(connectionString, locationSuffix),
+            RuleIds.LocalDatabaseFile => LocalDatabaseFileCheck.Analyze(
+                connectionString,
+                isFromConfiguration: location is not null,
+                this
+            ),
+            RuleIds.SingleMongoServer => SingleHostChecks.AnalyzeMongoConnection(connectionString, locationSuffix, this),
+            RuleIds.RedisBlocksStartup => RedisConfigurationChecks.AnalyzeAbortOnConnect(connectionString, this),
+            RuleIds.SingleRedisEndpoint => RedisConfigurationChecks.AnalyzeSingleEndpoint(connectionString, locationSuffix, this),
             _ => throw new ArgumentException($"{ruleId} does not analyze connection strings.", nameof(ruleId)),
         };
     }

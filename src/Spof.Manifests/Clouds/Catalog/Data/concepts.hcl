@@ -620,11 +620,6 @@ concept "vpc.limits" {
   peers   = "kics:97e94d17-e2c7-4109-a53b-6536ac1bb64e"
 }
 
-concept "ops.quota" {
-  problem = "has no quota left to scale out or fail over"
-  peers   = "aprl:a01afc4c-7439-4919-b2da-3565992ea2a7 aws-config-packs:DYNAMODB_THROUGHPUT_LIMIT_CHECK cloudsploit:aws/ec2/instanceLimit"
-}
-
 concept "wl.local-storage" {
   rule    = "SPOF6007"
   problem = "stores files on one host or instance"

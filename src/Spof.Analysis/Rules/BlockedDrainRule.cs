@@ -1,0 +1,31 @@
+using Spof.Analysis.CutSets;
+using Spof.Analysis.Findings;
+using Spof.Text;
+
+namespace Spof.Analysis.Rules;
+
+/// <summary>Reports PodDisruptionBudgets that allow no eviction and therefore block node drains (SPOF7008).</summary>
+internal sealed class BlockedDrainRule(TargetAnalysis analysis) : ISystemRule
+{
+    public IEnumerable<Finding> FindAll() =>
+        from component in analysis.Index.Components
+        where component is { DrainBlockedBy: not null, CanFail: true }
+        select CreateFinding(component, component.DrainBlockedBy!);
+
+    private Finding CreateFinding(Component component, Evidence budget) =>
+        new FindingDraft
+        {
+            RuleId = RuleIds.BlockedDrain,
+            Severity = new(FindingEffect.Weakness),
+            Message =
+                $"The PodDisruptionBudget of '{component.Name}' ({budget.Text}) allows no eviction. Node drains and cluster upgrades hang.",
+            NodeId = component.Id,
+            NodeName = component.Name,
+            AreEntryPointsDown = false,
+            Chain = [component.Evidence[0], budget],
+            Witness = [component.Id],
+            Confidence = Confidence.VeryHigh,
+            Fix = (component.Instances.Max == 1 ? Fixes.ScaleOutAndAllowOneEviction : Fixes.AllowOneEviction).ToString(),
+            Properties = ImmutableSortedDictionary<string, string>.Empty.Add("class", "drain"),
+        }.ToFinding(analysis);
+}

@@ -1,0 +1,107 @@
+using Spof.Analysis.CutSets;
+using Spof.Analysis.Findings;
+using Spof.Analysis.Graphs;
+using Spof.Text;
+
+namespace Spof.Analysis.Rules;
+
+/// <summary>
+/// Reports deployed components that keep critical state in memory (SPOF7060). If such a component runs one instance and is a
+/// single point of failure, the two findings are merged.
+/// </summary>
+internal sealed class InMemoryStateRule : ISystemRule
+{
+    /// <summary>The finding property that names the state that is kept in memory.</summary>
+    public const string HeldStateProperty = "held";
+
+    private readonly TargetAnalysis _analysis;
+    private readonly DeploymentTarget _target;
+    private readonly CriticalStateFinder _state;
+    private readonly OutageFinder _outages;
+
+    public InMemoryStateRule(TargetAnalysis analysis, CriticalStateFinder state)
+    {
+        _analysis = analysis;
+        _target = analysis.Index.Target;
+        _state = state;
+        _outages = new OutageFinder(analysis);
+    }
+
+    public IEnumerable<Finding> FindAll()
+    {
+        for (var c = 0; c < _analysis.Index.Components.Length; c++)
+        {
+            var component = _analysis.Index.Components[c];
+            if (_state.FindStateHolders(component) is { Length: > 0 } holders)
+            {
+                yield return CreateFinding(c, component, holders);
+            }
+        }
+    }
+
+    /// <summary>Merges each single-instance finding with the finding about the state that prevents a second instance.</summary>
+    /// <param name="findings">The findings of one target.</param>
+    public static IEnumerable<Finding> MergeWithSingleInstanceFindings(IReadOnlyCollection<Finding> findings)
+    {
+        var stateFindingsByNode = findings
+            .Where(f => f.RuleId == RuleIds.StateBlocksScaleOut && f.Properties["instances"] == "1")
+            .ToDictionary(f => f.NodeId, StringComparer.Ordinal);
+        var singleInstanceFindings = findings
+            .Where(f =>
+                f is { RuleId: RuleIds.SinglePointOfFailure, Class: FailureClass.Instance, Verdict: OutageCertainty.Certain }
+                && stateFindingsByNode.ContainsKey(f.NodeId)
+            )
+            .ToHashSet();
+        var mergedNodeIds = singleInstanceFindings.Select(f => f.NodeId).ToHashSet(StringComparer.Ordinal);
+        return findings
+            .Where(f => f.RuleId != RuleIds.StateBlocksScaleOut || !mergedNodeIds.Contains(f.NodeId))
+            .Select(f => singleInstanceFindings.Contains(f) ? Merge(f, stateFindingsByNode[f.NodeId]) : f);
+    }
+
+    private static Finding Merge(Finding singleInstance, Finding state) =>
+        singleInstance with
+        {
+            Message = $"'{singleInstance.NodeName}' runs 1 instance and keeps state in memory.",
+            Chain = [.. state.Chain.Concat(singleInstance.Chain).Distinct().OrderBy(e => e.Layer)],
+            Properties = singleInstance.Properties.SetItem(HeldStateProperty, state.Properties[HeldStateProperty]),
+        };
+
+    private Finding CreateFinding(int componentIndex, Component component, StateHolder[] holders)
+    {
+        var (modes, downEntryPoints) = _outages.FindDownEntryPoints([componentIndex], OutageCertainty.Certain, Modes.Serving);
+        var (_, possiblyDownEntryPoints) = _outages.FindDownEntryPoints(
+            [componentIndex],
+            OutageCertainty.Possible,
+            Modes.Serving
+        );
+        var evidence = holders[0]
+            .Evidence.Concat(holders.Skip(1).SelectMany(h => h.Evidence.Take(1)))
+            .Concat(component.Evidence.Take(1))
+            .OrderBy(e => e.Layer)
+            .ToImmutableArray();
+        var confidence = ConfidenceCalculator.GetChainConfidence(evidence);
+        var mayRunSeveralInstances = component.Instances.Min > 1 || component.Instances.Max > 1;
+        var names = Messages.FormatNames([.. holders.Select(h => h.Name)]);
+        return new FindingDraft
+        {
+            RuleId = RuleIds.StateBlocksScaleOut,
+            Severity = new(FindingEffect.LostWork),
+            Message = mayRunSeveralInstances
+                ? $"'{component.Name}' runs {component.Instances} instances with in-memory state. Their results differ, and a failure loses data."
+                : $"'{component.Name}' keeps state in memory. It cannot scale out, and a restart loses the state.",
+            NodeId = component.Id,
+            NodeName = component.Name,
+            Modes = modes,
+            EntryPoints = [.. downEntryPoints.Select(e => _target.EntryPoints[e])],
+            PossiblyDownEntryPoints = possiblyDownEntryPoints,
+            Chain = evidence,
+            Witness = [component.Id],
+            Confidence = confidence,
+            Fix = $"Move {names} to a shared store. {CriticalStateFinder.SharedStateCaution}",
+            Properties = ImmutableSortedDictionary<string, string>
+                .Empty.Add("class", "dataLoss")
+                .Add(HeldStateProperty, names)
+                .Add("instances", component.Instances.ToString()),
+        }.ToFinding(_analysis);
+    }
+}

@@ -1,0 +1,127 @@
+using Spof.Analysis.CutSets;
+using Spof.Analysis.Findings;
+using Spof.Analysis.Graphs;
+using Spof.Text;
+
+namespace Spof.Analysis.Rules;
+
+/// <summary>Reports failed resource checks (such as SPOF6001), rated by the entry points that require the resource.</summary>
+/// <param name="analysis">The analyzed target.</param>
+/// <param name="singleFailureFindings">The single-failure findings of the target.</param>
+internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Finding> singleFailureFindings) : ISystemRule
+{
+    /// <summary>The finding property that lists the equivalent checks of other scanners.</summary>
+    public const string OtherScannersProperty = "otherScanners";
+
+    /// <summary>The ids of the rules about instance or zone redundancy. The first one is about instances.</summary>
+    public static readonly string[] RedundancyRuleIds =
+    [
+        RuleIds.SingleCloudInstance,
+        RuleIds.SingleCloudZone,
+        RuleIds.StandbyWithoutFailover,
+    ];
+
+    /// <summary>The ids of the rules about unexpectedly low durability, which no single-failure finding covers.</summary>
+    private static readonly string[] DurabilityRuleIds = [RuleIds.LostInPublishing, RuleIds.LocalDaprComponent];
+
+    /// <summary>The check for a quota that normal use exhausts. The outage lasts for hours, so it also matters at startup.</summary>
+    private const string QuotaConcept = "paas.request-quota";
+
+    private readonly OutageFinder _outages = new(analysis);
+
+    private readonly HashSet<string> _reportedNodeIds =
+    [
+        .. singleFailureFindings
+            .Where(f => f is { Level: > FindingLevel.Note, Class: <= FailureClass.Zone })
+            .SelectMany(f => f.Witness.Take(1).Append(f.NodeId)),
+    ];
+
+    public IEnumerable<Finding> FindAll() =>
+        from component in analysis.Index.Components
+        where component is { Checks.IsEmpty: false, Instances.Max: not 0 }
+        let dependents = FindDependents(component, Modes.Serving)
+        from check in component.Checks
+        select CreateFinding(component, check, check.Concept == QuotaConcept ? FindDependents(component, Modes.All) : dependents);
+
+    private EntryPoint[] FindDependents(Component component, ImmutableArray<OperationMode> modes)
+    {
+        var down = _outages.FindDownEntryPoints([analysis.Index.IndexOf(component.Id)], OutageCertainty.Certain, modes);
+        return [.. down.EntryPoints.Select(e => analysis.Index.Target.EntryPoints[e])];
+    }
+
+    private SeverityFacts GetSeverityFacts(Component component, ConceptCheck check)
+    {
+        SeverityFacts facts = check.RuleId switch
+        {
+            RuleIds.WrongPort or RuleIds.MissingSessionAffinity => new(FindingEffect.LostWork)
+            {
+                Uncertainty = check.At.How == EvidenceCertainty.Inferred ? "the connection is inferred" : null,
+            },
+            var id when DurabilityRuleIds.Contains(id) || check.Concept == QuotaConcept => new(FindingEffect.LostWork),
+            var id when RedundancyRuleIds.Contains(id) => new(FindingEffect.ReducedAvailability)
+            {
+                Mitigation = FindMitigation(component, check),
+            },
+            _ => new(FindingEffect.Weakness),
+        };
+        return check.UnknownReason is null ? facts : facts with { Uncertainty = "it depends on an unknown value" };
+    }
+
+    private string? FindMitigation(Component component, ConceptCheck check) =>
+        IsReportedElsewhere(component, check) ? "another finding reports the outage" : null;
+
+    private bool IsReportedElsewhere(Component component, ConceptCheck check) =>
+        _reportedNodeIds.Contains(component.Id)
+        || component.Placements.SelectMany(p => p.Shares).Any(share => _reportedNodeIds.Contains(share.DomainId))
+        || (component is { Kind: ComponentKind.LoadBalancer } && check.RuleId == RedundancyRuleIds[0]);
+
+    private static Remedy ChooseFix(Component component)
+    {
+        var zoneFix = component.Cloud?.ZoneFix;
+        var specificFix = component.Instances.Min > 1 ? zoneFix ?? component.InstanceFix : component.InstanceFix ?? zoneFix;
+        return specificFix ?? Fixes.GetSingleInstanceFix(component.Kind);
+    }
+
+    private string DescribeProblem(Component component, ConceptCheck check, EntryPoint[] dependents)
+    {
+        var problem = $"'{component.Name}' {check.Problem}.";
+        if (check.UnknownReason is not null)
+        {
+            problem = $"It is unknown whether {problem}";
+        }
+
+        string[] callers =
+        [
+            .. analysis
+                .Index.Services.GetImpact(dependents.Select(e => e.ComponentId))
+                .Where(s => s.ServiceId != component.Id)
+                .Select(s => s.Name),
+        ];
+        return callers.Length == 0 ? problem : $"{problem} Required by {Phrases.FormatList(callers, maxShown: 1)}.";
+    }
+
+    private Finding CreateFinding(Component component, ConceptCheck check, EntryPoint[] dependents)
+    {
+        var certainty = check.UnknownReason is null ? OutageCertainty.Certain : OutageCertainty.Possible;
+        return new FindingDraft
+        {
+            RuleId = check.RuleId,
+            Severity = GetSeverityFacts(component, check),
+            Message = DescribeProblem(component, check, dependents),
+            NodeId = component.Id,
+            NodeName = component.Name,
+            EntryPoints = dependents,
+            AreEntryPointsDown = false,
+            Verdict = certainty,
+            Chain = [check.At],
+            Witness = [component.Id],
+            Confidence = Confidence.VeryHigh,
+            Fix = check.Fix ?? ChooseFix(component).ToString(),
+            Unknowns = check.UnknownReason is { } reason ? [new UnknownFact(check.Concept, reason, check.At.At)] : [],
+            Discriminator = check.Concept,
+            Properties = ImmutableSortedDictionary<string, string>
+                .Empty.Add("concept", check.Concept)
+                .Add(OtherScannersProperty, check.Peers),
+        }.ToFinding(analysis);
+    }
+}

@@ -1,0 +1,230 @@
+using Spof.Analysis.CutSets;
+using Spof.Analysis.Findings;
+using Spof.Analysis.Graphs;
+
+namespace Spof.Analysis.Rules;
+
+/// <summary>
+/// Reports single failures that take down an entry point: an instance or third party (SPOF7001, SPOF7006), a host (SPOF7003), a
+/// zone (SPOF7004) or a region (SPOF7005). This class selects the failures to report and rates them;
+/// <see cref="ComponentFailureDescriber"/> and <see cref="DomainFailureDescriber"/> supply the messages and fixes.
+/// </summary>
+internal sealed class SingleFailureRule : ISystemRule
+{
+    /// <summary>The finding property that holds the <see cref="Weakness"/> kind when a setting causes the outage.</summary>
+    public const string CauseProperty = "cause";
+
+    /// <summary>The finding property that is present when the failure of the primary alone causes the outage.</summary>
+    public const string OnlyPrimaryProperty = "onlyPrimary";
+
+    /// <summary>The finding property that is present when the component requires all of its instances.</summary>
+    public const string AllInstancesRequiredProperty = "oneOfSeveral";
+
+    private readonly TargetAnalysis _analysis;
+    private readonly EvidenceChainBuilder _evidence;
+    private readonly OutageFinder _outages;
+    private readonly ComponentFailureDescriber _componentDescriber;
+    private readonly DomainFailureDescriber _domainDescriber;
+    private List<Finding>? _findings;
+
+    public SingleFailureRule(TargetAnalysis analysis, EvidenceChainBuilder evidence, CriticalStateFinder state)
+    {
+        _analysis = analysis;
+        _evidence = evidence;
+        _outages = new OutageFinder(analysis);
+        _componentDescriber = new ComponentFailureDescriber(analysis.Index, evidence, state);
+        _domainDescriber = new DomainFailureDescriber(analysis, evidence);
+    }
+
+    private ImmutableArray<EntryPoint> EntryPoints => _analysis.Index.Target.EntryPoints;
+
+    private FunctionGraph BestCaseReadGraph => _analysis.Solutions[OperationMode.Read].Optimistic.Graph;
+
+    public IEnumerable<Finding> FindAll() => _findings ??= [.. CreateFindings()];
+
+    private IEnumerable<Finding> CreateFindings()
+    {
+        // An unnamed domain is a host or zone that the manifests do not identify. It has the ID of the component that runs in it.
+        var unnamedDomainFailures = new List<ReportableFailure>();
+        foreach (var failure in FindReportableFailures())
+        {
+            if (failure.Class is FailureClass.Instance or FailureClass.ThirdParty)
+            {
+                yield return CreateFinding(_componentDescriber.Describe(failure.Class, failure.NodeId, failure.Impacts));
+            }
+            else if (_analysis.Index.Domains.IndexOf(failure.NodeId) >= 0)
+            {
+                yield return CreateFinding(_domainDescriber.DescribeNamedDomain(failure.Class, failure.NodeId, failure.Impacts));
+            }
+            else
+            {
+                unnamedDomainFailures.Add(failure);
+            }
+        }
+
+        foreach (var failures in unnamedDomainFailures.GroupBy(failure => failure.NodeId, StringComparer.Ordinal))
+        {
+            foreach (var description in DescribeUnnamedDomainFailures(failures.Key, [.. failures]))
+            {
+                yield return CreateFinding(description);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Returns true for a service on a host that no manifest describes, so its redundancy is managed elsewhere.
+    /// </summary>
+    public static bool IsExternallyHostedService(Component component) =>
+        component is { Kind: ComponentKind.Workload, IsInOwnDomain: false } && component.IsExternal;
+
+    /// <summary>
+    /// Returns the failures that get a finding. A domain qualifies only if it takes down an entry point that no single instance
+    /// in it takes down. Startup is ignored for domains.
+    /// </summary>
+    private IEnumerable<ReportableFailure> FindReportableFailures()
+    {
+        var duplicates = new DuplicateImpactDetector(_analysis);
+        var impactsByFailure = EntryPointImpact
+            .FindAll(_analysis, order: 1)
+            .GroupBy(i => (i.Cut.Events[0].Class, i.Cut.Events[0].NodeId));
+        foreach (var impacts in impactsByFailure)
+        {
+            var (failureClass, nodeId) = impacts.Key;
+            var isDomain = failureClass > FailureClass.ThirdParty;
+            var relevant = Array.FindAll([.. impacts], impact => !isDomain || impact.Mode != OperationMode.Start);
+            var unreported = isDomain ? Array.FindAll(relevant, impact => !duplicates.IsAlreadyReported(impact)) : relevant;
+            if (unreported.Length > 0 && !IsReportedAsOverload(failureClass, nodeId))
+            {
+                yield return new ReportableFailure(
+                    failureClass,
+                    nodeId,
+                    FailureImpacts.Create(EntryPoints, unreported, relevant)
+                );
+            }
+        }
+    }
+
+    /// <summary>Returns true if an instance is required only to carry the load. SPOF7010 reports that case.</summary>
+    private bool IsReportedAsOverload(FailureClass failureClass, string nodeId) =>
+        failureClass == FailureClass.Instance && BestCaseReadGraph.Redundancy[_analysis.Index.IndexOf(nodeId)].IsLimitedByLoad;
+
+    /// <summary>Describes each certain failure of a component's unnamed domains, and all possible ones together.</summary>
+    private IEnumerable<SingleFailureDescription> DescribeUnnamedDomainFailures(string componentId, ReportableFailure[] failures)
+    {
+        var certain = failures.Where(failure => failure.Impacts.Verdict == OutageCertainty.Certain).ToArray();
+        foreach (var failure in certain)
+        {
+            yield return _domainDescriber.DescribeUnnamedDomain([failure.Class], componentId, failure.Impacts);
+        }
+
+        // A possible failure adds nothing if a smaller domain is already known to take down the component.
+        var possible = failures
+            .Where(failure => failure.Impacts.Verdict != OutageCertainty.Certain)
+            .Where(failure => certain.All(certainFailure => certainFailure.Class > failure.Class))
+            .Where(failure => !IsDownWithSmallerNamedDomain(componentId, FailureEventTable.GetDomainKind(failure.Class)))
+            .OrderBy(failure => failure.Class)
+            .ToArray();
+        if (possible.Length > 0)
+        {
+            yield return _domainDescriber.DescribeUnnamedDomain(
+                [.. possible.Select(failure => failure.Class)],
+                componentId,
+                possible[0].Impacts
+            );
+        }
+    }
+
+    /// <summary>Returns true if a named domain smaller than <paramref name="kind"/> takes down the component.</summary>
+    private bool IsDownWithSmallerNamedDomain(string componentId, FailureDomainKind kind)
+    {
+        var component = _analysis.Index.IndexOf(componentId);
+        var threshold = LeafCutSets.GetDomainThreshold(BestCaseReadGraph, component);
+        for (var smaller = FailureDomainKind.Host; smaller < kind; smaller++)
+        {
+            foreach (var layout in _analysis.Index.Distributions[component].GetLayouts(smaller))
+            {
+                if (layout.Domains.Any(domain => layout.CountFailedInstances(domain, -1) >= threshold))
+                {
+                    return true;
+                }
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>Creates a finding whose severity, confidence and witness come from the most severe impact.</summary>
+    private Finding CreateFinding(SingleFailureDescription failure)
+    {
+        var impacts = failure.Impacts;
+        var (mostSevere, severity) = impacts.FindMostSevere(GetSeverityFacts);
+        var finding = new FindingDraft
+        {
+            RuleId = failure.RuleId,
+            Severity = severity with { Mitigation = failure.Mitigation },
+            Message = failure.Message,
+            NodeId = failure.NodeId,
+            NodeName = failure.NodeName,
+            Class = failure.Class,
+            Modes = impacts.Modes,
+            EntryPoints = impacts.DownEntryPoints,
+            DownComponents = _outages.FindDownComponents(failure.GetFailedFunctions, impacts.Verdict, impacts.Modes),
+            PossiblyDownEntryPoints = impacts.PossiblyDownEntryPointIndexes,
+            Chain = failure.EvidenceOverride ?? BuildEvidenceChain(mostSevere),
+            Witness = mostSevere.Cut.Witness,
+            Confidence = severity.Confidence,
+            Verdict = impacts.Verdict,
+            Fix = failure.Fix.ToString(),
+            Unknowns = [.. impacts.ReportedImpacts.SelectMany(impact => impact.Cut.Unknowns).Distinct()],
+            Properties = failure.Properties.SetItem("tier", impacts.MostCriticalTier.ToString()),
+        }.ToFinding(_analysis);
+        return AddBlockedRestarts(finding, failure);
+
+        Confidence GetConfidence(EntryPointImpact impact) =>
+            _evidence.GetConfidence(
+                impact.Cut.Path,
+                impact.Mode,
+                EntryPoints[impact.EntryPoint],
+                failure.GetPlacementEvidence(impact)
+            );
+
+        SeverityFacts GetSeverityFacts(EntryPointImpact impact)
+        {
+            var effect = impact.Mode == OperationMode.Start ? FindingEffect.BlockedStartup : FindingEffect.Outage;
+            return SeverityFacts.FromFailure(failure.Class, impact.Cut.Verdict, effect) with
+            {
+                Confidence = GetConfidence(impact),
+            };
+        }
+
+        ImmutableArray<Evidence> BuildEvidenceChain(EntryPointImpact impact) =>
+            _evidence.BuildChain(
+                impact.Cut.Witness,
+                impact.Mode,
+                EntryPoints[impact.EntryPoint],
+                failure.GetPlacementEvidence(impact)
+            );
+    }
+
+    /// <summary>Adds the services that stay up but cannot restart, and the fix for them.</summary>
+    private Finding AddBlockedRestarts(Finding finding, SingleFailureDescription failure)
+    {
+        if (failure.StartFix is not { } startFix)
+        {
+            return finding;
+        }
+
+        var blockedIds = failure.Impacts.StartOnlyImpacts.Select(impact => EntryPoints[impact.EntryPoint].ComponentId);
+        ImmutableArray<string> names =
+        [
+            .. _analysis
+                .Index.Services.GetImpact(blockedIds)
+                .Where(service => service.Backends is null)
+                .Where(service => !finding.AffectedServices.Contains(service.ServiceId))
+                .Select(service => service.Name),
+        ];
+        return names.IsEmpty ? finding : finding with { CannotRestart = new(names, startFix.ToString()) };
+    }
+
+    private sealed record ReportableFailure(FailureClass Class, string NodeId, FailureImpacts Impacts);
+}

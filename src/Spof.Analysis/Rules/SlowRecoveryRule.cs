@@ -1,0 +1,59 @@
+using Spof.Analysis.Calls;
+using Spof.Analysis.CutSets;
+using Spof.Analysis.Findings;
+using Spof.Text;
+
+namespace Spof.Analysis.Rules;
+
+/// <summary>Reports clients that keep failing after their server is available again (SPOF7024).</summary>
+internal sealed class SlowRecoveryRule(TargetAnalysis analysis) : ISystemRule
+{
+    public IEnumerable<Finding> FindAll() => analysis.Index.SlowRecoveries.Select(CreateFinding);
+
+    private Finding CreateFinding(SlowRecovery recovery)
+    {
+        var (index, delay) = (analysis.Index, recovery.Delay);
+        var caller = index.Services.GetName(recovery.CallerId);
+        var trigger = delay.DescribeTrigger($"'{recovery.Server.Name}'");
+        var affected = index
+            .Target.EntryPoints.Where(e => recovery.DownComponents.Contains(index.IndexOf(e.ComponentId)))
+            .ToList();
+        var confidence = ConfidenceCalculator.GetChainConfidence(recovery.Dependency.Evidence);
+        return new FindingDraft
+        {
+            RuleId = RuleIds.SlowRecovery,
+            Severity = GetSeverityFacts(recovery, affected),
+            Message = $"After {trigger}, '{caller}' {delay.Effect} {delay.DescribeDuration()}.",
+            NodeId = recovery.CallerId,
+            NodeName = caller,
+            EntryPoints = affected,
+            AreEntryPointsDown = false,
+            Chain = delay.At is { } use
+                ? [use, .. recovery.Dependency.Evidence.Where(e => e.At != use.At)]
+                : recovery.Dependency.Evidence,
+            Witness = [recovery.Server.Id, recovery.CallerId],
+            Confidence = confidence,
+            Verdict = delay.MayBePrevented ? OutageCertainty.Possible : OutageCertainty.Certain,
+            Fix = $"{delay.Fix} Source: {delay.Source}.",
+            Discriminator = $"{recovery.Server.Id}/{delay.After}",
+        }.ToFinding(analysis);
+    }
+
+    private static SeverityFacts GetSeverityFacts(SlowRecovery recovery, List<EntryPoint> affected) =>
+        new(FindingEffect.SpreadingFailure)
+        {
+            Uncertainty = recovery.Delay switch
+            {
+                { MayBePrevented: true } => "the connection string is unknown and may prevent it",
+                { After: RecoveryTrigger.RoleChange } => "it depends on the timing of the failover",
+                _ => null,
+            },
+            Mitigation = recovery switch
+            {
+                { Delay.Seconds: not null } when affected.Count == 0 => "no entry point is known to require the client",
+                { Delay.After: RecoveryTrigger.Disconnect or RecoveryTrigger.RoleChange } => null,
+                { Delay.After: RecoveryTrigger.HostLoss, Server.Instances.Min: > 1 } => null,
+                _ => "it prolongs an outage that the server would have anyway",
+            },
+        };
+}

@@ -1,0 +1,31 @@
+using Spof.Analysis.CutSets;
+using Spof.Analysis.Findings;
+using Spof.Text;
+
+namespace Spof.Analysis.Rules;
+
+/// <summary>Reports stores whose instances share one address but do not replicate their data (SPOF7013).</summary>
+internal sealed class UnreplicatedStoreRule(TargetAnalysis analysis) : ISystemRule
+{
+    public IEnumerable<Finding> FindAll() =>
+        from component in analysis.Index.Components
+        where component is { Replication: ReplicationStyle.Independent, Instances.Min: > 1 }
+        select CreateFinding(component);
+
+    private Finding CreateFinding(Component store) =>
+        new FindingDraft
+        {
+            RuleId = RuleIds.UnreplicatedStore,
+            Severity = new(FindingEffect.InconsistentData),
+            Message =
+                $"'{store.Name}' runs {store.Instances} instances that do not replicate. Each connection reaches different data.",
+            NodeId = store.Id,
+            NodeName = store.Name,
+            AreEntryPointsDown = false,
+            Chain = store.Evidence,
+            Witness = [store.Id],
+            Confidence = Confidence.High,
+            Fix = Fixes.UseReplicatingService.ToString(),
+            Properties = ImmutableSortedDictionary<string, string>.Empty.Add("class", "dataLoss"),
+        }.ToFinding(analysis);
+}

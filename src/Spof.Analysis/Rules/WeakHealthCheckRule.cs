@@ -1,0 +1,69 @@
+using Spof.Analysis.CutSets;
+using Spof.Analysis.Findings;
+using Spof.Text;
+
+namespace Spof.Analysis.Rules;
+
+/// <summary>
+/// Reports probes that fail when a dependency fails (SPOF7009), and proxies that detect only some backend failures (SPOF7012).
+/// No cut set shows these problems, because they occur during a failover or while an instance hangs.
+/// </summary>
+internal sealed class WeakHealthCheckRule(TargetAnalysis analysis) : ISystemRule
+{
+    /// <summary>The finding property that holds the number of dependencies whose failure fails the probe.</summary>
+    public const string CheckedDependenciesProperty = "checkedDependencies";
+
+    /// <summary>Returns one finding for each probe or backend list, regardless of its number of dependencies or routes.</summary>
+    public IEnumerable<Finding> FindAll()
+    {
+        var weakDependencies = analysis
+            .Index.Target.Dependencies.Where(d => d.Strength == DependencyStrength.Hard)
+            .Where(d =>
+                d.Weakness is { Kind: not (WeaknessKind.NoFailover or WeaknessKind.TooFewCopies or WeaknessKind.RequiredStandby) }
+            );
+        return weakDependencies.OrderBy(d => d.Weakness!.Kind).GroupBy(d => d.Evidence[^1].At).Select(CreateFindingForLocation);
+
+        Finding CreateFindingForLocation(IEnumerable<Dependency> dependencies)
+        {
+            var first = dependencies.First();
+            return CreateFinding(first, dependencies.Count(d => d.Weakness!.Kind == first.Weakness!.Kind));
+        }
+    }
+
+    private Finding CreateFinding(Dependency dependency, int checkedDependencyCount)
+    {
+        var (kind, reason, fix) = dependency.Weakness!;
+        var component = analysis.Index.Components[analysis.Index.IndexOf(dependency.From)];
+        var isProxy = kind == WeaknessKind.PartialFailover;
+        var ruleId = isProxy ? RuleIds.PartialProxyFailover : RuleIds.DependentProbe;
+        var chain = isProxy ? dependency.Evidence : [dependency.Evidence[^1], .. dependency.Evidence[..^1]];
+        return new FindingDraft
+        {
+            RuleId = ruleId,
+            Severity = GetSeverityFacts(kind),
+            Message = reason,
+            NodeId = component.Id,
+            NodeName = analysis.Index.Services.GetName(component.Id),
+            AreEntryPointsDown = false,
+            Chain = chain,
+            Witness = [component.Id],
+            Confidence = ConfidenceCalculator.GetChainConfidence(dependency.Evidence),
+            Fix = fix.ToString(),
+            Discriminator = kind.ToString(),
+            Properties = isProxy
+                ? ImmutableSortedDictionary<string, string>.Empty
+                : ImmutableSortedDictionary<string, string>.Empty.Add(CheckedDependenciesProperty, $"{checkedDependencyCount}"),
+        }.ToFinding(analysis);
+    }
+
+    private static SeverityFacts GetSeverityFacts(WeaknessKind kind) =>
+        new(FindingEffect.SpreadingFailure)
+        {
+            Mitigation = kind switch
+            {
+                WeaknessKind.Liveness or WeaknessKind.ReadinessOfOptional => null,
+                WeaknessKind.ReadinessOfSome => "some routes require the dependency anyway",
+                _ => "the proxy does skip a backend that has exited",
+            },
+        };
+}

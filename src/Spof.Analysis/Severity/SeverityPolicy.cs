@@ -1,0 +1,134 @@
+using Spof.Analysis.Findings;
+
+namespace Spof.Analysis.Severity;
+
+/// <summary>Sets the levels of findings. The section "Severity" of <c>docs/analysis.md</c> lists the steps in the same order.</summary>
+internal static class SeverityPolicy
+{
+    /// <summary>The least critical tier whose outage is an error.</summary>
+    public const int MaxCriticalTier = 1;
+
+    /// <summary>Returns the level of a system finding. The effect sets it; certainty, criticality and mitigations can only lower it.</summary>
+    public static SeverityDecision Decide(SeverityFacts facts)
+    {
+        var (level, maxTier, reason) = RateEffect(facts.Effect);
+        return new SeverityDecision(level, [reason])
+            .Limit(FindingLevel.Note, facts.Uncertainty)
+            .LimitByConfidence(facts.Confidence)
+            .LimitByCriticality(facts.EntryPoint, maxTier)
+            .Limit(FindingLevel.Note, facts.Mitigation);
+    }
+
+    /// <summary>Returns the level of a code finding, which starts with the severity that its analyzer reports.</summary>
+    public static SeverityDecision Decide(CodeFinding finding, CodeFindingMitigations mitigations)
+    {
+        if (finding.Properties.ContainsKey(CodeFinding.ConfiguredSeverityProperty))
+        {
+            return new(finding.Level, ["an .editorconfig or the project sets this severity"]);
+        }
+
+        if (finding.IsReplicated)
+        {
+            return new(FindingLevel.Warning, ["several instances already run"]);
+        }
+
+        var reported = new SeverityDecision(
+            finding.Level,
+            [$"the analyzer reports it as a {finding.Level.ToString().ToLowerInvariant()}"]
+        );
+        return finding.Level == FindingLevel.Warning ? reported.Limit(FindingLevel.Note, mitigations.Find(finding)) : reported;
+    }
+
+    /// <summary>Lowers a finding about a development setup to a note. Third parties are exempt, because production calls them too.</summary>
+    public static Finding ApplyDeployment(Finding finding, DeploymentTarget target) =>
+        finding.Class != FailureClass.ThirdParty && GetNonProductionReason(target) is { } reason
+            ? Limit(finding, FindingLevel.Note, "this is a development setup: " + reason)
+            : finding;
+
+    /// <summary>Applies the most specific entry under <c>rules</c> in <c>spof.yml</c>.</summary>
+    public static Finding ApplySettings(Finding finding, ImmutableArray<RuleSetting> rules) =>
+        rules.Where(r => r.AppliesTo(finding.RuleId)).MaxBy(r => r.Pattern.TrimEnd('*').Length) is { } rule
+            ? SetLevel(finding, rule.Level, $"set for {rule.Pattern} under 'rules' in spof.yml")
+            : finding;
+
+    /// <summary>Keeps a finding whose acceptance has just expired from failing the gate.</summary>
+    public static Finding ApplyGracePeriod(Finding finding, int days) =>
+        Limit(finding, FindingLevel.Warning, $"not an error for {days} days after its acceptance expired");
+
+    /// <summary>Returns the highest level of an effect, and the last tier for which it is more than a note (null if the tier is ignored).</summary>
+    private static (FindingLevel Level, int? MaxTier, string Reason) RateEffect(FindingEffect effect) =>
+        effect switch
+        {
+            FindingEffect.Outage => (FindingLevel.Error, 2, "one failure takes down an entry point"),
+            FindingEffect.InconsistentData => (FindingLevel.Error, null, "the data is inconsistent even if nothing fails"),
+            FindingEffect.HarmfulChange => (FindingLevel.Error, null, "the change causes an outage or removes redundancy"),
+            FindingEffect.RiskyChange => (
+                FindingLevel.Warning,
+                null,
+                "the change relies on a fallback, or has an unknown effect"
+            ),
+            FindingEffect.Malfunction => (FindingLevel.Warning, null, "the system stops or misses its SLO in normal operation"),
+            FindingEffect.SpreadingFailure => (
+                FindingLevel.Warning,
+                null,
+                "a short or partial failure becomes a long or complete one"
+            ),
+            FindingEffect.LostWork => (FindingLevel.Warning, 3, "requests or data are lost in normal operation"),
+            FindingEffect.BlockedStartup => (FindingLevel.Warning, 2, "it blocks startup"),
+            FindingEffect.Overload => (FindingLevel.Warning, 2, "one failure overloads the remaining instances"),
+            FindingEffect.DomainOutage => (FindingLevel.Warning, 1, "the failure of a host or zone takes down an entry point"),
+            FindingEffect.ReducedAvailability => (FindingLevel.Warning, 1, "it makes outages longer or more frequent"),
+            FindingEffect.DoubleFailure => (FindingLevel.Warning, 0, "two failures together take down an entry point"),
+            FindingEffect.RegionOutage => (FindingLevel.Note, null, "it takes the failure of a region"),
+            FindingEffect.Weakness => (FindingLevel.Note, null, "it causes no outage by itself"),
+            _ => throw new ArgumentOutOfRangeException(nameof(effect)),
+        };
+
+    private static SeverityDecision LimitByConfidence(this SeverityDecision decision, Confidence confidence) =>
+        confidence switch
+        {
+            Confidence.Low => decision.Limit(FindingLevel.Note, "the confidence is low"),
+            Confidence.Medium => decision.Limit(FindingLevel.Warning, "the confidence is medium"),
+            _ => decision,
+        };
+
+    private static SeverityDecision LimitByCriticality(this SeverityDecision decision, EntryPoint? entryPoint, int? maxTier)
+    {
+        if (maxTier is null)
+        {
+            return decision;
+        }
+
+        if (entryPoint is null)
+        {
+            return decision.Limit(FindingLevel.Note, "no entry point is known to be affected");
+        }
+
+        var maximum = entryPoint.Tier switch
+        {
+            var tier when tier > maxTier => FindingLevel.Note,
+            > MaxCriticalTier => FindingLevel.Warning,
+            _ => FindingLevel.Error,
+        };
+        return decision.Limit(maximum, $"'{entryPoint.Name}' has tier {entryPoint.Tier}");
+    }
+
+    private static string? GetNonProductionReason(DeploymentTarget target) =>
+        target switch
+        {
+            { StandsInFor: { } format } => $"{format}, which deploys production, was not read",
+            { IsUnpublished: true, Kind.IsSingleHost: true } => "the Compose project is for developers",
+            { IsUnpublished: true } => "the AppHost is not known to be published",
+            _ => null,
+        };
+
+    private static Finding Limit(Finding finding, FindingLevel maximum, string reason) =>
+        finding.Level > maximum ? SetLevel(finding, maximum, reason) : finding;
+
+    private static Finding SetLevel(Finding finding, FindingLevel level, string reason) =>
+        finding with
+        {
+            Level = level,
+            LevelReasons = finding.LevelReasons.Add(reason),
+        };
+}

@@ -1,0 +1,78 @@
+using SpofAnalyzers.Resilience;
+
+namespace SpofAnalyzers.Rules;
+
+/// <summary>
+/// SPOF5009: Reports an unhandled remote call in the loop of a background service. Its exception stops the host, so the
+/// dependency of one loop becomes a dependency of every request that the process serves.
+/// </summary>
+internal sealed class WorkerStopsHostRule() : TypeRule(Rule)
+{
+    private const string Fix = "Catch the exception inside the loop. Log it and wait before the next iteration.";
+
+    private const string TimeoutFix =
+        "Catch the exception inside the loop with the filter 'when (!stoppingToken.IsCancellationRequested)'.";
+
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
+        RuleIds.WorkerStopsHost,
+        DiagnosticSeverity.Warning,
+        "Failed remote call in a background service stops the host",
+        "The loop in '{0}' {2} of '{1}'. {3}. Catch the exception inside the loop and retry.",
+        "Since .NET 6, an unhandled exception in a background service stops the host."
+    );
+
+    private static readonly string[] WebHostTypeNames = ["WebApplication", "IApplicationBuilder", "WebHost"];
+
+    public override IReadOnlyList<string> BaseTypeNames => ["BackgroundService"];
+
+    public override RuleFinding? AnalyzeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
+    {
+        if (
+            BackgroundLoop.FindExecuteBody(type, context, cancellationToken) is not { } body
+            || CompilationIdentifiers.Get(context).Contains("BackgroundServiceExceptionBehavior", cancellationToken)
+        )
+        {
+            return null;
+        }
+
+        var loops = body.GetOperationsInSameFunction()
+            .Where(o =>
+                o
+                    is IWhileLoopOperation
+                        or IForEachLoopOperation { IsAsynchronous: true }
+                        or IForLoopOperation { Condition: null }
+            )
+            .ToList();
+        var servesRequests = ServesRequests(context, cancellationToken);
+        var finder = new UnhandledRemoteCallFinder(context, cancellationToken);
+        if (servesRequests && loops.Select(finder.FindUnhandledRemoteCall).FirstOrDefault(c => c is not null) is { } call)
+        {
+            return Report(call, Fix, "does not catch failures", "An outage of that server stops the host in every replica");
+        }
+
+        var timeout = loops
+            .SelectMany(new LoopTimeoutFinder(context, cancellationToken).FindAll)
+            .FirstOrDefault(found => servesRequests || !found.StopsHost);
+        if (timeout is null)
+        {
+            return null;
+        }
+
+        var effect = timeout.StopsHost ? "stops the host" : "is mistaken for a shutdown";
+        return Report(timeout.Request, TimeoutFix, "ends at the first timeout", $"The TaskCanceledException {effect}");
+
+        RuleFinding Report(IInvocationOperation failed, string fix, string problem, string consequence) =>
+            CreateFinding(type.Locations[0], fix, type.Name, failed.TargetMethod.Name, problem, consequence)
+                .WithAdditionalLocations(failed.GetNameLocation());
+    }
+
+    /// <summary>
+    /// Returns true if the process may serve requests. A process that only runs the loop can safely exit and restart.
+    /// </summary>
+    private static bool ServesRequests(FactContext context, CancellationToken cancellationToken) =>
+        context.Options.IsServerLibrary
+        || context
+            .Sources.ReferencingCompilations.Prepend(context.Compilation)
+            .SelectMany(c => c.SyntaxTrees)
+            .Any(t => WebHostTypeNames.Any(n => IdentifierSearch.FindIdentifiers(n, t, cancellationToken).Any()));
+}

@@ -1,0 +1,148 @@
+using SpofAnalyzers.Connections;
+using SpofAnalyzers.Facts;
+
+namespace SpofAnalyzers.Rules;
+
+/// <summary>
+/// SPOF1001: Reports a constant remote host name that reaches an API that connects to it. A string that only looks like an
+/// address is not reported. IP addresses are left to SPOF1002, because their text does not show where they lead.
+/// </summary>
+internal sealed class HardCodedEndpointRule() : FactRule(Rule)
+{
+    private const string Fix = "Read the address from configuration. You can then change it without a new build.";
+
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
+        RuleIds.HardCodedEndpoint,
+        DiagnosticSeverity.Warning,
+        "Remote endpoint is hard-coded",
+        "{0} uses the hard-coded host '{1}'. If it fails or moves, switching hosts requires a new build. Read the address from configuration.",
+        "A hard-coded address cannot be switched to another instance, region or provider during an outage."
+    );
+
+    public override bool AppliesTo(FactContext context) =>
+        context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Client;
+
+    public override IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context) =>
+        FindFirstPerHost(facts.Sinks, context);
+
+    public override IEnumerable<RuleFinding> AnalyzeOperation(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            EndpointSinks.FindSink(operation, context, cancellationToken) is not { } sink
+            || !FindFirstPerHost([sink], context).Any()
+        )
+        {
+            return [];
+        }
+
+        var all = context.GetOrCreate(c =>
+        {
+            var sinks = EndpointSinks.Extract(c, [.. c.Compilation.SyntaxTrees.Where(c.IsNonGenerated)], cancellationToken);
+            return new HostFindings(FindFirstPerHost(sinks, c).ToLookup(finding => finding.AdditionalLocations[0]));
+        });
+        return all.BySink[sink.Location];
+    }
+
+    private static IEnumerable<RuleFinding> FindFirstPerHost(IEnumerable<EndpointSink> sinks, FactContext context) =>
+        from sink in sinks
+        from address in sink.Address.Literals
+        let finding = AnalyzeSink(sink with { Address = address }, context)
+        where finding is not null
+        group finding by finding.Properties["host"] into findings
+        select findings.First();
+
+    /// <summary>Analyzes one sink. Returns null if its address is not constant, not remote or exempt.</summary>
+    private static RuleFinding? AnalyzeSink(EndpointSink sink, FactContext context)
+    {
+        if (HardCodedAddress.GetConstantEndpoint(sink, context) is not { } endpoint)
+        {
+            return null;
+        }
+
+        var classification = HostClassifier.Classify(endpoint.Host, context.Options.Hosts, endpoint.Path);
+
+        // A raw TCP connection to a third-party server, such as a chat server, has no alternative address.
+        var isPublicTcpServer = sink.Server == Server.Tcp && classification.Class == HostClass.PublicName;
+        if (isPublicTcpServer && !HostOwner.IsOwnHost(endpoint.Host, context))
+        {
+            return null;
+        }
+
+        if (!IsFixedHost(classification.Class, sink) || HasFailover(sink))
+        {
+            return null;
+        }
+
+        var isExempt =
+            classification.Category == KnownHosts.TelemetryCategory
+            || KnownHosts.IsIdentifierUriHost(endpoint.Host)
+            || HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, endpoint.Host);
+        if (isExempt)
+        {
+            return null;
+        }
+
+        var isThirdParty =
+            classification.Class == HostClass.PublicName && sink.Server.IsWeb && !HostOwner.IsOwnHost(endpoint.Host, context);
+        var properties = ImmutableDictionary<string, string?>
+            .Empty.Add("dependencyKind", sink.Server.Key)
+            .Add("host", endpoint.Host)
+            .Add("thirdPartyAddress", isThirdParty ? "true" : null)
+            .Add("category", classification.Category);
+
+        // A vendor with one global endpoint has no other address to switch to.
+        var isVendorEndpoint = classification.Class == HostClass.Saas;
+        return new RuleFinding(
+            Rule,
+            Fix,
+            isVendorEndpoint ? DiagnosticSeverity.Info : DiagnosticSeverity.Warning,
+            sink.Address.Location,
+            ImmutableArray.Create(sink.Location),
+            ImmutableArray.Create(sink.ContainingTypeName, endpoint.Host),
+            properties
+        );
+    }
+
+    /// <summary>
+    /// Returns true if the client fails over without a new build: to a SQL Server failover partner, through an availability group
+    /// listener, or to the next endpoint of a list.
+    /// </summary>
+    private static bool HasFailover(EndpointSink sink)
+    {
+        var node = sink.Address.Location.SourceTree?.GetRoot().FindNode(sink.Address.Location.SourceSpan);
+        var item = node?.FirstAncestorOrSelf<BaseObjectCreationExpressionSyntax>();
+        var isListed =
+            item?.Parent
+            is InitializerExpressionSyntax { Expressions.Count: > 1 }
+                or { Parent: CollectionExpressionSyntax { Elements.Count: > 1 } };
+        if (sink.Server.IsWeb)
+        {
+            return false;
+        }
+
+        return isListed
+            || EndpointParser
+                .Parse(sink.Address.Text!, sink.Server.ConnectionStringFormat)
+                .Options.Any(SingleHostChecks.IsFailoverOption);
+    }
+
+    /// <summary>
+    /// Returns true if the name identifies a fixed host. Service discovery or the platform resolves the short name of a web
+    /// service, but a connection string has no such indirection.
+    /// </summary>
+    private static bool IsFixedHost(HostClass kind, EndpointSink sink) =>
+        kind switch
+        {
+            HostClass.Own or HostClass.Saas or HostClass.CloudManaged or HostClass.PublicName => true,
+            HostClass.Internal or HostClass.PrivateName => true,
+            HostClass.SingleLabel => !sink.Server.IsWeb && sink.Server != Server.Tcp,
+            _ => false,
+        };
+
+    /// <summary>The findings of a compilation, by the location of the sink that reports them.</summary>
+    private sealed record HostFindings(ILookup<Location, RuleFinding> BySink);
+}

@@ -1,0 +1,177 @@
+using SpofAnalyzers.Clients;
+using SpofAnalyzers.Connections;
+using SpofAnalyzers.Resilience;
+
+namespace SpofAnalyzers.Rules;
+
+/// <summary>
+/// SPOF3002: Reports a payment or identity client that has retries or timeouts but no fallback. Retries only cover short
+/// failures; a longer outage requires a fallback.
+/// </summary>
+internal sealed class MissingFallbackRule() : OperationRule(Rule)
+{
+    private const string CatchPollyExceptionsFixText =
+        "Also catch Polly's 'ExecutionRejectedException'. It is the base class of the timeout and circuit breaker exceptions.";
+    private const string AddFallbackFixText =
+        "Add a fallback (a second provider behind the same interface, a queue, a cached response or a degraded response).";
+
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
+        RuleIds.MissingFallback,
+        DiagnosticSeverity.Info,
+        "Critical third-party call has no fallback",
+        "'{0}' retries calls to {1} but has no fallback{3}. {2} fails during a longer outage. {4}.",
+        "Retries cover only short failures. A longer outage of a payment or identity provider requires a fallback."
+    );
+
+    public override IReadOnlyList<string> CalledMethodNames => ["AddHttpClient", "AddRefitClient", "AddRefitGeneratedClient"];
+
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        foreach (var client in HttpFacts.GetClientsCreatedBy(operation, context, cancellationToken))
+        {
+            if (
+                client.IsDevelopmentOnly
+                || client.Use == ClientUse.Unused
+                || client.HedgingRoutes is not null
+                || client.Resilience is not { IsPresentOrUnknown: true, HasFallback: false }
+            )
+            {
+                continue;
+            }
+
+            foreach (var call in client.Calls)
+            {
+                if (
+                    call.IsFailurePropagated
+                    && !call.IsInResiliencePipeline
+                    && !call.IsFallback
+                    && ThirdPartyDestination.FindForCall(client, call, context)
+                        is { Category: "payments" or "identity" } destination
+                    && !HasSecondProvider(client, call, context, cancellationToken)
+                )
+                {
+                    // A fallback that is added to this client runs inside the handlers of ConfigureHttpClientDefaults. It would hide
+                    // failures from their retries, so it is offered only if there are no such handlers.
+                    return CreateFallbackFinding(
+                            client,
+                            call,
+                            destination,
+                            client.Location,
+                            AddFallbackFixText,
+                            uncaughtExceptionsText: ""
+                        )
+                        .WithProperty("canAddFallback", client.Defaults.Resilience.IsPresentOrUnknown ? "false" : "true");
+                }
+
+                if (
+                    call is { Outcome: CallOutcome.Substitutes, IsInResiliencePipeline: false }
+                    && ThirdPartyDestination.FindForCall(client, call, context) is { } guardedDestination
+                    && FindUncaughtPipelineFailures(client, call, context, cancellationToken)
+                        is [var (_, tryStatement), ..] uncaught
+                )
+                {
+                    var names = DiagnosticMessageFormatter.ListNames(
+                        uncaught.Select(u => u.Failure.FirstExceptionName).Distinct()
+                    );
+                    var handler = tryStatement
+                        .Tree.GetRoot(cancellationToken)
+                        .FindToken(tryStatement.Start)
+                        .Parent!.FirstAncestorOrSelf<TryStatementSyntax>()!
+                        .Catches[0];
+                    return CreateFallbackFinding(
+                        client,
+                        call,
+                        guardedDestination,
+                        handler.CatchKeyword.GetLocation(),
+                        CatchPollyExceptionsFixText,
+                        $" for {names}"
+                    );
+                }
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>
+    /// Returns true if another client is called after this call fails, or another class is registered for the client's interface.
+    /// </summary>
+    private static bool HasSecondProvider(
+        ClientFact client,
+        ClientCallSite call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var otherClients = HttpFacts.GetAllClients(context, cancellationToken).All.Where(c => !ReferenceEquals(c, client));
+        foreach (var other in otherClients)
+        {
+            var isFallback = other.Calls.Any(c => c.PrimaryCallLocations.Contains(call.Location));
+            if (isFallback || other.TypeNames.Intersect(client.TypeNames).Any())
+            {
+                return true;
+            }
+        }
+
+        return client.TypeNames.Any(name =>
+            ServiceRegistrations.FindImplementationNames(name, context, cancellationToken).Except(client.TypeNames).Any()
+        );
+    }
+
+    private RuleFinding CreateFallbackFinding(
+        ClientFact client,
+        ClientCallSite call,
+        ThirdPartyDestination destination,
+        Location location,
+        string fix,
+        string uncaughtExceptionsText
+    ) =>
+        CreateFinding(
+                location,
+                fix,
+                client.Name,
+                destination.Description,
+                call.Method,
+                uncaughtExceptionsText,
+                fix == CatchPollyExceptionsFixText
+                    ? "Also catch ExecutionRejectedException"
+                    : "Add a fallback (second provider, queue or cached response)"
+            )
+            .WithAdditionalLocations(call.Location)
+            .WithProperty("dependencyKind", "http")
+            .WithProperty("clientName", client.Name)
+            .WithProperty("configKey", client.Address.Key)
+            .WithProperty("host", destination.Host)
+            .WithProperty("category", destination.Category);
+
+    /// <summary>
+    /// Returns the timeout and circuit breaker failures of the client's pipeline that are not caught, each with the try statement
+    /// that misses it.
+    /// </summary>
+    private static List<(CallFailureMode Failure, EnclosingTryStatement Attempt)> FindUncaughtPipelineFailures(
+        ClientFact client,
+        ClientCallSite site,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            site.Failure != CallFailureMode.HttpClientErrors
+            || CallTimeouts.GetInvocation(site, context, cancellationToken) is not { } call
+        )
+        {
+            return [];
+        }
+
+        var failureAnalysis = new CallFailureAnalysis(context, cancellationToken);
+        var timeoutFailure = client.Resilience.HasTimeout == true ? CallFailureMode.PollyTimeout : null;
+        var circuitBreakerFailure = client.Resilience.HasCircuitBreaker == true ? CallFailureMode.OpenCircuit : null;
+        CallFailureMode?[] thrown = [timeoutFailure, circuitBreakerFailure];
+        return
+        [
+            .. from failure in thrown.OfType<CallFailureMode>()
+            from attempt in failureAnalysis.FindBypassedTryStatements(call, failure)
+            select (failure, attempt),
+        ];
+    }
+}

@@ -1,0 +1,113 @@
+namespace SpofAnalyzers.Rules;
+
+/// <summary>
+/// SPOF4003: Reports sessions whose only registered distributed cache is in process memory. A restart discards all sessions,
+/// and replicas do not share them.
+/// </summary>
+internal sealed class InMemorySessionRule() : OperationRule(Rule)
+{
+    private const string CacheEntriesText = "cache entries";
+    private const string FixText =
+        "Register a cache that all replicas share. For example, call 'AddStackExchangeRedisCache' (package Microsoft.Extensions.Caching.StackExchangeRedis).";
+
+    private static readonly string[] SessionUsageNames = ["Session", "AddSessionStateTempDataProvider", "AddSessionTokenCaches"];
+
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
+        RuleIds.InMemorySession,
+        DiagnosticSeverity.Warning,
+        "Session state is stored in process memory",
+        "'{0}' keeps {1} in memory{2}. Restarts lose them. Use AddStackExchangeRedisCache (package Microsoft.Extensions.Caching.StackExchangeRedis).",
+        "Sessions are stored in the registered IDistributedCache. MVC and Razor Pages register an in-memory implementation by default, which replicas do not share."
+    );
+
+    public override IReadOnlyList<string> CalledMethodNames => ["AddSession", "AddDistributedMemoryCache"];
+
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        if (
+            operation is not IInvocationOperation { TargetMethod.ContainingType: { } type } call
+            || type.Name
+                is not (
+                    CacheRegistrationAnalysis.SessionExtensionsTypeName
+                    or CacheRegistrationAnalysis.MemoryCacheExtensionsTypeName
+                )
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            || RegistrationConditions.IsGuardedByInMemoryOption(operation.Syntax)
+        )
+        {
+            return null;
+        }
+
+        // 'AddSession' stores nothing unless 'UseSession' also adds the session middleware.
+        var usesSessions =
+            CallSearch.ContainsAnyIdentifier(context, cancellationToken, "AddSession")
+            && CallSearch.ContainsAnyIdentifier(context, cancellationToken, "UseSession");
+        var isAddSessionCall = type.Name == CacheRegistrationAnalysis.SessionExtensionsTypeName;
+        if (
+            !isAddSessionCall
+            && CacheRegistrationAnalysis.IsConditionalAlternativeToSharedCache(call.Syntax, context, cancellationToken)
+        )
+        {
+            return CreateConditionalCacheFinding(call, usesSessions);
+        }
+
+        // An application with sessions is reported at 'AddSession', and one without them at 'AddDistributedMemoryCache'.
+        if (isAddSessionCall != usesSessions || CacheRegistrationAnalysis.MayHaveSharedCache(context, cancellationToken))
+        {
+            return null;
+        }
+
+        if (!isAddSessionCall)
+        {
+            var cacheFinding = CreateInMemoryCacheFinding(call, CacheEntriesText, qualifier: "") with
+            {
+                Severity = DiagnosticSeverity.Info,
+            };
+            return CacheRegistrationAnalysis.HoldsOnlyCopyOfData(context, cancellationToken)
+                ? cacheFinding.WithMultiReplicaImpact("each has different data")
+                : cacheFinding;
+        }
+
+        if (CacheRegistrationAnalysis.FindMemoryCacheRegistration(context, cancellationToken) is not { } memoryCacheCall)
+        {
+            return null;
+        }
+
+        return CreateInMemoryCacheFinding(call, "sessions", $" (via '{memoryCacheCall.TargetMethod.Name}')") with
+        {
+            AdditionalLocations = ImmutableArray.Create(memoryCacheCall.GetNameLocation()),
+            Severity = IsSessionUnused(context, cancellationToken) ? DiagnosticSeverity.Info : Rule.DefaultSeverity,
+        };
+    }
+
+    private RuleFinding CreateConditionalCacheFinding(IInvocationOperation call, bool hasSession)
+    {
+        var (contents, branch) = hasSession ? ("sessions", "sessions") : (CacheEntriesText, "cache");
+        var finding = CreateInMemoryCacheFinding(call, contents, " in this branch").WithProperty("branch", branch) with
+        {
+            Severity = DiagnosticSeverity.Info,
+        };
+        return hasSession ? finding.WithMultiReplicaImpact("each takes this branch and has different data") : finding;
+    }
+
+    /// <summary>
+    /// Returns true if the project has controllers or pages and no source code uses the session. A package may still use it.
+    /// </summary>
+    private static bool IsSessionUnused(FactContext context, CancellationToken cancellationToken)
+    {
+        if (!CallSearch.ContainsAnyIdentifier(context, cancellationToken, "Controller", "PageModel"))
+        {
+            return false;
+        }
+
+        var allFiles = context.Sources.AllCompilations.SelectMany(c => c.SyntaxTrees);
+        return !allFiles.Any(MentionsSession);
+
+        bool MentionsSession(SyntaxTree tree) =>
+            Array.Exists(SessionUsageNames, name => IdentifierSearch.FindIdentifiers(name, tree, cancellationToken).Any());
+    }
+
+    private RuleFinding CreateInMemoryCacheFinding(IInvocationOperation call, string contents, string qualifier) =>
+        CreateFinding(call.GetNameLocation(), FixText, call.TargetMethod.Name, contents, qualifier)
+            .WithProperty("dependencyKind", "inProcessState");
+}

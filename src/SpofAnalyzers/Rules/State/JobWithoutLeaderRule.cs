@@ -1,0 +1,191 @@
+namespace SpofAnalyzers.Rules;
+
+/// <summary>
+/// SPOF4009: Reports a periodic hosted service that writes to a shared store or sends messages without a lock. Every replica runs
+/// the service, so the application is either limited to one replica or repeats the work.
+/// </summary>
+internal sealed class JobWithoutLeaderRule() : TypeRule(Rule)
+{
+    private const string FixText =
+        "Let only one replica run the job at a time. Use a lease or lock in the shared store, SKIP LOCKED, a Quartz cluster or Hangfire.";
+
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
+        RuleIds.JobWithoutLeader,
+        DiagnosticSeverity.Info,
+        "Periodic job has no leader election",
+        "'{0}' {2} ('{1}') periodically without a lock or lease. Every replica repeats the work. Take a lock or lease in a shared store.",
+        "Every replica runs every hosted service. Without leader election, a periodic job runs once per replica, or the service is limited to one replica.",
+        isEnabledByDefault: false
+    );
+
+    /// <summary>The words in identifiers and SQL that indicate a lock, a lease or leader election.</summary>
+    private static readonly string[] LockOrLeaseWords =
+    [
+        "Lock",
+        "Lease",
+        "Leader",
+        "Election",
+        "Acquire",
+        "Advisory",
+        "Claim",
+        "Ownership",
+        "Singleton",
+        "SKIP LOCKED",
+        "applock",
+        "advisory_lock",
+        "FOR UPDATE",
+        "UPDLOCK",
+    ];
+
+    private static readonly string[] InsertVerbs =
+    [
+        "Add",
+        "Insert",
+        "Append",
+        "Publish",
+        "BasicPublish",
+        "Produce",
+        "Send",
+        "Enqueue",
+    ];
+    private static readonly string[] ConsumeVerbs =
+    [
+        "Consume",
+        "BasicConsume",
+        "BasicGet",
+        "Receive",
+        "Dequeue",
+        "TryDequeue",
+        "TryRead",
+        "TryTake",
+        "ReadAll",
+        "WaitToRead",
+        "Subscribe",
+    ];
+    private static readonly string[] PerInstanceJobWords =
+    [
+        "heartbeat",
+        "metrics",
+        "telemetry",
+        "health",
+        "flush",
+        "flusher",
+        "token",
+        "cache",
+    ];
+
+    public override IReadOnlyList<string> BaseTypeNames => ["BackgroundService", "IHostedService"];
+
+    public override bool IsEnabledForMultipleReplicas => true;
+
+    public override RuleFinding? AnalyzeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
+    {
+        if (type.IsAbstract || !type.DeclaringSyntaxReferences.Any(r => RunsPeriodically(r.GetSyntax(cancellationToken))))
+        {
+            return null;
+        }
+
+        var bodies = SourceOperations.Get(context);
+        var declaredBodies = type.GetMembers()
+            .OfType<IMethodSymbol>()
+            .Select(m => bodies.GetMethodBody(m, cancellationToken))
+            .OfType<IOperation>()
+            .ToArray();
+
+        var search = Callees.Get(context).Search(declaredBodies, Callees.GetCalls, cancellationToken);
+        var reachableBodies = search.GetNodes().ToArray();
+        var calls = reachableBodies.SelectMany(b => b.Descendants()).OfType<IInvocationOperation>().ToArray();
+        var write = Array.Find(calls, SendsMessage) ?? Array.Find(calls, WritesToSharedStore);
+        if (write is null || search.IsCutShort)
+        {
+            return null;
+        }
+
+        var mayTakeLock =
+            reachableBodies.Any(b => MentionsLockOrLease(b.Syntax))
+            || type.DeclaringSyntaxReferences.Any(r => MentionsLockOrLease(r.GetSyntax(cancellationToken)));
+        if (mayTakeLock)
+        {
+            return null;
+        }
+
+        var location = type.Locations.FirstOrDefault(l => l.IsInSource) ?? Location.None;
+        var effect = SendsMessage(write) ? "sends messages" : "writes to a shared store";
+        var finding = CreateFinding(location, FixText, type.Name, write.TargetMethod.Name, effect)
+            .WithAdditionalLocations(write.GetNameLocation())
+            .WithProperty("dependencyKind", "lock");
+        return DuplicatesWork(type, calls) ? finding.WithMultiReplicaImpact("each runs the job") : finding;
+    }
+
+    private static bool DuplicatesWork(INamedTypeSymbol job, IInvocationOperation[] calls)
+    {
+        // Repeating a cleanup or a refresh is harmless.
+        if (!Array.Exists(calls, c => SendsMessage(c) || InsertsIntoSharedStore(c)))
+        {
+            return false;
+        }
+
+        // Instances that consume a queue share its work.
+        if (Array.Exists(calls, c => MethodNameVerbs.StartsWithWord(c.TargetMethod.Name, ConsumeVerbs)))
+        {
+            return false;
+        }
+
+        // A job such as a heartbeat or a cache flush is meant to run on every replica.
+        return !NameTokenizer.SplitIntoWords(job.Name).Any(PerInstanceJobWords.Contains);
+    }
+
+    private static bool InsertsIntoSharedStore(IInvocationOperation call) =>
+        WritesToSharedStore(call) && MethodNameVerbs.StartsWithWord(call.TargetMethod.Name, InsertVerbs);
+
+    private static bool SendsMessage(IInvocationOperation call) =>
+        call.GetReceiver()?.UnwrapConversions().Type?.Name switch
+        {
+            "HttpClient" => call.TargetMethod.Name.StartsWith("Post", StringComparison.Ordinal),
+            { } type => call.TargetMethod.Name.StartsWith("Send", StringComparison.Ordinal)
+                && NameTokenizer.SplitIntoWords(type).Any(w => w is "smtp" or "mail" or "email" or "mailer" or "sms"),
+            _ => false,
+        };
+
+    /// <summary>
+    /// Returns true if the type creates a timer or has a loop with a delay. The check is syntactic, because the interval often
+    /// comes from a library that is not available.
+    /// </summary>
+    private static bool RunsPeriodically(SyntaxNode type) =>
+        type.DescendantNodes().Any(node => IsTimerCreation(node) || IsDelayInLoop(node));
+
+    private static bool IsTimerCreation(SyntaxNode node) =>
+        node is BaseObjectCreationExpressionSyntax creation
+        && SyntaxNameIndex.GetCreatedTypeSyntax(creation) is { } createdType
+        && SyntaxNameIndex.GetSimpleName(createdType) == "Timer";
+
+    private static bool IsDelayInLoop(SyntaxNode node)
+    {
+        if (node is not InvocationExpressionSyntax call)
+        {
+            return false;
+        }
+
+        var isDelay =
+            SyntaxNameIndex.GetSimpleName(call) == "WaitForNextTickAsync"
+            || call.Expression.ToString().EndsWith("Task.Delay", StringComparison.Ordinal);
+        return isDelay && call.Ancestors().Any(a => a is WhileStatementSyntax or DoStatementSyntax or ForStatementSyntax);
+    }
+
+    /// <summary>Returns true if the call writes to a store that replicas share. Local files do not count.</summary>
+    private static bool WritesToSharedStore(IInvocationOperation call) =>
+        StoreWrites.IsPersistenceCall(call) && call.TargetMethod.ContainingType?.IsInNamespace("System") != true;
+
+    private static bool MentionsLockOrLease(SyntaxNode code) =>
+        code.DescendantTokens()
+            .Any(token => token.Text.Length > 3 && LockOrLeaseWords.Any(word => ContainsLockWord(token.Text, word)));
+
+    /// <summary>
+    /// Matches a capitalized word case-sensitively, so that "Lock" does not match "Block". Matches lowercase SQL names in any case.
+    /// </summary>
+    private static bool ContainsLockWord(string text, string word)
+    {
+        var comparison = word[0] is >= 'a' ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
+        return text.IndexOf(word, comparison) >= 0;
+    }
+}

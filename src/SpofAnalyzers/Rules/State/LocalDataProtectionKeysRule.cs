@@ -1,0 +1,393 @@
+namespace SpofAnalyzers.Rules;
+
+/// <summary>
+/// SPOF4004: Reports Data Protection keys that exist on only one machine. Replacing the machine signs out every user and
+/// invalidates open forms, and replicas reject each other's cookies.
+/// </summary>
+internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
+{
+    /// <summary>The diagnostic property that is set if the project does not configure the storage of the keys at all.</summary>
+    public const string DefaultKeysPropertyKey = "defaultKeys";
+
+    private const string ShareKeysAdvice =
+        "Call PersistKeysToDbContext (package Microsoft.AspNetCore.DataProtection.EntityFrameworkCore)";
+
+    private const string FixText =
+        "Store the keys where all replicas can read them. Use 'PersistKeysToDbContext' (package Microsoft.AspNetCore.DataProtection.EntityFrameworkCore), 'PersistKeysToStackExchangeRedis' (package Microsoft.AspNetCore.DataProtection.StackExchangeRedis) or 'PersistKeysToAzureBlobStorage' (package Azure.Extensions.AspNetCore.DataProtection.Blobs).";
+
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
+        RuleIds.LocalDataProtectionKeys,
+        DiagnosticSeverity.Warning,
+        "Data Protection keys are not shared",
+        "'{0}' {1}.",
+        "Data Protection keys protect authentication cookies, sessions and antiforgery tokens. Keys that are stored on one machine are lost with it, and other replicas cannot read what they protect."
+    );
+
+    /// <summary>
+    /// The methods that make an application issue protected cookies or tokens, with their declaring types. The most specific
+    /// methods come first.
+    /// </summary>
+    private static readonly (string Name, string Type)[] CookieIssuingMethods =
+    [
+        ("AddDataProtection", "DataProtectionServiceCollectionExtensions"),
+        .. CookieSignInMethods.All,
+        ("AddIdentityApiEndpoints", "IdentityServiceCollectionExtensions"),
+        ("AddBearerToken", "BearerTokenExtensions"),
+        ("AddDefaultTokenProviders", "IdentityBuilderExtensions"),
+        ("AddSession", "SessionServiceCollectionExtensions"),
+        ("AddControllersWithViews", "MvcServiceCollectionExtensions"),
+        ("AddRazorPages", "MvcServiceCollectionExtensions"),
+        ("AddMvc", "MvcServiceCollectionExtensions"),
+        ("AddRazorComponents", "RazorComponentsServiceCollectionExtensions"),
+        ("AddAntiforgery", "AntiforgeryServiceCollectionExtensions"),
+    ];
+
+    /// <summary>The IdentityServer and OpenIddict methods that make each instance generate its own token keys.</summary>
+    private static readonly string[] PerInstanceTokenKeyMethodNames =
+    [
+        "AddDeveloperSigningCredential",
+        "AddDevelopmentSigningCertificate",
+        "AddDevelopmentEncryptionCertificate",
+        "AddEphemeralSigningKey",
+        "AddEphemeralEncryptionKey",
+    ];
+
+    /// <summary>The names of the framework members that protect data, cookies, tokens or forms.</summary>
+    private static readonly string[] KeyUseNames =
+    [
+        "CreateProtector",
+        "OnPost",
+        "OnPostAsync",
+        "BindProperty",
+        "SignInManager",
+        "GeneratePasswordResetTokenAsync",
+        "GenerateEmailConfirmationTokenAsync",
+        "AddInteractiveServerComponents",
+        "AddServerSideBlazor",
+        "SupplyParameterFromForm",
+        "TempData",
+        "IAntiforgery",
+        "ValidateAntiForgeryToken",
+        "AutoValidateAntiforgeryToken",
+        "AutoValidateAntiforgeryTokenAttribute",
+    ];
+
+    /// <summary>The names that indicate pages or forms, whose antiforgery tokens MVC protects.</summary>
+    private static readonly string[] PageOrFormIndicatorNames =
+    [
+        "View",
+        "PartialView",
+        "ViewResult",
+        "PageModel",
+        "MapRazorPages",
+        .. KeyUseNames,
+    ];
+
+    /// <summary>The methods that make the keys available, but that many programs call without protecting anything.</summary>
+    private static readonly string[] GeneralSetupNames =
+    [
+        "AddDataProtection",
+        "AddMvc",
+        "AddControllersWithViews",
+        "AddRazorPages",
+        "AddRazorComponents",
+        "AddAntiforgery",
+        "AddIdentity",
+        "AddDefaultTokenProviders",
+    ];
+
+    public override IReadOnlyList<string> CalledMethodNames =>
+        [
+            .. CookieIssuingMethods.Select(i => i.Name),
+            .. PerInstanceTokenKeyMethodNames,
+            "UseEphemeralDataProtectionProvider",
+            "PersistKeysToFileSystem",
+        ];
+
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        if (
+            operation.Syntax is InvocationExpressionSyntax syntax
+            && SyntaxNameIndex.GetSimpleName(syntax) is { } method
+            && PerInstanceTokenKeyMethodNames.Contains(method)
+        )
+        {
+            // The methods have distinctive names, so a call into a missing package counts too.
+            var isTokenServerCall =
+                operation is IInvalidOperation or { Type.Name: "IIdentityServerBuilder" or "OpenIddictServerBuilder" };
+            if (!isTokenServerCall || !MayRunInProduction(operation))
+            {
+                return null;
+            }
+
+            return AnalyzeTokenKey(operation, FindKeyFile(syntax), context, cancellationToken);
+        }
+
+        if (operation is not IInvocationOperation { TargetMethod: { ContainingType.Name: var type, Name: var name } } call)
+        {
+            return null;
+        }
+
+        if (type == "DataProtectionBuilderExtensions")
+        {
+            return MayRunInProduction(call) ? AnalyzeKeyStorageCall(call, context, cancellationToken) : null;
+        }
+
+        if (
+            !CookieIssuingMethods.Contains((name, type))
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            || !IsPrimaryCookieIssuingCall(call, context, cancellationToken)
+            || IsKeyStorageConfigured(context, cancellationToken)
+            || IsDecidedByHost(context, cancellationToken)
+        )
+        {
+            return null;
+        }
+
+        // The program that references a library may configure the keys.
+        var isCertain = !context.Options.IsServerLibrary && AreKeysUsed(context, cancellationToken);
+        return CreateKeyStorageFinding(
+                call,
+                "uses machine-local keys. Other replicas reject its cookies. " + ShareKeysAdvice,
+                isCertain ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info
+            )
+            .WithProperty(DefaultKeysPropertyKey, "true");
+    }
+
+    private RuleFinding? AnalyzeKeyStorageCall(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var name = call.TargetMethod.Name;
+        if (
+            name == "UseEphemeralDataProtectionProvider"
+            && !(RegistrationConditions.IsConditional(call.Syntax) && HasPersistentKeyStorage(context, cancellationToken))
+        )
+        {
+            return CreateKeyStorageFinding(
+                call,
+                "loses its keys on restart. Users are signed out. " + ShareKeysAdvice,
+                DiagnosticSeverity.Warning
+            );
+        }
+
+        return name == "PersistKeysToFileSystem" ? AnalyzeKeyFolder(call) : null;
+    }
+
+    /// <summary>
+    /// Reports keys that are stored in a folder, unless it is a UNC path. The code does not show whether any other folder is a
+    /// shared volume, so the finding is informational.
+    /// </summary>
+    private RuleFinding? AnalyzeKeyFolder(IInvocationOperation call)
+    {
+        var path = call.Arguments.FindArgument("directory")?.UnwrapConversionsAndAwaits()
+            is IObjectCreationOperation { Arguments: [{ Value: var pathArgument }] }
+            ? pathArgument.ConstantValue
+            : default;
+        if (path is not { HasValue: true, Value: string folder })
+        {
+            return CreateKeyStorageFinding(call, FormatMessage("a folder"), DiagnosticSeverity.Info, folder: "");
+        }
+
+        return folder.StartsWith(@"\\", StringComparison.Ordinal)
+            ? null
+            : CreateKeyStorageFinding(call, FormatMessage("'" + folder + "'"), DiagnosticSeverity.Info, folder);
+
+        static string FormatMessage(string folderDescription) =>
+            $"stores the keys in {folderDescription}. Replicas that do not share it reject each other's cookies. Mount it from a shared volume, or use a shared key store";
+    }
+
+    private RuleFinding CreateKeyStorageFinding(
+        IOperation call,
+        string message,
+        DiagnosticSeverity severity,
+        string folder = "~/.aspnet/DataProtection-Keys"
+    )
+    {
+        var method = SyntaxNameIndex.GetSimpleName((InvocationExpressionSyntax)call.Syntax)!;
+        return CreateFinding(call.GetNameLocation(), FixText, method, message) with
+        {
+            Severity = severity,
+
+            // Many applications add MVC views but render no forms.
+            MultiReplicaImpact =
+                severity == DiagnosticSeverity.Info && method is "AddMvc" or "AddControllersWithViews"
+                    ? null
+                    : ("they reject each other's cookies and forms", folder),
+            Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "inProcessState"),
+        };
+    }
+
+    /// <summary>Returns true if the call is the most specific cookie-issuing call, so the application is reported once.</summary>
+    private static bool IsPrimaryCookieIssuingCall(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var relevantMethods = CookieIssuingMethods.Where(method =>
+            method.Name is not ("AddMvc" or "AddControllersWithViews") || !IsApiOnlyApplication(context, cancellationToken)
+        );
+        var primaryCall = relevantMethods.SelectMany(method => FindProductionCalls(method.Name, method.Type)).FirstOrDefault();
+        return primaryCall?.Syntax == call.Syntax;
+
+        IEnumerable<IInvocationOperation> FindProductionCalls(string methodName, string typeName) =>
+            CallSearch
+                .FindCallsByName(methodName, context, cancellationToken)
+                .Where(c =>
+                    c.TargetMethod.ContainingType?.Name == typeName
+                    && !Callers.Get(context).IsReachedOnlyInDevelopment(c, cancellationToken)
+                );
+    }
+
+    private static bool IsKeyStorageConfigured(FactContext context, CancellationToken cancellationToken)
+    {
+        if (HasKeyRepository(context, cancellationToken))
+        {
+            return true;
+        }
+
+        if (
+            CallSearch.ContainsAnyIdentifier(
+                context,
+                cancellationToken,
+                "PersistKeysToFileSystem",
+                "UseEphemeralDataProtectionProvider"
+            )
+        )
+        {
+            return true;
+        }
+
+        var hasReadOnlyKeyDirectory =
+            CallSearch.ContainsWord("ReadOnlyDataProtectionKeyDirectory", context, cancellationToken)
+            || context.Configuration.HasKey(k =>
+                k.EndsWith("ReadOnlyDataProtectionKeyDirectory", StringComparison.OrdinalIgnoreCase)
+            );
+        if (hasReadOnlyKeyDirectory)
+        {
+            return true;
+        }
+
+        return HostSetupMethods
+            .Get(context)
+            .MayConfigureInReference(
+                ["DataProtection"],
+                ["AddDataProtection", "IXmlRepository", "XmlRepository", "KeyManagementOptions"],
+                cancellationToken
+            );
+    }
+
+    /// <summary>Returns true if a feature of the program protects data with the keys.</summary>
+    private static bool AreKeysUsed(FactContext context, CancellationToken cancellationToken)
+    {
+        var features = CookieIssuingMethods.Select(method => method.Name).Except(GeneralSetupNames);
+        return features
+                .SelectMany(name => CallSearch.FindCallsInProgram(name, context, cancellationToken))
+                .Any(MayRunInProduction)
+            || KeyUseNames.Any(name =>
+                context.Sources.AllCompilations.Any(c => FileWordFilter.FindFiles(c, name, cancellationToken).Count > 0)
+            );
+    }
+
+    /// <summary>Returns true if a project that references this library configures the keys, or is itself reported.</summary>
+    private static bool IsDecidedByHost(FactContext context, CancellationToken cancellationToken)
+    {
+        var hosts = context.Sources.ReferencingCompilations;
+        var features = CookieIssuingMethods
+            .Select(method => method.Name)
+            .Where(name => name is not ("AddMvc" or "AddControllersWithViews"));
+        var persistsKeys =
+            hosts.Count > 0
+            && context
+                .Sources.OtherCompilations.SelectMany(c => FileWordFilter.FindFiles(c, "AddDataProtection", cancellationToken))
+                .Any(tree =>
+                    SyntaxNameIndex
+                        .Get(tree, cancellationToken)
+                        .CallNames.Any(name => name.StartsWith("PersistKeysTo", StringComparison.Ordinal))
+                );
+        return persistsKeys
+            || features.Any(name => hosts.Any(host => FileWordFilter.FindFiles(host, name, cancellationToken).Count > 0));
+    }
+
+    /// <summary>Returns true if the code persists the keys somewhere, possibly in another branch.</summary>
+    private static bool HasPersistentKeyStorage(FactContext context, CancellationToken cancellationToken) =>
+        HasKeyRepository(context, cancellationToken)
+        || CallSearch.ContainsAnyIdentifier(context, cancellationToken, "PersistKeysToFileSystem");
+
+    /// <summary>Returns true if the code persists the keys to a repository other than the file system.</summary>
+    private static bool HasKeyRepository(FactContext context, CancellationToken cancellationToken) =>
+        CallSearch.HasCallWithName(
+            n => n.StartsWith("PersistKeysTo", StringComparison.Ordinal) && n != "PersistKeysToFileSystem",
+            context,
+            cancellationToken
+        ) || CallSearch.ContainsAnyIdentifier(context, cancellationToken, "XmlRepository", "IXmlRepository");
+
+    private static bool MayRunInProduction(IOperation call) =>
+        !DevelopmentOnlyCode.IsDevelopmentOnly(call) && !RegistrationConditions.IsInNonProductionBranch(call.Syntax);
+
+    /// <summary>Returns true if the project declares controllers and none of its code renders a page or a form.</summary>
+    private static bool IsApiOnlyApplication(FactContext context, CancellationToken cancellationToken) =>
+        CallSearch.ContainsAnyIdentifier(context, cancellationToken, "ApiController", "ControllerBase", "Controller")
+        && !CallSearch.ContainsAnyIdentifier(context, cancellationToken, PageOrFormIndicatorNames);
+
+    /// <summary>Returns the file argument of <c>AddDeveloperSigningCredential(persistKey, filename)</c>, or null.</summary>
+    private static ExpressionSyntax? FindKeyFile(InvocationExpressionSyntax call)
+    {
+        if (SyntaxNameIndex.GetSimpleName(call) != "AddDeveloperSigningCredential")
+        {
+            return null;
+        }
+
+        var arguments = call.ArgumentList.Arguments;
+        var file = arguments.FirstOrDefault(argument => argument.NameColon?.Name.Identifier.ValueText == "filename");
+        file ??= arguments.Skip(1).Take(1).FirstOrDefault(argument => argument.NameColon is null);
+        return file?.Expression is LiteralExpressionSyntax { Token.Value: null } ? null : file?.Expression;
+    }
+
+    /// <summary>
+    /// Reports a generated token key, unless its file has a UNC path. The finding is informational if the file may be on a shared
+    /// volume, or if the call is conditional and so may not run in production.
+    /// </summary>
+    private RuleFinding? AnalyzeTokenKey(
+        IOperation call,
+        ExpressionSyntax? file,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (file is null)
+        {
+            return CreateTokenKeyFinding(
+                call,
+                "creates a token key per instance. Other replicas reject its tokens, and replacing it signs users out. Give all replicas the same certificate",
+                RegistrationConditions.IsConditional(call.Syntax) ? DiagnosticSeverity.Info : DiagnosticSeverity.Warning
+            );
+        }
+
+        var path = context.GetSemanticModel(file.SyntaxTree).GetConstantValue(file, cancellationToken).Value as string;
+        if (path?.StartsWith(@"\\", StringComparison.Ordinal) == true)
+        {
+            return null;
+        }
+
+        return CreateTokenKeyFinding(
+            call,
+            "reads its token key from a file. Replicas that do not share the file reject each other's tokens. Put it on a shared volume, or use one certificate",
+            DiagnosticSeverity.Info
+        );
+    }
+
+    private RuleFinding CreateTokenKeyFinding(IOperation call, string message, DiagnosticSeverity severity)
+    {
+        var finding = CreateKeyStorageFinding(call, message, severity);
+        return finding with
+        {
+            Fix =
+                "Give all replicas the same certificate. Use 'AddSigningCredential', 'AddSigningCertificate' or 'AddEncryptionCertificate'.",
+            MultiReplicaImpact = null,
+        };
+    }
+}

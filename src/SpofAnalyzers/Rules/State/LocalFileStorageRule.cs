@@ -1,0 +1,147 @@
+namespace SpofAnalyzers.Rules;
+
+/// <summary>
+/// SPOF4011: Reports a server that writes durable data to its application folder. A container's disk is lost with the container,
+/// and each replica has its own disk.
+/// </summary>
+internal sealed class LocalFileStorageRule() : OperationRule(Rule)
+{
+    private const string FixText =
+        "Write to blob storage or a database. Alternatively, make the root folder configurable and mount a volume that all replicas share.";
+
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
+        RuleIds.LocalFileStorage,
+        DiagnosticSeverity.Warning,
+        "Server writes durable data to its local disk",
+        "'{0}' writes to the local disk under '{1}'. The files are lost with the machine, and other replicas do not see them. Use blob storage or a shared volume.",
+        "Files in the application's folder are stored on the disk of one machine or container. Store them in blob storage, in a database or on a shared volume."
+    );
+
+    /// <summary>The names that indicate that files are needed later: they are read again, served or uploaded by users.</summary>
+    private static readonly string[] FileUsageIndicatorNames =
+    [
+        "ReadAllText",
+        "ReadAllTextAsync",
+        "ReadAllBytes",
+        "ReadAllBytesAsync",
+        "ReadAllLines",
+        "ReadAllLinesAsync",
+        "ReadLines",
+        "OpenRead",
+        "OpenText",
+        "PhysicalFile",
+        "PhysicalFileResult",
+        "PhysicalFileProvider",
+        "SendFileAsync",
+        "UseStaticFiles",
+        "MapStaticAssets",
+        "StreamReader",
+        "WebRootPath",
+        "IFormFile",
+    ];
+
+    public override IReadOnlyList<string> CalledMethodNames =>
+        [
+            "WriteAllText",
+            "WriteAllTextAsync",
+            "WriteAllBytes",
+            "WriteAllBytesAsync",
+            "WriteAllLines",
+            "WriteAllLinesAsync",
+            "AppendAllText",
+            "AppendAllTextAsync",
+            "AppendAllLines",
+            "AppendAllLinesAsync",
+            "Create",
+            "CreateText",
+            "AppendText",
+            "OpenWrite",
+            "Copy",
+            "Move",
+        ];
+
+    public override IReadOnlyList<string> CreatedTypeNames => ["FileStream", "StreamWriter"];
+
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        var (apiName, path) = operation switch
+        {
+            IInvocationOperation call when context.IsType(call.TargetMethod.ContainingType, "System.IO.File") => (
+                "File." + call.TargetMethod.Name,
+                call.Arguments.FindArgument("destFileName") ?? call.Arguments.FindArgument("path")
+            ),
+            IObjectCreationOperation creation when CreatesWritableStream(creation, context) => (
+                creation.Type!.Name,
+                creation.Arguments.FindArgument("path")
+            ),
+            _ => default,
+        };
+        if (path is null || ApplicationFolderPaths.DescribeApplicationRoot(path, context, cancellationToken) is not { } root)
+        {
+            return null;
+        }
+
+        if (DevelopmentOnlyCode.IsDevelopmentOnly(operation) || IsScratchFile(operation, path, context))
+        {
+            return null;
+        }
+
+        if (CodePhase.GetPhase(operation, context, cancellationToken) == UsePhase.Startup)
+        {
+            return null;
+        }
+
+        if (!CallSearch.ContainsAnyIdentifier(context, cancellationToken, FileUsageIndicatorNames))
+        {
+            return null;
+        }
+
+        return CreateFinding(operation.GetNameLocation(), FixText, apiName, root)
+            .WithProperty("dependencyKind", "localDisk")
+            .WithMultiReplicaImpact(
+                "each sees only its own files",
+                path: ApplicationFolderPaths.GetRelativePath(path, context, cancellationToken)
+            );
+    }
+
+    private static bool CreatesWritableStream(IObjectCreationOperation creation, FactContext context) =>
+        context.IsType(creation.Type, "System.IO.StreamWriter")
+        || (context.IsType(creation.Type, "System.IO.FileStream") && IsOpenedForWriting(creation));
+
+    /// <summary>Returns true if the file is deleted on close, or later in the same function.</summary>
+    private static bool IsScratchFile(IOperation write, IOperation path, FactContext context)
+    {
+        var isDeletedOnClose = write
+            .Descendants()
+            .Any(option => option is IFieldReferenceOperation { Field.Name: nameof(FileOptions.DeleteOnClose) });
+        if (isDeletedOnClose)
+        {
+            return true;
+        }
+
+        if (path.UnwrapConversionsAndAwaits() is not ILocalReferenceOperation { Local: var local })
+        {
+            return false;
+        }
+
+        var laterReads = ValueFlow.FindReads(local, write).Where(read => read.Syntax.SpanStart > write.Syntax.Span.End);
+        return laterReads.Any(read =>
+            IsPassedToFileDelete(read, context) && !read.GetAncestors().OfType<ICatchClauseOperation>().Any()
+        );
+    }
+
+    private static bool IsPassedToFileDelete(IOperation path, FactContext context) =>
+        path.Parent?.Parent is IInvocationOperation { TargetMethod: { Name: nameof(File.Delete) } delete }
+        && context.IsType(delete.ContainingType, "System.IO.File");
+
+    /// <summary>Returns true if the mode and access of the stream create or modify a file.</summary>
+    private static bool IsOpenedForWriting(IObjectCreationOperation stream) =>
+        stream.Arguments.FindArgument("mode") is { ConstantValue: { HasValue: true, Value: int mode } }
+        && (FileMode)mode
+            is FileMode.Create
+                or FileMode.CreateNew
+                or FileMode.OpenOrCreate
+                or FileMode.Append
+                or FileMode.Truncate
+        && stream.Arguments.FindArgument("access") is not { ConstantValue: { HasValue: true, Value: (int)FileAccess.Read } };
+}

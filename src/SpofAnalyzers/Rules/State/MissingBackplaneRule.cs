@@ -1,0 +1,170 @@
+namespace SpofAnalyzers.Rules;
+
+/// <summary>
+/// SPOF4005: Reports SignalR without a backplane. A hub reaches only the clients that are connected to its own process, so the
+/// service cannot scale beyond one replica without losing messages.
+/// </summary>
+internal sealed class MissingBackplaneRule() : OperationRule(Rule)
+{
+    private const string HubFixText =
+        "Add a backplane. After 'AddSignalR', call 'AddStackExchangeRedis' (package Microsoft.AspNetCore.SignalR.StackExchangeRedis) or 'AddAzureSignalR' (package Microsoft.Azure.SignalR).";
+    private const string BlazorCircuitFixText =
+        "Enable sticky sessions in the load balancer, or call 'AddAzureSignalR' (package Microsoft.Azure.SignalR). Store important state outside the circuit.";
+
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
+        RuleIds.MissingBackplane,
+        DiagnosticSeverity.Warning,
+        "SignalR has no backplane",
+        "'{0}' {1}.",
+        "Each SignalR connection belongs to one process. Messages reach clients on other replicas only through a backplane, and a Blazor Server circuit ends with its replica."
+    );
+
+    /// <summary>The SignalR builder methods that configure protocols or options and do not add a backplane.</summary>
+    private static readonly HashSet<string> NonBackplaneMethodNames = new(StringComparer.Ordinal)
+    {
+        "AddJsonProtocol",
+        "AddMessagePackProtocol",
+        "AddNewtonsoftJsonProtocol",
+        "AddHubOptions",
+        "AddBlazorHubOptions",
+        "AddCircuitOptions",
+        "AddSignalRCore",
+    };
+
+    public override IReadOnlyList<string> CalledMethodNames =>
+        ["AddSignalR", "AddServerSideBlazor", "AddInteractiveServerComponents"];
+
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        if (
+            operation is not IInvocationOperation { TargetMethod: { ContainingType.Name: var type } method } call
+            || type
+                is not (
+                    "SignalRDependencyInjectionExtensions"
+                    or "ComponentServiceCollectionExtensions"
+                    or "ServerRazorComponentsBuilderExtensions"
+                )
+            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            || MayHaveBackplane(context, cancellationToken)
+        )
+        {
+            return null;
+        }
+
+        var isHub = method.Name == "AddSignalR";
+        if (isHub && AreHubMessagesSentToCallerOnly(context, cancellationToken))
+        {
+            return null;
+        }
+
+        var fix = isHub ? HubFixText : BlazorCircuitFixText;
+        var problem = isHub
+            ? "has no backplane. Clients on other replicas miss messages. Add AddStackExchangeRedis (package Microsoft.AspNetCore.SignalR.StackExchangeRedis)"
+            : "keeps each user's circuit in one replica's memory. The circuit is lost with that replica. Use sticky sessions and store important state elsewhere";
+        var finding = CreateFinding(call.GetNameLocation(), fix, method.Name, problem)
+            .WithProperty("dependencyKind", "inProcessState");
+        return isHub ? finding.WithMultiReplicaImpact("clients miss messages") : finding.WithInfoSeverity();
+    }
+
+    private static bool MayHaveBackplane(FactContext context, CancellationToken cancellationToken)
+    {
+        var mentionsBackplane = CallSearch.ContainsAnyIdentifier(
+            context,
+            cancellationToken,
+            "AddStackExchangeRedis",
+            "AddAzureSignalR",
+            "AddNamedAzureSignalR",
+            "HubLifetimeManager"
+        );
+        if (mentionsBackplane)
+        {
+            return true;
+        }
+
+        var setupMethods = HostSetupMethods.Get(context);
+        if (setupMethods.GetMethods(cancellationToken).Any(MayAddBackplane))
+        {
+            return true;
+        }
+
+        var mayBeConfiguredElsewhere = setupMethods.MayConfigureElsewhere(
+            ["SignalR.StackExchangeRedis", "Azure.SignalR", "SignalR.Redis", "SignalR.Orleans", "SignalR.SqlServer"],
+            ["AddStackExchangeRedis", "AddAzureSignalR", "HubLifetimeManager"],
+            cancellationToken
+        );
+        return mayBeConfiguredElsewhere
+            || context.Compilation.SyntaxTrees.Any(t => HasUnresolvedBuilderExtension(t, context, cancellationToken));
+    }
+
+    private static bool MayAddBackplane(IMethodSymbol method)
+    {
+        var receiver = method.GetReceiverParameter() ?? method.Parameters.FirstOrDefault();
+        var receiverTypeName = receiver?.Type.Name ?? method.ContainingType.Name;
+        return receiverTypeName is "ISignalRServerBuilder" or "ISignalRBuilder" && !NonBackplaneMethodNames.Contains(method.Name);
+    }
+
+    /// <summary>Returns true if the file calls an unresolved method on the SignalR builder, such as an older backplane.</summary>
+    private static bool HasUnresolvedBuilderExtension(SyntaxTree tree, FactContext context, CancellationToken cancellationToken)
+    {
+        var names = SyntaxNameIndex.Get(tree, cancellationToken);
+        var mayUseBuilder =
+            names.GetCalls("AddSignalR").Count > 0
+            || FileWordFilter.Get(tree, cancellationToken).MayMention("ISignalRServerBuilder");
+        if (!mayUseBuilder)
+        {
+            return false;
+        }
+
+        var candidateNames = names.CallNames.Where(n =>
+            n.StartsWith("Add", StringComparison.Ordinal) && !NonBackplaneMethodNames.Contains(n)
+        );
+        foreach (var call in candidateNames.SelectMany(names.GetCalls))
+        {
+            if (UnboundNameMatcher.GetReceiverExpression(call) is not { } receiver)
+            {
+                continue;
+            }
+
+            var model = context.GetSemanticModel(tree);
+            var receiverType = model.GetTypeInfo(receiver, cancellationToken).Type;
+            if (receiverType?.Name == "ISignalRServerBuilder" && UnboundCalls.IsUnbound(call, model, cancellationToken))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>
+    /// Returns true if the declared hubs send only to the caller and no code sends from outside a hub, so that no message has to
+    /// reach another replica.
+    /// </summary>
+    private static bool AreHubMessagesSentToCallerOnly(FactContext context, CancellationToken cancellationToken)
+    {
+        var hasHub = false;
+        foreach (var tree in context.Compilation.SyntaxTrees)
+        {
+            var maySendToOtherClients =
+                IdentifierSearch.FindIdentifiers("IHubContext", tree, cancellationToken).Any()
+                || IdentifierSearch.FindIdentifiers("Clients", tree, cancellationToken).Any(MayTargetOtherClients);
+            if (maySendToOtherClients)
+            {
+                return false;
+            }
+
+            hasHub |= IdentifierSearch
+                .FindIdentifiers("Hub", tree, cancellationToken)
+                .Any(m => m.Parent is BaseTypeSyntax or QualifiedNameSyntax { Parent: BaseTypeSyntax });
+        }
+
+        return hasHub;
+    }
+
+    /// <summary>
+    /// Returns true for any use of <c>Clients</c> other than <c>Clients.Caller</c>, such as <c>Clients.All</c>.
+    /// </summary>
+    private static bool MayTargetOtherClients(SimpleNameSyntax clients) =>
+        SyntaxNameIndex.GetMemberAccessOrSelf(clients).Parent
+            is not MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Caller" };
+}

@@ -1,0 +1,84 @@
+using SpofAnalyzers.Connections;
+using SpofAnalyzers.Facts;
+
+namespace SpofAnalyzers.Rules;
+
+/// <summary>
+/// SPOF2001: Reports a relational connection string in code or settings that names one machine and uses no driver failover. Names
+/// that may resolve to several machines, such as service names and managed services, are left to the <c>spof</c> tool, which
+/// reads the infrastructure.
+/// </summary>
+internal sealed class DatabaseWithoutFailoverRule() : FactRule(Rule)
+{
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
+        RuleIds.DatabaseWithoutFailover,
+        DiagnosticSeverity.Warning,
+        "Database connection has no failover",
+        "{0} uses the single database host '{1}'{2}. If it fails, there is no failover. {3}.",
+        "With one host and no failover setting in the connection string, every request that needs the database fails while that host is unavailable."
+    );
+
+    /// <summary>The assemblies of the database drivers. An EF Core provider references one of them.</summary>
+    private static readonly string[] DriverAssemblyNames =
+    [
+        "Microsoft.Data.SqlClient",
+        "System.Data.SqlClient",
+        "Npgsql",
+        "MySqlConnector",
+        "MySql.Data",
+    ];
+
+    public override IReadOnlyList<string> TriggerAssemblies => DriverAssemblyNames;
+
+    public override IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context) =>
+        facts.Connections.Where(c => !c.IsMatchedByName).Select(c => AnalyzeConnection(c, context)).OfType<RuleFinding>();
+
+    public override IEnumerable<RuleFinding> AnalyzeOperation(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        ConnectionExtractor.TryCreateFact(operation, context, cancellationToken) is { } connection
+        && AnalyzeConnection(connection, context) is { } finding
+            ? [finding]
+            : [];
+
+    /// <summary>
+    /// Returns the finding for a connection, or null if its address cannot be determined, it can fail over, or it is ignored.
+    /// </summary>
+    public static RuleFinding? AnalyzeConnection(ConnectionFact fact, FactContext context)
+    {
+        if (context.Options.ApplicationKind != ApplicationKind.Server)
+        {
+            return null;
+        }
+
+        if (fact.IsDevelopmentOnly || fact.IsUsedOnlyWhenUnconfigured || !fact.Server.IsRelational)
+        {
+            return null;
+        }
+
+        var mayFailOver = fact.Options.Any(o =>
+            SingleHostChecks.IsFailoverOption(o) || o is ClientOptions.HostList or ClientOptions.Managed or ClientOptions.Aspire
+        );
+        if (mayFailOver || ConnectionValues.IsIgnored(fact.Address.Key, context))
+        {
+            return null;
+        }
+
+        var use = ConnectionStringRuleEvaluator.CreateConnectionUse(
+            ConnectionStringRuleEvaluator.GetDefaultDriver(fact.Server),
+            fact.Name,
+            fact.Address,
+            fact.Options,
+            context
+        );
+        var finding = ConnectionStringRuleEvaluator
+            .Evaluate(Rule, fact.Location, use, fact.Address, context)
+            ?.WithProperty("clientName", fact.Name);
+        var sourceLocations = new[] { fact.ExternalRegistrationLocation, fact.Address.Location }
+            .OfType<Location>()
+            .Where(l => l.IsInSource && l != fact.Location);
+        return finding?.WithAdditionalLocations([.. sourceLocations, .. finding.AdditionalLocations.Where(l => !l.IsInSource)]);
+    }
+}

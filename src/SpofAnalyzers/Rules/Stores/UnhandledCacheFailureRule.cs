@@ -1,0 +1,179 @@
+using SpofAnalyzers.Clients;
+using SpofAnalyzers.Resilience;
+
+namespace SpofAnalyzers.Rules;
+
+/// <summary>
+/// SPOF2018: Reports cache-aside code that does not handle a cache failure. When the cache is unavailable, the code throws before
+/// it reads the underlying data source.
+/// </summary>
+internal sealed class UnhandledCacheFailureRule() : OperationRule(Rule)
+{
+    private const string FixText =
+        "Treat a cache failure as a miss. Do so for both reads and writes, or use HybridCache (package Microsoft.Extensions.Caching.Hybrid), which does it for you.";
+
+    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
+        RuleIds.UnhandledCacheFailure,
+        DiagnosticSeverity.Warning,
+        "Cache failure is not treated as a cache miss",
+        "A failure of '{0}' is not handled. A cache outage fails the request, although '{1}' has the data. Catch the exception and treat it as a cache miss.",
+        "A cache in front of a data store is an additional single point of failure unless its failures are treated as cache misses."
+    );
+
+    private static readonly string[] CacheInterfaceNames = [DistributedCaches.InterfaceName, "IDatabase", "IDatabaseAsync"];
+    private static readonly string[] CacheWriteVerbs = ["Set", "StringSet", "HashSet"];
+
+    public override IReadOnlyList<string> TriggerAssemblies =>
+        ["StackExchange.Redis", "Microsoft.Extensions.Caching.StackExchangeRedis", "Microsoft.Extensions.Caching.SqlServer"];
+
+    public override IReadOnlyList<string> CalledMethodNames =>
+        [
+            "Get",
+            "GetAsync",
+            "GetString",
+            "GetStringAsync",
+            "StringGet",
+            "StringGetAsync",
+            "HashGet",
+            "HashGetAsync",
+            "HashGetAll",
+            "HashGetAllAsync",
+        ];
+
+    public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
+        CacheInterfaceNames.Append("GetDatabase").Any(FileWordFilter.Get(node.SyntaxTree, cancellationToken).MayMention);
+
+    public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        if (
+            operation is not IInvocationOperation { TargetMethod.DeclaringSyntaxReferences.IsEmpty: true } cacheRead
+            || !IsCacheCall(cacheRead)
+            || HasCatchThatSwallowsFailure(cacheRead, context)
+        )
+        {
+            return null;
+        }
+
+        var function = cacheRead.GetAncestors().FirstOrDefault(a => a is IAnonymousFunctionOperation or ILocalFunctionOperation)
+            ?? cacheRead.GetRootOperation();
+        var laterCalls = function
+            .GetOperationsInSameFunction()
+            .OfType<IInvocationOperation>()
+            .Where(c => c.Syntax.SpanStart >= cacheRead.Syntax.Span.End)
+            .ToList();
+        var cacheWrite = laterCalls.Find(c =>
+            IsCacheCall(c) && MethodNameVerbs.StartsWithWord(c.TargetMethod.Name, CacheWriteVerbs)
+        );
+        if (cacheWrite is null)
+        {
+            return null;
+        }
+
+        var dataSourceCall = laterCalls.Find(c =>
+            c.Syntax.SpanStart < cacheWrite.Syntax.Span.End && IsDataSourceCall(c) && RunsOnlyOnCacheMiss(c, cacheRead, function)
+        );
+        if (
+            dataSourceCall is null
+            || IsFailureHandled(cacheRead, context, cancellationToken)
+            || DevelopmentOnlyCode.IsDevelopmentOnly(cacheRead)
+        )
+        {
+            return null;
+        }
+
+        var sourceName = SyntaxNameIndex.GetSimpleName((InvocationExpressionSyntax)dataSourceCall.Syntax)
+            ?? dataSourceCall.TargetMethod.Name;
+        var registrations = DistributedCaches
+            .FindRegistrations(context, cancellationToken)
+            .Select(call => call.GetNameLocation());
+        return CreateFinding(cacheRead.GetNameLocation(), FixText, cacheRead.TargetMethod.Name, sourceName)
+            .WithAdditionalLocations([dataSourceCall.GetNameLocation(), cacheWrite.GetNameLocation(), .. registrations])
+            .WithProperty("dependencyKind", "cache");
+    }
+
+    private static bool IsCacheCall(IInvocationOperation call) => CacheInterfaceNames.Contains(call.GetReceiver()?.Type?.Name);
+
+    /// <summary>
+    /// Returns true if a catch clause around the read catches the cache client's exception and only logs it or does nothing. This is
+    /// a quick check for the common case: the full exception analysis would cost the editor several milliseconds per read.
+    /// </summary>
+    private static bool HasCatchThatSwallowsFailure(IInvocationOperation read, FactContext context)
+    {
+        var catchClauses = LocalExceptionFlow.GetTryStatements(read).SelectMany(statement => statement.Catches);
+        return catchClauses.Any(clause =>
+            clause.Filter is null && !clause.Handler.Descendants().Any(MayEndInFailure) && CatchesCacheException(clause)
+        );
+
+        bool CatchesCacheException(ICatchClauseOperation clause)
+        {
+            var exceptionNames = CallFailureMode.GetForServerCall(read, context).Exceptions;
+            return exceptionNames.Any(name =>
+                context.Compilation.HasImplicitConversion(context.GetTypeByMetadataName(name), clause.ExceptionType)
+            );
+        }
+    }
+
+    private static bool MayEndInFailure(IOperation operation) =>
+        operation switch
+        {
+            IThrowOperation or IReturnOperation => true,
+            IAssignmentOperation { Target.Type.SpecialType: SpecialType.System_Boolean } => true,
+            IInvocationOperation call => !call.TargetMethod.DeclaringSyntaxReferences.IsEmpty,
+            _ => false,
+        };
+
+    private static bool IsDataSourceCall(IInvocationOperation call)
+    {
+        if (call.Syntax is not InvocationExpressionSyntax || IsCacheCall(call))
+        {
+            return false;
+        }
+
+        var method = call.TargetMethod;
+        if (method.MethodKind == MethodKind.DelegateInvoke && !IsRequestPipelineDelegate(method.ContainingType))
+        {
+            return true;
+        }
+
+        return MethodNameVerbs.IsReadMethod(method.Name) && CallProtection.IsTask(call.Type);
+    }
+
+    /// <summary>
+    /// Returns true for an ASP.NET Core pipeline delegate. It is not a data source, because it can have side effects that an
+    /// idempotency filter must not repeat.
+    /// </summary>
+    private static bool IsRequestPipelineDelegate(INamedTypeSymbol delegateType) =>
+        delegateType.ContainingNamespace.ToDisplayString().StartsWith("Microsoft.AspNetCore", StringComparison.Ordinal);
+
+    /// <summary>
+    /// Returns true if a condition after the cache read leads to the source call or returns before it. A call that always runs
+    /// only supplements the cached data and is not a fallback.
+    /// </summary>
+    private static bool RunsOnlyOnCacheMiss(IOperation source, IOperation read, IOperation function)
+    {
+        var operationsBetween = function
+            .GetOperationsInSameFunction()
+            .Where(o => o.Syntax.Span.End >= read.Syntax.Span.End && o.Syntax.SpanStart < source.Syntax.SpanStart);
+        return operationsBetween.Any(GuardsSourceCall);
+
+        bool GuardsSourceCall(IOperation operation) =>
+            operation switch
+            {
+                IConditionalOperation branch => branch.Syntax.Contains(source.Syntax) || ReturnsLocal(branch),
+                ICoalesceOperation or ICoalesceAssignmentOperation => operation.Syntax.Contains(source.Syntax),
+                _ => false,
+            };
+    }
+
+    private static bool ReturnsLocal(IConditionalOperation branch) =>
+        SourceOperations
+            .GetReturnedValues(branch)
+            .Any(value => value.DescendantsAndSelf().Any(o => o is ILocalReferenceOperation));
+
+    private static bool IsFailureHandled(IInvocationOperation read, FactContext context, CancellationToken cancellationToken) =>
+        CallProtection.Analyze(read, context, cancellationToken).Pipeline is { HasFallback: not false }
+        || new CallFailureAnalysis(context, cancellationToken).MayAlwaysBeHandled(
+            read,
+            CallFailureMode.GetForServerCall(read, context)
+        );
+}

@@ -1,0 +1,30 @@
+using Microsoft.CodeAnalysis;
+using SpofAnalyzers.Tests.Harness;
+
+namespace SpofAnalyzers.Tests.Rules;
+
+public sealed class CriticalStateRegistryTests
+{
+    [Theory]
+    [InlineData(true, "public void Join(string user, WebSocket socket) => _sockets[user] = socket;")]
+    [InlineData(false, "public WebSocket Join(string user) => _sockets.GetOrAdd(user, _ => new ClientWebSocket());")]
+    public async Task A_registry_of_connected_clients_is_a_warning_and_a_pool_is_not(bool isWarning, string insertion)
+    {
+        var found = await new RuleTest { Analyzer = new CriticalStateAnalyzer(), Rule = "SPOF4001" }.RunAsync(
+            $$"""
+            using System.Collections.Concurrent;
+            using System.Net.WebSockets;
+            var builder = WebApplication.CreateBuilder(args);
+            builder.Services.AddSingleton<Sockets>();
+            public class Sockets
+            {
+                private readonly ConcurrentDictionary<string, WebSocket> _sockets = new();
+                {{insertion}}
+                public void Remove(string user) => _sockets.TryRemove(user, out _);
+                public Task Send(string user, byte[] data) => _sockets[user].SendAsync(data, WebSocketMessageType.Text, true, default);
+            }
+            """
+        );
+        Assert.Equal(isWarning, found.Any(diagnostic => diagnostic.Severity == DiagnosticSeverity.Warning));
+    }
+}

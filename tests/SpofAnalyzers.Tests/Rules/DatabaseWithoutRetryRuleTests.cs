@@ -1,0 +1,344 @@
+using SpofAnalyzers.CodeFixes;
+using SpofAnalyzers.Rules;
+using SpofAnalyzers.Tests.Harness;
+
+namespace SpofAnalyzers.Tests.Rules;
+
+public sealed class DatabaseWithoutRetryRuleTests
+{
+    /// <summary>Pomelo requires an older EF Core version than the other packages.</summary>
+    private static readonly (string, string)[] Pomelo =
+    [
+        (
+            "Pomelo.EntityFrameworkCore.MySql",
+            """
+            using System;
+            namespace Microsoft.EntityFrameworkCore
+            {
+                public abstract class ServerVersion { public static ServerVersion Parse(string text) => null!; }
+                public class MySqlDbContextOptionsBuilder { public MySqlDbContextOptionsBuilder EnableRetryOnFailure() => this; }
+                public static class MySqlDbContextOptionsBuilderExtensions
+                {
+                    public static DbContextOptionsBuilder UseMySql(this DbContextOptionsBuilder optionsBuilder, string connectionString, ServerVersion serverVersion,
+                        Action<MySqlDbContextOptionsBuilder>? mySqlOptionsAction = null) => optionsBuilder;
+                }
+            }
+            """
+        ),
+    ];
+
+    private static readonly (string, string)[] Aspire =
+    [
+        (
+            "Aspire.Microsoft.EntityFrameworkCore.SqlServer",
+            """
+            namespace Microsoft.Extensions.Hosting
+            {
+                public static class AspireSqlServerEFCoreSqlClientExtensions
+                {
+                    public static void EnrichSqlServerDbContext<T>(this IHostApplicationBuilder builder) { }
+                    public static void AddSqlServerDbContext<T>(this IHostApplicationBuilder builder, string connectionName) { }
+                }
+            }
+            """
+        ),
+    ];
+
+    private static readonly (string, string)[] Shared =
+    [
+        (
+            "Contoso.Data",
+            """
+            using Microsoft.EntityFrameworkCore.Infrastructure;
+            namespace Contoso.Data
+            {
+                public interface IDefaults { void Apply(SqlServerDbContextOptionsBuilder sql); }
+                public static class Defaults { public static IDefaults Given { get; } = null!; }
+            }
+            """
+        ),
+    ];
+
+    private static RuleTest CreateRuleTest((string, string)[]? libraries = null) =>
+        new()
+        {
+            Analyzer = new DefaultRulesAnalyzer(),
+            Rule = "SPOF2003",
+            Libraries = libraries ?? [],
+        };
+
+    private static string CreateProgram(string call, string more = "") =>
+        $$"""
+            using Microsoft.EntityFrameworkCore;
+            using Microsoft.EntityFrameworkCore.Infrastructure;
+            var builder = WebApplication.CreateBuilder(args);
+            var text = builder.Configuration.GetConnectionString("Orders");
+            builder.Services.{{call}};
+            builder.Build().Run();
+            class OrdersDb : DbContext { public OrdersDb(DbContextOptions<OrdersDb> options) : base(options) { } }
+            {{more}}
+            """;
+
+    private static string CreateContextSource(string call, string more = "") =>
+        CreateProgram($"AddDbContext<OrdersDb>(o => o.{call})", more);
+
+    [Theory]
+    [InlineData("[|UseSqlServer|](text)")]
+    [InlineData("[|UseSqlServer|](\"Server=sql01;Database=Orders\")")]
+    [InlineData("[|UseSqlServer|](text, sql => { })")]
+    [InlineData("[|UseSqlServer|](text, sql => sql.MigrationsAssembly(\"Shop.Migrations\"))")]
+    [InlineData("[|UseSqlServer|](text, sql => { sql.CommandTimeout(30); sql.MaxBatchSize(10); })")]
+    [InlineData("[|UseSqlServer|](text, sqlServerOptionsAction: null)")]
+    [InlineData("[|UseNpgsql|](text)")]
+    [InlineData("[|UseNpgsql|](\"Host=a,b;Target Session Attributes=primary\")")]
+    [InlineData("[|UseNpgsql|](text, npgsql => npgsql.UseQuerySplittingBehavior(QuerySplittingBehavior.SplitQuery))")]
+    [InlineData("[|UseNpgsql|](Npgsql.NpgsqlDataSource.Create(\"Host=pg01\"))")]
+    [InlineData("[|UseSqlServer|](text, Options.Plain)")]
+    [InlineData("[|UseSqlServer|](text, sql => Options.Plain(sql))")]
+    public Task A_context_without_retries_is_reported(string call) =>
+        CreateRuleTest()
+            .VerifyAsync(
+                CreateContextSource(
+                    call,
+                    """
+                    static class Options { public static void Plain(SqlServerDbContextOptionsBuilder sql) => sql.CommandTimeout(30); }
+                    """
+                )
+            );
+
+    [Theory]
+    [InlineData("UseSqlServer(text, sql => sql.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))")]
+    [InlineData(
+        "UseSqlServer(text, sql => { sql.CommandTimeout(30); sql.EnableRetryOnFailure(5, TimeSpan.FromSeconds(3), [4060, 0]); })"
+    )]
+    [InlineData("UseSqlServer(text, sql => sql.EnableRetryOnFailure(Options.Numbers))")]
+    [InlineData("UseSqlServer(text, sql => sql.ExecutionStrategy(d => new SqlServerRetryingExecutionStrategy(d)))")]
+    [InlineData("UseSqlServer(text, Options.Retrying)")]
+    [InlineData("UseSqlServer(text, sql => sql.WithDefaults())")]
+    [InlineData("UseSqlServer(text, Options.Given)")]
+    [InlineData("UseAzureSql(text)")]
+    [InlineData("UseNpgsql(text, npgsql => npgsql.EnableRetryOnFailure(3))")]
+    [InlineData("UseSqlServer(new Microsoft.Data.SqlClient.SqlConnection(text), Options.Retrying)")]
+    [InlineData("UseSqlServer()")]
+    public Task Contexts_that_retry_or_are_configured_elsewhere_are_not_reported(string call) =>
+        CreateRuleTest()
+            .VerifyAsync(
+                CreateContextSource(
+                    call,
+                    """
+                    static class Options
+                    {
+                        public static Action<SqlServerDbContextOptionsBuilder>? Given { get; set; }
+                        public static int[] Numbers { get; set; } = [];
+                        public static void Retrying(SqlServerDbContextOptionsBuilder sql) => sql.EnableRetryOnFailure(Numbers);
+                        public static SqlServerDbContextOptionsBuilder WithDefaults(this SqlServerDbContextOptionsBuilder sql) => sql.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 });
+                    }
+                    """
+                )
+            );
+
+    /// <summary>On Linux, a lost connection has error number 0, which the strategy retries only if it is configured to.</summary>
+    [Theory]
+    [InlineData(
+        "[|UseSqlServer|](text, sql => sql.EnableRetryOnFailure())",
+        "UseSqlServer(text, sql => sql.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))"
+    )]
+    [InlineData(
+        "[|UseSqlServer|](text, sql => sql.EnableRetryOnFailure(5))",
+        "UseSqlServer(text, sql => sql.EnableRetryOnFailure(5, maxRetryDelay: TimeSpan.FromSeconds(30), errorNumbersToAdd: new[] { 0 }))"
+    )]
+    [InlineData(
+        "[|UseSqlServer|](text, sql => sql.EnableRetryOnFailure(5, TimeSpan.FromSeconds(3), null))",
+        "UseSqlServer(text, sql => sql.EnableRetryOnFailure(5, TimeSpan.FromSeconds(3), new[] { 0 }))"
+    )]
+    [InlineData(
+        "[|UseSqlServer|](text, sql => sql.EnableRetryOnFailure(new[] { 4060 }))",
+        "[|UseSqlServer|](text, sql => sql.EnableRetryOnFailure(new[] { 4060 }))"
+    )]
+    public Task A_strategy_that_does_not_retry_lost_connections_on_Linux_is_fixed(string before, string after) =>
+        new FixTest<DefaultRulesAnalyzer, DatabaseWithoutRetryCodeFix>("SPOF2003").VerifyAsync(
+            CreateContextSource(before),
+            CreateContextSource(after)
+        );
+
+    [Fact]
+    public Task On_Windows_the_strategy_already_retries_lost_connections() =>
+        CreateRuleTest()
+            .VerifyAsync(
+                CreateContextSource(
+                    "UseSqlServer(text, sql => sql.EnableRetryOnFailure())",
+                    "static class Host { static void UseWindowsService() { } public static void Run() => UseWindowsService(); }"
+                )
+            );
+
+    [Theory]
+    [InlineData("AddSqlServer<OrdersDb>(text)", "AddSqlServer<OrdersDb>")]
+    [InlineData("AddNpgsql<OrdersDb>(text)", "AddNpgsql<OrdersDb>")]
+    [InlineData("AddSqlServer<OrdersDb>(text, sql => sql.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))", null)]
+    public Task Shorthand_service_registrations_are_analyzed(string call, string? reported) =>
+        CreateRuleTest()
+            .VerifyAsync(
+                CreateProgram(reported is null ? call : call.Replace(reported, $"[|{reported}|]", StringComparison.Ordinal))
+            );
+
+    [Theory]
+    [InlineData("[|UseMySql|](text!, ServerVersion.Parse(\"8.0\"))")]
+    [InlineData("UseMySql(text!, ServerVersion.Parse(\"8.0\"), mySql => mySql.EnableRetryOnFailure())")]
+    public Task Pomelo_registrations_are_analyzed(string call) => CreateRuleTest(Pomelo).VerifyAsync(CreateContextSource(call));
+
+    [Theory]
+    [InlineData("UseSqlServer(text, sql => Contoso.Data.Defaults.Given.Apply(sql))")]
+    [InlineData("UseSqlServer(text, Contoso.Data.Defaults.Given.Apply)")]
+    public Task Options_that_pass_through_unavailable_code_are_not_analyzed(string call) =>
+        CreateRuleTest(Shared).VerifyAsync(CreateContextSource(call));
+
+    [Fact]
+    public Task A_context_that_Aspire_enriches_retries() =>
+        CreateRuleTest(Aspire)
+            .VerifyAsync(
+                """
+                using Microsoft.EntityFrameworkCore;
+                var builder = WebApplication.CreateBuilder(args);
+                builder.Services.AddDbContext<OrdersDb>(o => o.UseSqlServer(builder.Configuration.GetConnectionString("Orders")));
+                builder.EnrichSqlServerDbContext<OrdersDb>();
+                builder.AddSqlServerDbContext<StockDb>("stock");
+                builder.Build().Run();
+                class OrdersDb(DbContextOptions<OrdersDb> options) : DbContext(options);
+                class StockDb(DbContextOptions<StockDb> options) : DbContext(options);
+                """
+            );
+
+    [Theory]
+    [InlineData(
+        "class Factory : Microsoft.EntityFrameworkCore.Design.IDesignTimeDbContextFactory<OrdersDb> { public OrdersDb CreateDbContext(string[] a) => new(new DbContextOptionsBuilder<OrdersDb>().UseSqlServer(\"Server=sql01\").Options); }"
+    )]
+    [InlineData(
+        "class Own : DbContext { protected override void OnConfiguring(DbContextOptionsBuilder o) { \n#if DEBUG\n o.UseSqlServer(\"Server=sql01\");\n#endif\n } }"
+    )]
+    [InlineData(
+        "class Own : DbContext { protected override void OnConfiguring(DbContextOptionsBuilder o) => o.UseSqlServer(Text(), s => s.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 })); static string Text() => \"\"; }"
+    )]
+    public Task Tool_and_development_code_is_not_analyzed(string more) =>
+        CreateRuleTest().VerifyAsync(CreateContextSource("UseAzureSql(text)", more));
+
+    [Fact]
+    public Task A_context_that_configures_itself_is_reported() =>
+        CreateRuleTest()
+            .VerifyAsync(
+                CreateContextSource(
+                    "UseAzureSql(text)",
+                    "class Own : DbContext { protected override void OnConfiguring(DbContextOptionsBuilder o) => o.[|UseSqlServer|](\"Server=sql01\"); }"
+                )
+            );
+
+    [Fact]
+    public Task Migrators_and_engines_that_retry_by_default_are_not_analyzed() =>
+        Task.WhenAll(
+            new RuleTest
+            {
+                Analyzer = new DefaultRulesAnalyzer(),
+                Rule = "SPOF2003",
+                AssemblyName = "Shop.Migrator",
+            }.VerifyAsync(CreateContextSource("UseSqlServer(text)")),
+            CreateRuleTest()
+                .VerifyAsync(CreateContextSource("ConfigureSqlEngine(e => e.EnableRetryOnFailureByDefault()).UseSqlServer(text)"))
+        );
+
+    [Theory]
+    [InlineData(
+        "[|UseSqlServer|](text)",
+        "UseSqlServer(text, sqlServer => sqlServer.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))"
+    )]
+    [InlineData("[|UseNpgsql|](text)", "UseNpgsql(text, npgsql => npgsql.EnableRetryOnFailure())")]
+    [InlineData(
+        "[|UseSqlServer|](text, s => s.CommandTimeout(30))",
+        "UseSqlServer(text, s => s.CommandTimeout(30).EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))"
+    )]
+    [InlineData(
+        "[|UseSqlServer|](text, s => { s.CommandTimeout(30); })",
+        "UseSqlServer(text, s => { s.CommandTimeout(30); s.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }); })"
+    )]
+    [InlineData("[|UseSqlServer|](text, Options.Plain)", "[|UseSqlServer|](text, Options.Plain)")]
+    [InlineData("[|UseSqlServer|](text, s => Options.Plain(s))", "[|UseSqlServer|](text, s => Options.Plain(s))")]
+    public Task The_fix_enables_retries(string before, string after)
+    {
+        const string More =
+            "static class Options { public static void Plain(SqlServerDbContextOptionsBuilder sql) => sql.CommandTimeout(30); }";
+        return new FixTest<DefaultRulesAnalyzer, DatabaseWithoutRetryCodeFix>("SPOF2003").VerifyAsync(
+            CreateContextSource(before, More),
+            CreateContextSource(after, More)
+        );
+    }
+
+    [Fact]
+    public Task The_fix_enables_retries_for_MySql() =>
+        new FixTest<DefaultRulesAnalyzer, DatabaseWithoutRetryCodeFix>("SPOF2003") { Libraries = Pomelo }.VerifyAsync(
+            CreateContextSource("[|UseMySql|](text!, ServerVersion.Parse(\"8.0\"))"),
+            CreateContextSource("UseMySql(text!, ServerVersion.Parse(\"8.0\"), mySql => mySql.EnableRetryOnFailure())")
+        );
+
+    /// <summary>
+    /// The strategy rejects user-initiated transactions, so the fix shows a warning and does not support Fix All.
+    /// </summary>
+    [Fact]
+    public Task The_fix_is_restricted_if_the_code_begins_transactions()
+    {
+        const string Transaction =
+            "class Billing { public void Pay(OrdersDb db) { using var t = db.Database.BeginTransaction(); db.SaveChanges(); t.Commit(); } }";
+        var guarded = new FixTest<DefaultRulesAnalyzer, DatabaseWithoutRetryCodeFix>("SPOF2003")
+        {
+            CodeActionEquivalenceKey = SpofFixAllProvider.SingleUseEquivalenceKey,
+            CodeFixTestBehaviors = Microsoft.CodeAnalysis.Testing.CodeFixTestBehaviors.SkipFixAllCheck,
+        };
+        return guarded.VerifyAsync(
+            CreateContextSource("[|UseSqlServer|](text)", Transaction),
+            CreateContextSource(
+                "UseSqlServer(text, sqlServer => sqlServer.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))",
+                Transaction
+            )
+        );
+    }
+
+    [Theory]
+    [InlineData("[|UseNpgsql|](\"Host=a,b\")")]
+    [InlineData("[|UseNpgsql|](\"Host=a,b\", npgsql => npgsql.EnableRetryOnFailure())")]
+    public Task A_host_list_gets_a_strategy_that_retries_connections(string before) =>
+        new FixTest<DefaultRulesAnalyzer, DatabaseWithoutRetryCodeFix>("SPOF2003").VerifyAsync(
+            CreateContextSource(before),
+            CreateContextSource(
+                "UseNpgsql(\"Host=a,b\", npgsql => npgsql.ExecutionStrategy(dependencies => new FailoverExecutionStrategy(dependencies)))",
+                """
+
+                /// <summary>Also retries while no host is the primary, which Npgsql does not treat as a transient error.</summary>
+                file sealed class FailoverExecutionStrategy : Npgsql.EntityFrameworkCore.PostgreSQL.NpgsqlRetryingExecutionStrategy
+                {
+                    public FailoverExecutionStrategy(Microsoft.EntityFrameworkCore.Storage.ExecutionStrategyDependencies dependencies)
+                        : base(dependencies) { }
+
+                    protected override bool ShouldRetryOn(Exception exception) =>
+                        base.ShouldRetryOn(exception) || (exception is Npgsql.NpgsqlException && !(exception is Npgsql.PostgresException));
+                }
+
+                """
+            )
+        );
+
+    [Theory]
+    [InlineData(false, "OrdersDb")]
+    [InlineData(true, "DbContext")]
+    public Task A_retry_that_another_statement_sets_counts_for_the_same_context(bool isReported, string context) =>
+        CreateRuleTest()
+            .VerifyAsync(
+                isReported,
+                CreateContextSource(
+                    "[|UseNpgsql|](text)",
+                    $$"""
+                    static class Setup
+                    {
+                        public static void AddRetries(IServiceCollection services) =>
+                            services.ConfigureDbContext<{{context}}>(o => o.UseNpgsql(npgsql => npgsql.EnableRetryOnFailure()));
+                    }
+                    """
+                )
+            );
+}
