@@ -80,6 +80,17 @@ internal static class DeploymentAssumptions
             );
         }
 
+        var guessed = targets
+            .Where(t => t.Role == TargetRole.Analyzed)
+            .SelectMany(t => t.EntryPoints)
+            .Where(e => e.IsTierGuessed);
+        if (guessed.Select(e => e.Name).Distinct().ToList() is [_, ..] names)
+        {
+            var text =
+                $"Assumed from the name not to serve users: {Phrases.FormatList(names)}. To change this, set the tier under 'entryPoints' in spof.yml.";
+            assumptions.Add(new Assumption(Assumption.GuessedTierId, text));
+        }
+
         return assumptions.ToImmutable();
     }
 }

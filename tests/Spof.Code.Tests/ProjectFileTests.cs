@@ -261,6 +261,17 @@ public sealed class ProjectFileTests
         );
 
     [Fact]
+    public void Default_item_excludes_apply_to_Razor_files()
+    {
+        var file = Read(
+            """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><DefaultItemExcludes>Old/**</DefaultItemExcludes></PropertyGroup></Project>""",
+            ("src/App/Home.razor", ""),
+            ("src/App/Old/Start.razor", "")
+        );
+        Assert.Equal("Home.razor", Path.GetFileName(Assert.Single(file.RazorFilePaths)));
+    }
+
+    [Fact]
     public void Without_default_items_only_listed_sources_count()
     {
         var file = Read(

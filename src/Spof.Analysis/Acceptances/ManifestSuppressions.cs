@@ -1,4 +1,3 @@
-using Spof.Analysis.Findings;
 using Spof.Analysis.Rules;
 using Spof.Text;
 

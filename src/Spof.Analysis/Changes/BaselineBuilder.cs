@@ -1,6 +1,5 @@
-using Spof.Text;
-using Spof.Analysis.Findings;
 using Spof.Analysis.Rules;
+using Spof.Text;
 
 namespace Spof.Analysis.Changes;
 

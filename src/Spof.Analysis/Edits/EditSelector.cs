@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Spof.Analysis.Findings;
 using Spof.Analysis.Rules;
 using Spof.Text;
 

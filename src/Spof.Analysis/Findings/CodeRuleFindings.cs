@@ -45,7 +45,7 @@ internal static class CodeRuleFindings
 
         IEnumerable<int> FindMatchingFindings(CodeFinding code)
         {
-            if (code.Properties.ContainsKey("isThirdParty"))
+            if (code.RuleId == RuleIds.UnprotectedClient && code.Properties.ContainsKey("isThirdParty"))
             {
                 return GetThirdPartyIds(code).SelectMany(name => byThirdParty[name]).Distinct();
             }

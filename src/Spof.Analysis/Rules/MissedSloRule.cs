@@ -1,5 +1,4 @@
 using System.Globalization;
-using Spof.Analysis.Availability;
 using Spof.Analysis.CutSets;
 using Spof.Analysis.Findings;
 using Spof.Text;

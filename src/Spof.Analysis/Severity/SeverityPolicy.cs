@@ -110,7 +110,8 @@ internal static class SeverityPolicy
             > MaxCriticalTier => FindingLevel.Warning,
             _ => FindingLevel.Error,
         };
-        return decision.Limit(maximum, $"'{entryPoint.Name}' has tier {entryPoint.Tier}");
+        var origin = entryPoint.IsTierGuessed ? ", which is guessed from its name" : "";
+        return decision.Limit(maximum, $"'{entryPoint.Name}' has tier {entryPoint.Tier}{origin}");
     }
 
     private static string? GetNonProductionReason(DeploymentTarget target) =>

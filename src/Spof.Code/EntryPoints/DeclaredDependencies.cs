@@ -1,10 +1,6 @@
 using Microsoft.CodeAnalysis.CSharp;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
-using Microsoft.CodeAnalysis.Operations;
 using Spof.Libraries;
-using Spof.Text;
 using SpofAnalyzers.Clients;
-using SpofAnalyzers.Code;
 using SpofAnalyzers.Connections;
 using SpofAnalyzers.Flow;
 

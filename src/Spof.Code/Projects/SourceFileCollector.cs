@@ -49,7 +49,7 @@ internal sealed class SourceFileCollector(
                     AddSource(file);
                 }
             }
-            else if (IsRazorExtension(extension) && !isExcluded(file))
+            else if (IsRazorExtension(extension) && !isExcluded(file) && !excludes.Any(e => e.Matches(file)))
             {
                 _razorFilePaths.Add(file);
             }

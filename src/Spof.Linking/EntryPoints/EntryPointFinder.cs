@@ -1,3 +1,5 @@
+using Spof.Linking.Inference;
+
 namespace Spof.Linking;
 
 /// <summary>
@@ -22,8 +24,6 @@ internal sealed class EntryPointFinder(
     /// <summary>The lowest criticality tier, for tools that only operators use.</summary>
     private const int OperatorTier = 3;
 
-    private static readonly string[] HealthDashboardNameWords = ["status", "health", "watchdog", "monitor"];
-
     private readonly ILookup<string, HostNameDeclaration> _names = graph.Declaration.Names.ToLookup(
         n => n.Id,
         StringComparer.Ordinal
@@ -33,6 +33,8 @@ internal sealed class EntryPointFinder(
         .. graph.Declaration.Workloads.Where(w => w.Role != WorkloadRole.Service).Select(w => graph.FindComponent(w.Id)?.Id),
     ];
     private readonly ProxyChains _chains = new(graph, ownEndpoints);
+
+    private readonly OperatorNameGuess _nameGuess = new(graph, projects);
 
     public ImmutableArray<EntryPoint> FindEntryPoints()
     {
@@ -149,49 +151,30 @@ internal sealed class EntryPointFinder(
             && GetDirectDependencies(target).All(c => c.Kind.IsStore())
         );
 
-    private EntryPoint CreateEntryPoint(string id, Component component, EntryPointKind kind, Evidence evidence) =>
-        new()
+    private EntryPoint CreateEntryPoint(string id, Component component, EntryPointKind kind, Evidence evidence)
+    {
+        var isKnownTool = IsServedOnlyBy(component, ComponentClassifier.IsOperationsTool);
+        var isForOperators =
+            _nameGuess.IsCopyForTesting(component)
+            || IsServedOnlyBy(component, c => ComponentClassifier.IsOperationsTool(c) || _nameGuess.IsTool(c, kind));
+        var defaultTier = kind is EntryPointKind.Consumer or EntryPointKind.ScheduledJob ? BackgroundWorkTier : UserFacingTier;
+        return new()
         {
             Id = id,
             Name = component.Name,
             Kind = kind,
             ComponentId = component.Id,
-            Tier = GetTier(component, kind),
+            Tier = isForOperators ? OperatorTier : defaultTier,
+            IsTierGuessed = isForOperators && !isKnownTool,
             Evidence = [evidence],
         };
-
-    private int GetTier(Component component, EntryPointKind kind)
-    {
-        if (IsForOperators(component) || IsCopyForTesting(component))
-        {
-            return OperatorTier;
-        }
-
-        return kind is EntryPointKind.Consumer or EntryPointKind.ScheduledJob ? BackgroundWorkTier : UserFacingTier;
     }
 
-    /// <summary>Returns true for a workload such as <c>shop-staging</c> that runs beside <c>shop</c>.</summary>
-    private bool IsCopyForTesting(Component component) =>
-        component.Name.Split('-') is [_, .., var last]
-        && EnvironmentNames.GetDistanceFromProduction(last) > 0
-        && graph.Components.Any(other => other.Kind == component.Kind && $"{other.Name}-{last}" == component.Name);
-
-    /// <summary>Returns true for an operations tool, a route to such a tool, or maintenance such as a migration.</summary>
-    private bool IsForOperators(Component component)
+    /// <summary>Returns true if a workload, or each backend of a route, meets a condition.</summary>
+    private bool IsServedOnlyBy(Component component, Func<Component, bool> condition)
     {
-        if (component.Kind == ComponentKind.Route)
-        {
-            var backends = GetBackends(component, visitedIds: []).ToArray();
-            return backends.Length > 0 && backends.All(IsForOperators);
-        }
-
-        var servesRequests = graph.GetProgram(component)?.Kind == ProjectKind.Web;
-        if (IsOperationsTool(component) || (!servesRequests && ComponentClassifier.HasOperationsName(component)))
-        {
-            return true;
-        }
-
-        return component.Projects is [var only] && IsDatabaseMigrator(projects.GetValueOrDefault(only));
+        Component[] servers = component.Kind == ComponentKind.Route ? [.. GetBackends(component, visitedIds: [])] : [component];
+        return servers.Length > 0 && servers.All(condition);
     }
 
     /// <summary>Returns the components that answer the requests of a route, also behind the routes of further proxies.</summary>
@@ -199,41 +182,6 @@ internal sealed class EntryPointFinder(
         GetDirectDependencies(route)
             .Where(c => c.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer) && visitedIds.Add(c.Id))
             .SelectMany(c => c.Kind == ComponentKind.Route ? GetBackends(c, visitedIds) : [c]);
-
-    private bool IsOperationsTool(Component component) =>
-        ComponentClassifier.IsOperationsTool(component) || IsHealthDashboard(component);
-
-    /// <summary>
-    /// Returns true for a program that is named like a health dashboard, configures HealthChecksUI and has only soft
-    /// dependencies.
-    /// </summary>
-    private bool IsHealthDashboard(Component component)
-    {
-        if (graph.GetProgram(component) is not { } program)
-        {
-            return false;
-        }
-
-        var hasDashboardName = Array.Exists(HealthDashboardNameWords, word =>
-            program.AssemblyName.Contains(word, StringComparison.OrdinalIgnoreCase)
-        );
-        if (!hasDashboardName || program.Entries.Any(e => e.Needs.Any(n => n.Level > DependencyImpact.Soft)))
-        {
-            return false;
-        }
-
-        var variables = graph
-            .Declaration.Workloads.Where(w => graph.FindComponent(w.Id)?.Id == component.Id)
-            .SelectMany(w => w.Containers)
-            .SelectMany(c => c.Environment);
-        var settings = variables.Concat(program.Configuration.SelectMany(f => f.Settings));
-        return settings.Any(s => s.Key.Replace("-", "").StartsWith("HealthChecksUI", StringComparison.OrdinalIgnoreCase));
-    }
-
-    private static bool IsDatabaseMigrator(CodeProject? project) =>
-        project is { Kind: not ProjectKind.Web }
-        && NameNormalizer.TrimServiceSuffixes(project.AssemblyName).TrimEnd('s') is var name
-        && (name.EndsWith("migrator", StringComparison.Ordinal) || name.EndsWith("migration", StringComparison.Ordinal));
 
     /// <summary>
     /// Adds the consumers and scheduled jobs that no public entry point reaches, as entry points of a lower tier.

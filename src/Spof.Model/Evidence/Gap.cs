@@ -148,4 +148,7 @@ public sealed record Assumption(string Id, string Text)
 {
     /// <summary>The ID of the assumptions that come from an observation of <c>spof prove</c>.</summary>
     public const string ObservedId = "observed";
+
+    /// <summary>The id of the assumption that lists the entry points whose tier was guessed from a name.</summary>
+    public const string GuessedTierId = "tier-from-name";
 }

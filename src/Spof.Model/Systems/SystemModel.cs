@@ -325,6 +325,10 @@ public sealed record EntryPoint
     /// <summary>The criticality, from 0 (most critical) to 3.</summary>
     public int Tier { get; init; } = 1;
 
+    /// <summary>True if only a name suggests that the entry point does not serve users.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsTierGuessed { get; init; }
+
     /// <summary>
     /// For a consumer whose program serves no requests: the name of the broker that keeps its messages while it is down; null
     /// if unknown.

@@ -1,4 +1,5 @@
 using Spof.Text;
+
 namespace Spof.Reporting;
 
 /// <summary>Describes the differences from a baseline for both the terminal report and the pull request comment.</summary>

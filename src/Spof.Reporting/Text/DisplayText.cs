@@ -1,6 +1,6 @@
-using Spof.Text;
 using System.Globalization;
 using Spof.Analysis;
+using Spof.Text;
 
 namespace Spof.Reporting;
 

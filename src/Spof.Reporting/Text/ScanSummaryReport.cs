@@ -116,6 +116,13 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
             lines.AddRange(Wrap($"Observed by spof prove: {Phrases.FormatCount(observed, "dependency", "dependencies")}."));
         }
 
+        // A guess must be visible where it may be the only reason that the gate passes.
+        if (findings.All(f => f.Level < FindingLevel.Error))
+        {
+            var guesses = assessment.System.Assumptions.Where(assumption => assumption.Id == Assumption.GuessedTierId);
+            lines.AddRange(guesses.SelectMany(guess => Wrap(SafeText.MakeSafe(guess.Text, 400))));
+        }
+
         if (MissingInput.FindRequest(assessment) is { } request)
         {
             lines.AddRange(WrappedText.Wrap("To learn more: ", request + ".", screen.Width));

@@ -16,11 +16,6 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
     /// <summary>The largest distance, in lines, between a change and the evidence that it belongs to.</summary>
     private const int MaxDistance = 15;
 
-    /// <summary>
-    /// The maximum number of files to compare. Each takes two Git processes, and Git hosts show far fewer annotations.
-    /// </summary>
-    private const int MaxFiles = 200;
-
     private readonly Dictionary<string, (int First, int Last)[]> _hunks = new(StringComparer.Ordinal);
 
     /// <summary>Moves each new or worse error or warning to the changed line nearest to its evidence, if there is one.</summary>
@@ -122,9 +117,9 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
 
     private (int First, int Last)[] GetHunks(string path)
     {
-        if (_hunks.TryGetValue(path, out var hunks) || _hunks.Count >= MaxFiles)
+        if (_hunks.TryGetValue(path, out var hunks))
         {
-            return hunks ?? [];
+            return hunks;
         }
 
         if (request.ReadFile(path) is not { } currentText)

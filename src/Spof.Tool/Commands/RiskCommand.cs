@@ -1,10 +1,10 @@
-using Spof.Text;
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Text.Json.Nodes;
 using Spof.Analysis;
 using Spof.Analysis.Acceptances;
 using Spof.Files;
+using Spof.Text;
 using Spof.Tool.Output;
 using Spof.Tool.Risks;
 using Spof.Tool.Scanning;

@@ -93,5 +93,6 @@ internal static class RuleIds
     public const string ChangeRemovesRedundancy = "SPOF7072";
 
     /// <summary>Returns true for a rule that compares two versions of a system.</summary>
-    public static bool IsChangeRule(string ruleId) => ruleId is ChangeCausesOutage or ChangeAddsUnknown or ChangeRemovesRedundancy;
+    public static bool IsChangeRule(string ruleId) =>
+        ruleId is ChangeCausesOutage or ChangeAddsUnknown or ChangeRemovesRedundancy;
 }

@@ -12,6 +12,11 @@ public sealed class CodeJoinTests
         "AddHttpClient<PaymentClient>()"
     );
 
+    private static readonly ImmutableSortedDictionary<string, string> ThirdPartyProperties = ImmutableSortedDictionary<
+        string,
+        string
+    >.Empty.Add("isThirdParty", "true");
+
     [Fact]
     public void A_client_without_resilience_is_merged_into_the_finding_of_its_third_party()
     {
@@ -186,8 +191,6 @@ public sealed class CodeJoinTests
             node,
             "code:Payments",
             [CallSite],
-            host is null
-                ? ImmutableSortedDictionary<string, string>.Empty
-                : ImmutableSortedDictionary<string, string>.Empty.Add("host", host)
+            host is null ? ThirdPartyProperties : ThirdPartyProperties.Add("host", host)
         );
 }

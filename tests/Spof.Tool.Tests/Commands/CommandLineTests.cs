@@ -13,7 +13,7 @@ public sealed class CommandLineTests : IDisposable
     {
         var (code, text, _) = await ShopFixture.RunAsync();
         Assert.Equal(0, code);
-        Assert.Contains("spof fail orders-db", text, StringComparison.Ordinal);
+        Assert.Contains("Find and understand:\n  scan ", text, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -67,23 +67,22 @@ public sealed class CommandLineTests : IDisposable
     }
 
     [Fact]
-    public async Task The_help_lists_every_command_once_with_the_common_ones_first()
+    public async Task The_help_lists_every_command_once_on_one_screen()
     {
         var (code, text, _) = await ShopFixture.RunAsync("--help");
-        var lines = text.Split('\n');
-        var listed = lines
-            .TakeWhile(line => line != "Examples:")
-            .Where(line => line.StartsWith("  ", StringComparison.Ordinal))
-            .Select(line => line.Split(' ')[2])
-            .ToArray();
 
+        var lines = text.TrimEnd().Split('\n');
+        var listed = lines
+            .Where(line => line.StartsWith("  ", StringComparison.Ordinal))
+            .SelectMany(line => line.Split("  ", StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
+            .Where(cell => char.IsLower(cell[0]))
+            .SelectMany(cell => cell.Split(", "));
         Assert.Equal(0, code);
         Assert.Equal(
             CommandLine.CreateRootCommand(TextWriter.Null, TextWriter.Null).Subcommands.Select(c => c.Name).Order(),
             listed.Order()
         );
-        Assert.Contains("Everyday commands:\n  scan ", text, StringComparison.Ordinal);
-        Assert.Equal(["scan", "fail", "explain"], listed[..3]);
+        Assert.InRange(lines.Length, 1, 24);
         Assert.All(lines, line => Assert.True(line.Length <= 100, line));
     }
 

@@ -10,12 +10,15 @@ public sealed partial class ExplainLevelTests : IDisposable
     public void Dispose() => _shop.Dispose();
 
     [Theory]
-    [InlineData("", "Severity    error: it certainly takes down an entry point of tier 1\n")]
+    [InlineData("", "Severity    error: one failure takes down an entry point; 'web' has tier 1\n")]
     [InlineData(
         "entryPoints: [{ name: web, match: { node: web }, tier: 2 }]",
-        "Severity    warning: not an error, because the entry point has tier 2\n"
+        "Severity    warning: one failure takes down an entry point; 'web' has tier 2\n"
     )]
-    [InlineData("rules: { \"SPOF70*\": { level: note } }", "Severity    note: set for SPOF70* under 'rules' in spof.yml\n")]
+    [InlineData(
+        "rules: { \"SPOF70*\": { level: note } }",
+        "Severity    note: one failure takes down an entry point; 'web' has tier 1; set for SPOF70*"
+    )]
     public async Task The_severity_is_shown_with_its_reason(string settings, string line)
     {
         _shop.Write("spof.yml", settings);

@@ -44,7 +44,7 @@ public sealed partial class CommandPageTests
     [Fact]
     public void The_reference_lists_every_command_and_option()
     {
-        var commands = GetLeaves(_root).ToArray();
+        var commands = GetRunnableCommands(_root).ToArray();
         var options = commands
             .SelectMany(
                 command => command.Options.Where(o => !o.Hidden && o.Name != "--format"),
@@ -83,8 +83,10 @@ public sealed partial class CommandPageTests
             ),
         ];
 
-    private static IEnumerable<Command> GetLeaves(Command command) =>
-        command.Subcommands.Count == 0 ? [command] : command.Subcommands.SelectMany(GetLeaves);
+    private static IEnumerable<Command> GetRunnableCommands(Command parent) =>
+        parent
+            .Subcommands.SelectMany(command => GetRunnableCommands(command).Prepend(command))
+            .Where(command => command.Action is not null);
 
     private static string FormatName(Argument argument)
     {

@@ -120,8 +120,17 @@ public sealed class DamagedFileTests : IDisposable
         var (code, sarif, _) = await ShopFixture.RunAsync("scan", "--from", _folder["spof.json"], "-o", "sarif=-");
 
         Assert.Contains("\"line\":1,", result, StringComparison.Ordinal);
-        Assert.Equal(0, code);
+        Assert.Equal(1, code);
         Assert.Contains("SPOF7001", sarif, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_stored_result_does_not_silently_ignore_a_comparison()
+    {
+        var (code, _, error) = await ShopFixture.RunAsync("scan", "--from", _folder["spof.json"], "--since", "main");
+
+        Assert.Equal(2, code);
+        Assert.Contains("--from cannot be used with", error, StringComparison.Ordinal);
     }
 
     public void Dispose() => _folder.Dispose();

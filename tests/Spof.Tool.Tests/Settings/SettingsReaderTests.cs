@@ -101,7 +101,7 @@ public sealed class SettingsReaderTests
     [InlineData("nodes: hello", "spof.yml:1: 'nodes' must be a list")]
     [InlineData(
         "nodes: [hello]",
-        "spof.yml:1: each of 'nodes' must be a mapping with the keys match, replicas, failover, domains, capacity, fallback, availability, sla, mttr, tier, ignore"
+        "spof.yml:1: each of 'nodes' must be a mapping with the keys match, replicas, failover, domains, capacity, fallback, availability, sla, mttr, ignore"
     )]
     [InlineData(
         "inputs: { manifests: deploy }",

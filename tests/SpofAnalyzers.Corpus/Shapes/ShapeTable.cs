@@ -29,7 +29,7 @@ internal static class ShapeTable
             ["SPOF3002"],
             "charged later from a table"
         ),
-        new("05-infinite-timeout", "client that waits for ever", ["SPOF3007", "SPOF3001"], "time limits in the pipeline"),
+        new("05-infinite-timeout", "client that waits for ever", ["SPOF3001", "SPOF3007"], "time limits in the pipeline"),
         new(
             "06-npgsql-one-host",
             "PostgreSQL data source of one host",

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Microsoft.CodeAnalysis;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;

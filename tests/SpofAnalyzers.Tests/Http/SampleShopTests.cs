@@ -35,7 +35,7 @@ public sealed class SampleShopTests
         );
         Assert.Contains(
             "'StripePayments' calls 'api.stripe.com'",
-            Assert.Single(fragile).GetMessage(null),
+            Assert.Single(fragile, diagnostic => diagnostic.Properties.ContainsKey("isThirdParty")).GetMessage(null),
             StringComparison.Ordinal
         );
         Assert.Empty(

@@ -63,15 +63,19 @@ public sealed class LocalDatabaseFileRuleTests
     [InlineData(
         "services.AddDbContext<OrdersDb>(o => { if (args[0] == \"pg\") { o.UseNpgsql(args[1]); } else { o.UseSqlite(\"Data Source=orders.db\"); } });"
     )]
-    [InlineData("services.AddDbContext<OrderCacheDb>(o => o.UseSqlite(\"Data Source=orders.db\"));")]
-    [InlineData("services.AddScoped(_ => new SqliteConnection(\"Data Source=outbound_queue.db\"));")]
-    [InlineData("services.AddScoped(_ => new SqliteConnection(\"Data Source=/var/log/app-logs.db\"));")]
     [InlineData(
         "if (builder.Environment.IsDevelopment()) { services.AddDbContext<OrdersDb>(o => o.UseSqlite(\"Data Source=orders.db\")); }"
     )]
     [InlineData("services.AddDbContext<OrdersDb>(o => o.UseSqlServer(\"Server=sql01;Database=Orders\"));")]
-    public Task In_memory_cache_conditional_and_unknown_databases_are_not_reported(string statements) =>
+    public Task In_memory_conditional_and_unknown_databases_are_not_reported(string statements) =>
         CreateRuleTest().VerifyAsync(CreateProgram(statements));
+
+    [Fact]
+    public Task The_names_of_the_file_and_the_context_do_not_matter() =>
+        CreateRuleTest()
+            .VerifyAsync(
+                CreateProgram("services.AddDbContext<OrderCacheDb>(o => o.[|UseSqlite|](\"Data Source=local-shop.db\"));")
+            );
 
     [Theory]
     [InlineData("Production", "Server=(localdb)\\\\mssqllocaldb;Database=Orders", DiagnosticSeverity.Warning)]

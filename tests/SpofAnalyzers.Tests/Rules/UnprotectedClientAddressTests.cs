@@ -21,21 +21,23 @@ public sealed class UnprotectedClientAddressTests
         "try { await http.GetAsync(\"https://api.mapbox.com/a\"); } catch (Exception) { } await http.GetAsync(args[0]);"
     )]
     [InlineData(false, "await http.GetAsync(settings[\"A\"]);")]
-    public Task Each_call_is_analyzed_with_its_own_address(bool isReported, string calls) =>
-        new RuleTest
+    public async Task Each_call_is_analyzed_with_its_own_address(bool isThirdParty, string calls)
+    {
+        var found = await new RuleTest
         {
             Analyzer = new FactRulesAnalyzer(),
             Rule = "SPOF3001",
             AdditionalFiles = [("appsettings.json", Sites)],
-        }.VerifyAsync(
-            isReported,
+        }.RunAsync(
             $$"""
             var builder = WebApplication.CreateBuilder(args);
-            var http = [|new HttpClient()|];
+            var http = new HttpClient();
             var settings = builder.Configuration;
             {{calls}}
             """
         );
+        Assert.Equal(isThirdParty, Assert.Single(found).Properties.ContainsKey("isThirdParty"));
+    }
 
     [Fact]
     public async Task A_client_in_a_library_layer_is_a_note_because_the_program_may_protect_it()

@@ -25,6 +25,9 @@ public sealed class UnprotectedClientRuleTests
         await Rule.VerifyAsync(sources);
     }
 
+    private static async Task VerifyNoThirdPartyAsync(params string[] sources) =>
+        Assert.DoesNotContain(await Rule.RunAsync(sources), diagnostic => diagnostic.Properties.ContainsKey("isThirdParty"));
+
     private static string CreateProgram(string statements) => "var builder = WebApplication.CreateBuilder(args);\n" + statements;
 
     private const string Unused = """
@@ -399,8 +402,8 @@ public sealed class UnprotectedClientRuleTests
     [InlineData("https://api.example.com")]
     [InlineData("https://o1.ingest.sentry.io")]
     [InlineData("https://shop.blob.core.windows.net")]
-    public Task Hosts_that_are_not_third_parties_are_not_reported(string address) =>
-        VerifyNotReportedAsync(
+    public Task Own_local_and_telemetry_hosts_are_not_third_parties(string address) =>
+        VerifyNoThirdPartyAsync(
             CreateProgram(
                 $"""
                 builder.Services.AddHttpClient<PaymentGateway>(c => c.BaseAddress = new Uri("{address}"));
@@ -626,8 +629,9 @@ public sealed class UnprotectedClientRuleTests
     [Theory]
     [InlineData("http://localhost:12111", "https://payments.shop.com")]
     [InlineData("https://api.stripe.com", "http://payments")]
-    public Task Production_settings_determine_the_result(string everywhere, string production) =>
-        new RuleTest
+    public async Task Production_settings_determine_the_result(string everywhere, string production)
+    {
+        var found = await new RuleTest
         {
             Analyzer = new UnprotectedClientAnalyzer(),
             AdditionalFiles =
@@ -635,7 +639,7 @@ public sealed class UnprotectedClientRuleTests
                 ("appsettings.json", $$"""{ "Stripe": { "Url": "{{everywhere}}" } }"""),
                 ("appsettings.Production.json", $$"""{ "Stripe": { "Url": "{{production}}" } }"""),
             ],
-        }.VerifyAsync(
+        }.RunAsync(
             CreateProgram(
                 """
                 builder.Services.AddHttpClient<StripeGateway>(c => c.BaseAddress = new Uri(builder.Configuration["Stripe:Url"]!));
@@ -643,6 +647,8 @@ public sealed class UnprotectedClientRuleTests
             ),
             Gateway
         );
+        Assert.DoesNotContain("isThirdParty", Assert.Single(found).Properties.Keys);
+    }
 
     [Fact]
     public Task A_client_that_is_never_called_in_the_project_is_not_reported() =>
@@ -659,17 +665,6 @@ public sealed class UnprotectedClientRuleTests
         VerifyNotReportedAsync(CreateProgram("builder.Services.AddHttpClient();"));
 
     [Fact]
-    public Task An_unknown_address_is_not_reported() =>
-        VerifyNotReportedAsync(
-            CreateProgram(
-                """
-                builder.Services.AddHttpClient<PaymentGateway>(c => c.BaseAddress = new Uri(builder.Configuration["Payments:Url"]!));
-                """
-            ),
-            Gateway.Replace("StripeGateway", "PaymentGateway")
-        );
-
-    [Fact]
     public Task A_user_supplied_address_is_not_reported() =>
         VerifyNotReportedAsync(
             """
@@ -679,8 +674,8 @@ public sealed class UnprotectedClientRuleTests
         );
 
     [Fact]
-    public Task Words_that_only_contain_a_vendor_name_are_not_reported() =>
-        VerifyNotReportedAsync(
+    public Task Words_that_only_contain_a_vendor_name_name_no_third_party() =>
+        VerifyNoThirdPartyAsync(
             CreateProgram(
                 """
                 builder.Services.AddHttpClient<PinstripeGateway>(c => c.BaseAddress = new Uri(builder.Configuration["Slacker:Url"]!));

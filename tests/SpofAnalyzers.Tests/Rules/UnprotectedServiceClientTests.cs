@@ -11,7 +11,7 @@ public sealed class UnprotectedServiceClientTests
     [InlineData(true, "\"http://berths.port.svc.cluster.local\"", "", "return await http.GetStringAsync(\"free\");")]
     [InlineData(true, "builder.Configuration[\"Berths\"]!", "", "return await http.GetStringAsync(\"free\");")]
     [InlineData(true, "builder.Configuration[\"Unset\"]!", "", "return await http.GetStringAsync(\"free\");")]
-    [InlineData(false, "\"https://api.stripe.com\"", "", "return await http.GetStringAsync(\"free\");")]
+    [InlineData(true, "\"https://api.stripe.com\"", "", "return await http.GetStringAsync(\"free\");")]
     [InlineData(false, "\"http://berths\"", ".AddStandardResilienceHandler()", "return await http.GetStringAsync(\"free\");")]
     [InlineData(
         false,

@@ -1,9 +1,3 @@
-using Microsoft.CodeAnalysis.CSharp;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
-using Microsoft.CodeAnalysis.Operations;
-using Spof.Libraries;
-using Spof.Text;
-using SpofAnalyzers.Code;
 using SpofAnalyzers.Flow;
 
 namespace Spof.Code.EntryPoints;

@@ -48,7 +48,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
             var host = hosts?.Items.Count == 1 ? hosts.Items[0].Text : null;
             var position = collector.Source.Origin.OffsetBy(route.Line, route.Column);
             var backends = new List<BackendDeclaration>();
-            string? unknownReason = null;
+            string? unknownReason;
             Resilience? resilience = null;
             Weakness? weakness = null;
             if (FindChild(route, "ClusterId")?.Text is not { } clusterId)

@@ -8,7 +8,7 @@ namespace SpofAnalyzers.Rules;
 /// <summary>SPOF3001: Reports an HTTP or gRPC client without retries or a fallback.</summary>
 internal sealed class UnprotectedClientRule() : FactRule(Rule)
 {
-    private const int StandardTotalTimeoutSeconds = 30;
+    private const int StandardAttemptTimeoutSeconds = 10;
 
     private const string UnknownService = "a remote service";
 
@@ -122,7 +122,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
 
     /// <summary>Returns true if the code may allow a call more time than the standard handler does.</summary>
     private static bool HasLongTimeout(ClientFact client) =>
-        client.TimeoutAssignments.Count > 0 && client.TimeoutSeconds is not (> 0 and <= StandardTotalTimeoutSeconds);
+        client.TimeoutAssignments.Count > 0 && client.TimeoutSeconds is not (> 0 and <= StandardAttemptTimeoutSeconds);
 
     private static string DescribeRecommendedAction(ClientFact client) =>
         client switch

@@ -47,11 +47,6 @@ internal sealed class LocalDatabaseFileRule() : OperationRule(Rule)
         }
 
         var owner = contextType ?? operation.GetEnclosingSymbol()?.ContainingType;
-        if (owner is not null && LocalDatabaseFileCheck.IsExpendableDataName(owner.Name))
-        {
-            return null;
-        }
-
         var name = contextType?.Name ?? ConnectionNames.GetDisplayName(operation, Server.SqlServer, address);
         var driver = isEmbedded ? ConnectionDriver.Embedded : ConnectionDriver.SqlClient;
         var displayName = name == Server.SqlServer.Name ? "The service" : name;

@@ -6,35 +6,11 @@ internal static class LocalDatabaseFileCheck
     public const string Fix =
         "Use a database server that all replicas can reach. If the service is meant to run on one node, accept the risk.";
 
-    /// <summary>Words that suggest data which is safe to lose or is local by design.</summary>
-    private static readonly HashSet<string> ExpendableDataWords = new(StringComparer.Ordinal)
-    {
-        "cache",
-        "caches",
-        "cached",
-        "caching",
-        "queue",
-        "queues",
-        "outbox",
-        "log",
-        "logs",
-        "logging",
-        "temp",
-        "tmp",
-        "buffer",
-        "spool",
-        "offline",
-        "index",
-        "metrics",
-        "telemetry",
-        "local",
-    };
-
     public static ConnectionStringIssue? Analyze(string connectionString, bool isFromConfiguration, ConnectionUse use)
     {
         var isEmbedded = use.Driver == ConnectionDriver.Embedded;
         var path = isEmbedded ? GetEmbeddedDatabasePath(connectionString) : GetAttachedDatabasePath(connectionString);
-        if (path is null || IsExpendableDataName(path) || IsReadOnly(connectionString))
+        if (path is null || IsReadOnly(connectionString))
         {
             return null;
         }
@@ -52,8 +28,6 @@ internal static class LocalDatabaseFileCheck
                 or "DataSource=Data/app.db;Cache=Shared"
                 or @"DataSource=Data\app.db;Cache=Shared"
         || text.StartsWith(@"Server=(localdb)\mssqllocaldb;Database=aspnet-", StringComparison.Ordinal);
-
-    public static bool IsExpendableDataName(string name) => NameTokenizer.SplitIntoWords(name).Any(ExpendableDataWords.Contains);
 
     /// <summary>
     /// Returns true for a read-only database. Such a file ships with the application, so every instance has a copy.
