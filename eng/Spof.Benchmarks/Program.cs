@@ -130,7 +130,8 @@ var models = new Option<DirectoryInfo>("--models") { Required = true, Descriptio
 var scram = new Option<string?>("--scram") { Description = "Path of the reference solver; without it only spof is measured." };
 var faultTree = new Command("faulttree", "Cost of solving fault trees, beside a reference solver.")
 {
-    models, scram,
+    models,
+    scram,
     repetitions,
 };
 faultTree.SetAction(

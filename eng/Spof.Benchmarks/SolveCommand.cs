@@ -18,7 +18,9 @@ internal static class SolveCommand
         var command = new Command(Name, "Solves one Open-PSA fault tree.") { files, order, noProbability, noCutSets };
         command.SetAction(parsed =>
         {
-            var model = OpenPsaReader.Read([.. parsed.GetValue(files)!.Select(file => new MemoryStream(File.ReadAllBytes(file)))]);
+            var model = OpenPsaReader.Read([
+                .. parsed.GetValue(files)!.Select(file => new MemoryStream(File.ReadAllBytes(file))),
+            ]);
             var options = new FaultTreeOptions
             {
                 MaxOrder = parsed.GetValue(order),

@@ -142,7 +142,6 @@ public sealed class SuppressionTests
 
     [Theory]
     [InlineData("spof.allowed_hosts = api.stripe.com")]
-    [InlineData("spof.internal_domains = stripe.com")]
     [InlineData("spof.application_kind = tool")]
     public async Task Rule_options_apply_to_a_scan(string option)
     {

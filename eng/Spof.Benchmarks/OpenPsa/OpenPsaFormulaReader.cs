@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+
 namespace Spof.Analysis.FaultTrees.OpenPsa;
 
 /// <summary>Reads the formulas of gates.</summary>

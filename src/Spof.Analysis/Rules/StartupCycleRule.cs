@@ -105,7 +105,7 @@ internal sealed class StartupCycleRule : ISystemRule
         return new FindingDraft
         {
             RuleId = RuleIds.StartupCycle,
-            Severity = new(FindingEffect.ReducedAvailability),
+            Severity = new(FindingEffect.BlockedStartup),
             Message = DescribeCycle([.. components.Select(c => $"'{c.Name}'")]),
             NodeId = string.Join('+', components.Select(c => c.Id)),
             NodeName = string.Join(" and ", components.Select(c => c.Name)),

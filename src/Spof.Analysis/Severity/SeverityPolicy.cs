@@ -34,7 +34,7 @@ internal static class SeverityPolicy
 
         var reported = new SeverityDecision(
             finding.Level,
-            [$"the analyzer reports it as a {finding.Level.ToString().ToLowerInvariant()}"]
+            [$"the analyzer reports it with severity {finding.Level.ToString().ToLowerInvariant()}"]
         );
         return finding.Level == FindingLevel.Warning ? reported.Limit(FindingLevel.Note, mitigations.Find(finding)) : reported;
     }

@@ -33,7 +33,7 @@ internal sealed record SpofDocument
 
     public ImmutableArray<TargetDocument> Targets { get; init; } = [];
 
-    public ImmutableArray<Finding> Findings { get; init; } = [];
+    public required ImmutableArray<Finding> Findings { get; init; }
 
     /// <summary>The coverage of the whole system.</summary>
     public required CoverageDocument Coverage { get; init; }

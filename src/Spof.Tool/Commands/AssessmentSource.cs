@@ -21,6 +21,16 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
     public static Option<string?> CreateFromOption() =>
         new("--from") { HelpName = "file", Description = "Use the spof.json of an earlier scan instead of scanning again." };
 
+    /// <summary>Rejects options that would have no effect on a stored result.</summary>
+    /// <exception cref="UserError">One of the options is specified.</exception>
+    public static void RejectOptions(ParseResult parsed, IEnumerable<Option> options)
+    {
+        if (options.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } specified)
+        {
+            throw new UserError($"--from cannot be used with {specified.Name}, which requires a new scan.");
+        }
+    }
+
     public void AddTo(Command command)
     {
         Scan.AddTo(command);
@@ -128,6 +138,7 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
     {
         if (parsed.GetValue(_from) is { } from)
         {
+            RejectOptions(parsed, Scan.InputOptions);
             return (ReadResult(from), null);
         }
 

@@ -31,7 +31,7 @@ internal static class ScanCommand
         var strict = new Option<bool>("--strict")
         {
             Description =
-                "Exit with code 4 if an input is not fully read, or if an entry of spof.yml or .spof/risks.yml does not apply.",
+                "Exit with code 4 if an input is not fully read, or if an entry of spof.yml or .spof/risks.yml does not apply. Ignored with --fail-on none.",
         };
         var order = new Option<int?>("--order")
         {
@@ -69,10 +69,19 @@ internal static class ScanCommand
             async (parsed, cancellationToken) =>
             {
                 var resultFile = parsed.GetValue(from);
-                if (resultFile is not null && baselines.HasExplicitBaseline(parsed))
+                if (resultFile is not null)
                 {
-                    throw new UserError(
-                        "--from cannot be used with --baseline or --since. To compare a result, use 'spof diff'."
+                    AssessmentSource.RejectOptions(
+                        parsed,
+                        [
+                            .. options.InputOptions,
+                            .. baselines.All,
+                            options.TargetOption,
+                            options.LoadFactorOption,
+                            options.CurrentDateOption,
+                            order,
+                            fixes,
+                        ]
                     );
                 }
 
@@ -127,7 +136,8 @@ internal static class ScanCommand
                     if (!isSilent || gate.Code != ExitCode.Passed)
                     {
                         var prefix = gate.Code == ExitCode.NothingToAnalyze ? "spof" : "gate";
-                        toError.WriteLine($"{prefix}: {gate.Reason}");
+                        var origin = resultFile is null ? "" : ", with the accepted risks and baseline of the earlier scan";
+                        toError.WriteLine($"{prefix}: {gate.Reason}{origin}");
                     }
                 }
 

@@ -162,6 +162,25 @@ internal sealed class ScanOptions
 
     public Option<string?> ResourceLimitFactorOption { get; } = LimitFactorOption.Create();
 
+    /// <summary>The options that change what a scan reads, and so cannot apply to a stored result.</summary>
+    public Option[] InputOptions =>
+        [
+            EnvironmentOption,
+            HelmValuesOption,
+            HelmSetOption,
+            HelmSetStringOption,
+            HelmSetJsonOption,
+            HelmSetFileOption,
+            HelmSetLiteralOption,
+            TerraformVariableFilesOption,
+            TerraformVariablesOption,
+            TemplateParametersOption,
+            ExactEvaluationOption,
+            RestoreOption,
+            BinaryLogOption,
+            IgnoreAcceptancesOption,
+        ];
+
     /// <summary>Creates the options for one command.</summary>
     /// <param name="output">The output formats that the command supports; null for text and JSON.</param>
     /// <param name="names">An optional or repeatable argument before the path, such as a service name; null for none.</param>
@@ -200,23 +219,10 @@ internal sealed class ScanOptions
             RootOption,
             ConfigOption,
             NoConfigOption,
-            EnvironmentOption,
             TargetOption,
-            HelmValuesOption,
-            HelmSetOption,
-            HelmSetStringOption,
-            HelmSetJsonOption,
-            HelmSetFileOption,
-            HelmSetLiteralOption,
-            TerraformVariableFilesOption,
-            TerraformVariablesOption,
-            TemplateParametersOption,
-            ExactEvaluationOption,
-            RestoreOption,
-            BinaryLogOption,
+            .. InputOptions,
             NoCacheOption,
             NoRoutesOption,
-            IgnoreAcceptancesOption,
             CurrentDateOption,
             LoadFactorOption,
             TimeoutOption,

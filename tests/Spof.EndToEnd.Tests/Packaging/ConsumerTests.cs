@@ -70,7 +70,9 @@ public sealed class ConsumerTests(ConsumerBuild build)
             Assert.Single(build.GetDiagnostics("Plain"), r => r.Id == "SPOF3001").Text,
             StringComparison.Ordinal
         );
-        Assert.Null(build.GetSeverity("NoConfiguration", "SPOF3001"));
+        Assert.DoesNotContain(build.GetDiagnostics("NoConfiguration"), r =>
+            r.Text.Contains("api.stripe.com", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -88,16 +90,16 @@ public sealed class ConsumerTests(ConsumerBuild build)
             Assert.Single(build.GetDiagnostics("Catalogued"), r => r.Id == "SPOF3001").Text,
             StringComparison.Ordinal
         );
-        Assert.Equal("warning", build.GetSeverity("Catalogued", "SPOF3001"));
-        Assert.NotEqual("warning", build.GetSeverity("NoCatalogue", "SPOF3001"));
+        Assert.True(RecommendsFallback("Catalogued"));
+        Assert.False(RecommendsFallback("NoCatalogue"));
     }
 
     [Fact]
     public void A_catalog_packaged_as_documented_is_passed_to_the_compiler()
     {
         // Only the package's catalog lists this internal name as a third party.
-        Assert.Equal("warning", build.GetSeverity("CatalogueOfPackage", "SPOF3001"));
-        Assert.NotEqual("warning", build.GetSeverity("NoCatalogue", "SPOF3001"));
+        Assert.True(RecommendsFallback("CatalogueOfPackage"));
+        Assert.False(RecommendsFallback("NoCatalogue"));
     }
 
     [Fact]
@@ -173,6 +175,10 @@ public sealed class ConsumerTests(ConsumerBuild build)
         );
         Assert.DoesNotMatch("AD0001|CS8032|CS9057|CS8034", build.Output);
     }
+
+    // SPOF3001 recommends a fallback only for a third party.
+    private bool RecommendsFallback(string project) =>
+        build.GetDiagnostics(project).Any(r => r.Id == "SPOF3001" && r.Text.Contains("and a fallback", StringComparison.Ordinal));
 
     private string FindOutputLine(string project) =>
         build

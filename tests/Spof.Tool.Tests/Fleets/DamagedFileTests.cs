@@ -124,13 +124,30 @@ public sealed class DamagedFileTests : IDisposable
         Assert.Contains("SPOF7001", sarif, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task A_stored_result_does_not_silently_ignore_a_comparison()
+    [Theory]
+    [InlineData("scan", "--since=main")]
+    [InlineData("scan", "--ignore-baseline")]
+    [InlineData("scan", "--ignore-acceptances")]
+    [InlineData("scan", "--now=30d")]
+    [InlineData("scan", "--load=2")]
+    [InlineData("routes", "--set=replicas=2")]
+    public async Task A_stored_result_does_not_silently_ignore_an_option(string command, string option)
     {
-        var (code, _, error) = await ShopFixture.RunAsync("scan", "--from", _folder["spof.json"], "--since", "main");
+        var (code, _, error) = await ShopFixture.RunAsync(command, "--from", _folder["spof.json"], option);
 
         Assert.Equal(2, code);
-        Assert.Contains("--from cannot be used with", error, StringComparison.Ordinal);
+        Assert.Contains("--from cannot be used with " + option.Split('=')[0], error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_result_whose_findings_are_missing_does_not_pass()
+    {
+        var (_, result, _) = await ShopFixture.RunAsync("scan", _folder["shop"], "-o", "json=-");
+        var document = JsonNode.Parse(result)!.AsObject();
+        document.Remove("findings");
+        _folder.WithFile("spof.json", document.ToJsonString());
+
+        Assert.Equal(2, (await ShopFixture.RunAsync("scan", "--from", _folder["spof.json"])).Code);
     }
 
     public void Dispose() => _folder.Dispose();

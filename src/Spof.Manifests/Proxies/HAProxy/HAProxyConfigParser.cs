@@ -181,9 +181,8 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
             text = text[5..];
         }
 
-        if (collector.CreateBackend(text, options.Contains("backup"), at) is { } server)
+        if (collector.CreateBackend(text, options.Contains("backup"), at) is { } backend)
         {
-            var backend = server with { };
             section.Servers.Add(backend);
             var enablesHealthCheck =
                 section.Settings.HasDefaultHealthCheck || options.Contains("check") || options.Contains("track");
