@@ -48,7 +48,7 @@ internal sealed class AssessmentBenchmark(TextWriter output)
                 string.Create(
                     CultureInfo.InvariantCulture,
                     $"| {shape.Name} | {target.Components.Length} | {target.EntryPoints.Length} | {assessment.Findings.Length} | {analysis:F1} | {estimating:F1} "
-                        + $"| {availability.EntryPoints.Count(e => e.WhyNotExact is null)} of {availability.EntryPoints.Length} | {writing:F1} | {length / 1e6:F0} |"
+                        + $"| {availability.EntryPoints.Count(e => e.InexactReason is null)} of {availability.EntryPoints.Length} | {writing:F1} | {length / 1e6:F0} |"
                 )
             );
         }

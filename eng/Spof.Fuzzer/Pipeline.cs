@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text;
+using Spof.Analysis;
 using Spof.Analysis.Changes;
 using Spof.Model.Json;
 using Spof.Reporting;

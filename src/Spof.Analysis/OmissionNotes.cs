@@ -12,7 +12,7 @@ internal static class OmissionNotes
     public static IEnumerable<SkippedAnalysis> CreateAvailabilityNotes(AvailabilityAssessment? availability) =>
         from estimate in availability?.EntryPoints ?? []
         where estimate.Percent is null
-        group estimate.EntryPointId by estimate.WhyNotExact into idsWithReason
+        group estimate.EntryPointId by estimate.InexactReason into idsWithReason
         let count = idsWithReason.Distinct().Count()
         let noun = count == 1 ? "entry point" : "entry points"
         select new SkippedAnalysis(

@@ -19,7 +19,9 @@ public static class SystemAnalyzer
     /// </exception>
     /// <exception cref="OperationCanceledException"><paramref name="cancellation"/> was canceled.</exception>
     public static Assessment Analyze(SystemModel system, AnalysisOptions options, CancellationToken cancellation) =>
-        InternalErrors.RunPhase("analyzing the system", () => AnalyzeTargets(system, options, cancellation));
+        InternalErrors.RunPhase("analyzing the system", () =>
+            AnalyzeTargets(DeploymentFindingRefiner.Refine(system), options, cancellation)
+        );
 
     private static Assessment AnalyzeTargets(SystemModel system, AnalysisOptions options, CancellationToken cancellation)
     {
@@ -55,7 +57,7 @@ public static class SystemAnalyzer
         };
         var withSuppressions = ManifestSuppressions.Apply(withSeverities);
         var withAcceptances = RiskAcceptance.Apply(withSuppressions, risks, today);
-        return withAcceptances with { LeastCoverage = settings.MinimumCoverage };
+        return withAcceptances with { MinimumCoverage = settings.MinimumCoverage };
     }
 
     /// <summary>
@@ -114,7 +116,8 @@ public static class SystemAnalyzer
             return null;
         }
 
-        var wasSkipped = targetAssessment.Advice.IsEmpty && targetAssessment.LeftOut.Any(l => l.Part == AnalysisSection.Advice);
+        var wasSkipped =
+            targetAssessment.Advice.IsEmpty && targetAssessment.SkippedAnalyses.Any(l => l.Part == AnalysisSection.Advice);
         return wasSkipped ? null : targetAssessment.Advice;
     }
 
@@ -130,19 +133,22 @@ public static class SystemAnalyzer
         var availabilityNotes = OmissionNotes.CreateAvailabilityNotes(assessment.Availability);
         if (index.Target.Role != TargetRole.Analyzed)
         {
-            return assessment with { LeftOut = [.. availabilityNotes] };
+            return assessment with { SkippedAnalyses = [.. availabilityNotes] };
         }
 
         if (!options.ShouldRecommendFixes || index.Components.Length > options.MaxComponentsForAdvice)
         {
-            return assessment with { LeftOut = [.. availabilityNotes, OmissionNotes.CreateAdviceSkippedNote(index, options)] };
+            return assessment with
+            {
+                SkippedAnalyses = [.. availabilityNotes, OmissionNotes.CreateAdviceSkippedNote(index, options)],
+            };
         }
 
         var adviser = new FixAdvisor(index, system.Projects, findings, PriceList.Default, cancellation);
         return assessment with
         {
             Advice = adviser.GetAdvice(),
-            LeftOut = [.. availabilityNotes, .. OmissionNotes.CreatePartialAdviceNotes(adviser)],
+            SkippedAnalyses = [.. availabilityNotes, .. OmissionNotes.CreatePartialAdviceNotes(adviser)],
         };
     }
 
@@ -161,10 +167,13 @@ public static class SystemAnalyzer
             return finding;
         }
 
+        var remedy = finding.Remedy with { Change = best.Text, Caution = null };
         return finding with
         {
             Advice = best.Id,
-            Fix = $"{best.Text} {best.Caution} {finding.Properties.GetValueOrDefault(OverloadRule.OverloadsProperty)}".TrimEnd(),
+            Remedy = remedy
+                .AddCaution(best.Caution)
+                .AddCaution(finding.Properties.GetValueOrDefault(OverloadRule.OverloadsProperty)),
         };
     }
 }

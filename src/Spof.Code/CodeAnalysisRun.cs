@@ -91,7 +91,7 @@ internal sealed class CodeAnalysisRun
             PackageCatalogues = [.. projectsByPath.SelectMany(r => r.Catalogs.ManifestCatalogs).Distinct()],
             InternalDomains = [.. _projects.Values.SelectMany(r => r.InternalDomains).Distinct().Order(StringComparer.Ordinal)],
             Findings = SharedFileFindingMerger.Merge(_projects.Values.SelectMany(r => r.Findings)),
-            OpenFindings = [.. projectsByPath.SelectMany(r => r.DeferredFindings)],
+            DeferredFindings = [.. projectsByPath.SelectMany(r => r.DeferredFindings)],
             Assumptions = CreateAssumptions(),
             Gaps = [.. CollectGaps(discovery, order)],
         };
@@ -381,7 +381,7 @@ internal sealed class CodeAnalysisRun
     private CodeProject CreateCodeProject(ProjectAnalysisState project, ProjectDiscovery discovery) =>
         new()
         {
-            Id = "code:" + project.File.LogicalName,
+            Id = NodeId.FormatCode(project.File.LogicalName),
             AssemblyName = project.File.AssemblyName,
             RootNamespace = project.File.RootNamespace,
             Path = _root.GetRelativePath(project.File.Path),
@@ -406,7 +406,7 @@ internal sealed class CodeAnalysisRun
             Entries = project.EntryPointAnalysis.Entries,
             Messages = project.EntryPointAnalysis.Messages,
             WebServer = project.EntryPointAnalysis.WebServer,
-            AsksForQuorumQueues = project.EntryPointAnalysis.AsksForQuorumQueues,
+            UsesQuorumQueues = project.EntryPointAnalysis.UsesQuorumQueues,
             AffinityEndpoint = project.Facts.FirstAffinityEndpoint is { } hub ? EvidenceMapper.ToEvidence(hub) : null,
             OwnEndpoint = project.Facts.FirstGatewayEndpoint is { } endpoint ? EvidenceMapper.ToEvidence(endpoint) : null,
             Configuration = project.Configuration.Files,

@@ -5,7 +5,8 @@ internal static class DeploymentAssumptions
 {
     public static ImmutableArray<Assumption> Collect(
         ImmutableArray<DeploymentTarget> targets,
-        ImmutableArray<TargetDeclaration> declarations
+        ImmutableArray<TargetDeclaration> declarations,
+        IEnumerable<CodeProject> guessedTools
     )
     {
         var assumptions = ImmutableArray.CreateBuilder<Assumption>();
@@ -89,6 +90,13 @@ internal static class DeploymentAssumptions
             var text =
                 $"Assumed from the name not to serve users: {Phrases.FormatList(names)}. To change this, set the tier under 'entryPoints' in spof.yml.";
             assumptions.Add(new Assumption(Assumption.GuessedTierId, text));
+        }
+
+        if (guessedTools.Select(tool => tool.AssemblyName).ToList() is [_, ..] tools)
+        {
+            var text =
+                $"Assumed from the name not to run in production: {Phrases.FormatList(tools)}. To change this, name the workload under 'programs' in spof.yml.";
+            assumptions.Add(new Assumption(Assumption.GuessedToolId, text));
         }
 
         return assumptions.ToImmutable();

@@ -50,7 +50,7 @@ public static class Linker
         var analyzedTargets = selection.AnalyzedDeployments.Select(f =>
             targets.Link(f.Target, TargetRole.Analyzed) with
             {
-                StandsInFor = f.FindUnreadProductionFormat(manifestGaps),
+                UnreadProductionFormat = f.FindUnreadProductionFormat(manifestGaps),
                 IsUnpublished = !isProduction && (f.Target.IsUnpublished || (options.IsFragment && f.IsDevelopmentCompose)),
             }
         );
@@ -72,13 +72,13 @@ public static class Linker
             .OrderBy(t => t.Role)
             .ThenBy(t => t is { Role: TargetRole.Analyzed, Kind.HasManifests: false })
             .ThenBy(t => t.Id, StringComparer.Ordinal)
-            .Select(t => DeploymentFindingRefiner.AddScaleOutBlockers(t, code, targets.RunningPrograms))
             .ToImmutableArray();
         var excludedProjectIds = code
             .Projects.Where(p => !selection.ShouldReportFindings(p))
             .Select(p => p.Id)
             .ToHashSet(StringComparer.Ordinal);
 
+        var guessedTools = selection.ShouldAnalyzeCodeAlone ? [] : selection.UndeployedPrograms.Where(matcher.IsGuessedTool);
         var system = new SystemModel
         {
             Name = options.Settings.SystemName ?? options.SystemName,
@@ -98,14 +98,17 @@ public static class Linker
             ],
             Remarks = [.. overlay.GetUnmatchedSettingRemarks(linkedTargets).Concat(options.Remarks).OrderBy(r => r.At)],
             Suppressions = manifests.Suppressions,
-            Assumptions = [.. DeploymentAssumptions.Collect(linkedTargets, manifests.Targets), .. code.Assumptions],
+            Assumptions = [.. DeploymentAssumptions.Collect(linkedTargets, manifests.Targets, guessedTools), .. code.Assumptions],
             Projects = code.Projects,
-            CodeFindings =
+            CodeFindings = code.Findings.RemoveAll(f => excludedProjectIds.Contains(f.ProjectId)),
+            ProgramDeployments =
             [
-                .. DeploymentFindingRefiner
-                    .RefineFindings(code, targets.RunningPrograms, linkedTargets)
-                    .Where(f => !overlay.IsFindingOverridden(f) && !excludedProjectIds.Contains(f.ProjectId)),
+                .. ProgramDeployments.Describe(
+                    targets.RunningPrograms,
+                    code.DeferredFindings.Where(deferred => !excludedProjectIds.Contains(deferred.Finding.ProjectId))
+                ),
             ],
+            IdsWithDeclaredFallback = overlay.GetIdsWithFallback(),
         };
         return (system, targets);
     }

@@ -52,10 +52,10 @@ public static class ManifestReader
         {
             ConfiguredDeployments = options.ConfiguredDeployments,
             Models = DeploymentModels.Read(files, options.Catalogs),
-            Editor = options.Editor,
+            Sources = options.Sources,
             Cancellation = cancellation,
         };
-        options.Editor?.Attach(scanContext);
+        options.Sources?.Attach(scanContext);
         scanContext.AddGaps(gaps.Concat(scanContext.Models.Gaps));
 
         // Runs on one thread. The parsers of YamlDotNet 18.1.0 share one buffer pool, so two threads use twice the CPU time and

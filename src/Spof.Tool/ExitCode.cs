@@ -1,3 +1,5 @@
+using Spof.Analysis;
+
 namespace Spof.Tool;
 
 /// <summary>
@@ -24,4 +26,20 @@ internal enum ExitCode
     Incomplete = 4,
 
     Cancelled = 130,
+}
+
+internal static class GateResultExtensions
+{
+    extension(GateResult gate)
+    {
+        /// <summary>The exit code for the decision.</summary>
+        public ExitCode Code =>
+            gate.Outcome switch
+            {
+                GateOutcome.Passed => ExitCode.Passed,
+                GateOutcome.Failed => ExitCode.GateFailed,
+                GateOutcome.NothingToAnalyze => ExitCode.NothingToAnalyze,
+                _ => ExitCode.Incomplete,
+            };
+    }
 }

@@ -27,7 +27,7 @@ steps:
       if [ "$BUILD_REASON" = PullRequest ]; then
         base=$(git cat-file -p HEAD | awk '$1 == "parent" && !found++ { print $2 }')
         git cat-file -e "$base^{commit}" 2>/dev/null || echo "##vso[task.logissue type=warning]The base commit of this pull request is missing. Check out with fetchDepth 2."
-        options+=("--baseline=git:$base")
+        options+=("--since=git:$base")
       fi
       reports=$AGENT_TEMPDIRECTORY/spof
       mkdir -p "$reports" "$SPOF_CACHE"

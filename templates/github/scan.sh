@@ -21,7 +21,7 @@ fi
 case $base in
   '') ;;
   none) options+=(--ignore-baseline) ;;
-  *) options+=("--baseline=$base") ;;
+  *) options+=("--since=$base") ;;
 esac
 
 mkdir -p "$REPORTS"

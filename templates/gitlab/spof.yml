@@ -24,7 +24,7 @@ spof:
     - rm -rf .spof-cache.tar
     - code=0
     - >-
-      dotnet spof scan "$SCANNED" ${CI_MERGE_REQUEST_DIFF_BASE_SHA:+"--baseline=git:${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}"}
+      dotnet spof scan "$SCANNED" ${CI_MERGE_REQUEST_DIFF_BASE_SHA:+"--since=git:${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}"}
       -o gitlab=spof-report/code-quality.json -o junit=spof-report/junit.xml -o spof-report/spof.html || code=$?
     - tar -cf .spof-cache.tar -C "$SPOF_CACHE" .
     - rm -rf "$SPOF_CACHE"

@@ -17,7 +17,8 @@ public sealed class AdviceExampleTests
     {
         var page = File.ReadAllText(Path.Combine(WorkedExampleTests.FindRepositoryRoot(), "docs", "analysis.md"))
             .ReplaceLineEndings("\n");
-        Assert.Contains("```text\n" + FormatResults() + "```\n", page);
+        var block = "```text\n" + FormatResults() + "```\n";
+        Assert.True(page.Contains(block, StringComparison.Ordinal), "The page must contain:\n" + block);
     }
 
     private static string FormatResults()
@@ -37,7 +38,11 @@ public sealed class AdviceExampleTests
                     CultureInfo.InvariantCulture,
                     $"{one.Id, -32} {gain.MinutesPerYear, 6:0.0} min a year, worth {one.Effect.Worth, 7:0.0}, costs {one.Effect.Cost}"
                 )
-                .Append(one.Effect.LeavesPairs.IsEmpty ? "\n" : $", leaves {string.Join(" + ", one.Effect.LeavesPairs[0])}\n");
+                .Append(
+                    one.Effect.RemainingDoubleFailures.IsEmpty
+                        ? "\n"
+                        : $", leaves {string.Join(" + ", one.Effect.RemainingDoubleFailures[0])}\n"
+                );
         }
 
         return text.Append(

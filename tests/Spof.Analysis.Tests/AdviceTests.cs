@@ -30,28 +30,20 @@ public sealed class AdviceTests
         );
 
     [Fact]
-    public void A_fix_that_raises_a_new_warning_is_not_recommended()
-    {
-        // Two providers are a double failure, and SPOF7002 is a warning only for tier 0.
-        Assert.Contains(GetAdvice(CreateShop(tier: 1)), a => a.Kind == FixKind.SecondProvider);
-        Assert.DoesNotContain(GetAdvice(CreateShop(tier: 0)), a => a.Kind == FixKind.SecondProvider);
-    }
-
-    [Fact]
     public void A_standby_turns_a_single_store_into_a_double_failure()
     {
         var effect = FindAdvice(CreateShop(), "standby:db").Effect;
         Assert.Equal(["db"], effect.Removes);
-        Assert.Equal(["db", "db"], Assert.Single(effect.LeavesPairs));
+        Assert.Equal(["db", "db"], Assert.Single(effect.RemainingDoubleFailures));
     }
 
     [Fact]
     public void A_fallback_leaves_no_cut_set_and_a_second_provider_leaves_a_double_failure()
     {
-        Assert.Empty(FindAdvice(CreateShop(), "fallback:pay.example.com").Effect.LeavesPairs);
+        Assert.Empty(FindAdvice(CreateShop(), "fallback:pay.example.com").Effect.RemainingDoubleFailures);
         Assert.Equal(
             ["pay.example.com", "a second provider for pay.example.com"],
-            Assert.Single(FindAdvice(CreateShop(tier: 1), "second-provider:pay.example.com").Effect.LeavesPairs)
+            Assert.Single(FindAdvice(CreateShop(tier: 1), "second-provider:pay.example.com").Effect.RemainingDoubleFailures)
         );
     }
 
@@ -63,7 +55,7 @@ public sealed class AdviceTests
     [InlineData(ComponentKind.Cache, false, "Add a replica with automatic failover and persistence")]
     public void A_store_with_ephemeral_data_needs_a_volume_first(ComponentKind kind, bool? hasVolume, string text)
     {
-        var db = CreateComponent("db") with { Kind = kind, HasLastingVolume = hasVolume };
+        var db = CreateComponent("db") with { Kind = kind, HasPersistentVolume = hasVolume };
         var system = new SystemBuilder().AddComponent("web", 2).AddComponent(db).AddDependency("web", "db").AddEntryPoint("web");
         Assert.StartsWith(
             text,
@@ -119,10 +111,13 @@ public sealed class AdviceTests
             .AddEntryPoint("shop", 0)
             .AddEntryPoint("jobs", 3);
         var advice = GetAdvice(system);
-        Assert.Equal(["replica:gateway", "fallback:pay.example.com"], advice.Select(a => a.Id));
+        Assert.Equal(
+            ["replica:gateway", "fallback:pay.example.com", "second-provider:pay.example.com"],
+            advice.Select(a => a.Id)
+        );
         Assert.Equal(["entry:shop", "entry:search", "entry:jobs"], advice[0].Keeps);
         Assert.Equal(["entry:shop"], advice[1].Keeps);
-        Assert.True(advice[0].Effect.WorthForCost < advice[1].Effect.WorthForCost);
+        Assert.True(advice[0].Effect.BenefitPerCost < advice[1].Effect.BenefitPerCost);
     }
 
     [Theory]
@@ -192,7 +187,7 @@ public sealed class AdviceTests
             .AddEntryPoint("web");
         var answer = system.Analyze().Targets[0];
         Assert.Equal(isAdvised, !answer.Advice.IsEmpty);
-        Assert.Equal(isAdvised, answer.LeftOut.IsEmpty);
+        Assert.Equal(isAdvised, answer.SkippedAnalyses.IsEmpty);
         Assert.Equal(
             isAdvised,
             !system
@@ -341,7 +336,7 @@ public sealed class AdviceTests
                 AnalysisSection.Advice,
                 "Advice is skipped, because the target has more than 3 components (4). Run 'spof advise'."
             ),
-            Assert.Single(answer.LeftOut)
+            Assert.Single(answer.SkippedAnalyses)
         );
         Assert.NotNull(answer.Availability);
         Assert.NotEmpty(
@@ -349,7 +344,7 @@ public sealed class AdviceTests
                 .RecommendFixes(assessment, "k8s", PriceList.Default, null, TestContext.Current.CancellationToken)
                 .Advice
         );
-        Assert.Empty(CreateShop().Analyze().Targets[0].LeftOut);
+        Assert.Empty(CreateShop().Analyze().Targets[0].SkippedAnalyses);
     }
 
     [Fact]
@@ -361,7 +356,7 @@ public sealed class AdviceTests
             system.AddComponent($"s{i}").AddDependency("web", $"s{i}");
         }
 
-        Assert.EndsWith("and omits 5 more.", Assert.Single(system.Analyze().Targets[0].LeftOut).Text);
+        Assert.EndsWith("and omits 5 more.", Assert.Single(system.Analyze().Targets[0].SkippedAnalyses).Text);
     }
 
     [Theory]

@@ -7,13 +7,13 @@ namespace Spof.Analysis.Tests;
 public sealed class JointLossTests
 {
     private static CommonCauseFailure GetJointFailure(SystemBuilder system, CommonFailureCause cause, string id) =>
-        system.Analyze().Targets[0].JointLosses.Single(l => l.Cause == cause && l.NodeId == id);
+        system.Analyze().Targets[0].CommonCauseFailures.Single(l => l.Cause == cause && l.NodeId == id);
 
     private static Component CreateComponentWithImages(string id, int instances, params string[] images) =>
         CreateComponent(id) with
         {
             Instances = Count.FromExact(instances),
-            SharedParts =
+            SharedResources =
             [
                 .. images.Select(i => new SharedWorkloadResource(
                     SharedResourceKind.Image,
@@ -80,7 +80,7 @@ public sealed class JointLossTests
             .AddDependency("web", "cache")
             .AddEntryPoint("web");
         Assert.Equal(["entry:web"], GetJointFailure(system, CommonFailureCause.DataLoss, "db").Stops);
-        Assert.DoesNotContain(system.Analyze().Targets[0].JointLosses, l => l.NodeId == "cache");
+        Assert.DoesNotContain(system.Analyze().Targets[0].CommonCauseFailures, l => l.NodeId == "cache");
     }
 
     [Fact]
@@ -123,7 +123,7 @@ public sealed class JointLossTests
                         TestContext.Current.CancellationToken
                     )
                     .Targets[0]
-                    .JointLosses.Where(l =>
+                    .CommonCauseFailures.Where(l =>
                         l.Cause
                             is CommonFailureCause.Host
                                 or CommonFailureCause.Zone

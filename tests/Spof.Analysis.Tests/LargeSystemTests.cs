@@ -31,7 +31,7 @@ public sealed class LargeSystemTests
 
         var analysis = TargetAnalysis.AnalyzeTarget(system.Build().Targets[0], Options, CancellationToken.None);
         var findings = SystemFindings.FindInTarget(analysis, new CriticalStateFinder([]));
-        Assert.Equal(serviceCount, findings.Count(finding => finding.NotKnown.Length > 0));
+        Assert.Equal(serviceCount, findings.Count(finding => finding.MayBeDown.Length > 0));
         return analysis.UnresolvedCallExposure.SimulationCount;
     }
 

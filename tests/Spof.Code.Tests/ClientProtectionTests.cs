@@ -50,7 +50,7 @@ public sealed class ClientProtectionTests
         ).Projects[0];
         Assert.Equal(goesOn ? DependencyStrength.Soft : DependencyStrength.Hard, Assert.Single(project.Dependencies).Strength);
         Assert.Equal(
-            goesOn ? DependencyImpact.Soft : DependencyImpact.Hard,
+            goesOn ? DependencyStrength.Soft : DependencyStrength.Hard,
             Assert.Single(project.Entries.SelectMany(e => e.Needs)).Level
         );
     }

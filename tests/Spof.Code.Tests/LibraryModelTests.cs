@@ -83,7 +83,7 @@ public sealed class LibraryModelTests
         var project = model.Projects.Single(candidate => !candidate.Entries.IsEmpty);
         var required = Assert
             .Single(project.Entries, entry => isEntry(entry))
-            .Needs.Where(need => need.Level == DependencyImpact.Hard);
+            .Needs.Where(need => need.Level == DependencyStrength.Hard);
         return string.Join(
             ' ',
             required

@@ -53,7 +53,7 @@ public sealed class CalledRouteTests
     {
         var page = new ProgramEntryDependency(
             Back.Id,
-            DependencyImpact.Hard,
+            DependencyStrength.Hard,
             AccessModes.Both,
             null,
             [TestModels.CreateEvidence()]
@@ -91,7 +91,7 @@ public sealed class CalledRouteTests
         new(EntryKind.Route, name, [.. needs], null, []);
 
     private static ProgramEntryDependency CreateEntryDependency(CodeDependency dependency) =>
-        new(dependency.Id, DependencyImpact.Hard, AccessModes.Both, null, [TestModels.CreateEvidence()]);
+        new(dependency.Id, DependencyStrength.Hard, AccessModes.Both, null, [TestModels.CreateEvidence()]);
 
     private static HashSet<string> FindReachable(DeploymentTarget target, string from)
     {

@@ -50,7 +50,7 @@ public sealed class ComponentTests
     public void Only_an_external_volume_outlives_the_instance(VolumeKind kind, bool isLasting)
     {
         var workload = TestModels.CreateWorkload("x", containers: TestModels.CreateContainer("x", "postgres:17"));
-        Assert.False(CreateComponent(workload).HasLastingVolume);
+        Assert.False(CreateComponent(workload).HasPersistentVolume);
         Assert.Equal(
             isLasting,
             CreateComponent(
@@ -58,9 +58,9 @@ public sealed class ComponentTests
                 {
                     Volumes = [new VolumeDeclaration("data", kind, TestModels.CreateEvidence("data"))],
                 }
-            ).HasLastingVolume
+            ).HasPersistentVolume
         );
-        Assert.Null(CreateComponent(workload with { Containers = [] }).HasLastingVolume);
+        Assert.Null(CreateComponent(workload with { Containers = [] }).HasPersistentVolume);
     }
 
     [Theory]

@@ -86,7 +86,7 @@ public sealed class HostNameTests
             containers: TestModels.CreateContainer("front", "acme/front:1", ("BACKEND", address))
         );
         var host = TestModels.Link(TestModels.CreateCluster([front])).GetComponent("host:" + new Uri(address).Host);
-        Assert.Equal((ComponentKind.ThirdParty, store), (host.Kind, host.StoreBehind));
+        Assert.Equal((ComponentKind.ThirdParty, store), (host.Kind, host.BackingStore));
     }
 
     [Fact]

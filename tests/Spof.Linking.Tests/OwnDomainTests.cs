@@ -55,7 +55,7 @@ public sealed class OwnDomainTests
 
         var host = LinkCall("shop.contoso.com", call).GetComponent("host:db.contoso.com");
 
-        Assert.Equal((ComponentKind.Database, null), (host.Kind, host.StoreBehind));
+        Assert.Equal((ComponentKind.Database, null), (host.Kind, host.BackingStore));
     }
 
     [Theory]

@@ -43,7 +43,7 @@ public sealed class SettingDecisionTests
         var mail = TestModels.CreateUrlDependency("https://api.stripe.com");
         var need = new ProgramEntryDependency(
             mail.Id,
-            DependencyImpact.Hard,
+            DependencyStrength.Hard,
             AccessModes.Both,
             null,
             [TestModels.CreateEvidence()]

@@ -308,7 +308,7 @@ public sealed class SettingsOverlayTests
             ],
         };
         var system = Linker.Link(
-            new CodeModel { Projects = [project], Findings = [Finding("SPOF3001"), Finding("SPOF1001")] },
+            new CodeModel { Projects = [project] },
             new ManifestModel { Targets = [TestModels.CreateCluster([front])] },
             new LinkOptions { SystemName = "shop", Settings = settings }
         );
@@ -316,23 +316,7 @@ public sealed class SettingsOverlayTests
         var edge = Assert.Single(system.Targets[0].Dependencies, d => d.Targets.Contains("host:api.stripe.com"));
         Assert.Equal(strength, edge.Strength);
         Assert.Contains(edge.Evidence, e => e.At == At);
-        // The tool must not report a missing fallback when the user has configured one.
-        Assert.Equal(
-            fallback == FallbackKind.None ? ["SPOF3001", "SPOF1001"] : ["SPOF1001"],
-            system.CodeFindings.Select(f => f.RuleId)
-        );
-
-        static CodeFinding Finding(string rule) =>
-            new(
-                rule,
-                FindingLevel.Warning,
-                "message.",
-                "fix.",
-                "code:Front/stripe",
-                "code:Front",
-                [],
-                System.Collections.Immutable.ImmutableSortedDictionary<string, string>.Empty.Add("host", "api.stripe.com")
-            );
+        Assert.Equal(fallback != FallbackKind.None, system.IdsWithDeclaredFallback.Contains("host:api.stripe.com"));
     }
 
     [Fact]

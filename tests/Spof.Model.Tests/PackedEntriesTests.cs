@@ -23,7 +23,7 @@ public sealed class PackedEntriesTests
 
     private static readonly ProgramEntryDependency Need = new(
         "code:Shop/Sizes",
-        DependencyImpact.Unknown,
+        DependencyStrength.Unknown,
         AccessModes.Write,
         "a setting decides",
         [Mapping, Call]
@@ -70,7 +70,7 @@ public sealed class PackedEntriesTests
             new(
                 EntryKind.Route,
                 "GET /",
-                [new("code:Shop/Sizes", DependencyImpact.Hard, AccessModes.Both, null, [Call]), Need],
+                [new("code:Shop/Sizes", DependencyStrength.Hard, AccessModes.Both, null, [Call]), Need],
                 null,
                 [new("needs", "too much")]
             ),

@@ -17,7 +17,6 @@ public sealed partial class LayerTests
         "Connections",
         "Clients",
         "Health",
-        "EntryPoints",
         "Facts",
         "Rules",
     ];

@@ -36,7 +36,9 @@ internal static class ManifestSuppressions
             .Targets.SelectMany(t => t.Components, (t, c) => (t.Id, Component: c))
             .ToLookup(c => ((string?)c.Id, c.Component.Id), c => c.Component.Evidence.Take(1));
         var redundancyFindings = assessment
-            .Findings.Where(f => ResourceCheckRule.RedundancyRuleIds.Contains(f.RuleId))
+            .Findings.Where(f =>
+                f.RuleId is RuleIds.SingleCloudInstance or RuleIds.SingleCloudZone or RuleIds.StandbyWithoutFailover
+            )
             .ToLookup(f => (f.TargetId, f.NodeId));
         Finding[] findings = [.. assessment.Findings.Select(ApplySuppressions)];
         var stale = system
@@ -72,7 +74,7 @@ internal static class ManifestSuppressions
         Suppression[] FindSuppressions(Finding finding)
         {
             // An external host is only mentioned in a resource, so the suppressions of that resource do not apply to it.
-            if (finding.NodeId.StartsWith("host:", StringComparison.Ordinal))
+            if (new NodeId(finding.NodeId).IsHost)
             {
                 return [];
             }

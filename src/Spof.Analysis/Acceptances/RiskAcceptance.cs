@@ -240,7 +240,7 @@ internal static class RiskAcceptance
         {
             Acceptance = new Acceptance(state, entry.Owner, entry.Reason, entry.ExpiryDate, entry.Ticket, entry.Location)
             {
-                EndsSoon = daysOverdue is <= 0 and > -GraceDays,
+                ExpiresSoon = daysOverdue is <= 0 and > -GraceDays,
             },
             Message =
                 state == AcceptanceState.Accepted

@@ -159,7 +159,7 @@ internal sealed class AvailabilityAnalysis
                             {
                                 EntryPointId = entryPoints[e].Id,
                                 Mode = mode,
-                                WhyNotExact = SystemTooLargeReason,
+                                InexactReason = SystemTooLargeReason,
                             };
                     estimatesByTopNodes.Add(tops, estimate);
                 }
@@ -182,7 +182,7 @@ internal sealed class AvailabilityAnalysis
                 {
                     EntryPointId = e.Id,
                     Mode = mode,
-                    WhyNotExact = problem.Message,
+                    InexactReason = problem.Message,
                 }),
             ];
         }
@@ -218,7 +218,7 @@ internal sealed class AvailabilityAnalysis
                 ? ToAvailabilityPercent(bestCase.ComputeUnavailability(f => f.Measured).Lower)
                 : null,
             IsStated = expected.IsBasedOnConfiguredValues,
-            WhyNotExact = expected.InexactReason ?? bestCase.InexactReason ?? worstCase.InexactReason,
+            InexactReason = expected.InexactReason ?? bestCase.InexactReason ?? worstCase.InexactReason,
             Shares = expected.DowntimeShares,
         };
         return FindComponentNameWithUnknownReplicaCount(expected) is { } name
@@ -226,7 +226,7 @@ internal sealed class AvailabilityAnalysis
             {
                 Percent = null,
                 LowestPercent = null,
-                WhyNotExact = $"the replica count of '{name}' is unknown",
+                InexactReason = $"the replica count of '{name}' is unknown",
                 Shares = [],
             }
             : estimate;
@@ -252,7 +252,7 @@ internal sealed class AvailabilityAnalysis
         }
 
         return component is { Kind: not ComponentKind.ThirdParty, Cloud: not { IsManaged: true } }
-            && !component.Id.StartsWith("host:", StringComparison.Ordinal);
+            && !new NodeId(component.Id).IsHost;
     }
 
     // A billionth of a percent is a third of a millisecond per year. Further digits differ between machines.

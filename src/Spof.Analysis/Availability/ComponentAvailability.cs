@@ -50,8 +50,9 @@ internal sealed record ComponentAvailability(
 
         var hostDefault = component
             .Aliases.Prepend(component.Id)
-            .Where(id => id.StartsWith(HostPrefix, StringComparison.Ordinal))
-            .Select(id => defaults.FindHostDefault(id[HostPrefix.Length..]))
+            .Select(id => new NodeId(id))
+            .Where(id => id.IsHost)
+            .Select(id => defaults.FindHostDefault(id.Path))
             .FirstOrDefault(row => row is not null);
         var isThirdParty = component.Kind == ComponentKind.ThirdParty;
         var isPerInstance = isThirdParty || (hostDefault is null && !component.Instances.IsUnknown);
@@ -68,6 +69,4 @@ internal sealed record ComponentAvailability(
             breakdown
         );
     }
-
-    private const string HostPrefix = "host:";
 }

@@ -79,7 +79,7 @@ internal sealed class OutageCalculator(IReadOnlyDictionary<string, ReliabilitySt
         {
             RelocationPolicy.None => CreateOutage("host-failures", "host-repair"),
             RelocationPolicy.WithVolume => CreateOutage("host-failures", "relocation-with-volume"),
-            RelocationPolicy.OnceHostIsGone => CreateOutage("host-failures", "relocation-once-gone"),
+            RelocationPolicy.AfterHostRemoval => CreateOutage("host-failures", "relocation-once-gone"),
             RelocationPolicy.Unknown => CreateOutage("host-failures", "relocation", "host-repair"),
             _ => CreateOutage("host-failures", "relocation"),
         };

@@ -56,9 +56,9 @@ internal sealed class EntryPointCallAnalysis
                 .. CallsWithoutTimeout.Select(h => new CallHop(GetComponentId(h.From), GetComponentId(h.To), h.Attempts)),
             ],
             Hops = hops.Length,
-            HopsTimed = hops.Count(h => h.MaxWaitSeconds is not null || h.ClientResilience?.TimeoutSeconds is not null),
-            HopsRepeated = retriedCalls.Length,
-            HopsBroken = retriedCalls.Count(h => h.ClientResilience?.HasCircuitBreaker == true),
+            HopsWithTimeout = hops.Count(h => h.MaxWaitSeconds is not null || h.ClientResilience?.TimeoutSeconds is not null),
+            HopsWithRetry = retriedCalls.Length,
+            HopsWithCircuitBreaker = retriedCalls.Count(h => h.ClientResilience?.HasCircuitBreaker == true),
         };
     }
 

@@ -46,7 +46,7 @@ internal static class IncompleteEstimateFilter
             Percent = null,
             LowestPercent = null,
             HighestPercent = hasNoKnownFailure ? null : estimate.Percent,
-            WhyNotExact = reason,
+            InexactReason = reason,
             Shares = [],
         };
     }

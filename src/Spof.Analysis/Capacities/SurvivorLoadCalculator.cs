@@ -97,7 +97,7 @@ internal static class SurvivorLoadCalculator
             return LoadOutcome.Unknown;
         }
 
-        return outcomes[..^1].Contains(LoadOutcome.Carried) ? LoadOutcome.Carried : LoadOutcome.NoneLeft;
+        return outcomes[..^1].Contains(LoadOutcome.Carried) ? LoadOutcome.Carried : LoadOutcome.NoSurvivors;
     }
 
     private static SurvivorLoad ComputeLoadAfterFailure(
@@ -110,7 +110,7 @@ internal static class SurvivorLoadCalculator
         var servingInstances = CountServingInstances(component, instances - failure.MinFailedInstances);
         if (servingInstances == 0)
         {
-            return new SurvivorLoad(failure.Class, failure.MinFailedInstances, null, null, LoadOutcome.NoneLeft);
+            return new SurvivorLoad(failure.Class, failure.MinFailedInstances, null, null, LoadOutcome.NoSurvivors);
         }
 
         var load = capacity.GetTotalLoad(instances);
@@ -147,7 +147,7 @@ internal static class SurvivorLoadCalculator
         var load = capacity.GetTotalLoad(instances);
         if (servingInstances == 0)
         {
-            return (LoadOutcome.NoneLeft, null);
+            return (LoadOutcome.NoSurvivors, null);
         }
 
         if (load <= servingInstances * capacity.Assured * capacity.MaxUtilisation)

@@ -53,7 +53,7 @@ internal sealed record ChangeFinding(
                 RuleId = RuleId,
                 Level = level.Level,
                 LevelReasons = level.Reasons,
-                Message = Messages.Shorten($"{Problem} {Remedy.GetAction(Fix)}"),
+                Message = Messages.Shorten($"{Problem} {Remedy.FromText(Fix).GetAction()}"),
                 NodeId = NodeId,
                 NodeName = NodeName,
                 TargetId = TargetId,

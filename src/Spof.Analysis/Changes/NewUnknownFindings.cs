@@ -237,10 +237,10 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
 
         // A Kubernetes workload is reached by the names of its Services, and other components by their own names.
         static IEnumerable<string> GetHostNames(BaselineComponent component) =>
-            component.GetIds().Any(id => id.StartsWith("k8s:", StringComparison.Ordinal))
+            component.GetIds().Any(id => new NodeId(id).IsKubernetesObject)
                 ? component
                     .Aliases.Where(id => id.Contains("/Service/", StringComparison.Ordinal))
-                    .Select(SystemDiff.GetLastSegment)
+                    .Select(id => new NodeId(id).Name)
                 : [component.Name];
     }
 

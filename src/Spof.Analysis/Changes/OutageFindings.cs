@@ -43,7 +43,7 @@ internal sealed class OutageFindings
 
         // Cloud resources that are now part of another target are not lost, although their former target is gone.
         var mergedTargetIds = _diff
-            .Baseline.Components.Where(c => SystemDiff.IsCloudResource(c) && _diff.FindCurrentComponents(c).Any())
+            .Baseline.Components.Where(c => new NodeId(c.Id).IsCloudResource && _diff.FindCurrentComponents(c).Any())
             .Select(c => c.TargetId);
         var previouslyAnalyzedIds = _diff.Baseline.Targets.Where(t => t.IsAnalyzed).Select(t => t.Id);
         var lostTargetIds = previouslyAnalyzedIds.Except(analyzed).Except(mergedTargetIds);
@@ -98,7 +98,7 @@ internal sealed class OutageFindings
         ComponentState[] matches = [.. _diff.FindCurrentComponents(baselineComponent)];
         var hosts = baselineComponent
             .GetIds()
-            .Select(SystemDiff.GetLastSegment)
+            .Select(id => new NodeId(id).Name)
             .Append(baselineComponent.Name)
             .Distinct(StringComparer.OrdinalIgnoreCase);
 

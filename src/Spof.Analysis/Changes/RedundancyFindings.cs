@@ -11,7 +11,7 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
 
     /// <summary>The new, worse and newly accepted failure findings, by failing component.</summary>
     private readonly ILookup<(string? TargetId, string NodeId), FindingChange> _failureChangesByComponent = changes
-        .Where(c => c is { Kind: <= FindingChangeKind.Accepted, Now: { IsAboutFailure: true, Nodes.IsEmpty: true } })
+        .Where(c => c is { Kind: <= FindingChangeKind.Accepted, Now: { IsAboutFailure: true } })
         .SelectMany(
             c => c.Now!.Witness.Take(1).Append(c.NodeId).Distinct(),
             (change, id) => (Key: (change.Now!.TargetId, id), change)

@@ -49,12 +49,6 @@ internal sealed class SystemDiff
     /// </summary>
     public Gap? NewUnreadInput { get; }
 
-    /// <summary>Returns the name at the end of an id, such as "orders" of <c>k8s:shop/Service/orders</c>.</summary>
-    public static string GetLastSegment(string id) => id[(id.LastIndexOf('/') + 1)..];
-
-    /// <summary>Returns true for a resource of Terraform, ARM or CloudFormation.</summary>
-    public static bool IsCloudResource(BaselineComponent component) => component.Id.Split(':')[0] is "tf" or "arm" or "cfn";
-
     /// <summary>Returns the ID of the component's target if both sides have that target; otherwise, an empty string.</summary>
     public string GetMatchScope(BaselineComponent component) =>
         _commonTargetIds.Contains(component.TargetId) ? component.TargetId : "";
@@ -108,6 +102,6 @@ internal sealed class SystemDiff
         var scoped = keys.Select(key => $"{scope} {key}");
 
         // Cloud resources without an entry point join the targets that use them, and keep their ids.
-        return IsCloudResource(component) ? scoped.Append(component.Id) : scoped;
+        return new NodeId(component.Id).IsCloudResource ? scoped.Append(component.Id) : scoped;
     }
 }

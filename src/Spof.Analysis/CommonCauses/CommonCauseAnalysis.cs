@@ -66,7 +66,7 @@ internal sealed class CommonCauseAnalysis
     /// <summary>Analyzes bad deployments of shared images and configurations, which affect all instances at once.</summary>
     private IEnumerable<CommonCauseFailure> AnalyzeSharedArtifacts() =>
         from component in FindFallibleComponents(_ => true)
-        from artifact in _index.Components[component].SharedParts
+        from artifact in _index.Components[component].SharedResources
         group (Component: component, ArtifactName: artifact.Name) by artifact.Id into uses
         select SimulateComponentFailure(
             CommonFailureCause.BadDeployment,

@@ -97,9 +97,9 @@ internal sealed class TargetAnalysis
             {
                 TargetId = target.Id,
                 EntryPoints = [.. assessments.Cast<EntryPointAssessment>()],
-                OpenCalls = unresolvedCalls,
+                UnresolvedCalls = unresolvedCalls,
                 Capacity = CapacityAnalysis.AnalyzeCapacity(index, options.LoadFactor, cancellation),
-                JointLosses = CommonCauseAnalysis.Analyze(index),
+                CommonCauseFailures = CommonCauseAnalysis.Analyze(index),
                 Availability = options.ShouldEstimateAvailability
                     ? IncompleteEstimateFilter.WithdrawIncompleteEstimates(
                         AvailabilityAnalysis.Estimate(index, AvailabilityDefaults.Default, cancellation),

@@ -68,7 +68,7 @@ internal sealed class CallFindingFactory(TargetAnalysis analysis)
             Witness = [_index.Components[hops[0].From].Id, .. hops.Select(h => _index.Components[h.To].Id)],
             Confidence = confidence,
             Verdict = verdict,
-            Fix = fix,
+            Fix = Remedy.FromText(fix),
             Discriminator = discriminator,
             Properties = ImmutableSortedDictionary<string, string>
                 .Empty.Add("entryPoints", string.Join(' ', entryPoints.Take(MaxListedEntryPoints).Select(e => e.Id)))

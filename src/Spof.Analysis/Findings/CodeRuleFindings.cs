@@ -73,9 +73,7 @@ internal static class CodeRuleFindings
     private static bool ReportsSameProblem(Finding systemFinding, CodeFinding code) =>
         code.RuleId switch
         {
-            var id when id.StartsWith("SPOF40", StringComparison.Ordinal) => systemFinding.Properties.ContainsKey(
-                InMemoryStateRule.HeldStateProperty
-            ),
+            var id when RuleIds.IsStateRule(id) => systemFinding.Properties.ContainsKey(InMemoryStateRule.HeldStateProperty),
             RuleIds.RedisBlocksStartup => systemFinding
                 is { RuleId: RuleIds.SinglePointOfFailure, Verdict: OutageCertainty.Certain, Modes: [OperationMode.Start] },
             RuleIds.DevelopmentOnlyHealthEndpoint => systemFinding
@@ -103,8 +101,8 @@ internal static class CodeRuleFindings
             aliases[(finding.TargetId!, finding.NodeId)].SelectMany(a => a).Prepend(finding.NodeId);
     }
 
-    private static IEnumerable<string> GetThirdPartyIds(CodeFinding code) =>
-        code.Properties.TryGetValue("host", out var host) ? [code.NodeId, "host:" + host] : [code.NodeId];
+    public static IEnumerable<string> GetThirdPartyIds(CodeFinding code) =>
+        code.Properties.TryGetValue("host", out var host) ? [code.NodeId, NodeId.FormatHost(host)] : [code.NodeId];
 
     private static IEnumerable<Finding> CreateStandaloneFindings(List<CodeFinding> findings, CodeFindingMitigations mitigations)
     {
@@ -132,9 +130,7 @@ internal static class CodeRuleFindings
     private static Finding CreateFinding(CodeFinding code, SeverityDecision severity, int ordinal)
     {
         var confidence = ConfidenceCalculator.GetChainConfidence(code.Evidence);
-        var nodeName = code.Properties.TryGetValue("clientName", out var name)
-            ? name
-            : code.NodeId[(code.NodeId.LastIndexOfAny(['/', ':']) + 1)..];
+        var nodeName = code.Properties.TryGetValue("clientName", out var name) ? name : new NodeId(code.NodeId).Name;
         return new Finding
         {
             RuleId = code.RuleId,

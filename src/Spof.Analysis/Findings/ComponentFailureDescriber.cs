@@ -164,7 +164,7 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
             _ when !onlyPrimaryFails && RequiresEveryStandby(component) => Remedy.AddSpareStandby,
             { InstanceFix: not null } => _redundancyFixes.CreateFix(component),
             _ when onlyPrimaryFails => Fixes.EnableAutomaticFailover,
-            { Kind: ComponentKind.ThirdParty, StoreBehind: null } => Fixes.AddFallback,
+            { Kind: ComponentKind.ThirdParty, BackingStore: null } => Fixes.AddFallback,
             { Kind: ComponentKind.ThirdParty } => Fixes.EnableManagedStandby,
             { Replication: ReplicationStyle.Unknown, Instances.Min: > 1 } => Fixes.ConfigureReplication,
             { Instances.Min: > 1 } => Fixes.ReplicateShards,
@@ -248,7 +248,7 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
     private bool IsMarginal(Component thirdParty, FailureImpacts impacts)
     {
         var down = impacts.DownEntryPoints;
-        if (thirdParty.StoreBehind is not null || down.Any(e => e.Tier == 0 || e.IsNamedByUser || HasSlo(e)))
+        if (thirdParty.BackingStore is not null || down.Any(e => e.Tier == 0 || e.IsNamedByUser || HasSlo(e)))
         {
             return false;
         }

@@ -21,7 +21,7 @@ internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceCh
     public SingleFailureDescription DescribeNamedDomain(FailureClass failureClass, string domainId, FailureImpacts impacts)
     {
         var domain = _index.Target.Domains.FirstOrDefault(d => d.Id == domainId);
-        var name = domain?.Name ?? domainId[(domainId.LastIndexOf('/') + 1)..];
+        var name = domain?.Name ?? new NodeId(domainId).Name;
 
         // A witness is the path from a failed component to the entry point, so its first element is the component in the domain.
         string[] causeIds = [.. impacts.ReportedImpacts.Select(impact => impact.Cut.Path.ComponentId).Distinct()];

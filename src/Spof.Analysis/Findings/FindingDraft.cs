@@ -27,7 +27,7 @@ internal sealed record FindingDraft
     /// <summary>The problem. <see cref="Messages.Complete"/> adds the consequence of a failure, and the action.</summary>
     public required string Message { get; init; }
 
-    public required string Fix { get; init; }
+    public required Remedy Fix { get; init; }
 
     public required Confidence Confidence { get; init; }
 
@@ -89,7 +89,7 @@ internal sealed record FindingDraft
         {
             Survives = [.. GetIds(others.FirstSurvivors)],
             SurvivesCount = target.EntryPoints.Length - PossiblyDownEntryPoints.Count - others.UnknownCount,
-            NotKnown = [.. onlyPossiblyDownIds.Concat(GetIds(others.FirstUnknown)).Take(MaxListedEntryPoints)],
+            MayBeDown = [.. onlyPossiblyDownIds.Concat(GetIds(others.FirstUnknown)).Take(MaxListedEntryPoints)],
         };
 
         IEnumerable<string> GetIds(IEnumerable<int> entryPoints) => entryPoints.Select(e => target.EntryPoints[e].Id);
@@ -145,7 +145,7 @@ internal sealed record FindingDraft
             Witness = Witness,
             Confidence = Confidence,
             Verdict = Verdict,
-            Fix = Fix,
+            Remedy = Fix,
             Unknowns = Unknowns,
             Fingerprint = Fingerprints.Compute(RuleId, NodeId, $"{target.Id}/{Discriminator ?? Class?.ToString() ?? "state"}"),
             Rank = FindingRanks.RankSystemFinding(

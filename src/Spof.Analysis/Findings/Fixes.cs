@@ -132,16 +132,6 @@ internal static class Fixes
         "Providers differ in limits and behavior, so send the second one a share of the traffic."
     );
 
-    public static readonly Remedy SeparateHostsAndZones = new(
-        "Run them on different hosts and zones.",
-        "Also use different maintenance windows. Two instances of one kind still share their version, image and configuration."
-    );
-
-    public static readonly Remedy AddIndependentFallback = new(
-        "Add a fallback that needs neither.",
-        "Use a queue or a cached response, or choose vendors that share no network. Send the fallback a share of the traffic."
-    );
-
     public static readonly Remedy UseRollingUpdate = new(
         "Use a rolling update.",
         $"Set the strategy RollingUpdate with maxUnavailable below the replica count, and add a readiness probe. {SideBySideVersionsCaution}"
@@ -150,12 +140,18 @@ internal static class Fixes
     public static readonly Remedy AllowOneEviction = new(
         "Set 'maxUnavailable: 1'.",
         "One instance at a time can then move. If the others cannot carry the load, run one more."
-    );
+    )
+    {
+        Edit = EditKind.AllowEviction,
+    };
 
     public static readonly Remedy ScaleOutAndAllowOneEviction = new(
         "Run two instances and set 'maxUnavailable: 1'.",
         "A PodDisruptionBudget cannot keep a single instance up. Until there are two, delete it so that drains can finish."
-    );
+    )
+    {
+        Edit = EditKind.AllowEviction,
+    };
 
     public static readonly Remedy BreakStartupCycle = new(
         "Let one of them start without the other.",

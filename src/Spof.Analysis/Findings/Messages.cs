@@ -23,13 +23,13 @@ internal static class Messages
         var message = finding.TargetId is null
             ? finding.Message
             : GetCandidateMessages(finding).FirstOrDefault(FitsMaxLength) ?? finding.Message;
-        return finding with { Message = Shorten(message), Fix = AppendStartupFix(finding) };
+        return finding with { Message = Shorten(message), Remedy = AppendStartupFix(finding) };
     }
 
-    private static string AppendStartupFix(Finding finding) =>
+    private static Remedy AppendStartupFix(Finding finding) =>
         finding.CannotRestart is { } blocked
-            ? $"{finding.Fix} To let {FormatNames(blocked.Services)} restart, {Phrases.Uncapitalize(blocked.Fix)}"
-            : finding.Fix;
+            ? finding.Remedy.AddCaution($"To let {FormatNames(blocked.Services)} restart, {Phrases.Uncapitalize(blocked.Fix)}")
+            : finding.Remedy;
 
     /// <summary>Omits sentences of a message that is too long. Only a first sentence that is too long by itself is cut.</summary>
     public static string Shorten(string message)
@@ -43,7 +43,7 @@ internal static class Messages
     /// <summary>Returns the possible messages, from the most to the least detailed.</summary>
     private static IEnumerable<string> GetCandidateMessages(Finding finding)
     {
-        string[] actions = [Remedy.GetAction(finding.Fix), Remedy.GetShortAction(finding.Fix)];
+        string[] actions = [finding.Remedy.GetAction(), finding.Remedy.GetShortAction()];
         string[] consequences = [.. GetConsequences(finding)];
         foreach (var action in actions)
         {
@@ -108,7 +108,6 @@ internal static class Messages
     private static string GetCondition(Finding finding) =>
         finding switch
         {
-            { Nodes.IsEmpty: false } => "If both fail",
             { Class: null } => "As a result",
             { Class: > FailureClass.ThirdParty and var domain } => $"If that {domain.ToString().ToLowerInvariant()} fails",
             _ => GetComponentCondition(finding),

@@ -1,5 +1,4 @@
 using Spof.Analysis.Graphs;
-using Spof.Analysis.Rules;
 
 namespace Spof.Analysis.Findings;
 
@@ -75,7 +74,7 @@ internal sealed class RedundancyFixBuilder(TargetIndex index, CriticalStateFinde
     private Remedy GetDefaultFix(Component component) =>
         component switch
         {
-            { Kind: ComponentKind.ThirdParty, StoreBehind: not null } => Fixes.EnableManagedStandby,
+            { Kind: ComponentKind.ThirdParty, BackingStore: not null } => Fixes.EnableManagedStandby,
             { Kind: ComponentKind.Cache } => HoldsOnlyCopy(component) ? Fixes.AddPersistentReplica : Fixes.AddStandby,
             { Kind: ComponentKind.Workload, Instances: { Min: 1, Max: > 1 } } => Fixes.RaiseMinimumInstances,
             { Kind: ComponentKind.Workload or ComponentKind.Gateway or ComponentKind.LoadBalancer }
@@ -117,5 +116,5 @@ internal sealed class RedundancyFixBuilder(TargetIndex index, CriticalStateFinde
 
     // The first redundancy rule is about instances; the others are about zones.
     private static bool HasZoneCheck(Component component) =>
-        component.Checks.Any(check => ResourceCheckRule.RedundancyRuleIds.AsSpan(1).Contains(check.RuleId));
+        component.Checks.Any(check => check.Kind is CheckKind.SingleCloudZone or CheckKind.StandbyWithoutFailover);
 }

@@ -6,7 +6,7 @@ internal sealed class ScheduledJobCalls(DeploymentTarget target)
     private readonly ILookup<string, EntryKind> _callerKindsByClient = target
         .Programs.SelectMany(program => program.Entries)
         .SelectMany(entry => entry.Needs, (entry, use) => (entry.Kind, Use: use))
-        .Where(call => call.Use.Level > DependencyImpact.Soft)
+        .Where(call => call.Use.Level > DependencyStrength.Soft)
         .ToLookup(call => call.Use.Dependency, call => call.Kind, StringComparer.Ordinal);
 
     public bool IsCalledOnlyByJobs(Component component)

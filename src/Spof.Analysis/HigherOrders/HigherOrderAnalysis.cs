@@ -47,7 +47,7 @@ internal static class HigherOrderAnalysis
             {
                 EntryPointId = e.Id,
                 Mode = mode,
-                WhyNotComputed = problem.Message,
+                NotComputedReason = problem.Message,
             });
         }
 
@@ -76,7 +76,7 @@ internal static class HigherOrderAnalysis
             {
                 EntryPointId = entryPoint.Id,
                 Mode = mode,
-                WhyNotComputed = solved.Solution.MissingCutSetsReason,
+                NotComputedReason = solved.Solution.MissingCutSetsReason,
                 Counts = [],
                 CutSets = [],
             };

@@ -66,9 +66,7 @@ internal sealed class FixAdvisor
 
     /// <summary>Returns true if the finding reports a certain single point of failure that a fix may remove.</summary>
     public static bool IsFixable(Finding finding) =>
-        finding.Verdict == OutageCertainty.Certain
-        && (finding.Class is not null || finding.RuleId == RuleIds.Overload)
-        && finding.Nodes.IsEmpty;
+        finding.Verdict == OutageCertainty.Certain && (finding.Class is not null || finding.RuleId == RuleIds.Overload);
 
     /// <summary>
     /// Returns every fix that resolves a finding and raises no new error or warning. Fixes that resolve an error or warning come
@@ -86,7 +84,7 @@ internal sealed class FixAdvisor
         [
             .. advice
                 .OrderByDescending(GetRankOfResolvedFinding)
-                .ThenByDescending(a => a.Effect.WorthForCost)
+                .ThenByDescending(a => a.Effect.BenefitPerCost)
                 .ThenBy(a => a.Effect.Cost)
                 .ThenByDescending(a => a.Effect.Removes.Length)
                 .ThenBy(a => a.Id, StringComparer.Ordinal),

@@ -111,7 +111,7 @@ internal sealed class FixCatalog
             yield break;
         }
 
-        var kind = component.StoreBehind
+        var kind = component.BackingStore
             ?? (SingleFailureRule.IsExternallyHostedService(component) ? ComponentKind.ThirdParty : component.Kind);
         var allowsFallback =
             kind == ComponentKind.ThirdParty || (kind == ComponentKind.Cache && !_redundancyFixes.HoldsOnlyCopy(component));

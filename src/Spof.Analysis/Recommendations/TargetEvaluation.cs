@@ -55,7 +55,10 @@ internal sealed class TargetEvaluation
         return new ChangeEffect
         {
             Removes = [.. removedSingleFailures],
-            LeavesPairs = [.. remainingPairs.Select(pair => ImmutableArray.Create(GetName(pair.First), GetName(pair.Second)))],
+            RemainingDoubleFailures =
+            [
+                .. remainingPairs.Select(pair => ImmutableArray.Create(GetName(pair.First), GetName(pair.Second))),
+            ],
             Gains = gains,
             Worth = Math.Round(baseline.ComputeWeightedBenefit(gains), 1),
         };

@@ -1,5 +1,3 @@
-using Spof.Analysis.Rules;
-
 namespace Spof.Analysis.Recommendations;
 
 /// <summary>
@@ -49,7 +47,7 @@ internal static class TargetTransforms
     public static DeploymentTarget AddStandby(DeploymentTarget target, string id) => ChangeComponent(target, id, component =>
         {
             // A third party fails as a whole, so a store with a standby must not keep that kind.
-            var kind = component.StoreBehind ?? component.Kind;
+            var kind = component.BackingStore ?? component.Kind;
             return WithInstances(target, component, 2) with
             {
                 Kind = kind,
@@ -63,7 +61,7 @@ internal static class TargetTransforms
         ChangeComponent(target, id, c =>
             WithInstances(target, c, 3) with
             {
-                Kind = c.StoreBehind ?? c.Kind,
+                Kind = c.BackingStore ?? c.Kind,
                 Required = Count.FromExact(2),
                 Replication = ReplicationStyle.Quorum,
                 Failover = Failover.Automatic,
@@ -93,7 +91,7 @@ internal static class TargetTransforms
             c with
             {
                 UpdateAt = null,
-                Checks = c.Checks.RemoveAll(check => ResourceCheckRule.RedundancyRuleIds.Contains(check.RuleId)),
+                Checks = c.Checks.RemoveAll(check => check.IsAboutRedundancy()),
             }
         );
         return sharedDomain is { } kind ? SpreadAcrossDomains(changed, kind, new HashSet<string> { id }) : changed;
@@ -144,7 +142,7 @@ internal static class TargetTransforms
     )
     {
         var newDomains = GetNewDomainNames(kind)
-            .Select(name => new FailureDomain(CreateDomainId(kind, name), kind, name, null, []));
+            .Select(name => new FailureDomain(NodeId.FormatFailureDomain(kind, name), kind, name, null, []));
         var spreadComponents = target.Components.Select(c => components.Contains(c.Id) ? SpreadAcrossDomains(c, kind) : c);
         return target with { Domains = [.. target.Domains.UnionBy(newDomains, d => d.Id)], Components = [.. spreadComponents] };
     }
@@ -153,7 +151,7 @@ internal static class TargetTransforms
     public static DeploymentTarget MoveToAnotherDomain(DeploymentTarget target, FailureDomainKind kind, string id)
     {
         var name = GetNewDomainNames(kind).First();
-        var domain = new FailureDomain(CreateDomainId(kind, name), kind, name, null, []);
+        var domain = new FailureDomain(NodeId.FormatFailureDomain(kind, name), kind, name, null, []);
         var withNewDomain = target with { Domains = [.. target.Domains.UnionBy([domain], d => d.Id)] };
         return ChangeComponent(withNewDomain, id, c =>
             ReplacePlacement(c, new() { Kind = kind, Shares = [new(domain.Id, c.Instances.Min ?? 1)] })
@@ -164,13 +162,13 @@ internal static class TargetTransforms
     {
         var currentDomainId = component.Placements.FirstOrDefault(p => p.Kind == kind)?.Shares is [var only, ..]
             ? only.DomainId
-            : CreateDomainId(kind, "today's");
+            : NodeId.FormatFailureDomain(kind, "today's");
         string[] domains =
         [
             currentDomainId,
             .. GetNewDomainNames(kind)
                 .Take(component.Replication == ReplicationStyle.Quorum ? 2 : 1)
-                .Select(name => CreateDomainId(kind, name)),
+                .Select(name => NodeId.FormatFailureDomain(kind, name)),
         ];
         var instances = component.Instances.Min ?? 1;
 
@@ -197,9 +195,6 @@ internal static class TargetTransforms
 
     private static IEnumerable<string> GetNewDomainNames(FailureDomainKind kind) =>
         [$"{SecondDomainNamePrefix} {kind.ToString().ToLowerInvariant()}", $"a third {kind.ToString().ToLowerInvariant()}"];
-
-    private static string CreateDomainId(FailureDomainKind kind, string name) =>
-        $"domain:{kind.ToString().ToLowerInvariant()}/{name}";
 
     private static bool IsOnlyTarget(DeploymentTarget target, Dependency dependency, string id) =>
         dependency.Targets is [var only] && (only == id || target.Components.Any(c => c.Id == id && c.Aliases.Contains(only)));

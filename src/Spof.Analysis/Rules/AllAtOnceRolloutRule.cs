@@ -27,7 +27,10 @@ internal sealed class AllAtOnceRolloutRule(TargetAnalysis analysis) : ISystemRul
             // A single instance with data must stop before its successor starts.
             if (
                 component
-                is not ({ Instances.Min: > 1 } or { Instances.Min: 1, Kind: ComponentKind.Workload, HasLastingVolume: not true })
+                is not (
+                    { Instances.Min: > 1 }
+                    or { Instances.Min: 1, Kind: ComponentKind.Workload, HasPersistentVolume: not true }
+                )
             )
             {
                 continue;
@@ -77,7 +80,7 @@ internal sealed class AllAtOnceRolloutRule(TargetAnalysis analysis) : ISystemRul
             Chain = [.. component.Evidence.Take(1).Append(strategyEvidence).Distinct()],
             Witness = [component.Id],
             Confidence = Confidence.VeryHigh,
-            Fix = Fixes.GetRollingUpdateFix(component, _target.EffectivePlatform).ToString(),
+            Fix = Fixes.GetRollingUpdateFix(component, _target.EffectivePlatform),
             Properties = ImmutableSortedDictionary<string, string>.Empty.Add("class", "badDeployment"),
         }.ToFinding(analysis);
 }

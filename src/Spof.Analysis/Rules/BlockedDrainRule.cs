@@ -25,7 +25,7 @@ internal sealed class BlockedDrainRule(TargetAnalysis analysis) : ISystemRule
             Chain = [component.Evidence[0], budget],
             Witness = [component.Id],
             Confidence = Confidence.VeryHigh,
-            Fix = (component.Instances.Max == 1 ? Fixes.ScaleOutAndAllowOneEviction : Fixes.AllowOneEviction).ToString(),
+            Fix = component.Instances.Max == 1 ? Fixes.ScaleOutAndAllowOneEviction : Fixes.AllowOneEviction,
             Properties = ImmutableSortedDictionary<string, string>.Empty.Add("class", "drain"),
         }.ToFinding(analysis);
 }

@@ -1,17 +1,11 @@
 using Spof.Analysis.CutSets;
 using Spof.Analysis.Findings;
 using Spof.Analysis.Graphs;
-using Spof.Text;
 
 namespace Spof.Analysis.Rules;
 
-/// <summary>
-/// Reports settings that keep instances from serving although nothing has failed: in scaling (SPOF7014), in scheduling
-/// (SPOF7015) and in probes (SPOF7016).
-/// </summary>
-/// <param name="analysis">The analyzed target.</param>
-/// <param name="singleFailureFindings">The single-failure findings of the target.</param>
-internal sealed class DeploymentDefectRule(TargetAnalysis analysis, IEnumerable<Finding> singleFailureFindings) : ISystemRule
+/// <summary>The base class of the rules for settings that keep instances from serving although nothing has failed.</summary>
+internal abstract class DeploymentDefectRule(string ruleId, TargetAnalysis analysis) : ISystemRule
 {
     private readonly OutageFinder _outages = new(analysis);
 
@@ -20,16 +14,16 @@ internal sealed class DeploymentDefectRule(TargetAnalysis analysis, IEnumerable<
         where component is { Defects: not null, CanFail: true, PartOf: null }
         let dependents = FindDependentEntryPoints(component)
         from defect in component.Defects!.Value.DistinctBy(defect => defect.Kind)
-        where defect.Kind != DefectKind.NoWakeUpForRequests || dependents.Any(e => e.Kind <= EntryPointKind.PublishedPort)
-        select CreateFinding(component, defect, dependents);
+        let effect = GetEffect(defect.Kind, dependents)
+        where effect is not null
+        select CreateFinding(component, defect, effect.Value, dependents);
 
-    private static string GetRuleId(DefectKind kind) =>
-        kind switch
-        {
-            DefectKind.FailingProbe or DefectKind.InterruptedStartup => RuleIds.FailingProbe,
-            DefectKind.NoRoom or DefectKind.BlockedRollout or DefectKind.NoReplacement => RuleIds.UnschedulableInstances,
-            _ => RuleIds.HarmfulScaling,
-        };
+    /// <summary>Returns the effect of a kind of defect; null if this rule does not report it.</summary>
+    /// <param name="kind">The kind of defect.</param>
+    /// <param name="dependents">The entry points that require the component.</param>
+    protected abstract FindingEffect? GetEffect(DefectKind kind, EntryPoint[] dependents);
+
+    protected virtual string? FindMitigation(Component component, DeploymentDefect defect) => defect.Mitigation;
 
     private EntryPoint[] FindDependentEntryPoints(Component component) =>
         [
@@ -38,28 +32,11 @@ internal sealed class DeploymentDefectRule(TargetAnalysis analysis, IEnumerable<
                 .EntryPoints.Select(e => analysis.Index.Target.EntryPoints[e]),
         ];
 
-    private SeverityFacts GetSeverityFacts(Component component, DeploymentDefect defect)
-    {
-        var stopsWork = defect.Kind is DefectKind.NoWakeUp or DefectKind.NoWakeUpForBackgroundWork or DefectKind.FailingProbe;
-        var effect = stopsWork ? FindingEffect.Malfunction : FindingEffect.ReducedAvailability;
-        var isDuplicate = defect.Kind == DefectKind.CountReset && IsReportedAsSingleInstance(component);
-        return new(effect)
-        {
-            Uncertainty = defect.Uncertainty,
-            Mitigation = isDuplicate ? "another finding reports the outage" : defect.Mitigation,
-        };
-    }
-
-    private bool IsReportedAsSingleInstance(Component component) =>
-        singleFailureFindings.Any(f =>
-            f is { Class: FailureClass.Instance, Level: > FindingLevel.Note } && f.NodeId == component.Id
-        );
-
-    private Finding CreateFinding(Component component, DeploymentDefect defect, EntryPoint[] dependents) =>
+    private Finding CreateFinding(Component component, DeploymentDefect defect, FindingEffect effect, EntryPoint[] dependents) =>
         new FindingDraft
         {
-            RuleId = GetRuleId(defect.Kind),
-            Severity = GetSeverityFacts(component, defect),
+            RuleId = ruleId,
+            Severity = new(effect) { Uncertainty = defect.Uncertainty, Mitigation = FindMitigation(component, defect) },
             Message = defect.Problem,
             NodeId = component.Id,
             NodeName = component.Name,
@@ -68,7 +45,7 @@ internal sealed class DeploymentDefectRule(TargetAnalysis analysis, IEnumerable<
             Chain = [.. defect.Evidence.Distinct()],
             Witness = [component.Id],
             Confidence = ConfidenceCalculator.GetChainConfidence(defect.Evidence),
-            Fix = defect.Fix.ToString(),
+            Fix = defect.Fix,
             Discriminator = defect.Kind.ToString(),
         }.ToFinding(analysis);
 }

@@ -97,7 +97,7 @@ internal sealed class InMemoryStateRule : ISystemRule
             Chain = evidence,
             Witness = [component.Id],
             Confidence = confidence,
-            Fix = $"Move {names} to a shared store. {CriticalStateFinder.SharedStateCaution}",
+            Fix = new($"Move {names} to a shared store.", CriticalStateFinder.SharedStateCaution),
             Properties = ImmutableSortedDictionary<string, string>
                 .Empty.Add("class", "dataLoss")
                 .Add(HeldStateProperty, names)

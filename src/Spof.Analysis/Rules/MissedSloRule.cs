@@ -68,7 +68,7 @@ internal sealed class MissedSloRule(TargetAnalysis analysis) : ISystemRule
             AreEntryPointsDown = false,
             Confidence = confidence,
             Verdict = certainty,
-            Fix = Fixes.ReduceMainDowntimeCause.ToString(),
+            Fix = Fixes.ReduceMainDowntimeCause,
         }.ToFinding(analysis);
     }
 

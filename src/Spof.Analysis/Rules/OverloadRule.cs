@@ -48,9 +48,7 @@ internal sealed class OverloadRule(TargetAnalysis analysis, EvidenceChainBuilder
     {
         var nodeId = cascade.Loss.NodeId;
         var component = evidence.FindComponent(nodeId);
-        var name = component?.Name
-            ?? _target.Domains.FirstOrDefault(d => d.Id == nodeId)?.Name
-            ?? nodeId[(nodeId.LastIndexOf('/') + 1)..];
+        var name = component?.Name ?? _target.Domains.FirstOrDefault(d => d.Id == nodeId)?.Name ?? new NodeId(nodeId).Name;
         var downEntryPointIds = cascade.StopsByLoad.IsEmpty ? [] : cascade.Stops;
         var entryPoints = _target.EntryPoints.Where(e => downEntryPointIds.Contains(e.Id)).ToArray();
         ImmutableArray<Evidence> chain =
@@ -97,7 +95,7 @@ internal sealed class OverloadRule(TargetAnalysis analysis, EvidenceChainBuilder
             Witness = cascade.Witness,
             Confidence = confidence,
             Verdict = cascade.Verdict,
-            Fix = fix + " " + details,
+            Fix = fix.AddCaution(details),
             Discriminator = "capacity",
             Properties = ImmutableSortedDictionary<string, string>
                 .Empty.Add("class", "capacity")

@@ -13,17 +13,6 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
     /// <summary>The finding property that lists the equivalent checks of other scanners.</summary>
     public const string OtherScannersProperty = "otherScanners";
 
-    /// <summary>The ids of the rules about instance or zone redundancy. The first one is about instances.</summary>
-    public static readonly string[] RedundancyRuleIds =
-    [
-        RuleIds.SingleCloudInstance,
-        RuleIds.SingleCloudZone,
-        RuleIds.StandbyWithoutFailover,
-    ];
-
-    /// <summary>The ids of the rules about unexpectedly low durability, which no single-failure finding covers.</summary>
-    private static readonly string[] DurabilityRuleIds = [RuleIds.LostInPublishing, RuleIds.LocalDaprComponent];
-
     /// <summary>The check for a quota that normal use exhausts. The outage lasts for hours, so it also matters at startup.</summary>
     private const string QuotaConcept = "paas.request-quota";
 
@@ -43,6 +32,33 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
         from check in component.Checks
         select CreateFinding(component, check, check.Concept == QuotaConcept ? FindDependents(component, Modes.All) : dependents);
 
+    private static string GetRuleId(CheckKind kind) =>
+        kind switch
+        {
+            CheckKind.SingleCloudInstance => RuleIds.SingleCloudInstance,
+            CheckKind.SingleCloudZone => RuleIds.SingleCloudZone,
+            CheckKind.StandbyWithoutFailover => RuleIds.StandbyWithoutFailover,
+            CheckKind.SingleNetworkPath => RuleIds.SingleNetworkPath,
+            CheckKind.SingleCloudRegion => RuleIds.SingleCloudRegion,
+            CheckKind.UndetectedFailure => RuleIds.UndetectedFailure,
+            CheckKind.NonProductionTier => RuleIds.NonProductionTier,
+            CheckKind.NoAutoscaling => RuleIds.NoAutoscaling,
+            CheckKind.LostInPublishing => RuleIds.LostInPublishing,
+            CheckKind.LostStartOrder => RuleIds.LostStartOrder,
+            CheckKind.WrongPort => RuleIds.WrongPort,
+            CheckKind.MissingSessionAffinity => RuleIds.MissingSessionAffinity,
+            _ => throw new ArgumentOutOfRangeException(nameof(kind)),
+        };
+
+    private static EditKind? GetEditKind(CheckKind kind) =>
+        kind switch
+        {
+            CheckKind.SingleCloudInstance => EditKind.AddInstance,
+            CheckKind.SingleCloudZone => EditKind.SpreadOverZones,
+            CheckKind.StandbyWithoutFailover => EditKind.EnableFailover,
+            _ => null,
+        };
+
     private EntryPoint[] FindDependents(Component component, ImmutableArray<OperationMode> modes)
     {
         var down = _outages.FindDownEntryPoints([analysis.Index.IndexOf(component.Id)], OutageCertainty.Certain, modes);
@@ -51,14 +67,15 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
 
     private SeverityFacts GetSeverityFacts(Component component, ConceptCheck check)
     {
-        SeverityFacts facts = check.RuleId switch
+        SeverityFacts facts = check.Kind switch
         {
-            RuleIds.WrongPort or RuleIds.MissingSessionAffinity => new(FindingEffect.LostWork)
+            CheckKind.WrongPort or CheckKind.MissingSessionAffinity => new(FindingEffect.LostWork)
             {
                 Uncertainty = check.At.How == EvidenceCertainty.Inferred ? "the connection is inferred" : null,
             },
-            var id when DurabilityRuleIds.Contains(id) || check.Concept == QuotaConcept => new(FindingEffect.LostWork),
-            var id when RedundancyRuleIds.Contains(id) => new(FindingEffect.ReducedAvailability)
+            CheckKind.LostInPublishing => new(FindingEffect.LostWork),
+            _ when check.Concept == QuotaConcept => new(FindingEffect.LostWork),
+            _ when check.IsAboutRedundancy() => new(FindingEffect.ReducedAvailability)
             {
                 Mitigation = FindMitigation(component, check),
             },
@@ -73,7 +90,7 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
     private bool IsReportedElsewhere(Component component, ConceptCheck check) =>
         _reportedNodeIds.Contains(component.Id)
         || component.Placements.SelectMany(p => p.Shares).Any(share => _reportedNodeIds.Contains(share.DomainId))
-        || (component is { Kind: ComponentKind.LoadBalancer } && check.RuleId == RedundancyRuleIds[0]);
+        || (component is { Kind: ComponentKind.LoadBalancer } && check.Kind == CheckKind.SingleCloudInstance);
 
     private static Remedy ChooseFix(Component component)
     {
@@ -103,9 +120,10 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
     private Finding CreateFinding(Component component, ConceptCheck check, EntryPoint[] dependents)
     {
         var certainty = check.UnknownReason is null ? OutageCertainty.Certain : OutageCertainty.Possible;
+        var remedy = check.Fix is { } text ? Remedy.FromText(text) : ChooseFix(component);
         return new FindingDraft
         {
-            RuleId = check.RuleId,
+            RuleId = GetRuleId(check.Kind),
             Severity = GetSeverityFacts(component, check),
             Message = DescribeProblem(component, check, dependents),
             NodeId = component.Id,
@@ -116,7 +134,7 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
             Chain = [check.At],
             Witness = [component.Id],
             Confidence = Confidence.VeryHigh,
-            Fix = check.Fix ?? ChooseFix(component).ToString(),
+            Fix = remedy with { Edit = GetEditKind(check.Kind) },
             Unknowns = check.UnknownReason is { } reason ? [new UnknownFact(check.Concept, reason, check.At.At)] : [],
             Discriminator = check.Concept,
             Properties = ImmutableSortedDictionary<string, string>

@@ -1,6 +1,7 @@
 using Spof.Analysis.CutSets;
 using Spof.Analysis.Findings;
 using Spof.Analysis.Graphs;
+using Spof.Text;
 
 namespace Spof.Analysis.Rules;
 
@@ -174,7 +175,7 @@ internal sealed class SingleFailureRule : ISystemRule
             Witness = mostSevere.Cut.Witness,
             Confidence = severity.Confidence,
             Verdict = impacts.Verdict,
-            Fix = failure.Fix.ToString(),
+            Fix = failure.Fix with { Edit = GetEditKind(failure) },
             Unknowns = [.. impacts.ReportedImpacts.SelectMany(impact => impact.Cut.Unknowns).Distinct()],
             Properties = failure.Properties.SetItem("tier", impacts.MostCriticalTier.ToString()),
         }.ToFinding(_analysis);
@@ -205,6 +206,18 @@ internal sealed class SingleFailureRule : ISystemRule
                 failure.GetPlacementEvidence(impact)
             );
     }
+
+    /// <summary>Returns the edit that adds the missing redundancy; null if a setting causes the outage or no edit applies.</summary>
+    private static EditKind? GetEditKind(SingleFailureDescription failure) =>
+        failure.RuleId switch
+        {
+            _ when failure.Properties.ContainsKey(CauseProperty) => null,
+            RuleIds.SinglePointOfFailure => EditKind.AddInstance,
+            RuleIds.SingleHost => EditKind.SpreadOverHosts,
+            RuleIds.SingleZone => EditKind.SpreadOverZones,
+            RuleIds.ManualFailover => EditKind.EnableFailover,
+            _ => null,
+        };
 
     /// <summary>Adds the services that stay up but cannot restart, and the fix for them.</summary>
     private Finding AddBlockedRestarts(Finding finding, SingleFailureDescription failure)

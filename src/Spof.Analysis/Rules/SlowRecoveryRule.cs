@@ -34,7 +34,7 @@ internal sealed class SlowRecoveryRule(TargetAnalysis analysis) : ISystemRule
             Witness = [recovery.Server.Id, recovery.CallerId],
             Confidence = confidence,
             Verdict = delay.MayBePrevented ? OutageCertainty.Possible : OutageCertainty.Certain,
-            Fix = $"{delay.Fix} Source: {delay.Source}.",
+            Fix = new(delay.Fix, $"Source: {delay.Source}.") { ConnectionOption = delay.ConnectionOption },
             Discriminator = $"{recovery.Server.Id}/{delay.After}",
         }.ToFinding(analysis);
     }

@@ -118,7 +118,7 @@ internal sealed class StartupCycleRule : ISystemRule
             Chain = chain,
             Witness = [components[0].Id],
             Confidence = confidence,
-            Fix = ChooseFix(edges).ToString(),
+            Fix = ChooseFix(edges),
         }.ToFinding(_analysis);
     }
 

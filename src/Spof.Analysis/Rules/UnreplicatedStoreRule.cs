@@ -25,7 +25,7 @@ internal sealed class UnreplicatedStoreRule(TargetAnalysis analysis) : ISystemRu
             Chain = store.Evidence,
             Witness = [store.Id],
             Confidence = Confidence.High,
-            Fix = Fixes.UseReplicatingService.ToString(),
+            Fix = Fixes.UseReplicatingService,
             Properties = ImmutableSortedDictionary<string, string>.Empty.Add("class", "dataLoss"),
         }.ToFinding(analysis);
 }

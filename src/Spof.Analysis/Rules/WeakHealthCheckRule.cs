@@ -48,7 +48,7 @@ internal sealed class WeakHealthCheckRule(TargetAnalysis analysis) : ISystemRule
             Chain = chain,
             Witness = [component.Id],
             Confidence = ConfidenceCalculator.GetChainConfidence(dependency.Evidence),
-            Fix = fix.ToString(),
+            Fix = fix,
             Discriminator = kind.ToString(),
             Properties = isProxy
                 ? ImmutableSortedDictionary<string, string>.Empty

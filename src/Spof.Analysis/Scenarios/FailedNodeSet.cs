@@ -102,7 +102,7 @@ internal sealed record FailedNodeSet(ImmutableArray<string> Ids, Dictionary<int,
     public static IEnumerable<int> FindHostingComponents(TargetIndex index, Component hosted)
     {
         if (
-            hosted.LivesOn is not { } hostId
+            hosted.HostedBy is not { } hostId
             || index.IndexOf(hostId) < 0
             || !index.Target.Dependencies.Any(d => d.Targets is [var only] && only == hosted.Id)
         )

@@ -43,7 +43,7 @@ internal sealed class TimeOutcomes(TargetIndex index, FailedNodeSet failed, Fail
         return result with { Mode = mode, Services = [.. services], Recoveries = [.. recoveries] };
     }
 
-    private bool IsFailed(Component server) => FailedIds.Contains(server.Id) || FailedIds.Contains(server.LivesOn ?? "");
+    private bool IsFailed(Component server) => FailedIds.Contains(server.Id) || FailedIds.Contains(server.HostedBy ?? "");
 
     private RouteOutcome ApplyToRoute(RouteOutcome outcome, FailureMode mode)
     {

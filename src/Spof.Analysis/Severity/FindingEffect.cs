@@ -36,9 +36,6 @@ internal enum FindingEffect
     /// <summary>It makes outages longer or more frequent.</summary>
     ReducedAvailability,
 
-    /// <summary>Two failures together take down an entry point.</summary>
-    DoubleFailure,
-
     /// <summary>It takes the failure of a region.</summary>
     RegionOutage,
 

@@ -1,5 +1,3 @@
-using Spof.Analysis.Findings;
-
 namespace Spof.Analysis.Severity;
 
 /// <summary>Sets the levels of findings. The section "Severity" of <c>docs/analysis.md</c> lists the steps in the same order.</summary>
@@ -34,7 +32,7 @@ internal static class SeverityPolicy
 
         var reported = new SeverityDecision(
             finding.Level,
-            [$"the analyzer reports it with severity {finding.Level.ToString().ToLowerInvariant()}"]
+            [finding.Caveat ?? $"the analyzer reports it with severity {finding.Level.ToString().ToLowerInvariant()}"]
         );
         return finding.Level == FindingLevel.Warning ? reported.Limit(FindingLevel.Note, mitigations.Find(finding)) : reported;
     }
@@ -44,6 +42,14 @@ internal static class SeverityPolicy
         finding.Class != FailureClass.ThirdParty && GetNonProductionReason(target) is { } reason
             ? Limit(finding, FindingLevel.Note, "this is a development setup: " + reason)
             : finding;
+
+    /// <summary>Replaces the caveat of a warning about a connection string, after a deployment has replaced that string.</summary>
+    public static CodeFinding ApplyCaveat(CodeFinding finding, string? caveat)
+    {
+        var level = caveat is null ? FindingLevel.Warning : FindingLevel.Note;
+        var isConfigured = finding.Properties.ContainsKey(CodeFinding.ConfiguredSeverityProperty);
+        return finding with { Caveat = caveat, Level = isConfigured ? finding.Level : level };
+    }
 
     /// <summary>Applies the most specific entry under <c>rules</c> in <c>spof.yml</c>.</summary>
     public static Finding ApplySettings(Finding finding, ImmutableArray<RuleSetting> rules) =>
@@ -78,7 +84,6 @@ internal static class SeverityPolicy
             FindingEffect.Overload => (FindingLevel.Warning, 2, "one failure overloads the remaining instances"),
             FindingEffect.DomainOutage => (FindingLevel.Warning, 1, "the failure of a host or zone takes down an entry point"),
             FindingEffect.ReducedAvailability => (FindingLevel.Warning, 1, "it makes outages longer or more frequent"),
-            FindingEffect.DoubleFailure => (FindingLevel.Warning, 0, "two failures together take down an entry point"),
             FindingEffect.RegionOutage => (FindingLevel.Note, null, "it takes the failure of a region"),
             FindingEffect.Weakness => (FindingLevel.Note, null, "it causes no outage by itself"),
             _ => throw new ArgumentOutOfRangeException(nameof(effect)),
@@ -117,7 +122,7 @@ internal static class SeverityPolicy
     private static string? GetNonProductionReason(DeploymentTarget target) =>
         target switch
         {
-            { StandsInFor: { } format } => $"{format}, which deploys production, was not read",
+            { UnreadProductionFormat: { } format } => $"{format}, which deploys production, was not read",
             { IsUnpublished: true, Kind.IsSingleHost: true } => "the Compose project is for developers",
             { IsUnpublished: true } => "the AppHost is not known to be published",
             _ => null,

@@ -44,9 +44,7 @@ internal sealed class DaprSubscriptions : IIntrinsic
     /// </summary>
     public IEnumerable<ProgramEntryPoint> ApplySubscriptions(IReadOnlyList<ProgramEntryPoint> entries)
     {
-        var consumers = entries
-            .Where(entry => entry.Category == EntryCategory.Route && AddCallsDeclaredOnRoute(entry))
-            .ToHashSet();
+        var consumers = entries.Where(entry => entry.Category == EntryKind.Route && AddCallsDeclaredOnRoute(entry)).ToHashSet();
         if (entries.FirstOrDefault(entry => IsRoute(entry, "/dapr/subscribe", "GET")) is { } subscriptionRoute)
         {
             consumers.UnionWith(AddListedSubscriptions(subscriptionRoute, entries));
@@ -59,7 +57,7 @@ internal sealed class DaprSubscriptions : IIntrinsic
     private static ProgramEntryPoint ToConsumer(ProgramEntryPoint route) =>
         route with
         {
-            Category = EntryCategory.Consumer,
+            Category = EntryKind.Consumer,
             Name = "consume " + route.Name.Split(' ', 2)[1],
         };
 

@@ -21,7 +21,7 @@ internal static class HostlessPrograms
     /// <summary>Returns true if a program has no entry point but <c>Main</c>, and nothing suggests that it starts a host.</summary>
     public static bool IsHostless(CallGraph graph, IEnumerable<EntryPointAnalysisResult> results) =>
         graph is { IsHostStartMissing: true, IsStepLimitExceeded: false }
-        && results.All(result => result.Entry.Category == EntryCategory.Startup)
+        && results.All(result => result.Entry.Category == EntryKind.Startup)
         && !graph.Program.Compilations[0].SyntaxTrees.Any(tree => MentionsHost(tree.ToString()));
 
     private static bool MentionsHost(string source) =>

@@ -17,9 +17,13 @@ internal static class ProgramEntryPointMapper
     /// <param name="cancellationToken">Cancels the analysis.</param>
     public static ProgramAnalysisResult Analyze(ProgramSource source, long maxSteps, CancellationToken cancellationToken)
     {
-        var idPrefix = $"code:{source.Name}/";
+        var idPrefix = NodeId.FormatCode(source.Name, member: "");
         var table = new DependencyTable(source.Dependencies, source.Models, idPrefix);
-        var graph = new CallGraph(new(source.Compilations, cancellationToken), table, maxSteps);
+        var graph = new CallGraph(
+            new(source.Compilations, cancellationToken),
+            owner => new ProgramFrameworkModel(owner, table),
+            maxSteps
+        );
         var dapr = new DaprIntrinsics(idPrefix);
         var subscriptions = new DaprSubscriptions(dapr, graph);
         graph.Intrinsics.Insert(0, dapr);
@@ -35,10 +39,12 @@ internal static class ProgramEntryPointMapper
         var declaredById = source
             .DeclaredDependencies.DistinctBy(dependency => dependency.Id)
             .ToDictionary(dependency => dependency.Id);
+        var deadCode = new DeadCode(graph);
         var superseded = added
             .Select(dependency => dependency.RefinedFrom)
             .OfType<RemoteDependency>()
             .Concat(table.SupersededDependencies.Intersect(table.ExtractedDependencies))
+            .Concat(table.ExtractedDependencies.Where(dependency => deadCode.Contains(dependency.CreatedAt)))
             .Concat(dapr.SidecarClients);
         var called = results
             .SelectMany(result => result.Dependencies)
@@ -68,7 +74,7 @@ internal static class ProgramEntryPointMapper
                     .ThenBy(entry => entry.Name, StringComparer.Ordinal),
             ],
             WebServer = new WebServerReader(graph, results).Read(),
-            AsksForQuorumQueues = MessageFactFinder.HasQuorumQueueRequest(graph),
+            UsesQuorumQueues = MessageFactFinder.HasQuorumQueueRequest(graph),
             IsHostless = HostlessPrograms.IsHostless(graph, results),
             Messages =
             [
@@ -152,7 +158,7 @@ internal static class ProgramEntryPointMapper
 
     private static ProgramEntry ToModel(EntryPointAnalysisResult result, EvidencePool evidencePool) =>
         new(
-            Enum.Parse<EntryKind>(result.Entry.Category.ToString()),
+            result.Entry.Category,
             result.Entry.Name,
             [.. result.Dependencies.Select(dependency => ToModel(dependency, result.Entry, evidencePool))],
             evidencePool.GetEvidence(result.Entry.Location),
@@ -175,7 +181,7 @@ internal static class ProgramEntryPointMapper
     ) =>
         new(
             dependency.Dependency.Id,
-            Enum.Parse<DependencyImpact>(dependency.Strength.ToString()),
+            (DependencyStrength)dependency.Strength,
             AccessModes.Both,
             dependency.Reason,
             evidencePool.CreateChain(dependency.Path)

@@ -59,8 +59,7 @@ internal sealed class WebServerReader(CallGraph graph, IReadOnlyList<EntryPointA
 
         var isDevelopmentOnly = FindSkippedHealthMappings().ToLookup(DevelopmentOnlyCode.IsDevelopmentOnly);
         var extraEndpoints = ExtraEndpointFinder.Find(graph);
-        var hasUnfollowedCode =
-            isDevelopmentOnly[false].Any() || results.Any(result => result.Entry.Category == EntryCategory.Other);
+        var hasUnfollowedCode = isDevelopmentOnly[false].Any() || results.Any(result => result.Entry.Category == EntryKind.Other);
         return new()
         {
             ExtraEndpoints =
@@ -126,7 +125,7 @@ internal sealed class WebServerReader(CallGraph graph, IReadOnlyList<EntryPointA
     /// <summary>Finds the health endpoints that need a user. <c>UseHealthChecks</c> is middleware, to which no policy applies.</summary>
     private IEnumerable<EndpointPath> FindProtectedEndpoints() =>
         from result in results
-        where result.Entry is { Category: EntryCategory.Health, MappingCall.Name: not "UseHealthChecks" }
+        where result.Entry is { Category: EntryKind.Health, MappingCall.Name: not "UseHealthChecks" }
         let requirement = FindUserRequirement(result.Entry)
         where requirement is not null
         select new EndpointPath(result.Entry.Name.Split(' ', 2)[^1], EvidenceMapper.ToEvidence(requirement.NameSyntax));

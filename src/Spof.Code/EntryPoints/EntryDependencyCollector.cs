@@ -28,7 +28,7 @@ internal static class EntryDependencyCollector
             var condition = pair
                 .Value.Condition.Assume(hostCondition)
                 .Substitute(variable => RequestMatching.Evaluate(variable, entry));
-            if (condition.IsFalse || (entry.Category == EntryCategory.Startup && pair.Key.Effect == Outage.Abandoned))
+            if (condition.IsFalse || (entry.Category == EntryKind.Startup && pair.Key.Effect == Outage.Abandoned))
             {
                 continue;
             }
@@ -46,9 +46,7 @@ internal static class EntryDependencyCollector
         var leavesWorkRunning = outages.Keys.Any(outage =>
             outage.Effect == Outage.Abandoned || outage.Dependency is { IsBroker: true }
         );
-        if (
-            (entry.IsHostedServiceStart && !leavesWorkRunning) || (entry.Category == EntryCategory.Other && candidates.Count == 0)
-        )
+        if ((entry.IsHostedServiceStart && !leavesWorkRunning) || (entry.Category == EntryKind.Other && candidates.Count == 0))
         {
             return null;
         }
@@ -126,7 +124,7 @@ internal static class EntryDependencyCollector
 
     private static (CallDependencyStrength Strength, string? Reason) GetStrength(ProgramEntryPoint entry, Outage outage)
     {
-        var isWorker = entry.Category is EntryCategory.Background or EntryCategory.Job or EntryCategory.Consumer;
+        var isWorker = entry.Category is EntryKind.Background or EntryKind.Job or EntryKind.Consumer;
         if (
             outage.IsFailure
             || (outage.Effect == Outage.Abandoned && (isWorker || outage.MaxStrength == CallDependencyStrength.Unknown))
@@ -145,7 +143,7 @@ internal static class EntryDependencyCollector
             return (CallDependencyStrength.Soft, ExceptionFlow.NotAwaitedReason);
         }
 
-        var exitsWithError = entry.Category == EntryCategory.Startup && outage.Effect is Constant { Content: int and not 0 };
+        var exitsWithError = entry.Category == EntryKind.Startup && outage.Effect is Constant { Content: int and not 0 };
         return exitsWithError ? (CallDependencyStrength.Hard, null) : (CallDependencyStrength.Soft, ExceptionFlow.HandledReason);
     }
 

@@ -2,25 +2,11 @@ using SpofAnalyzers.Flow;
 
 namespace Spof.Code.EntryPoints;
 
-/// <summary>Specifies the kind of an entry point. The member names match those of the result model.</summary>
-internal enum EntryCategory
-{
-    Route,
-    GrpcMethod,
-    HubMethod,
-    Consumer,
-    Job,
-    Background,
-    Startup,
-    Health,
-    Other,
-}
-
 /// <summary>Represents an entry point of a program, such as a route, a message consumer or a job.</summary>
 /// <param name="Category">The kind of entry point.</param>
 /// <param name="Name">The HTTP method and path, or the name of the class that does the work.</param>
 /// <param name="Scope">The root of the entry point's call graph, located at its declaration.</param>
-internal sealed record ProgramEntryPoint(EntryCategory Category, string Name, CallScope Scope)
+internal sealed record ProgramEntryPoint(EntryKind Category, string Name, CallScope Scope)
 {
     public SyntaxNode Location => Scope.Location;
 
@@ -45,8 +31,7 @@ internal sealed record ProgramEntryPoint(EntryCategory Category, string Name, Ca
     /// <summary>The value that the handler returns.</summary>
     public Value Result => Scope.Node.Result;
 
-    public bool IsWeb =>
-        Category is EntryCategory.Route or EntryCategory.Health or EntryCategory.GrpcMethod or EntryCategory.HubMethod;
+    public bool IsWeb => Category is EntryKind.Route or EntryKind.Health or EntryKind.GrpcMethod or EntryKind.HubMethod;
 }
 
 /// <summary>Represents one dependency of an entry point.</summary>

@@ -55,7 +55,7 @@ internal sealed class StartupEvaluator : IIntrinsic
         // If no call that starts the host was found, assume that the host always starts.
         graph.HostCondition = graph.HostCondition.IsFalse ? Condition.True : graph.HostCondition;
         graph.Services.AssumeHostStarted(graph.HostCondition);
-        return scope is null ? null : new(EntryCategory.Startup, "start-up", scope);
+        return scope is null ? null : new(EntryKind.Startup, "start-up", scope);
     }
 
     public Value? Evaluate(EvaluatedCall call, CallScope scope)

@@ -114,6 +114,6 @@ internal static class UnreachedClassEntryPoints
         var name = RazorViewRenderer.IsView(type)
             ? Path.GetFileNameWithoutExtension(scope.Location.SyntaxTree.FilePath)
             : type.Name;
-        return new(EntryCategory.Other, "class " + name, scope);
+        return new(EntryKind.Other, "class " + name, scope);
     }
 }

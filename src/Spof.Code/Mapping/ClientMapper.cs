@@ -20,7 +20,7 @@ internal static class ClientMapper
             yield break;
         }
 
-        var id = $"code:{assembly}/{client.Name}";
+        var id = NodeId.FormatCode(assembly, client.Name);
         if (client.HedgingRoutes is { UnknownReason: null } routes)
         {
             foreach (var routed in MapHedgingHosts(client, routes, id, kind))

@@ -24,11 +24,14 @@ internal static class CompilerSuppressions
         // The severity is user-configured if it stays the same when the default is changed to Hidden.
         var isConfigured = GetEffectiveDiagnostic(DiagnosticSeverity.Hidden)?.Severity == severity;
         var markedFinding = isConfigured ? finding.WithProperty(CodeFinding.ConfiguredSeverityProperty, "true") : finding;
-        return markedFinding with { Severity = severity };
+        return markedFinding with { EffectiveSeverity = severity };
 
         Diagnostic? GetEffectiveDiagnostic(DiagnosticSeverity defaultSeverity) =>
             CompilationWithAnalyzers
-                .GetEffectiveDiagnostics([(finding with { Severity = defaultSeverity }).ToDiagnostic(compilation)], compilation)
+                .GetEffectiveDiagnostics(
+                    [(finding with { EffectiveSeverity = defaultSeverity }).ToDiagnostic(compilation)],
+                    compilation
+                )
                 .FirstOrDefault();
     }
 

@@ -27,7 +27,7 @@ internal static class ConnectionMapper
             : [];
         var dependency = new CodeDependency
         {
-            Id = $"code:{assembly}/{connection.Name}",
+            Id = NodeId.FormatCode(assembly, connection.Name),
             Technology = JsonNamingPolicy.CamelCase.ConvertName(connection.Server.Name),
             CustomServer = ToCustomServer(connection.Server),
             Name = connection.Name,

@@ -17,7 +17,10 @@ internal sealed class DeploymentDependentFindingMapper(Compilation compilation, 
 {
     private readonly Lazy<CallGraph> _startupGraph = new(() =>
     {
-        var graph = new CallGraph(new([compilation], cancellationToken), new([], LibraryModels.BuiltIn));
+        var graph = new CallGraph(new([compilation], cancellationToken), owner => new ProgramFrameworkModel(
+            owner,
+            new([], LibraryModels.BuiltIn)
+        ));
         StartupEvaluator.Evaluate(graph);
         return graph;
     });

@@ -39,7 +39,7 @@ internal static class FactMapper
         [
             .. facts
                 .State.Select(s => new StateHolder(
-                    $"code:{project.LogicalName}/{s.Owner.Name}",
+                    NodeId.FormatCode(project.LogicalName, s.Owner.Name),
                     s.Memory.Name,
                     s.Memory.Type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat),
                     s.Evidence.IsCertain,

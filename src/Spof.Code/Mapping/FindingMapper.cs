@@ -24,14 +24,17 @@ internal static class FindingMapper
             finding.FormatMessage(),
             finding.Fix,
             GetNodeId(finding, assembly, properties),
-            "code:" + assembly,
+            NodeId.FormatCode(assembly),
             [
                 .. EvidenceMapper
                     .ToEvidence([finding.Location, .. finding.AdditionalLocations])
                     .Select(e => WithConfigurationKey(e, properties)),
             ],
             properties
-        );
+        )
+        {
+            Caveat = finding.Caveat,
+        };
     }
 
     public static DeclaredAcceptance? ToDeclaredAcceptance(AcceptanceInCode? acceptance) =>
@@ -58,15 +61,15 @@ internal static class FindingMapper
     {
         if (properties.TryGetValue("host", out var host))
         {
-            return "host:" + host.ToLowerInvariant();
+            return NodeId.FormatHost(host.ToLowerInvariant());
         }
 
         if (properties.TryGetValue("clientName", out var client))
         {
-            return "code:" + assembly + "/" + client;
+            return NodeId.FormatCode(assembly, client);
         }
 
-        return FindContainingTypeName(finding.Location) is { } type ? "code:" + assembly + "/" + type : "code:" + assembly;
+        return NodeId.FormatCode(assembly, FindContainingTypeName(finding.Location));
     }
 
     private static string? FindContainingTypeName(Location location) =>

@@ -40,6 +40,7 @@ internal static class OutageBehaviorMapper
     private static RecoveryDelay ToDelay(RecoveryModel model, Location? use) =>
         new(Enum.Parse<RecoveryTrigger>(model.After, ignoreCase: true), model.Effect, model.Seconds, model.Fix, model.Source)
         {
+            ConnectionOption = model.ConnectionOption,
             FixOptions = [.. model.UnlessOptions],
             ResourceTypes = [.. model.ResourceTypes],
             At = use is null ? null : EvidenceMapper.ToEvidence(use),

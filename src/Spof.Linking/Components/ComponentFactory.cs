@@ -86,8 +86,8 @@ internal static class ComponentFactory
             Checks = workload.FailedChecks,
             Repair = workload.Repair,
             Relocation = workload.Relocation,
-            HasLastingVolume = hasPersistentVolume,
-            SharedParts = [.. GetSharedResources(workload)],
+            HasPersistentVolume = hasPersistentVolume,
+            SharedResources = [.. GetSharedResources(workload)],
             RequiredObjects = workload.RequiredObjects.IsEmpty ? null : workload.RequiredObjects,
             Projects = [.. projects.Select(p => p.Id)],
             Evidence = [workload.InstancesAt, .. declarationEvidence, .. replication.Evidence],
@@ -99,7 +99,7 @@ internal static class ComponentFactory
     private static IEnumerable<SharedWorkloadResource> GetSharedResources(WorkloadDeclaration workload) =>
         workload
             .Containers.Where(c => c is { IsInitContainer: false, Image: not null, ImageAt: not null })
-            .Select(c => new SharedWorkloadResource(SharedResourceKind.Image, "image:" + c.Image, c.Image!, c.ImageAt!))
+            .Select(c => new SharedWorkloadResource(SharedResourceKind.Image, NodeId.FormatImage(c.Image!), c.Image!, c.ImageAt!))
             .Concat(workload.Configuration)
             .DistinctBy(p => p.Id);
 
@@ -110,7 +110,7 @@ internal static class ComponentFactory
             Id = id,
             Aliases = [],
             Name = name,
-            LivesOn = workload.Id,
+            HostedBy = workload.Id,
             Instances = Count.FromExact(1),
             Required = Count.FromExact(1),
             RequiredToWrite = null,
@@ -121,7 +121,7 @@ internal static class ComponentFactory
             DrainBlockedBy = null,
             Defects = null,
             UpdateAt = null,
-            SharedParts = [],
+            SharedResources = [],
             RequiredObjects = null,
             Checks = [],
             Unknowns = [],
@@ -169,7 +169,7 @@ internal static class ComponentFactory
         var replication = kind.IsStore() ? ReplicationStyle.Unknown : ReplicationStyle.None;
         return new()
         {
-            Id = "host:" + address.Host,
+            Id = NodeId.FormatHost(address.Host),
             Name = address.Host,
             Kind = kind,
             Technology = technology,

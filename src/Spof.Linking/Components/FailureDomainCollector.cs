@@ -38,16 +38,14 @@ internal static class FailureDomainCollector
             foreach (var zone in placement.Zones)
             {
                 var region = regionOfZone.TryGetValue(zone, out var name)
-                    ? PlacementCalculator.FormatDomainId(FailureDomainKind.Region, name)
+                    ? NodeId.FormatFailureDomain(FailureDomainKind.Region, name)
                     : null;
                 AddDomain(graph, FailureDomainKind.Zone, zone, region, placement);
             }
 
             if (placement.Host is { } host)
             {
-                var zone = placement.Zones is [var only]
-                    ? PlacementCalculator.FormatDomainId(FailureDomainKind.Zone, only)
-                    : null;
+                var zone = placement.Zones is [var only] ? NodeId.FormatFailureDomain(FailureDomainKind.Zone, only) : null;
                 AddDomain(graph, FailureDomainKind.Host, host, zone, placement);
             }
         }
@@ -62,7 +60,7 @@ internal static class FailureDomainCollector
     ) =>
         graph.AddDomain(
             new FailureDomain(
-                PlacementCalculator.FormatDomainId(kind, name),
+                NodeId.FormatFailureDomain(kind, name),
                 kind,
                 name,
                 parent,

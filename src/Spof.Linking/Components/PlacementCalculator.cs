@@ -3,9 +3,6 @@ namespace Spof.Linking;
 /// <summary>Calculates how the instances of a workload are distributed over hosts, zones and regions.</summary>
 internal static class PlacementCalculator
 {
-    public static string FormatDomainId(FailureDomainKind kind, string name) =>
-        $"domain:{kind.ToString().ToLowerInvariant()}/{name}";
-
     public static ImmutableArray<Placement> CalculatePlacements(WorkloadDeclaration workload)
     {
         if (workload.Instances.Min is not { } instanceCount || instanceCount < 1)
@@ -41,7 +38,7 @@ internal static class PlacementCalculator
             return new Placement
             {
                 Kind = kind,
-                Shares = [new DomainShare(FormatDomainId(kind, domainNames[0]), instanceCount)],
+                Shares = [new DomainShare(NodeId.FormatFailureDomain(kind, domainNames[0]), instanceCount)],
                 Evidence = evidence,
             };
         }
@@ -82,7 +79,7 @@ internal static class PlacementCalculator
                 [
                     .. domainNames
                         .Order(StringComparer.Ordinal)
-                        .Select(name => new DomainShare(FormatDomainId(kind, name), maxPerDomain)),
+                        .Select(name => new DomainShare(NodeId.FormatFailureDomain(kind, name), maxPerDomain)),
                 ],
                 Evidence = evidence,
             };

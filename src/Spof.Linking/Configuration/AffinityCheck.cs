@@ -1,5 +1,3 @@
-using Spof.Text;
-
 namespace Spof.Linking;
 
 /// <summary>Finds programs with a SignalR hub whose instances are balanced without session affinity.</summary>
@@ -29,7 +27,7 @@ internal static class AffinityCheck
         {
             var problem =
                 $"runs a SignalR hub on {component.Instances} instances without session affinity, so connections fail with 404";
-            checks = checks.Add(new(Concept, RuleIds.MissingSessionAffinity, problem, balancer) { Fix = Fix });
+            checks = checks.Add(new(Concept, CheckKind.MissingSessionAffinity, problem, balancer) { Fix = Fix });
         }
 
         program.Graph.ReplaceComponent(component with { Checks = checks });

@@ -137,8 +137,8 @@ public static class ConfiguredPrograms
             {
                 When = null,
                 Level = dependency.IsLibraryUse
-                    ? DependencyImpact.Soft
-                    : GetWeakerImpact(dependency.Level, DependencyImpact.Soft),
+                    ? DependencyStrength.Soft
+                    : GetWeakerImpact(dependency.Level, DependencyStrength.Soft),
                 Reason = $"the setting '{when.Key}' selects another branch",
             };
         }
@@ -149,7 +149,7 @@ public static class ConfiguredPrograms
         return dependency with
         {
             When = null,
-            Level = GetWeakerImpact(dependency.Level, DependencyImpact.Unknown),
+            Level = GetWeakerImpact(dependency.Level, DependencyStrength.Unknown),
             Reason = $"it depends on the setting '{when.Key}', and " + unknownValueReason,
         };
     }
@@ -230,5 +230,5 @@ public static class ConfiguredPrograms
         return mayBeSetElsewhere ? null : false;
     }
 
-    private static DependencyImpact GetWeakerImpact(DependencyImpact a, DependencyImpact b) => a < b ? a : b;
+    private static DependencyStrength GetWeakerImpact(DependencyStrength a, DependencyStrength b) => a < b ? a : b;
 }

@@ -28,12 +28,12 @@ internal sealed class SameServerFallbackDetector(IEnumerable<CodeDependency> dep
     )
     {
         var isShared =
-            dependency is { Level: DependencyImpact.Soft, IsFallback: false }
+            dependency is { Level: DependencyStrength.Soft, IsFallback: false }
             && fallbacks.Exists(fallback => fallback.Dependency != dependency.Dependency && HaveSameServer(dependency, fallback));
         return isShared
             ? dependency with
             {
-                Level = DependencyImpact.Unknown,
+                Level = DependencyStrength.Unknown,
                 Reason = "a fallback calls the same server",
             }
             : dependency;

@@ -43,7 +43,10 @@ internal sealed class ProbeDefects(
     private static readonly Remedy AllowLongerStartup = new(
         "Allow more time with a startup probe.",
         "Set its failureThreshold × periodSeconds above the longest migration, or migrate in a job before the deployment."
-    );
+    )
+    {
+        Edit = EditKind.AllowLongerStartup,
+    };
 
     private readonly ContainerDeclaration _container = deployed.Container;
     private readonly ListenerSettings _listener = new(configuration, imageVariables);

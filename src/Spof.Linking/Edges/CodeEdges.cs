@@ -249,7 +249,9 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         }
 
         var basePath =
-            graph.ExternalConnections is not null && linked.Targets.Any(CrossRepositoryNames.IsHostId) ? endpoints[0].Path : null;
+            graph.ExternalConnections is not null && linked.Targets.Any(other => new NodeId(other).IsHost)
+                ? endpoints[0].Path
+                : null;
         return new Dependency
         {
             From = component.Id,

@@ -1,5 +1,3 @@
-using Spof.Text;
-
 namespace Spof.Linking;
 
 /// <summary>
@@ -66,7 +64,7 @@ internal sealed class DaprEdges(TargetGraph graph, string programId, Func<CodeDe
         var message = new MessageUse(IsSent: false, subscription.Topic is { } topic ? [topic] : [], subscription.At);
         var sourceDependency = new ProgramEntryDependency(
             source.Id,
-            DependencyImpact.Hard,
+            DependencyStrength.Hard,
             AccessModes.Both,
             Reason: null,
             source.Evidence
@@ -296,27 +294,6 @@ internal sealed class DaprEdges(TargetGraph graph, string programId, Func<CodeDe
                     Resilience = FindResiliencePolicy("components", component.Name) ?? new(),
                 },
                 address
-            );
-        }
-        else if (
-            component.Type.Split('.') is [_, "in-memory" or "sqlite"]
-            && call.Strength == DependencyStrength.Hard
-            && graph.FindComponent(programId) is { } program
-            && !program.Checks.Any(c => c.At == component.At)
-        )
-        {
-            var problem =
-                $"uses the component '{component.Name}', which stores its data in one sidecar. The data is not shared and is lost with the instance";
-            graph.ReplaceComponent(
-                program with
-                {
-                    Checks = program.Checks.Add(
-                        new("dapr.in-memory " + component.Name, RuleIds.LocalDaprComponent, problem, component.At)
-                        {
-                            Fix = "Use a component type that is backed by a server, such as Redis or PostgreSQL.",
-                        }
-                    ),
-                }
             );
         }
     }

@@ -60,7 +60,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
 
             // Code that creates its own destinations overrides the broker's default replica count.
             var isDecidedInCode = clientEdgesByClusterId[broker.Id]
-                .Any(e => graph.GetProgram(graph.FindComponent(e.From)!) is { AsksForQuorumQueues: true });
+                .Any(e => graph.GetProgram(graph.FindComponent(e.From)!) is { UsesQuorumQueues: true });
             var declaredDestinations = workload.Replication!.Destinations.RemoveAll(d =>
                 isDecidedInCode && d is { Name: null, ReplicationFactor: 1 }
             );
@@ -95,7 +95,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
     /// </summary>
     private void AddAssumedClassicQueueEdges(Component broker, Dependency[] clients)
     {
-        if (Array.Exists(clients, e => graph.GetProgram(graph.FindComponent(e.From)!) is { AsksForQuorumQueues: true }))
+        if (Array.Exists(clients, e => graph.GetProgram(graph.FindComponent(e.From)!) is { UsesQuorumQueues: true }))
         {
             return;
         }

@@ -31,7 +31,9 @@ internal sealed class EntryDependencyResolver
             return [Apply(dependency)];
         }
 
-        var isReadAtStartup = Array.Exists(libraryUses, need => need.Level is DependencyImpact.Hard or DependencyImpact.Start);
+        var isReadAtStartup = Array.Exists(libraryUses, need =>
+            need.Level is DependencyStrength.Hard or DependencyStrength.Start
+        );
         var isRequiredAtStartup = isReadAtStartup || Array.Exists(uses, IsRequiredByNewInstance);
         var atStartup = dependency with
         {
@@ -44,20 +46,20 @@ internal sealed class EntryDependencyResolver
         var isCalled = Array.Exists(uses, IsUseAfterStartup);
         var afterStartup = isCalled
             ? Apply(dependency)
-            : ApplyLibraryUse(dependency, libraryUses.MaxBy(need => need.Level == DependencyImpact.Unknown)!);
+            : ApplyLibraryUse(dependency, libraryUses.MaxBy(need => need.Level == DependencyStrength.Unknown)!);
         afterStartup = afterStartup with { Phase = afterStartup.Phase & ~UsagePhases.Startup };
         return isRequiredAtStartup ? [afterStartup, atStartup] : [afterStartup];
     }
 
     private static bool IsRequiredByNewInstance((ProgramEntry Entry, ProgramEntryDependency Need) use) =>
-        use is { Need.Level: DependencyImpact.Start } or { Entry.Kind: EntryKind.Startup, Need.Level: DependencyImpact.Hard };
+        use is { Need.Level: DependencyStrength.Start } or { Entry.Kind: EntryKind.Startup, Need.Level: DependencyStrength.Hard };
 
     private static bool IsUseAfterStartup((ProgramEntry Entry, ProgramEntryDependency Need) use) =>
-        use.Entry.Kind != EntryKind.Startup && use.Need.Level > DependencyImpact.Start;
+        use.Entry.Kind != EntryKind.Startup && use.Need.Level > DependencyStrength.Start;
 
     /// <summary>Returns what a running instance needs of a dependency that only a library uses.</summary>
     private static CodeDependency ApplyLibraryUse(CodeDependency dependency, ProgramEntryDependency use) =>
-        use.Level == DependencyImpact.Unknown
+        use.Level == DependencyStrength.Unknown
             ? dependency with
             {
                 Strength = DependencyStrength.Unknown,
@@ -85,7 +87,7 @@ internal sealed class EntryDependencyResolver
         var uses = _usesByDependencyId[dependency.Id].ToArray();
         var usesAfterStartup = Array.FindAll(uses, IsUseAfterStartup);
         var isRequiredAtStartup = Array.Exists(uses, n =>
-            n is { Entry.Kind: EntryKind.Startup, Need.Level: DependencyImpact.Hard }
+            n is { Entry.Kind: EntryKind.Startup, Need.Level: DependencyStrength.Hard }
         );
         if (isRequiredAtStartup && dependency.Strength != DependencyStrength.Soft)
         {
@@ -108,20 +110,15 @@ internal sealed class EntryDependencyResolver
         var (_, strongest) = usesAfterStartup.MaxBy(n => n.Need.Level);
         return dependency with
         {
-            Strength = ToStrength(strongest.Level),
+            Strength = ToEdgeStrength(strongest.Level),
             Phase = usesAfterStartup.Aggregate(dependency.Phase & UsagePhases.Startup, (sum, n) => sum | GetPhase(n.Entry.Kind)),
-            Unknowns = strongest.Level == DependencyImpact.Unknown ? [CreateUnknownStrength(strongest)] : [],
+            Unknowns = strongest.Level == DependencyStrength.Unknown ? [CreateUnknownStrength(strongest)] : [],
         };
     }
 
-    /// <summary>Converts the impact that a dependency has on an entry point to the strength of a graph edge.</summary>
-    public static DependencyStrength ToStrength(DependencyImpact impact) =>
-        impact switch
-        {
-            DependencyImpact.Hard or DependencyImpact.Start => DependencyStrength.Hard,
-            DependencyImpact.Unknown => DependencyStrength.Unknown,
-            _ => DependencyStrength.Soft,
-        };
+    /// <summary>Returns the strength of the graph edge for a dependency of an entry point. The edge has a phase for startup instead.</summary>
+    public static DependencyStrength ToEdgeStrength(DependencyStrength strength) =>
+        strength == DependencyStrength.Start ? DependencyStrength.Hard : strength;
 
     /// <summary>Returns true if a library may use the dependency without a call in source, as with a session store.</summary>
     private static bool MayBeCalledByLibrary(CodeDependency dependency) =>

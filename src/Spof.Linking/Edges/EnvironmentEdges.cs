@@ -287,8 +287,8 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
             .StartsWith(ConfigurationKey.ConnectionStringsPrefix, StringComparison.OrdinalIgnoreCase);
 
     private static bool IsPlainPublicName(string id) =>
-        id.StartsWith("host:", StringComparison.Ordinal)
-        && HostClassifier.Classify(id["host:".Length..], HostClassifierOptions.Empty).Class
+        new NodeId(id).IsHost
+        && HostClassifier.Classify(new NodeId(id).Path, HostClassifierOptions.Empty).Class
             is HostClass.PublicName
                 or HostClass.PublicIp;
 }

@@ -124,7 +124,7 @@ internal sealed class MissingAddressLinker(TargetGraph graph, AddressLinker link
     private List<Component> FindPossibleStores(Server client)
     {
         var ids = graph
-            .Components.Where(c => c.LivesOn is null && c.Kind.IsStore() && !c.IsUndeclared && MayAccept(c))
+            .Components.Where(c => c.HostedBy is null && c.Kind.IsStore() && !c.IsUndeclared && MayAccept(c))
             .Select(c => c.Id);
         return [.. linker.GetClustersOrSelves(ids).Select(id => graph.FindComponent(id)!)];
 
@@ -137,7 +137,7 @@ internal sealed class MissingAddressLinker(TargetGraph graph, AddressLinker link
 
     private Component GetOrAddUndeclaredServer(UnlinkedEndpoint endpoint, CodeDependency client)
     {
-        var id = $"{Component.UndeclaredIdPrefix}{client.Technology}/{client.Address.Key ?? client.Name}";
+        var id = NodeId.FormatUndeclared(client.Technology, client.Address.Key ?? client.Name);
         if (graph.FindComponent(id) is { } existing)
         {
             return existing;

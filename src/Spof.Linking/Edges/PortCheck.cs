@@ -1,5 +1,3 @@
-using Spof.Text;
-
 namespace Spof.Linking;
 
 /// <summary>Finds addresses whose port the server does not offer.</summary>
@@ -33,7 +31,7 @@ internal sealed class PortCheck(TargetGraph graph, HostResolver hosts)
         var offered = string.Join(" or ", server.Ports.Select(mapping => mapping.Port).Distinct().Take(3));
         _failedChecks.TryAdd(
             (caller.ComponentId, concept),
-            new(concept, RuleIds.WrongPort, problem, at) { Fix = $"Use port {offered}." }
+            new(concept, CheckKind.WrongPort, problem, at) { Fix = $"Use port {offered}." }
         );
     }
 

@@ -41,7 +41,7 @@ internal static class ProbeEdges
             from probe in container.Probes
             from endpoint in FindProbedEndpoints(probe, program)
             from checkedDependency in endpoint.Needs
-            where checkedDependency.Level >= DependencyImpact.Unknown
+            where checkedDependency.Level >= DependencyStrength.Unknown
             let dependentRouteCount = routes.Count(route => MayRequire(route, checkedDependency))
             where probe.IsLiveness || dependentRouteCount < routes.Length
             from edge in graph
@@ -58,7 +58,7 @@ internal static class ProbeEdges
         }
 
         static bool MayRequire(ProgramEntry route, ProgramEntryDependency checkedDependency) =>
-            route.Needs.Any(n => n.Dependency == checkedDependency.Dependency && n.Level >= DependencyImpact.Unknown);
+            route.Needs.Any(n => n.Dependency == checkedDependency.Dependency && n.Level >= DependencyStrength.Unknown);
 
         Dependency CreateProbeEdge(
             ProbeDeclaration probe,
@@ -69,7 +69,7 @@ internal static class ProbeEdges
         {
             var dependencyName = graph.FindComponent(edge.Targets[0])!.Name;
             var isOptional = dependentRouteCount == 0 && edge.Strength == DependencyStrength.Soft;
-            var isHard = checkedDependency.Level == DependencyImpact.Hard;
+            var isHard = checkedDependency.Level == DependencyStrength.Hard;
             ImmutableArray<UnknownFact> unknowns = isHard
                 ? []
                 :
@@ -85,7 +85,7 @@ internal static class ProbeEdges
                 From = component.Id,
                 Targets = edge.Targets,
                 Reaches = edge.Reaches,
-                Strength = EntryDependencyResolver.ToStrength(checkedDependency.Level),
+                Strength = EntryDependencyResolver.ToEdgeStrength(checkedDependency.Level),
                 Weakness = CreateProbeWeakness(probe, component.Name, dependencyName, isOptional),
                 Evidence = [.. checkedDependency.Chain, .. edge.Evidence.Where(e => e.Layer != EvidenceLayer.Code), probe.At],
                 Unknowns = unknowns,
@@ -126,10 +126,10 @@ internal static class ProbeEdges
         };
 
     private static ProgramEntryDependency DowngradeHardToUnknown(ProgramEntryDependency dependency) =>
-        dependency.Level == DependencyImpact.Hard
+        dependency.Level == DependencyStrength.Hard
             ? dependency with
             {
-                Level = DependencyImpact.Unknown,
+                Level = DependencyStrength.Unknown,
                 Reason = "the code does not show the path of its health check endpoint",
             }
             : dependency;

@@ -60,14 +60,15 @@ internal static class ProxiedCalls
     {
         var route = requests[0].Match!.Route;
         var requestsAfterStartup = requests
-            .Where(r => r.Kind != EntryKind.Startup && r.Dependency.Level != DependencyImpact.Start)
+            .Where(r => r.Kind != EntryKind.Startup && r.Dependency.Level != DependencyStrength.Start)
             .ToArray();
         var phase = requestsAfterStartup.Length == requests.Length ? call.Phase & ~UsagePhases.Startup : call.Phase;
         phase = requestsAfterStartup.Length == 0 ? phase & UsagePhases.Startup : phase;
         var isSoft =
             phase == 0
             || requests.All(r =>
-                r.Kind == EntryKind.Health || EntryDependencyResolver.ToStrength(r.Dependency.Level) == DependencyStrength.Soft
+                r.Kind == EntryKind.Health
+                || EntryDependencyResolver.ToEdgeStrength(r.Dependency.Level) == DependencyStrength.Soft
             );
         var strength = isSoft ? DependencyStrength.Soft : call.Strength;
         return call with

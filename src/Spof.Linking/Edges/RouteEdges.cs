@@ -77,7 +77,7 @@ internal static class RouteEdges
         if (graph.Declaration.Kind.HasRoundRobinDns && route.ProxyWorkloadId is { } via && graph.FindComponent(via) is { } proxy)
         {
             var backendsResolvedAtStart = resolvedBackends.Where(b =>
-                b.Backend.IsResolvedAtStart && !b.Link!.Targets[0].StartsWith("host:", StringComparison.Ordinal)
+                b.Backend.IsResolvedAtStart && !new NodeId(b.Link!.Targets[0]).IsHost
             );
             foreach (var (backend, link) in backendsResolvedAtStart)
             {

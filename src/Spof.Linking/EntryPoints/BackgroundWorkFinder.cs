@@ -40,7 +40,7 @@ internal static class BackgroundWorkFinder
             return
             [
                 .. program.Entries.Where(e =>
-                    e.Needs.Any(n => n.Level > DependencyImpact.Soft && IsBackgroundWork(e, n, component))
+                    e.Needs.Any(n => n.Level > DependencyStrength.Soft && IsBackgroundWork(e, n, component))
                 ),
             ];
         }

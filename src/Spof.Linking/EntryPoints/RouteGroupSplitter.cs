@@ -340,7 +340,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
 
     private Dependency[] GetEdgesUsedByEntries(Component program, ProgramEntry[] entries, UsagePhases phase)
     {
-        var usedDependencyIds = GetDependencyIds(entries, n => n.Level > DependencyImpact.Start);
+        var usedDependencyIds = GetDependencyIds(entries, n => n.Level > DependencyStrength.Start);
         return
         [
             .. graph
@@ -381,7 +381,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
     private IEnumerable<Dependency> NarrowEdgeToRoute(Dependency edge, ProgramEntry route)
     {
         var uses = route
-            .Needs.Where(n => n.Level > DependencyImpact.Start && edge.CodeDependencyIds.Contains(n.Dependency))
+            .Needs.Where(n => n.Level > DependencyStrength.Start && edge.CodeDependencyIds.Contains(n.Dependency))
             .ToArray();
         if (edge.ForwardedRoutes is { } forwarded)
         {
@@ -452,10 +452,10 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
     {
         // An edge that merges fallbacks keeps its strength, because each call in it is individually allowed to fail.
         var keepsStrength =
-            edge.CodeDependencyIds.Length > 1 || (edge.IsStrengthConfigured && use.Level == DependencyImpact.Unknown);
+            edge.CodeDependencyIds.Length > 1 || (edge.IsStrengthConfigured && use.Level == DependencyStrength.Unknown);
         var strength = keepsStrength
             ? edge.Strength
-            : GetWeakerStrength(edge.Strength, EntryDependencyResolver.ToStrength(use.Level));
+            : GetWeakerStrength(edge.Strength, EntryDependencyResolver.ToEdgeStrength(use.Level));
         return edge with
         {
             Strength = strength,
@@ -624,16 +624,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
 
     private static string GetGroupId(string program, RouteGroup group) => ChildId.Format(program, group.Key);
 
-    private static DependencyStrength GetWeakerStrength(DependencyStrength a, DependencyStrength b) =>
-        GetStrengthRank(a) < GetStrengthRank(b) ? a : b;
-
-    private static int GetStrengthRank(DependencyStrength strength) =>
-        strength switch
-        {
-            DependencyStrength.Soft => 0,
-            DependencyStrength.Unknown => 1,
-            _ => 2,
-        };
+    private static DependencyStrength GetWeakerStrength(DependencyStrength a, DependencyStrength b) => a < b ? a : b;
 }
 
 /// <summary>Represents the routes of a program that have the same dependencies.</summary>

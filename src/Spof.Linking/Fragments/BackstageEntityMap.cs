@@ -80,7 +80,7 @@ internal sealed class BackstageEntityMap
     {
         var all = targets
             .SelectMany(
-                t => t.Components.Where(c => c.CanFail && c.LivesOn is null && !CrossRepositoryNames.IsHostId(c.Id)),
+                t => t.Components.Where(c => c.CanFail && c.HostedBy is null && !new NodeId(c.Id).IsHost),
                 (t, c) => (Target: t, Node: c)
             )
             .ToArray();
@@ -106,7 +106,7 @@ internal sealed class BackstageEntityMap
 
     private static bool HasNormalizedName(Component component, string name)
     {
-        var projectNames = component.Projects.Select(id => id["code:".Length..]);
+        var projectNames = component.Projects.Select(id => new NodeId(id).Path);
         return projectNames.Append(component.Name).Any(candidate => NameNormalizer.Normalize(candidate) == name);
     }
 

@@ -22,7 +22,7 @@ internal sealed class CrossRepositoryHostLinker(
 
     private readonly Dictionary<(string Repository, string Id), SharedName> _requiredHosts = fragments
         .SelectMany(
-            f => f.Body.Needs.Where(n => CrossRepositoryNames.IsHostId(n.NodeId)),
+            f => f.Body.Needs.Where(n => new NodeId(n.NodeId).IsHost),
             (f, n) => (Key: (f.Head.Repository, n.NodeId), Need: n)
         )
         .DistinctBy(n => n.Key)
@@ -32,7 +32,7 @@ internal sealed class CrossRepositoryHostLinker(
     private readonly Dictionary<string, Component> _externalHosts = fragments
         .SelectMany(f => f.Body.System.Targets)
         .SelectMany(t => t.Components)
-        .Where(c => CrossRepositoryNames.IsHostId(c.Id))
+        .Where(c => new NodeId(c.Id).IsHost)
         .GroupBy(c => c.Id, StringComparer.Ordinal)
         .ToDictionary(same => same.Key, same => same.MaxBy(c => (c.IsInOwnDomain, c.Evidence.Length))!, StringComparer.Ordinal);
 
@@ -70,7 +70,7 @@ internal sealed class CrossRepositoryHostLinker(
         {
             var name = CrossRepositoryNames.GetCanonicalPlatformName(endpoint.Host, namespaceName);
             var externalHostId = name is null ? ExternalHosts.GetOrAdd(scratch, endpoint, technology, edge.Evidence[^1]) : null;
-            var id = externalHostId ?? "host:" + (name ?? endpoint.Host);
+            var id = externalHostId ?? NodeId.FormatHost(name ?? endpoint.Host);
             var hostComponent = scratch.FindComponent(id)
                 ?? ComponentFactory.CreateExternalHost(
                     endpoint,
@@ -254,7 +254,7 @@ internal sealed class CrossRepositoryHostLinker(
             isRoutedInternally |= Array.Exists(others, p => p.Name.Kind == SharedNameKind.Route);
             return FilterByPath(others, path, isFullPath: edge.Route is not null);
         });
-        if (found is [{ Name.NodeId: var alias } aliasProvider] && CrossRepositoryNames.IsHostId(alias))
+        if (found is [{ Name.NodeId: var alias } aliasProvider] && new NodeId(alias).IsHost)
         {
             if (remainingAliasDepth > 0 && _requiredHosts.TryGetValue((aliasProvider.Repository, alias), out var aliasedName))
             {

@@ -9,8 +9,6 @@ namespace Spof.Linking;
 /// </summary>
 internal sealed class CrossRepositoryNames(TargetGraph graph)
 {
-    private const string HostIdPrefix = "host:";
-
     /// <summary>The ids of the hosts that only the platform's DNS can resolve.</summary>
     private readonly HashSet<string> _platformHostIds = new(StringComparer.Ordinal);
 
@@ -55,7 +53,7 @@ internal sealed class CrossRepositoryNames(TargetGraph graph)
 
     public IEnumerable<SharedName> RequiredNames =>
         graph
-            .Components.Where(c => IsHostId(c.Id))
+            .Components.Where(c => new NodeId(c.Id).IsHost)
             .Select(CreateRequiredHostName)
             .Concat(_requiredCode.Where(n => graph.FindComponent(n.NodeId) is not null))
             .Concat(GetRequiredIngressClassNames())
@@ -66,7 +64,7 @@ internal sealed class CrossRepositoryNames(TargetGraph graph)
     {
         var kind = host.Kind.IsStore() ? SharedNameKind.Database : SharedNameKind.Host;
         var isPlatformHost = _platformHostIds.Contains(host.Id);
-        return new SharedName(kind, host.Id[HostIdPrefix.Length..], host.Id, host.Evidence[0])
+        return new SharedName(kind, new NodeId(host.Id).Path, host.Id, host.Evidence[0])
         {
             MayBeOutside = !isPlatformHost,
             FindsMembers = isPlatformHost && !_directlyConnectedHostIds.Contains(host.Id),
@@ -90,11 +88,10 @@ internal sealed class CrossRepositoryNames(TargetGraph graph)
 
     private bool IsKubernetes => (graph.Declaration.Platform ?? graph.Declaration.Kind).RunsInCluster;
 
-    public static bool IsHostId(string id) => id.StartsWith(HostIdPrefix, StringComparison.Ordinal);
-
     /// <summary>Returns true for the id of a host that is not a known third-party service.</summary>
     public static bool IsPossiblyInternalHost(string id) =>
-        IsHostId(id) && HostClassifier.Classify(id[HostIdPrefix.Length..], HostClassifierOptions.Empty).Class != HostClass.Saas;
+        new NodeId(id).IsHost
+        && HostClassifier.Classify(new NodeId(id).Path, HostClassifierOptions.Empty).Class != HostClass.Saas;
 
     /// <summary>
     /// Returns the canonical form of a name that only the platform's DNS can resolve, or null for any other host.
@@ -135,7 +132,7 @@ internal sealed class CrossRepositoryNames(TargetGraph graph)
             discoversClusterMembers && name.Split('.') is [_, var service, var namespaceName]
                 ? $"{service}.{namespaceName}"
                 : name;
-        if (graph.FindComponent(HostIdPrefix + name) is null)
+        if (graph.FindComponent(NodeId.FormatHost(name)) is null)
         {
             graph.AddComponent(
                 ComponentFactory.CreateExternalHost(
@@ -148,7 +145,7 @@ internal sealed class CrossRepositoryNames(TargetGraph graph)
             );
         }
 
-        var hostId = HostIdPrefix + name;
+        var hostId = NodeId.FormatHost(name);
         _platformHostIds.Add(hostId);
         if (!discoversClusterMembers)
         {

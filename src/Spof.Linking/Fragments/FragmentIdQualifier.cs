@@ -11,7 +11,7 @@ namespace Spof.Linking;
 /// <param name="hasOwnHosts">False if the machines are cluster nodes, which other repositories may also name.</param>
 internal sealed class FragmentIdQualifier(string repository, string prefix, bool hasOwnHosts)
 {
-    private const string HostDomainPrefix = "domain:host/";
+    private static readonly string HostDomainPrefix = NodeId.FormatFailureDomain(FailureDomainKind.Host, "");
 
     public string QualifyId(string id) =>
         hasOwnHosts && id.StartsWith(HostDomainPrefix, StringComparison.Ordinal)
@@ -90,7 +90,7 @@ internal sealed class FragmentIdQualifier(string repository, string prefix, bool
             Nodes = QualifyIds(finding.Nodes),
             Stops = QualifyIds(finding.Stops),
             Survives = QualifyIds(finding.Survives),
-            NotKnown = QualifyIds(finding.NotKnown),
+            MayBeDown = QualifyIds(finding.MayBeDown),
             Witness = QualifyIds(finding.Witness),
             Services =
             [
@@ -112,10 +112,10 @@ internal sealed class FragmentIdQualifier(string repository, string prefix, bool
 
     private Component QualifyComponentOfTarget(Component component, DeploymentTarget target)
     {
-        var isDevelopmentOnly = target is not { StandsInFor: null, IsUnpublished: false };
-        if (isDevelopmentOnly && component.CanFail && !CrossRepositoryNames.IsHostId(component.Id))
+        var isDevelopmentOnly = target is not { UnreadProductionFormat: null, IsUnpublished: false };
+        if (isDevelopmentOnly && component.CanFail && !new NodeId(component.Id).IsHost)
         {
-            return WithUnknownRedundancy(Qualify(component), target.StandsInFor);
+            return WithUnknownRedundancy(Qualify(component), target.UnreadProductionFormat);
         }
 
         return Qualify(component);
@@ -125,10 +125,7 @@ internal sealed class FragmentIdQualifier(string repository, string prefix, bool
 
     private static string AddPrefixUnlessShared(string idPrefix, string id)
     {
-        var isShared =
-            CrossRepositoryNames.IsHostId(id)
-            || id.StartsWith("image:", StringComparison.Ordinal)
-            || id.StartsWith("domain:", StringComparison.Ordinal);
+        var isShared = new NodeId(id) is { IsHost: true } or { IsImage: true } or { IsFailureDomain: true };
         return isShared ? id : $"{idPrefix}/{id}";
     }
 
@@ -169,7 +166,7 @@ internal sealed class FragmentIdQualifier(string repository, string prefix, bool
 
     private Component Qualify(Component component)
     {
-        if (CrossRepositoryNames.IsHostId(component.Id))
+        if (new NodeId(component.Id).IsHost)
         {
             return component with { Aliases = [] };
         }
@@ -177,14 +174,14 @@ internal sealed class FragmentIdQualifier(string repository, string prefix, bool
         return component with
         {
             Id = QualifyId(component.Id),
-            Aliases = QualifyIds(component.Aliases.RemoveAll(CrossRepositoryNames.IsHostId)),
+            Aliases = QualifyIds(component.Aliases.RemoveAll(other => new NodeId(other).IsHost)),
             Name = QualifyName(component.Name),
             Repository = repository,
-            LivesOn = QualifyOptionalId(component.LivesOn),
+            HostedBy = QualifyOptionalId(component.HostedBy),
             PartOf = QualifyOptionalId(component.PartOf),
             ServedBy = QualifyOptionalId(component.ServedBy),
             Projects = [.. component.Projects.Select(QualifyCodeId)],
-            SharedParts = [.. component.SharedParts.Select(p => p with { Id = QualifyId(p.Id) })],
+            SharedResources = [.. component.SharedResources.Select(p => p with { Id = QualifyId(p.Id) })],
             Placements = [.. component.Placements.Select(QualifyDomainIds)],
         };
     }

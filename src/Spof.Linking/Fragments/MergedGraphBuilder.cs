@@ -79,8 +79,8 @@ internal sealed class MergedGraphBuilder
         var brokerUses =
             from dependency in _graph.Dependencies
             from target in dependency.Targets.Select(_graph.FindComponent)
-            where target is { Kind: ComponentKind.Broker } or { StoreBehind: ComponentKind.Broker }
-            select (Client: GetProgramId(dependency.From), Broker: target.LivesOn ?? target.Id);
+            where target is { Kind: ComponentKind.Broker } or { BackingStore: ComponentKind.Broker }
+            select (Client: GetProgramId(dependency.From), Broker: target.HostedBy ?? target.Id);
         var brokers = brokerUses.ToLookup(b => b.Client, b => b.Broker, StringComparer.Ordinal);
         EventEdges.AddEventEdges(_graph, entryPoints, c => messages.GetValueOrDefault(c.Id, []), MayShareBroker);
 
@@ -128,7 +128,7 @@ internal sealed class MergedGraphBuilder
 
     /// <summary>Returns the components that are not external hosts. A program comes before its route groups.</summary>
     private static IEnumerable<Component> GetNonExternalComponents(DeploymentTarget target) =>
-        target.Components.Where(c => !CrossRepositoryNames.IsHostId(c.Id)).OrderBy(c => c.PartOf is not null);
+        target.Components.Where(c => !new NodeId(c.Id).IsHost).OrderBy(c => c.PartOf is not null);
 
     /// <summary>Records and returns the programs that another repository runs, and their groups of routes.</summary>
     private List<Component> RecordComponentsHostedElsewhere()
@@ -299,7 +299,7 @@ internal sealed class MergedGraphBuilder
         var candidates = _targets
             .Where(t => analyzedRepositories?.Contains(t.Repository) != false)
             .SelectMany(t => t.Target.EntryPoints)
-            .Where(e => !CrossRepositoryNames.IsHostId(e.ComponentId) && !IsHostedRoot(e));
+            .Where(e => !new NodeId(e.ComponentId).IsHost && !IsHostedRoot(e));
         var byIsCalledRoot = candidates
             .Select(e => e with { ComponentId = _hostingWorkloadById.GetValueOrDefault(e.ComponentId, e.ComponentId) })
             .ToLookup(e => e.Kind == EntryPointKind.Root && idsCalledFromOtherRepositories.Contains(GetProgramId(e.ComponentId)));

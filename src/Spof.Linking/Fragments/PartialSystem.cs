@@ -25,12 +25,16 @@ public sealed class PartialSystem
     /// </summary>
     public SystemModel System { get; }
 
+    /// <summary>Returns a copy for the same system after its analysis, which refines the code findings.</summary>
+    public PartialSystem WithSystem(SystemModel analyzed) =>
+        new(analyzed, [.. _analyzedTargets.Select(t => t.Ends)], _environment, _imagesByProject);
+
     /// <summary>
     /// Creates the fragment of the repository: the model that is stored and later merged with those of other repositories. File
     /// paths are prefixed with the repository name only when it is stored.
     /// </summary>
     /// <param name="header">The identity of the repository.</param>
-    /// <param name="findings">The findings from the analysis of <see cref="System"/>.</param>
+    /// <param name="findings">The errors and warnings from the analysis of <see cref="System"/>.</param>
     /// <param name="findingsWithAcceptances">The same findings with their risk acceptances applied.</param>
     /// <param name="settings">The settings from <c>spof.yml</c>.</param>
     /// <param name="catalog">The Backstage entities that the repository declares.</param>
@@ -61,7 +65,6 @@ public sealed class PartialSystem
             .ToArray();
         var providedNames = CollectProvidedNames();
         var requiredNames = CollectRequiredNames();
-        var reportedFindings = findings.Where(f => f is { TargetRole: TargetRole.Analyzed, Level: >= FindingLevel.Warning });
         var acceptedFindings = findingsWithAcceptances
             .Where(f => f is { TargetRole: TargetRole.Analyzed, Acceptance: not null })
             .Where(f => f is not { TargetId: null, Stated: not null });
@@ -76,7 +79,7 @@ public sealed class PartialSystem
                 Provides = providedNames,
                 Needs = requiredNames,
                 System = QualifySystem(),
-                Findings = [.. reportedFindings.Select(QualifyFinding)],
+                Findings = [.. findings.Select(QualifyFinding)],
                 Risks = [.. acceptedFindings.Select(ToStoredAcceptance)],
                 Rules = settings.Rules,
                 Checks = CollectFromTargets((t, _, qualifier) => GetFailedChecks(t, qualifier)),
@@ -236,7 +239,7 @@ public sealed class PartialSystem
     private IEnumerable<CodeProject> GetSharedProjects()
     {
         var deployed = _analyzedTargets
-            .Where(t => t.Target is { StandsInFor: null, IsUnpublished: false })
+            .Where(t => t.Target is { UnreadProductionFormat: null, IsUnpublished: false })
             .SelectMany(t => t.Target.Components)
             .Where(c => c.Evidence.Any(e => e.Layer == EvidenceLayer.Manifest))
             .SelectMany(c => c.Projects)

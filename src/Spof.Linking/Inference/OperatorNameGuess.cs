@@ -3,8 +3,6 @@ namespace Spof.Linking.Inference;
 /// <summary>Guesses from names that a workload serves operators or testers instead of users.</summary>
 internal sealed class OperatorNameGuess(TargetGraph graph, IReadOnlyDictionary<string, CodeProject> projects)
 {
-    private static readonly string[] HealthDashboardNameWords = ["status", "health", "watchdog", "monitor"];
-
     /// <summary>Returns true if a workload is named like a tool. A declared ingress route or web program takes precedence over a name alone.</summary>
     public bool IsTool(Component component, EntryPointKind kind)
     {
@@ -32,10 +30,10 @@ internal sealed class OperatorNameGuess(TargetGraph graph, IReadOnlyDictionary<s
             return false;
         }
 
-        var hasDashboardName = Array.Exists(HealthDashboardNameWords, word =>
+        var hasDashboardName = Array.Exists(NonProductNames.HealthDashboardNameWords, word =>
             program.AssemblyName.Contains(word, StringComparison.OrdinalIgnoreCase)
         );
-        if (!hasDashboardName || program.Entries.Any(e => e.Needs.Any(n => n.Level > DependencyImpact.Soft)))
+        if (!hasDashboardName || program.Entries.Any(e => e.Needs.Any(n => n.Level > DependencyStrength.Soft)))
         {
             return false;
         }

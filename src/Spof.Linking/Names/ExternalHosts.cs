@@ -11,7 +11,7 @@ internal static class ExternalHosts
     /// </summary>
     public static string? GetOrAdd(TargetGraph graph, EndpointAddress address, string? technology, Evidence evidence)
     {
-        var id = "host:" + address.Host;
+        var id = NodeId.FormatHost(address.Host);
         if (graph.FindComponent(id) is not null)
         {
             return id;
@@ -35,7 +35,7 @@ internal static class ExternalHosts
     /// <summary>Returns the id of the component for a host that the user declares, adding it regardless of its name.</summary>
     public static string GetOrAddUserDeclared(TargetGraph graph, string host, Evidence evidence)
     {
-        var id = "host:" + host;
+        var id = NodeId.FormatHost(host);
         if (graph.FindComponent(id) is null)
         {
             var address = new EndpointAddress(host);
@@ -85,7 +85,7 @@ internal static class ExternalHosts
                 evidence
             ) with
             {
-                StoreBehind = kind == ComponentKind.ThirdParty && inferredKind.IsStore() ? inferredKind : null,
+                BackingStore = kind == ComponentKind.ThirdParty && inferredKind.IsStore() ? inferredKind : null,
                 IsInOwnDomain = isInOwnDomain,
             }
         );

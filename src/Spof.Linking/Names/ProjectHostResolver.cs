@@ -58,14 +58,18 @@ internal sealed class ProjectHostResolver(TargetGraph graph, ProjectMatcher matc
         }
 
         var id = hostingIds is [var only] ? only : project.Id;
-        if (hostingIds.Length == 1 && graph.Declaration.Kind.RunsInCluster && graph.FindComponent("host:" + host) is null)
+        if (
+            hostingIds.Length == 1
+            && graph.Declaration.Kind.RunsInCluster
+            && graph.FindComponent(NodeId.FormatHost(host)) is null
+        )
         {
             // The pods run, but only a Service gives them a DNS name.
-            var service = $"k8s:{caller.Scope}/Service/{host.Split('.')[0]}";
+            var service = NodeId.FormatKubernetesObject(caller.Scope, "Service", host.Split('.')[0]);
             graph.AddUnknown(new UnknownFact(service, $"no Service in the scanned files has the name '{host}'", addressLocation));
         }
 
-        graph.AddAlias("host:" + host, id);
+        graph.AddAlias(NodeId.FormatHost(host), id);
         return id;
     }
 }

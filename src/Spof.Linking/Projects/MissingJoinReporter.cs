@@ -13,7 +13,7 @@ internal sealed class MissingJoinReporter(TargetGraph graph, ProjectMatcher matc
             var evidence = new Evidence(EvidenceLayer.Code, new SourcePosition(project.Path, 1), project.AssemblyName);
             var isExpected = matcher.IsExpected(project);
             var candidates = vacant.Select(workload => workload.Name).Take(isExpected ? MaxCandidates : 0);
-            var name = project.Id[(project.Id.IndexOf(':') + 1)..];
+            var name = new NodeId(project.Id).Path;
             graph.AddUnlinkedEndpoint(
                 new(name, "no workload of this target runs the project", project.Id, [.. candidates], [evidence])
                 {

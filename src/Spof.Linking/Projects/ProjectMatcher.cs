@@ -61,6 +61,9 @@ internal sealed class ProjectMatcher
     /// <summary>Returns whether a program should run in production, so that an answer without it is incomplete.</summary>
     public bool IsExpected(CodeProject project) => _expected.Contains(project) && !_stated.Contains(project);
 
+    /// <inheritdoc cref="ExpectedPrograms.IsGuessedTool"/>
+    public bool IsGuessedTool(CodeProject project) => _expected.IsGuessedTool(project) && !_stated.Contains(project);
+
     /// <summary>Returns the workloads that may run one of the programs, but have been matched to none.</summary>
     public IEnumerable<WorkloadDeclaration> GetVacantWorkloads(TargetDeclaration target) =>
         target.Workloads.Where(w => w.Containers.Any(_vacantContainers.Contains) && w.Containers.All(c => Match(w, c) is null));

@@ -3,19 +3,6 @@ namespace Spof.Linking;
 /// <summary>Tells from a declaration alone what a workload may run.</summary>
 internal static class WorkloadTraits
 {
-    private static readonly string[] TestDoubleWords =
-    [
-        "mock",
-        "mocks",
-        "stub",
-        "stubs",
-        "fake",
-        "fakes",
-        "emulator",
-        "simulator",
-        "wiremock",
-        "harness",
-    ];
     private static readonly string[] BaseImages =
     [
         "alpine",
@@ -35,7 +22,8 @@ internal static class WorkloadTraits
     ];
     private static readonly string[] Shells = ["sh", "bash", "ash"];
 
-    public static bool IsTestDouble(string name) => ProgramNames.SplitIntoWords(name).Any(TestDoubleWords.Contains);
+    public static bool IsTestDouble(string name) =>
+        ProgramNames.SplitIntoWords(name).Any(NonProductNames.TestDoubleWords.Contains);
 
     /// <summary>Returns false for an init container, and for the image of a known product or of an operating system.</summary>
     public static bool MayRunOwnProgram(ContainerDeclaration container) =>

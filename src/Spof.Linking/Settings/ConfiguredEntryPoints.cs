@@ -185,11 +185,5 @@ internal static class ConfiguredEntryPoints
         return same.Select(e => e with { Name = format(e) });
     }
 
-    /// <summary>Returns the namespace or project in an id, such as <c>shop</c> in <c>k8s:shop/Ingress/web</c>.</summary>
-    private static string GetScope(string id)
-    {
-        var colon = id.IndexOf(':', StringComparison.Ordinal);
-        var slash = id.IndexOf('/', StringComparison.Ordinal);
-        return slash > colon ? id[(colon + 1)..slash] : id;
-    }
+    private static string GetScope(string id) => new NodeId(id).Scope ?? id;
 }

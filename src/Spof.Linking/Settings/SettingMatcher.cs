@@ -116,7 +116,7 @@ internal sealed class SettingMatcher
     public static NamedNode GetExposingNode(EntryPoint entry)
     {
         var id = ChildId.ParseOutermost(entry.Id).Parent;
-        return new NamedNode(id, id[(id.LastIndexOfAny(['/', ':']) + 1)..], []);
+        return new NamedNode(id, new NodeId(id).Name, []);
     }
 
     private bool IsMatched(SourcePosition at, string text) => _matched.Contains((at, text));

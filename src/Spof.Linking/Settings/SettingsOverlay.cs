@@ -1,5 +1,3 @@
-using Spof.Text;
-
 namespace Spof.Linking;
 
 /// <summary>Applies the user's settings from <c>spof.yml</c>, which override the values read from the repository.</summary>
@@ -105,13 +103,8 @@ internal sealed class SettingsOverlay(SpofSettings settings)
         ).SplitIntoGroups(entryPoints);
     }
 
-    /// <summary>Returns true if a finding reports a missing fallback for a host that the user declares one for.</summary>
-    public bool IsFindingOverridden(CodeFinding finding) =>
-        finding.RuleId == RuleIds.UnprotectedClient
-        && (
-            _idsWithFallback.Contains(finding.NodeId)
-            || (finding.Properties.TryGetValue("host", out var host) && _idsWithFallback.Contains("host:" + host))
-        );
+    /// <summary>Returns the IDs of the components for which the user declares a fallback. Call this after all targets are linked.</summary>
+    public ImmutableArray<string> GetIdsWithFallback() => [.. _idsWithFallback];
 
     /// <summary>Returns a remark for each setting that matches nothing. Call this after all targets are linked.</summary>
     public IEnumerable<SettingRemark> GetUnmatchedSettingRemarks(IEnumerable<DeploymentTarget> targets) =>
@@ -174,16 +167,12 @@ internal sealed class SettingsOverlay(SpofSettings settings)
     /// <summary>Adds the external hosts that only a 'links' setting names, so that 'nodes' settings can refer to them.</summary>
     private void AddLinkedExternalHosts(TargetGraph graph)
     {
-        const string Host = "host:";
         foreach (var link in settings.Links)
         {
-            var namesOneHost =
-                link.To.StartsWith(Host, StringComparison.Ordinal)
-                && link.To.Length > Host.Length
-                && !IdPattern.IsPattern(link.To);
+            var namesOneHost = new NodeId(link.To) is { IsHost: true, Path: not "" } && !IdPattern.IsPattern(link.To);
             if (link.Strength is not null && namesOneHost && ResolveComponentIds(graph, link.At, link.From).Any())
             {
-                ExternalHosts.GetOrAddUserDeclared(graph, link.To[Host.Length..], CreateLinkEvidence(link));
+                ExternalHosts.GetOrAddUserDeclared(graph, new NodeId(link.To).Path, CreateLinkEvidence(link));
             }
         }
     }
@@ -251,7 +240,7 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             var shares = names.Select(
                 (name, i) =>
                     new DomainShare(
-                        PlacementCalculator.FormatDomainId(kind, name),
+                        NodeId.FormatFailureDomain(kind, name),
                         (instanceCount / names.Length) + (i < instanceCount % names.Length ? 1 : 0)
                     )
             );
@@ -264,7 +253,7 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             changed = changed with { Placements = [.. changed.Placements.Where(p => p.Kind != kind), placement] };
             foreach (var name in names)
             {
-                graph.AddDomain(new FailureDomain(PlacementCalculator.FormatDomainId(kind, name), kind, name, null, [evidence]));
+                graph.AddDomain(new FailureDomain(NodeId.FormatFailureDomain(kind, name), kind, name, null, [evidence]));
             }
         }
 

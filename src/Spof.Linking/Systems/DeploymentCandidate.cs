@@ -3,8 +3,6 @@ namespace Spof.Linking;
 /// <summary>Describes a target as one way to deploy a system: which projects it runs and how close it is to production.</summary>
 internal sealed class DeploymentCandidate
 {
-    private static readonly string[] TestVariantWords = ["test", "tests", "e2e", "ci"];
-
     private readonly string _baseTargetId;
     private readonly HashSet<string> _serviceNames;
     private readonly HashSet<(string Project, int? MinInstances)> _instances;
@@ -88,7 +86,7 @@ internal sealed class DeploymentCandidate
                 return FolderPurpose.Product;
             }
 
-            if (variant.Split('.', '-').Any(TestVariantWords.Contains))
+            if (variant.Split('.', '-').Any(NonProductNames.TestVariantWords.Contains))
             {
                 return FolderPurpose.Test;
             }

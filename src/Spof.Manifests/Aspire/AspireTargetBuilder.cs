@@ -82,9 +82,9 @@ internal sealed class AspireTargetBuilder(AppModel model, ManifestScanContext sc
         );
         foreach (var (published, workload) in deployments)
         {
-            if (scanContext.Editor is { } editor && published.CreateEditor() is { } projectEditor)
+            if (published.FindReplicaSource(baseTarget.Id, workload.Id) is { } source)
             {
-                editor.AddWorkload(baseTarget.Id, workload.Id, projectEditor);
+                scanContext.Sources?.Workloads.Add(source);
             }
         }
 

@@ -1,7 +1,6 @@
 using Spof.Manifests.Aspire.CSharp;
 using Spof.Manifests.Clouds;
 using Spof.Manifests.Values;
-using Spof.Text;
 
 namespace Spof.Manifests.Aspire;
 
@@ -118,10 +117,10 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         }
     }
 
-    /// <summary>Creates the editor of the replica count; null unless the resource is a project whose count is published.</summary>
-    public Editing.AspireProjectEditor? CreateEditor() =>
+    /// <summary>Returns the source of the replica count; null unless the resource is a project whose count is published.</summary>
+    public Scanning.AspireProjectSource? FindReplicaSource(string targetId, string workloadId) =>
         resource.Kind == ResourceKind.Project && (publisher.SupportsReplicas || !ExplicitReplicas.IsNull)
-            ? new(resource.At, Replicas)
+            ? new(targetId, workloadId, resource.At, Replicas)
             : null;
 
     /// <summary>Converts the resource to the cloud resource that is deployed for it, or returns null if there is none.</summary>
@@ -302,7 +301,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
                 (true, _) => RelocationPolicy.None,
                 (_, false) => RelocationPolicy.Unknown,
                 (_, true) when StoreProduct is null => RelocationPolicy.Elsewhere,
-                _ => RelocationPolicy.OnceHostIsGone,
+                _ => RelocationPolicy.AfterHostRemoval,
             },
         };
     }
@@ -388,7 +387,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         if (IsDroppedByPublisher)
         {
             yield return CreateDifferenceCheck(
-                RuleIds.LostInPublishing,
+                CheckKind.LostInPublishing,
                 "resource",
                 location: null,
                 $"is in the app model, but {deployerName} does not deploy it",
@@ -402,7 +401,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         if (!resource.IsConnectionString.IsNull)
         {
             yield return CreateDifferenceCheck(
-                RuleIds.LostInPublishing,
+                CheckKind.LostInPublishing,
                 "connection string",
                 resource.IsConnectionString.At,
                 $"is a connection string in the app model, but {deployerName} deploys it as one container",
@@ -417,7 +416,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         )
         {
             yield return CreateDifferenceCheck(
-                RuleIds.LostInPublishing,
+                CheckKind.LostInPublishing,
                 "replicas",
                 resource.Replicas.At,
                 $"has {requestedCount} replicas in the app model, but {deployerName} deploys {deployedCount}",
@@ -436,7 +435,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
                     ? ("an emptyDir", "Set 'DefaultStorageType' to \"pvc\" in 'WithProperties' of the environment.")
                     : ("none", "Keep the data in a storage account or a database.");
             yield return CreateDifferenceCheck(
-                RuleIds.LostInPublishing,
+                CheckKind.LostInPublishing,
                 "volume",
                 volume.At.At,
                 $"has a volume in the app model, but {deployerName} gives it {replacement}, so its data is lost with the instance",
@@ -447,7 +446,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         if (publisher.IgnoresDaprSidecars && IsDaprSidecarMissing(deployed))
         {
             yield return CreateDifferenceCheck(
-                RuleIds.LostInPublishing,
+                CheckKind.LostInPublishing,
                 "sidecar",
                 resource.Sidecar.At,
                 $"has a Dapr sidecar in the app model, but {deployerName} deploys none, so all Dapr calls fail",
@@ -465,7 +464,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             var awaitedNames = ListBriefly(lostWaits.Select(wait => wait.Other.Name));
             var limitation = publisher.WaitForCondition is null ? "has no startup order" : "does not wait for health checks";
             yield return CreateDifferenceCheck(
-                RuleIds.LostStartOrder,
+                CheckKind.LostStartOrder,
                 "start order",
                 first.At,
                 $"waits for {awaitedNames} in the app model, but {deployerName} {limitation}",
@@ -476,7 +475,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         if (resource.HasHealthCheck.Data is true && container.Probes.IsEmpty && publisher.SupportsProbes)
         {
             yield return CreateDifferenceCheck(
-                RuleIds.LostStartOrder,
+                CheckKind.LostStartOrder,
                 "health check",
                 resource.HasHealthCheck.At,
                 $"has a health check in the app model, but {deployerName} creates no probe for it",
@@ -505,7 +504,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
     }
 
     private ConceptCheck CreateDifferenceCheck(
-        string ruleId,
+        CheckKind kind,
         string aspect,
         SourcePosition? location,
         string problem,
@@ -513,7 +512,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
     ) =>
         new(
             "aspire." + aspect.Replace(' ', '-'),
-            ruleId,
+            kind,
             problem,
             resource.ToEvidence(location, $"the {aspect} of '{resource.Name}' in the app model")
         )

@@ -180,7 +180,7 @@ internal sealed class CloudRedundancy(CatalogResource resource, SymbolicValueTab
             let concept = ResourceCatalog.Concepts[check.Concept]
             select new ConceptCheck(
                 check.Concept,
-                concept.GetConstantText("rule")!,
+                Enum.Parse<CheckKind>(concept.GetConstantText("kind")!),
                 concept.GetConstantText("problem")!,
                 CreateEvidence(result, check.Concept)
             )

@@ -21,25 +21,6 @@ internal sealed class ParameterSetSelector(IReadOnlyList<CloudRootModule> roots,
         "secrets",
         "backend",
     ];
-    private static readonly string[] TestRigWords =
-    [
-        "mock",
-        "mocks",
-        "wiremock",
-        "stub",
-        "stubs",
-        "fake",
-        "fakes",
-        "emulator",
-        "emulators",
-        "loadtest",
-        "load-test",
-        "load-testing",
-        "perftest",
-        "perf-test",
-        "performance-test",
-        "test-harness",
-    ];
     private static readonly string[] WordDelimiters = ["\"", "'", "=", ":", ",", "[", "]", "{", "- "];
     private static readonly string[] RegionDirectionWords = ["north", "east", "south", "west", "central"];
 
@@ -280,7 +261,7 @@ internal sealed class ParameterSetSelector(IReadOnlyList<CloudRootModule> roots,
         root.ExplicitParameterFiles is null && IsTestRig(root) && !roots.All(IsTestRig);
 
     private static bool IsTestRig(CloudRootModule root) =>
-        Array.Exists(TestRigWords, word => EnvironmentNames.ContainsWholeWords(GetKebabCaseName(root), word));
+        Array.Exists(NonProductNames.TestRigWords, word => EnvironmentNames.ContainsWholeWords(GetKebabCaseName(root), word));
 
     private static string GetKebabCaseName(CloudRootModule root) =>
         string.Join('/', root.Name.Split('/').Select(System.Text.Json.JsonNamingPolicy.KebabCaseLower.ConvertName));

@@ -133,7 +133,7 @@ internal static class ComposeHostNameReader
 
                 yield return new HostNameDeclaration
                 {
-                    Id = $"host:{name.ToLowerInvariant()}",
+                    Id = NodeId.FormatHost(name.ToLowerInvariant()),
                     Name = name,
                     Scope = context.ProjectName,
                     ExternalAddress = new EndpointAddress(address),

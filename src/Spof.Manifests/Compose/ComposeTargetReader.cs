@@ -81,7 +81,15 @@ internal sealed class ComposeTargetReader(
             new SourcePosition(group.Files[0], 1),
             $"Compose project {project}: {FormatFileNames()}"
         );
-        return [new DomainDeclaration($"domain:host/{project}", FailureDomainKind.Host, null, evidence)];
+        return
+        [
+            new DomainDeclaration(
+                NodeId.FormatFailureDomain(FailureDomainKind.Host, project),
+                FailureDomainKind.Host,
+                null,
+                evidence
+            ),
+        ];
     }
 
     private string FormatFileNames() => string.Join(", ", group.Document.Files.Select(RepositoryPath.GetFileName));

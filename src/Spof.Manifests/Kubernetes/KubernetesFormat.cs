@@ -42,7 +42,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         var retiredFolders = new RetiredFolders(scanContext.Files, applied);
         var leftovers = new LeftoverSelection(scanContext, applied);
         var deployments = deploymentFinder.FindAndRenderAll(manifestFiles);
-        scanContext.Editor?.AddChartsAndOverlays(deployments);
+        scanContext.Sources?.ChartsAndOverlays = deployments;
         var rendered = deployments.ToLookup(d => d.Origin == DeploymentOrigin.User ? "" : GetSourceGroup(d.Root.At.Path));
         var plainFilesByIsUnused = manifestFiles
             .Where(f => !deploymentFinder.UsedPaths.Contains(f.Path))
@@ -260,7 +260,9 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             .Concat(operators.Select(o => o.Workload))
             .OrderBy(w => w.Id, StringComparer.Ordinal)
             .ToImmutableArray();
-        scanContext.Editor?.AddKubernetesWorkloads(content, workloadDeclarations, objects);
+        scanContext.Sources?.Workloads.AddRange(
+            workloadDeclarations.Select(w => new KubernetesWorkloadSource(content, w, objects))
+        );
         var exposures = services
             .Exposures.Concat(ingresses.Exposures)
             .Concat(openShiftRoutes.Exposures)

@@ -25,7 +25,7 @@ internal sealed class KubernetesObject(string group, string kind, string ns, str
     public SourcePosition At { get; } = at;
 
     /// <summary>The logical ID, in the form <c>k8s:namespace/kind/name</c>.</summary>
-    public string Id => field ??= $"k8s:{Namespace}/{Kind}/{Name}";
+    public string Id => field ??= NodeId.FormatKubernetesObject(Namespace, Kind, Name);
 
     public YamlNode? Spec => Node["spec"];
 

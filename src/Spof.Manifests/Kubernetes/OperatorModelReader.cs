@@ -90,6 +90,7 @@ internal static partial class OperatorModelReader
             fields.ReportError("'port' must be from 1 to 65535", fields.Get("port"));
         }
 
+        var podLabels = fields.GetMembers("podLabels");
         var podSpec = fields.GetString("podSpecPath") == "spec" ? "" : ReadPath(fields, "podSpecPath", SpecPathRegex());
         return new OperatorComponent
         {
@@ -107,7 +108,10 @@ internal static partial class OperatorModelReader
                 .. ReadServices(fields, "readOnlyServices", AccessModes.Read),
             ],
             PodTemplatePath = podSpec,
-            PodLabels = [.. fields.GetMembers("podLabels").Select(label => (label.Name, ReadPattern(fields, label.Value)))],
+            PodLabels = podLabels
+                .Select(label => (label.Name, ReadPattern(fields, label.Value)))
+                .DistinctBy(label => label.Name)
+                .ToDictionary(),
         };
     }
 
@@ -134,8 +138,8 @@ internal static partial class OperatorModelReader
         return path[SpecPrefix.Length..].Replace('.', '/');
     }
 
-    private static IEnumerable<(string, AccessModes)> ReadServices(JsonFields fields, string name, AccessModes access) =>
-        fields.GetItems(name).Select(item => (ReadPattern(fields, item), access));
+    private static IEnumerable<ServiceNamePattern> ReadServices(JsonFields fields, string name, AccessModes access) =>
+        fields.GetItems(name).Select(item => new ServiceNamePattern(ReadPattern(fields, item), access));
 
     /// <summary>Converts a string that may contain <c>{name}</c> to a format string.</summary>
     private static string ReadPattern(JsonFields fields, JsonValue value)

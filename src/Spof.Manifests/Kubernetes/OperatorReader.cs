@@ -29,7 +29,7 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
                 return;
             }
 
-            if (resource.Spec is { } spec && operatorResource.GetBackend?.Invoke(spec) is { } backend)
+            if (resource.Spec is { } spec && operatorResource.GetBackend(spec) is { } backend)
             {
                 Routes.Add(CreateRoute(resource, backend, operatorResource.Components[0].Port));
             }
@@ -112,7 +112,7 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
             Update = UpdateStyle.Rolling,
             Repair = SelfHealingPolicy.OnExitOrUnhealthy,
             // As in a StatefulSet, a member's data must not be used by two pods, so it moves only after its node is removed.
-            Relocation = part.Kind.IsStore() ? RelocationPolicy.OnceHostIsGone : RelocationPolicy.Elsewhere,
+            Relocation = part.Kind.IsStore() ? RelocationPolicy.AfterHostRemoval : RelocationPolicy.Elsewhere,
             Kind = part.Kind,
             Technology = part.Technology,
             Replication = replication,
@@ -128,7 +128,7 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
         ImmutableArray<string> coordinators
     )
     {
-        var synchronous = component.ReadRequiredStandbys?.Invoke(resource.Spec);
+        var synchronous = component.StandbySetting?.Read(resource.Spec);
         var style = resource.Spec?["replsets"]?.Items.Count > 1 ? ReplicationStyle.Sharded : component.Style;
         var coordinatorHosts = component.IdSuffix == "" ? coordinators : [];
         var destinations = component.Kind == ComponentKind.Broker ? ReadBrokerDestinations(resource) : [];
@@ -255,7 +255,7 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
         var name = string.Format(CultureInfo.InvariantCulture, pattern, resource.Name);
         return new HostNameDeclaration
         {
-            Id = $"k8s:{resource.Namespace}/Service/{name}",
+            Id = NodeId.FormatKubernetesObject(resource.Namespace, "Service", name),
             Name = name,
             Scope = resource.Namespace,
             OtherNames = ServiceDnsNames.GetQualifiedNames(name, resource.Namespace),

@@ -15,7 +15,7 @@ internal static class PodObjectReferences
             .Where(r => r.Kind != PersistentVolumeClaimKind)
             .Select(r => new SharedWorkloadResource(
                 r.Kind == SecretKind ? SharedResourceKind.Secret : SharedResourceKind.Configuration,
-                $"k8s:{ns}/{r.Kind}/{r.Name}",
+                NodeId.FormatKubernetesObject(ns, r.Kind, r.Name),
                 $"{r.Kind} {r.Name}",
                 new Evidence(EvidenceLayer.Manifest, r.At, $"{r.Kind} {r.Name}")
             ))

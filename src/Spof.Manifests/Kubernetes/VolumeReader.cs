@@ -113,7 +113,7 @@ internal sealed class VolumeReader(KubernetesObjectSet objects)
 
         if (source.Kind == "StatefulSet")
         {
-            return RelocationPolicy.OnceHostIsGone;
+            return RelocationPolicy.AfterHostRemoval;
         }
 
         return allClaims.Any(c => !AllowsMultipleHosts(c.Spec)) ? RelocationPolicy.WithVolume : RelocationPolicy.Elsewhere;

@@ -1,3 +1,5 @@
+using Spof.Manifests.Scanning;
+
 namespace Spof.Manifests;
 
 /// <summary>Specifies which manifests to read and how.</summary>
@@ -28,9 +30,9 @@ public sealed record ManifestReaderOptions
     public Files.ScanBudget? Budget { get; init; }
 
     /// <summary>
-    /// Gets a new editor that the reader fills, or null. It keeps the evaluated templates of all environments in memory.
+    /// Gets an empty record of sources that the reader fills, or null. It keeps the evaluated templates of all environments in memory.
     /// </summary>
-    public Editing.ManifestEditor? Editor { get; init; }
+    public ManifestSources? Sources { get; init; }
 
     /// <summary>Gets the maximum file size in bytes. A larger file is reported as a gap.</summary>
     public long MaxFileSize { get; init; } = 10 * 1024 * 1024;

@@ -37,8 +37,8 @@ internal sealed class ManifestScanContext(ScannedFiles files, string environment
     /// <summary>Gets the deployments that Terraform installs into a cluster, each with its location.</summary>
     public List<(Kubernetes.Deployments.DeploymentSource Deployment, SourcePosition At)> TerraformDeployments { get; } = [];
 
-    /// <inheritdoc cref="ManifestReaderOptions.Editor"/>
-    public Editing.ManifestEditor? Editor { get; init; }
+    /// <inheritdoc cref="ManifestReaderOptions.Sources"/>
+    public ManifestSources? Sources { get; init; }
 
     public CancellationToken Cancellation { get; init; }
 

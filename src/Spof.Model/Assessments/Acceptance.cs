@@ -36,5 +36,5 @@ public sealed record Acceptance(
 {
     /// <summary>True in the last two weeks before the acceptance expires.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool EndsSoon { get; init; }
+    public bool ExpiresSoon { get; init; }
 }

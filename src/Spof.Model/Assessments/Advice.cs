@@ -77,7 +77,7 @@ public sealed record ChangeEffect
     /// The combinations of two failures that still cause an outage after the change, where one failure was enough before. An
     /// example is the failure of both instances of a component. Each item is a pair of names.
     /// </summary>
-    public ImmutableArray<ImmutableArray<string>> LeavesPairs { get; init; } = [];
+    public ImmutableArray<ImmutableArray<string>> RemainingDoubleFailures { get; init; } = [];
 
     /// <summary>The entry points whose availability improves, for reads and for writes.</summary>
     public ImmutableArray<AvailabilityGain> Gains { get; init; } = [];
@@ -95,7 +95,7 @@ public sealed record ChangeEffect
     /// The saved downtime for each unit of cost. It breaks ties between changes that fix the same amount. A cost below 0.01
     /// counts as 0.01, to avoid a division by zero.
     /// </summary>
-    public double WorthForCost => Worth / Math.Max(Cost, 0.01);
+    public double BenefitPerCost => Worth / Math.Max(Cost, 0.01);
 }
 
 /// <summary>The availability improvement that a change gives one entry point.</summary>

@@ -5,7 +5,7 @@ namespace Spof.Model;
 /// <summary>The result of an analysis: the system, the effect of each failure, and the findings.</summary>
 public sealed record Assessment
 {
-    /// <summary>The default value of <see cref="LeastCoverage"/>.</summary>
+    /// <summary>The default value of <see cref="MinimumCoverage"/>.</summary>
     public const double DefaultMinimumCoverage = 50;
 
     /// <summary>The system that was analyzed.</summary>
@@ -35,7 +35,7 @@ public sealed record Assessment
     /// The smallest share of the system, in percent, that the scan must have resolved (see <see cref="SystemModel.Coverage"/>).
     /// Below it, the result is inconclusive. 0 turns this check off.
     /// </summary>
-    public double LeastCoverage { get; init; } = DefaultMinimumCoverage;
+    public double MinimumCoverage { get; init; } = DefaultMinimumCoverage;
 
     /// <summary>The kind of input that the result is based on, which limits its conclusions.</summary>
     [JsonIgnore]
@@ -45,18 +45,18 @@ public sealed record Assessment
         {
             if (System.FindDependencyOnUnreadRepository() is not null)
             {
-                return AssessmentBasis.TooLittle;
+                return AssessmentBasis.Inconclusive;
             }
 
             var isDeployed = System.HasProductionDeployment;
             var hasUnreadDeployment = System.Gaps.Any(g => g.Deploys is not null);
-            var hasFallbackTarget = System.Targets.Any(t => t.StandsInFor is not null);
+            var hasFallbackTarget = System.Targets.Any(t => t.UnreadProductionFormat is not null);
             var isCoverageInsufficient =
-                LeastCoverage > 0
-                && (hasFallbackTarget || (isDeployed ? System.Coverage.Share * 100 < LeastCoverage : hasUnreadDeployment));
+                MinimumCoverage > 0
+                && (hasFallbackTarget || (isDeployed ? System.Coverage.Share * 100 < MinimumCoverage : hasUnreadDeployment));
             if (isCoverageInsufficient)
             {
-                return AssessmentBasis.TooLittle;
+                return AssessmentBasis.Inconclusive;
             }
 
             return isDeployed ? AssessmentBasis.Deployment : AssessmentBasis.CodeAlone;
@@ -74,7 +74,7 @@ public enum AssessmentBasis
     CodeAlone,
 
     /// <summary>A deployment exists, but too little of it could be read. The result is inconclusive.</summary>
-    TooLittle,
+    Inconclusive,
 }
 
 /// <summary>The result of the analysis for one deployment target.</summary>
@@ -89,7 +89,7 @@ public sealed record TargetAssessment
     public ImmutableArray<EntryPointAssessment> EntryPoints { get; init; } = [];
 
     /// <summary>The unresolved calls of each entry point that has any.</summary>
-    public ImmutableArray<UnresolvedCallList> OpenCalls { get; init; } = [];
+    public ImmutableArray<UnresolvedCallList> UnresolvedCalls { get; init; } = [];
 
     /// <summary>Whether the remaining instances can handle the load after a failure; null if no load is known.</summary>
     public CapacityAssessment? Capacity { get; init; }
@@ -98,7 +98,7 @@ public sealed record TargetAssessment
     public ImmutableArray<RequestAssessment> Requests { get; init; } = [];
 
     /// <summary>What goes down when a failure domain, third party or shared resource fails, with one item for each.</summary>
-    public ImmutableArray<CommonCauseFailure> JointLosses { get; init; } = [];
+    public ImmutableArray<CommonCauseFailure> CommonCauseFailures { get; init; } = [];
 
     /// <summary>The recommended changes, in order of priority. Only analyzed targets have advice.</summary>
     public ImmutableArray<Advice> Advice { get; init; } = [];
@@ -110,7 +110,7 @@ public sealed record TargetAssessment
     public ImmutableArray<HigherOrderCutSets> HigherOrders { get; init; } = [];
 
     /// <summary>The parts of the result that are omitted because they take too long or cannot be computed.</summary>
-    public ImmutableArray<SkippedAnalysis> LeftOut { get; init; } = [];
+    public ImmutableArray<SkippedAnalysis> SkippedAnalyses { get; init; } = [];
 }
 
 /// <summary>The operation of an entry point that is analyzed.</summary>
@@ -256,7 +256,7 @@ public sealed record Finding
     /// <summary>The operations that fail, sorted.</summary>
     public ImmutableArray<OperationMode> Modes { get; init; } = [];
 
-    /// <summary>The ids of both nodes of a double failure; empty for a single failure.</summary>
+    /// <summary>The IDs of the components of a startup cycle; empty for other findings.</summary>
     public ImmutableArray<string> Nodes { get; init; } = [];
 
     /// <summary>The ids of the entry points that are down, sorted.</summary>
@@ -291,7 +291,7 @@ public sealed record Finding
     /// whose destination is unresolved. The list is truncated for a large system. If no entry point is certainly down, the
     /// entry points that may be down are listed in <see cref="Stops"/>.
     /// </summary>
-    public ImmutableArray<string> NotKnown { get; init; } = [];
+    public ImmutableArray<string> MayBeDown { get; init; } = [];
 
     /// <summary>The evidence, in the order code, configuration, manifest.</summary>
     public ImmutableArray<Evidence> Chain { get; init; } = [];
@@ -306,7 +306,16 @@ public sealed record Finding
     public required OutageCertainty Verdict { get; init; }
 
     /// <summary>The recommended fix. The first sentence is the action; further sentences give details and caveats.</summary>
-    public required string Fix { get; init; }
+    [JsonIgnore]
+    public Remedy Remedy { get; init; } = new("");
+
+    /// <summary>The text of the <see cref="Remedy"/>.</summary>
+    [JsonRequired]
+    public string Fix
+    {
+        get => Remedy.ToString();
+        init => Remedy = Remedy.FromText(value);
+    }
 
     /// <summary>
     /// The id of the target's <see cref="Advice"/> that resolves the finding with the best benefit for its cost; null if there
@@ -356,7 +365,6 @@ public sealed record Finding
     public bool IsCertainSingleFailure =>
         this
             is {
-                Nodes.IsEmpty: true,
                 Stops.IsEmpty: false,
                 Verdict: OutageCertainty.Certain,
                 Level: > FindingLevel.Note,
@@ -383,10 +391,7 @@ public sealed record Finding
     {
         get
         {
-            if (
-                Class is null or FailureClass.ThirdParty
-                || (Class is FailureClass.Instance && NodeId.StartsWith("host:", StringComparison.Ordinal))
-            )
+            if (Class is null or FailureClass.ThirdParty || (Class is FailureClass.Instance && new NodeId(NodeId).IsHost))
             {
                 return Chain.FirstOrDefault();
             }

@@ -52,7 +52,7 @@ public sealed record EntryPointAvailability
     public bool IsStated { get; init; }
 
     /// <summary>The reason why the values are bounds or missing; null if they are exact.</summary>
-    public string? WhyNotExact { get; init; }
+    public string? InexactReason { get; init; }
 
     /// <summary>The causes of the downtime, the largest share first. Shares below 0.1% are omitted.</summary>
     public ImmutableArray<AvailabilityShare> Shares { get; init; } = [];

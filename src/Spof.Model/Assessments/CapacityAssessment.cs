@@ -44,7 +44,7 @@ public sealed record ComponentLoad
     public ImmutableArray<SurvivorLoad> Losses { get; init; } = [];
 
     /// <summary>
-    /// The worst result of the failures that leave an instance running; <see cref="LoadOutcome.NoneLeft"/> if none does. Null
+    /// The worst result of the failures that leave an instance running; <see cref="LoadOutcome.NoSurvivors"/> if none does. Null
     /// if the load is unknown.
     /// </summary>
     public LoadOutcome? Verdict { get; init; }
@@ -66,7 +66,7 @@ public enum LoadOutcome
     Overloaded,
 
     /// <summary>No instance remains.</summary>
-    NoneLeft,
+    NoSurvivors,
 
     /// <summary>The result depends on an unknown value.</summary>
     Unknown,

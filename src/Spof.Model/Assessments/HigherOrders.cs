@@ -22,7 +22,7 @@ public sealed record HigherOrderCutSets
     public ImmutableArray<CutSet> CutSets { get; init; } = [];
 
     /// <summary>The reason why the cut sets were not computed; null if they were.</summary>
-    public string? WhyNotComputed { get; init; }
+    public string? NotComputedReason { get; init; }
 }
 
 /// <summary>The number of minimal cut sets of one order.</summary>

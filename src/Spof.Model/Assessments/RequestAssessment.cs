@@ -19,13 +19,13 @@ public sealed record RequestAssessment
     public int Hops { get; init; }
 
     /// <summary>The number of calls for which the analysis determined the timeout, or determined that there is none.</summary>
-    public int HopsTimed { get; init; }
+    public int HopsWithTimeout { get; init; }
 
     /// <summary>The number of calls with retries.</summary>
-    public int HopsRepeated { get; init; }
+    public int HopsWithRetry { get; init; }
 
     /// <summary>The number of calls with retries and a circuit breaker.</summary>
-    public int HopsBroken { get; init; }
+    public int HopsWithCircuitBreaker { get; init; }
 }
 
 /// <summary>The number of calls that a failing component can receive for one request.</summary>

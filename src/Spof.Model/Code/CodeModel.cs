@@ -15,7 +15,7 @@ public sealed record CodeModel
     public ImmutableArray<CodeFinding> Findings { get; init; } = [];
 
     /// <summary>The findings that can be decided only when the deployment of the code is known.</summary>
-    public ImmutableArray<DeferredFinding> OpenFindings { get; init; } = [];
+    public ImmutableArray<DeferredFinding> DeferredFindings { get; init; } = [];
 
     /// <summary>The inputs that could not be read completely.</summary>
     public ImmutableArray<Gap> Gaps { get; init; } = [];
@@ -80,10 +80,7 @@ public sealed record CodeProject
     /// <summary>The dependencies of this project's own code. A deployable project also has those of its references.</summary>
     public ImmutableArray<CodeDependency> Dependencies { get; init; } = [];
 
-    /// <summary>
-    /// The IDs of dependencies of referenced projects that do not apply to this program, because its own
-    /// <see cref="Dependencies"/> describe the same clients with their addresses.
-    /// </summary>
+    /// <summary>The IDs of the dependencies that the evaluation of this program replaced, or found only in branches that it never takes.</summary>
     public ImmutableArray<string> SupersededDependencies { get; init; } = [];
 
     /// <summary>The dependencies that the program registers only under some settings, and that no route or job calls.</summary>
@@ -106,7 +103,7 @@ public sealed record CodeProject
 
     /// <summary>True for a program whose code refers to RabbitMQ's replicated queues.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool AsksForQuorumQueues { get; init; }
+    public bool UsesQuorumQueues { get; init; }
 
     /// <summary>
     /// The first endpoint that a gateway handles itself; null if there is none or the program is not a gateway.
@@ -414,18 +411,6 @@ public sealed record Resilience
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 }
 
-/// <summary>Specifies the effect on the caller when a dependency is unavailable.</summary>
-public enum DependencyStrength
-{
-    Unknown,
-
-    /// <summary>The caller fails.</summary>
-    Hard,
-
-    /// <summary>The caller continues with reduced function, as with a local fallback, fire-and-forget or telemetry.</summary>
-    Soft,
-}
-
 /// <summary>Specifies whether a dependency is used for reads, writes or both.</summary>
 [Flags]
 public enum AccessModes
@@ -495,6 +480,9 @@ public sealed record CodeFinding(
     /// <summary>True if only Aspire AppHosts and Kubernetes clusters run the code, and none defines an HTTP probe.</summary>
     [JsonIgnore]
     public bool HasNoHttpProbe { get; init; }
+
+    /// <summary>What makes the finding uncertain or limits its harm in the code, as a clause; null if nothing does.</summary>
+    public string? Caveat { get; init; }
 
     /// <summary>The reason why the deployment removes the risk, as a clause; null if it does not.</summary>
     [JsonIgnore]

@@ -17,8 +17,8 @@ public sealed record ProgramAnalysisResult
     /// <inheritdoc cref="CodeProject.WebServer"/>
     public WebServer? WebServer { get; init; }
 
-    /// <inheritdoc cref="CodeProject.AsksForQuorumQueues"/>
-    public bool AsksForQuorumQueues { get; init; }
+    /// <inheritdoc cref="CodeProject.UsesQuorumQueues"/>
+    public bool UsesQuorumQueues { get; init; }
 
     /// <summary>True for a program that builds no host and has no routes, consumers or jobs, such as a script.</summary>
     public bool IsHostless { get; init; }

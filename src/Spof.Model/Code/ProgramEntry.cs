@@ -54,26 +54,6 @@ public sealed record ProgramEntry(
     public ImmutableArray<SettingCondition> When { get; init; } = [];
 }
 
-/// <summary>The effect of an unavailable dependency on one request, message or run, weakest first.</summary>
-public enum DependencyImpact
-{
-    /// <summary>
-    /// The dependency is called once, at startup or first use, and the result is cached. Later outages have no effect.
-    /// </summary>
-    Start,
-
-    /// <summary>The dependency is called, but the work continues if the call fails.</summary>
-    Soft,
-
-    /// <summary>
-    /// It is unknown whether the call is made or how its failure is handled. See <see cref="ProgramEntryDependency.Reason"/>.
-    /// </summary>
-    Unknown,
-
-    /// <summary>The work fails.</summary>
-    Hard,
-}
-
 /// <summary>A dependency that a route, consumer or job reaches.</summary>
 /// <param name="Dependency">The id of a <see cref="CodeDependency"/> of the program or of a referenced project.</param>
 /// <param name="Level">The effect on the route, consumer or job when the dependency is unavailable.</param>
@@ -82,7 +62,7 @@ public enum DependencyImpact
 /// <param name="Chain">The call path from the handler to the remote call, with one location for each method on it.</param>
 public sealed record ProgramEntryDependency(
     string Dependency,
-    DependencyImpact Level,
+    DependencyStrength Level,
     AccessModes Access,
     string? Reason,
     ImmutableArray<Evidence> Chain

@@ -29,6 +29,9 @@ public sealed record RecoveryDelay(RecoveryTrigger After, string Effect, double?
     /// <summary>The connection string options, of which any one removes the delay.</summary>
     public ImmutableArray<string> FixOptions { get; init; } = [];
 
+    /// <summary>The <c>name=value</c> pair that applies the fix in a connection string; null if the fix is another change.</summary>
+    public string? ConnectionOption { get; init; }
+
     /// <summary>The types of the cloud resources to which the delay is limited; empty if it applies to any server.</summary>
     public ImmutableArray<string> ResourceTypes { get; init; } = [];
 

@@ -151,4 +151,7 @@ public sealed record Assumption(string Id, string Text)
 
     /// <summary>The id of the assumption that lists the entry points whose tier was guessed from a name.</summary>
     public const string GuessedTierId = "tier-from-name";
+
+    /// <summary>The ID of the assumption that a program without a workload is a tool, because of its name.</summary>
+    public const string GuessedToolId = "tool-from-name";
 }

@@ -192,7 +192,7 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
         private ProgramEntryDependency ReadDependency() =>
             new(
                 Dependency: ReadSharedString()!,
-                Level: (DependencyImpact)ReadByte(),
+                Level: (DependencyStrength)ReadByte(),
                 Access: (AccessModes)ReadByte(),
                 Reason: ReadSharedString(),
                 Chain: ReadArray(() => ReadEvidence()!)

@@ -48,7 +48,7 @@ internal sealed record ToolDocument(string Name, string Version);
 /// <param name="Values">The total number of values that affect the result.</param>
 /// <param name="InputsNotRead">The number of inputs that were not read completely.</param>
 /// <param name="Share">The share of the system that the scan resolved, from 0 to 1; absent if nothing was counted.</param>
-/// <param name="Least">
+/// <param name="Minimum">
 /// The minimum coverage for a conclusive result, in percent. Only this member is read back; the others are computed from the
 /// system.
 /// </param>
@@ -60,7 +60,7 @@ internal sealed record CoverageDocument(
     int Values,
     int InputsNotRead,
     double? Share,
-    double Least = Assessment.DefaultMinimumCoverage,
+    double Minimum = Assessment.DefaultMinimumCoverage,
     AssessmentBasis Basis = default
 );
 
@@ -80,7 +80,7 @@ internal sealed record TargetDocument
 
     public string? Variant { get; init; }
 
-    public string? StandsInFor { get; init; }
+    public string? UnreadProductionFormat { get; init; }
 
     /// <summary>True for a local Compose project, or an AppHost with no sign that it is ever published.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -107,7 +107,7 @@ internal sealed record TargetDocument
     public ImmutableArray<EntryPointAssessment>? Assessment { get; init; }
 
     /// <summary>The unresolved calls of each entry point; absent if there are none.</summary>
-    public ImmutableArray<UnresolvedCallList>? OpenCalls { get; init; }
+    public ImmutableArray<UnresolvedCallList>? UnresolvedCalls { get; init; }
 
     /// <summary>Whether the remaining instances can carry the load after a failure; absent if no load is declared.</summary>
     public CapacityAssessment? Capacity { get; init; }
@@ -118,7 +118,7 @@ internal sealed record TargetDocument
     /// <summary>
     /// The blast radius of each failure domain, third party and shared resource; absent if the target was not analyzed.
     /// </summary>
-    public ImmutableArray<CommonCauseFailure>? JointLosses { get; init; }
+    public ImmutableArray<CommonCauseFailure>? CommonCauseFailures { get; init; }
 
     /// <summary>Recommended changes, the most valuable first; absent if the target was not analyzed.</summary>
     public ImmutableArray<Advice>? Advice { get; init; }
@@ -130,5 +130,5 @@ internal sealed record TargetDocument
     public ImmutableArray<HigherOrderCutSets>? HigherOrders { get; init; }
 
     /// <summary>The parts of the analysis that were skipped, with the reasons; absent if there are none.</summary>
-    public ImmutableArray<SkippedAnalysis>? LeftOut { get; init; }
+    public ImmutableArray<SkippedAnalysis>? SkippedAnalyses { get; init; }
 }

@@ -176,7 +176,7 @@ public static class SpofJson
             Platform = target.Platform,
             Role = target.Role,
             Variant = target.Variant,
-            StandsInFor = target.StandsInFor,
+            UnreadProductionFormat = target.UnreadProductionFormat,
             IsUnpublished = target.IsUnpublished,
             Components = target.Components,
             Dependencies = target.Dependencies,
@@ -187,14 +187,14 @@ public static class SpofJson
             Unreached = target.Unreached,
             Coverage = target.Coverage,
             Assessment = result?.EntryPoints,
-            OpenCalls = OmitIfEmpty(result?.OpenCalls),
+            UnresolvedCalls = OmitIfEmpty(result?.UnresolvedCalls),
             Capacity = result?.Capacity,
             Requests = result?.Requests,
-            JointLosses = result?.JointLosses,
+            CommonCauseFailures = result?.CommonCauseFailures,
             Advice = result?.Advice,
             Availability = result?.Availability,
             HigherOrders = OmitIfEmpty(result?.HigherOrders),
-            LeftOut = OmitIfEmpty(result?.LeftOut),
+            SkippedAnalyses = OmitIfEmpty(result?.SkippedAnalyses),
         };
 
     private static ImmutableArray<T>? OmitIfEmpty<T>(ImmutableArray<T>? items) => items is { IsEmpty: false } ? items : null;
@@ -218,7 +218,7 @@ public static class SpofJson
             },
             Targets = [.. document.Targets.Where(target => target.Assessment is not null).Select(ToTargetAssessment)],
             Findings = document.Findings,
-            LeastCoverage = document.Coverage.Least,
+            MinimumCoverage = document.Coverage.Minimum,
         };
 
     private static DeploymentTarget ToDeploymentTarget(TargetDocument target) =>
@@ -230,7 +230,7 @@ public static class SpofJson
             Platform = target.Platform,
             Role = target.Role,
             Variant = target.Variant,
-            StandsInFor = target.StandsInFor,
+            UnreadProductionFormat = target.UnreadProductionFormat,
             IsUnpublished = target.IsUnpublished,
             Components = target.Components,
             Dependencies = target.Dependencies,
@@ -247,14 +247,14 @@ public static class SpofJson
         {
             TargetId = target.Id,
             EntryPoints = target.Assessment ?? [],
-            OpenCalls = target.OpenCalls ?? [],
+            UnresolvedCalls = target.UnresolvedCalls ?? [],
             Capacity = target.Capacity,
             Requests = target.Requests ?? [],
             HigherOrders = target.HigherOrders ?? [],
-            JointLosses = target.JointLosses ?? [],
+            CommonCauseFailures = target.CommonCauseFailures ?? [],
             Advice = target.Advice ?? [],
             Availability = target.Availability,
-            LeftOut = target.LeftOut ?? [],
+            SkippedAnalyses = target.SkippedAnalyses ?? [],
         };
 
     private static CoverageDocument CreateCoverageDocument(Assessment assessment)
@@ -267,7 +267,7 @@ public static class SpofJson
             coverage.Values,
             coverage.InputsNotRead,
             coverage.Share,
-            assessment.LeastCoverage,
+            assessment.MinimumCoverage,
             assessment.Basis
         );
     }

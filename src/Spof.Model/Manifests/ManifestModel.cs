@@ -275,7 +275,7 @@ public enum RelocationPolicy
     WithVolume,
 
     /// <summary>A new instance starts only after the host recovers or is removed, because identities must be unique.</summary>
-    OnceHostIsGone,
+    AfterHostRemoval,
 }
 
 /// <summary>A container of a declared workload.</summary>

@@ -55,16 +55,20 @@ public sealed record Taint(string? Key, string? Value, string? Effect);
 
 /// <summary>A configuration check that a resource fails, or whose outcome is unknown.</summary>
 /// <param name="Concept">The id of the checked concept, such as <c>db.multi-az</c>.</param>
-/// <param name="RuleId">The id of the rule that reports the check.</param>
+/// <param name="Kind">What the failed check shows.</param>
 /// <param name="Problem">The problem, phrased to complete a sentence that starts with the resource's name.</param>
 /// <param name="At">The location of the deciding property, or of the resource if the property is absent.</param>
-public sealed record ConceptCheck(string Concept, string RuleId, string Problem, Evidence At)
+public sealed record ConceptCheck(string Concept, CheckKind Kind, string Problem, Evidence At)
 {
     /// <summary>The recommended fix; null if the service's own fix for instances or zones applies.</summary>
     public string? Fix { get; init; }
 
     /// <summary>The equivalent checks of other scanners, as a space-separated list of <c>scanner:id</c>.</summary>
     public string Peers { get; init; } = "";
+
+    /// <summary>Returns true if a second instance in another zone, with automatic failover, passes the check.</summary>
+    public bool IsAboutRedundancy() =>
+        Kind is CheckKind.SingleCloudInstance or CheckKind.SingleCloudZone or CheckKind.StandbyWithoutFailover;
 
     /// <summary>The reason why the outcome is unknown; null if the check is known to fail.</summary>
     public string? UnknownReason { get; init; }

@@ -77,19 +77,16 @@ public sealed record Failover(FailoverKind Kind, double? Seconds = null)
 /// <summary>A part of the system that can fail and that others depend on.</summary>
 public sealed record Component
 {
-    /// <summary>The start of the id of a server that only a client without an address reveals.</summary>
-    public const string UndeclaredIdPrefix = "undeclared:";
-
     /// <summary>The logical id, which is unique in a deployment target.</summary>
     public required string Id { get; init; }
 
     /// <summary>True for a server that only a client without an address reveals.</summary>
     [JsonIgnore]
-    public bool IsUndeclared => Id.StartsWith(UndeclaredIdPrefix, StringComparison.Ordinal);
+    public bool IsUndeclared => new NodeId(Id).IsUndeclared;
 
     /// <summary>True for a host or server that the scanned files call but do not deploy.</summary>
     [JsonIgnore]
-    public bool IsExternal => IsUndeclared || Id.StartsWith("host:", StringComparison.Ordinal);
+    public bool IsExternal => IsUndeclared || new NodeId(Id).IsHost;
 
     /// <summary>The other ids of the component, such as those of its Kubernetes Services.</summary>
     public ImmutableArray<string> Aliases { get; init; } = [];
@@ -102,7 +99,7 @@ public sealed record Component
     /// <summary>
     /// For an external host, the kind of store that its clients expect, which determines the fix; otherwise null.
     /// </summary>
-    public ComponentKind? StoreBehind { get; init; }
+    public ComponentKind? BackingStore { get; init; }
 
     /// <summary>True for an external host in one of the user's own domains. Such a host is not a third party.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -150,7 +147,7 @@ public sealed record Component
     public ImmutableArray<DeploymentDefect>? Defects { get; init; }
 
     /// <summary>For a named pod, a queue or a topic: the id of the workload or cluster that hosts it; otherwise null.</summary>
-    public string? LivesOn { get; init; }
+    public string? HostedBy { get; init; }
 
     /// <summary>How to add a second instance in the format that declares it; null if the general advice applies.</summary>
     public Remedy? InstanceFix { get; init; }
@@ -162,10 +159,10 @@ public sealed record Component
     public RelocationPolicy Relocation { get; init; }
 
     /// <summary>Whether its instances have a persistent volume; null if the manifest does not show it.</summary>
-    public bool? HasLastingVolume { get; init; }
+    public bool? HasPersistentVolume { get; init; }
 
     /// <summary>The images, configuration and secrets that all instances share.</summary>
-    public ImmutableArray<SharedWorkloadResource> SharedParts { get; init; } = [];
+    public ImmutableArray<SharedWorkloadResource> SharedResources { get; init; } = [];
 
     /// <summary>The objects that the instances require in order to start; null if there are none.</summary>
     public ImmutableArray<RequiredObject>? RequiredObjects { get; init; }

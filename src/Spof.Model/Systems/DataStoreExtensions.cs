@@ -18,5 +18,5 @@ public static class DataStoreExtensions
 
     /// <summary>Returns true for a store without a persistent volume. Caches are excluded: their data can be reloaded.</summary>
     public static bool IsEphemeralStore(this Component component) =>
-        component is { HasLastingVolume: false, Kind: not ComponentKind.Cache } && component.Kind.IsStore();
+        component is { HasPersistentVolume: false, Kind: not ComponentKind.Cache } && component.Kind.IsStore();
 }

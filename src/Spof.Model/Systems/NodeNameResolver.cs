@@ -43,7 +43,7 @@ public static class NodeNameResolver
     /// <summary>Returns the ids of the nodes whose names resemble the last segment of the text, best match first.</summary>
     public static ImmutableArray<string> FindSimilar(IEnumerable<NamedNode> nodes, string text, int maxResults = 3)
     {
-        var searchTerm = GetLastSegment(text.TrimEnd('*').TrimEnd('/', ':')).ToLowerInvariant();
+        var searchTerm = new NodeId(text.TrimEnd('*').TrimEnd('/', ':')).Name.ToLowerInvariant();
         if (searchTerm.Length == 0)
         {
             return [];
@@ -75,7 +75,7 @@ public static class NodeNameResolver
 
     private static int GetSmallestNameDistance(NamedNode node, string searchTerm)
     {
-        var names = node.Ids.Select(GetLastSegment).Append(node.Name);
+        var names = node.Ids.Select(id => new NodeId(id).Name).Append(node.Name);
         return names.Min(name => GetNameDistance(name.ToLowerInvariant(), searchTerm));
     }
 
@@ -84,9 +84,6 @@ public static class NodeNameResolver
         name.Contains(searchTerm, StringComparison.Ordinal)
             ? Math.Min(1, name.Length - searchTerm.Length)
             : EditDistance.Compute(name, searchTerm);
-
-    /// <summary>Returns the part of an id after the last slash or colon.</summary>
-    internal static string GetLastSegment(string id) => id[(id.LastIndexOfAny(['/', ':']) + 1)..];
 
     private static bool EndsWithSegments(string id, string text) =>
         id.Length > text.Length && id.EndsWith(text, StringComparison.Ordinal) && (id[^(text.Length + 1)] is '/' or ':');

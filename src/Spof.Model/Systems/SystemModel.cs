@@ -67,10 +67,20 @@ public sealed record SystemModel
 
     public ImmutableArray<CodeFinding> CodeFindings { get; init; } = [];
 
+    /// <summary>The deployed programs. The analysis applies them to the <see cref="CodeFindings"/>, and then removes them.</summary>
+    [JsonIgnore]
+    public ImmutableArray<ProgramDeployment> ProgramDeployments { get; init; } = [];
+
+    /// <summary>The IDs of the components for which the user declares a fallback.</summary>
+    [JsonIgnore]
+    public ImmutableArray<string> IdsWithDeclaredFallback { get; init; } = [];
+
     /// <summary>True if an analyzed target describes how the system runs in production.</summary>
     [JsonIgnore]
     public bool HasProductionDeployment =>
-        Targets.Any(t => t is { Role: TargetRole.Analyzed, Kind.HasManifests: true, StandsInFor: null, IsUnpublished: false });
+        Targets.Any(t =>
+            t is { Role: TargetRole.Analyzed, Kind.HasManifests: true, UnreadProductionFormat: null, IsUnpublished: false }
+        );
 
     /// <summary>The programs that should run in production, but that no analyzed workload is known to run.</summary>
     [JsonIgnore]
@@ -151,7 +161,7 @@ public sealed record DeploymentTarget
     /// deployment, such as "Helm"; otherwise null. Such a target shows the dependencies but not the production replica counts.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string? StandsInFor { get; init; }
+    public string? UnreadProductionFormat { get; init; }
 
     /// <summary>
     /// True for a local Compose project, or an AppHost with no evidence that it is ever published. It shows only the

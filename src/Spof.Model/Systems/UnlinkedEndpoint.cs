@@ -44,7 +44,7 @@ public sealed record UnlinkedEndpoint(
 
     /// <summary>True for a deployable project that no workload runs. Such an entry names the project, not an address.</summary>
     [JsonIgnore]
-    public bool IsProject => From == "code:" + Text;
+    public bool IsProject => From == NodeId.FormatCode(Text);
 
     /// <summary>Returns <see cref="UsedBy"/>, or one use by the whole caller when the routes are not known.</summary>
     public ImmutableArray<EndpointUse> GetUses() =>

@@ -27,35 +27,6 @@ public enum WeaknessKind
     RequiredStandby,
 }
 
-/// <summary>Represents a recommended change of a setting.</summary>
-/// <param name="Change">The action to take, in one sentence.</param>
-/// <param name="Caution">A caveat; null if there is none.</param>
-public sealed record Remedy(string Change, string? Caution = null)
-{
-    /// <summary>The fix for a primary that requires every one of its standbys.</summary>
-    public static Remedy AddSpareStandby { get; } =
-        new("Add a standby, or allow writes without one.", "Writes that no standby has confirmed can be lost in a failover.");
-
-    /// <summary>Returns the change, followed by the caveat if there is one.</summary>
-    public override string ToString() => Caution is null ? Change : $"{Change} {Caution}";
-
-    /// <summary>Returns the action of a fix, which is its first sentence.</summary>
-    public static string GetAction(string fix) => Phrases.GetFirstSentence(fix);
-
-    /// <summary>Returns the action of a fix without the details that follow a colon or a parenthesis.</summary>
-    public static string GetShortAction(string fix)
-    {
-        var action = GetAction(fix);
-        string[] separators = [": ", " ("];
-        var end = separators
-            .Select(s => action.IndexOf(s, StringComparison.Ordinal))
-            .Where(index => index > 0)
-            .DefaultIfEmpty(-1)
-            .Min();
-        return end < 0 ? action : action[..end] + ".";
-    }
-}
-
 /// <summary>
 /// A setting that makes a failure worse than necessary. The fix is to change the setting, not to add an instance.
 /// </summary>

@@ -62,7 +62,7 @@ internal static class ObservationApplier
 
     /// <summary>A call under a condition is left alone, because the local settings differ from those in production.</summary>
     private static bool CanDecide(ProgramEntryDependency need, Observation observation) =>
-        need is { Level: DependencyImpact.Unknown, When: null } && need.Dependency == observation.Client;
+        need is { Level: DependencyStrength.Unknown, When: null } && need.Dependency == observation.Client;
 
     private static string Describe(Observation observation) =>
         $"Observed by spof prove: {observation.Route} {(observation.IsRequired ? "fails" : "works")} without {observation.Dependency}";
@@ -98,12 +98,12 @@ internal static class ObservationApplier
         return observation.IsRequired
             ? marked with
             {
-                Level = DependencyImpact.Hard,
+                Level = DependencyStrength.Hard,
                 Reason = null,
             }
             : marked with
             {
-                Level = DependencyImpact.Soft,
+                Level = DependencyStrength.Soft,
                 Reason = "spof prove observed that it works without it",
             };
     }

@@ -71,7 +71,7 @@ internal static class ObservationFile
             let dependency = program.DependenciesByClient.GetValueOrDefault(need.Dependency)?.Name
             let claims = result.Claims.Where(c => (c.Program, c.Subject, c.Dependency) == (program.Name, entry.Name, dependency))
             let isRequired = DecideIfRequired([.. claims.Where(claim => claim.Phase is ProofPhase.Refused or ProofPhase.Silent)])
-            where need.Level == DependencyImpact.Unknown && isRequired is not null
+            where need.Level == DependencyStrength.Unknown && isRequired is not null
             select new Observation(
                 program.Project.Id,
                 entry.Name,

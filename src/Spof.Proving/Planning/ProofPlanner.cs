@@ -148,7 +148,7 @@ internal sealed class ProofPlanner
             : call.Targets;
 
     /// <summary>Returns the program of a route, the broker of a queue, or else the component itself.</summary>
-    private string GetServerId(string id) => _components.GetValueOrDefault(id)?.LivesOn ?? _services.GetOwnerId(id);
+    private string GetServerId(string id) => _components.GetValueOrDefault(id)?.HostedBy ?? _services.GetOwnerId(id);
 
     private PlannedDependency GetDependency(ImmutableArray<string> ids, CodeDependency? client)
     {

@@ -57,7 +57,7 @@ internal sealed class ScanPredictions
 
         // The states about restarts apply to all routes of a program, and hide whether a route has a fallback.
         var isDependent = outcome.State is RouteState.CannotRestart or RouteState.MayNotRestart
-            ? outcome.Wait is not null || call?.Level >= DependencyImpact.Soft
+            ? outcome.Wait is not null || call?.Level >= DependencyStrength.Soft
             : outcome.State != RouteState.Up;
         return new(prediction, isDependent, outcome.Wait is null ? 0 : outcome.Wait.Seconds, at);
     }
@@ -108,12 +108,12 @@ internal sealed class ScanPredictions
             );
         var prediction = call?.Level switch
         {
-            DependencyImpact.Hard => Prediction.Fails,
-            DependencyImpact.Unknown => Prediction.Unknown,
+            DependencyStrength.Hard => Prediction.Fails,
+            DependencyStrength.Unknown => Prediction.Unknown,
             null when mayCallIndirectly => Prediction.Unknown,
             _ => Prediction.Works,
         };
-        return new(prediction, call?.Level >= DependencyImpact.Soft, call is null ? 0 : null, At: null);
+        return new(prediction, call?.Level >= DependencyStrength.Soft, call is null ? 0 : null, At: null);
     }
 
     private IEnumerable<RouteOutcome> GetRoutes(PlannedProgram program, bool isSilent) =>

@@ -72,7 +72,7 @@ public static partial class ChangeReport
             return sentence;
         }
 
-        var action = Remedy.GetAction(fix);
+        var action = change.Now.Remedy.GetAction();
         var isRepeated = fix.StartsWith(action, StringComparison.Ordinal) && sentence.Contains(action, StringComparison.Ordinal);
         return isRepeated ? sentence + fix[action.Length..] : $"{sentence} {fix}";
     }

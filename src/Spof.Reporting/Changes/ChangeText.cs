@@ -76,7 +76,7 @@ internal static class ChangeText
         var currentCoverage = DisplayText.FormatCoverage(assessment.System.Coverage.Share);
         if (assessment.Basis != AssessmentBasis.Deployment)
         {
-            yield return assessment.Basis == AssessmentBasis.TooLittle
+            yield return assessment.Basis == AssessmentBasis.Inconclusive
                 ? "Inconclusive: too little is known about the deployment."
                 : "Only the code was analyzed: no deployment was found.";
         }
@@ -135,7 +135,7 @@ internal static class ChangeText
         }
 
         var expiringSoon = assessment
-            .AnalyzedFindings.Where(f => f.Acceptance is { EndsSoon: true })
+            .AnalyzedFindings.Where(f => f.Acceptance is { ExpiresSoon: true })
             .Select(f => $"{f.NodeName} ({f.Acceptance!.Until:O})")
             .ToArray();
         if (expiringSoon.Length > 0)

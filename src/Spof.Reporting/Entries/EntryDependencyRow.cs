@@ -95,7 +95,7 @@ public sealed record EntryDependencyRow(
     }
 
     /// <summary>Orders uses by their impact. Among equals, a call in the code is better evidence than a library's own use.</summary>
-    private static (DependencyImpact, bool) GetRank(ProgramEntryDependency use) => (use.Level, !use.IsLibraryUse);
+    private static (DependencyStrength, bool) GetRank(ProgramEntryDependency use) => (use.Level, !use.IsLibraryUse);
 
     private static string FormatDependencyName(CodeDependency dependency) =>
         char.ToUpperInvariant(dependency.Technology[0])

@@ -27,7 +27,7 @@ internal sealed partial class FixExamples(SystemModel system)
         var example = Examples.Value.FirstOrDefault(candidate =>
             candidate.Conditions.Zip(facts).All(pair => pair.First is [Wildcard] || pair.First.Intersect(pair.Second).Any())
         );
-        var scope = finding.NodeId.Split(':', '/') is ["k8s", var ns, _, _] ? ns : "default";
+        var scope = new NodeId(finding.NodeId) is { IsKubernetesObject: true, Scope: { } ns } ? ns : "default";
         return example
             .Text?.Replace("{name}", finding.NodeName, StringComparison.Ordinal)
             .Replace("{namespace}", scope, StringComparison.Ordinal);

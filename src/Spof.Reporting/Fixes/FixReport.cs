@@ -41,10 +41,12 @@ public sealed class FixReport(FixPlan plan, bool isWritten)
         }
 
         var open = plan.GetFixes(FixStatus.Blocked).Concat(plan.GetFixes(FixStatus.Manual)).ToList();
-        open.ForEach(fix => WriteOpenFinding(output, screen, fix, hasDetails));
+        open.FindAll(fix => hasDetails || fix.Refusal is not null)
+            .ForEach(fix => WriteOpenFinding(output, screen, fix, hasDetails));
         if (open.Count > 0 && !hasDetails)
         {
             var command = SafeText.MakeSafe(commands.FormatFixCommand(open[^1].Finding.NodeName), 2000);
+            output.WriteLine("'spof advise' ranks the changes that have no edit.");
             output.WriteLine($"For an example in your format, name the component: {command}");
             output.WriteLine();
         }
@@ -121,7 +123,7 @@ public sealed class FixReport(FixPlan plan, bool isWritten)
     private void WriteOpenFinding(TextWriter output, TerminalStyle screen, FindingFix fix, bool hasDetails)
     {
         var label = fix.Status == FixStatus.Blocked ? "Blocked: " : "Manual:  ";
-        var reason = fix.Refusal?.Reason ?? (hasDetails ? fix.Finding.Fix : Remedy.GetAction(fix.Finding.Fix));
+        var reason = fix.Refusal?.Reason ?? fix.Finding.Fix;
         var location = (fix.Refusal?.At ?? fix.Finding.PrimaryEvidence?.At) is { } at ? $" ({at})" : "";
         output.WriteWithHangingIndent(label, $"{fix.Finding.NodeName}, {fix.Finding.RuleId}: {reason}{location}", screen.Width);
         if (hasDetails || fix.Status == FixStatus.Manual)

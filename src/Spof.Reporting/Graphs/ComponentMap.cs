@@ -27,7 +27,7 @@ internal sealed class ComponentMap
             from called in dependency.Targets.SelectMany(id => FindReceivers(id, []))
             where caller != called
             group GetEdgeStrength(dependency) by (caller, called) into strengths
-            select new ComponentMapEdge(strengths.Key.caller, strengths.Key.called, GetStrongest(strengths)),
+            select new ComponentMapEdge(strengths.Key.caller, strengths.Key.called, strengths.Max()),
         ];
     }
 
@@ -60,9 +60,6 @@ internal sealed class ComponentMap
 
     private static DependencyStrength GetEdgeStrength(Dependency dependency) =>
         dependency.Phase == UsagePhases.Startup ? DependencyStrength.Soft : dependency.Strength;
-
-    private static DependencyStrength GetStrongest(IEnumerable<DependencyStrength> strengths) =>
-        strengths.Contains(DependencyStrength.Hard) ? DependencyStrength.Hard : strengths.Min();
 
     /// <summary>
     /// Returns the indexes of the callers of a dependency. The caller of a proxied route's backend is the proxy.

@@ -146,7 +146,7 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
 
         return assessment.Basis switch
         {
-            AssessmentBasis.TooLittle => "Too little is known about the deployment. The Coverage tab shows what is missing.",
+            AssessmentBasis.Inconclusive => "Too little is known about the deployment. The Coverage tab shows what is missing.",
             AssessmentBasis.CodeAlone => "Without a deployment, the replica counts are unknown.",
             _ when _headline.IsAllClear => "All inputs were read, and all calls are resolved.",
             _ => "See the Findings and Coverage tabs for what is unknown.",
@@ -180,7 +180,7 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
             finding.NodeName,
             DisplayText.Describe<FindingLevel>(finding.Level),
             impact,
-            Remedy.GetAction(finding.Fix)
+            finding.Remedy.GetAction()
         );
     }
 

@@ -95,7 +95,7 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
     private PageTable CreateFailureTable(string title, string note, Func<CommonFailureCause, bool> includesCause)
     {
         var failures = targetAssessment
-            .JointLosses.Where(failure => includesCause(failure.Cause))
+            .CommonCauseFailures.Where(failure => includesCause(failure.Cause))
             .OrderByDescending(failure => failure.Stops.Length);
         return CreateTable(title, note, ["Failure", "Down", "May be down", "Degraded"], failures.Select(CreateFailureRow));
     }
@@ -143,7 +143,7 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
     private static string DescribeLoadOutcome(SurvivorLoad afterFailure) =>
         afterFailure.Verdict switch
         {
-            LoadOutcome.NoneLeft => "none is left",
+            LoadOutcome.NoSurvivors => "none is left",
             LoadOutcome.Unknown => "unknown: " + afterFailure.Reason,
             var outcome => DisplayText.Describe(outcome),
         };
@@ -184,7 +184,7 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
     private static string FormatEstimatedDowntime(EntryPointAvailability estimate) =>
         estimate.Percent is { } percent
             ? DowntimeFormatter.Format(EntryPointAvailability.GetDowntimeMinutesPerYear(percent), estimate.IsStated)
-            : "unknown: " + estimate.WhyNotExact;
+            : "unknown: " + estimate.InexactReason;
 
     private static string FormatAllowedDowntime(double? sloPercent, double? estimatedPercent)
     {

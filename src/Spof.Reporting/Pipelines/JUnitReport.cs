@@ -1,5 +1,5 @@
 using System.Xml.Linq;
-using static Spof.Reporting.SafeText;
+using static Spof.Model.SafeText;
 
 namespace Spof.Reporting;
 

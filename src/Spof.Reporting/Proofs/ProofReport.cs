@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
-using static Spof.Reporting.SafeText;
+using static Spof.Model.SafeText;
 
 namespace Spof.Reporting;
 

@@ -53,9 +53,7 @@ internal static class MissingInput
             .Where(c => c.Instances.Min is null && (c.Projects.IsEmpty || assessment.System.HasProductionDeployment))
             .ToLookup(c => c.Id, StringComparer.Ordinal);
         return assessment
-            .UnacceptedFindings.Where(f =>
-                f is { Class: FailureClass.Instance, Nodes.IsEmpty: true } && unknown.Contains(f.NodeId)
-            )
+            .UnacceptedFindings.Where(f => f is { Class: FailureClass.Instance } && unknown.Contains(f.NodeId))
             .MaxBy(f => (unknown[f.NodeId].First().Kind.IsStore(), f.AffectedServices.Count, f.Stops.Length))
             ?.NodeName;
     }

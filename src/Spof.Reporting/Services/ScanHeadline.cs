@@ -38,13 +38,7 @@ internal sealed class ScanHeadline
     /// </summary>
     public static bool IsSpof(Finding finding) =>
         finding
-            is {
-                IsAboutFailure: true,
-                Nodes.IsEmpty: true,
-                Stops.IsEmpty: false,
-                Verdict: OutageCertainty.Certain,
-                Level: >= FindingLevel.Warning
-            };
+            is { IsAboutFailure: true, Stops.IsEmpty: false, Verdict: OutageCertainty.Certain, Level: >= FindingLevel.Warning };
 
     /// <summary>Returns the counts of errors and warnings, such as "8 errors, 4 warnings"; empty when there are none.</summary>
     public string FormatSeverityCounts()
@@ -54,10 +48,10 @@ internal sealed class ScanHeadline
     }
 
     private static bool IsPossibleDomainFailure(Finding finding) =>
-        finding is { Class: FailureClass.Host or FailureClass.Zone, Nodes.IsEmpty: true, Verdict: OutageCertainty.Possible };
+        finding is { Class: FailureClass.Host or FailureClass.Zone, Verdict: OutageCertainty.Possible };
 
     private static bool IsPossibleSpof(Finding finding) =>
-        finding is { Class: <= FailureClass.ThirdParty, Nodes.IsEmpty: true }
+        finding is { Class: <= FailureClass.ThirdParty }
         && finding
             is { Verdict: OutageCertainty.Possible }
                 or { IsAboutFailure: true, Stops.IsEmpty: false, Confidence: Confidence.Low, Level: FindingLevel.Note };
@@ -77,7 +71,7 @@ internal sealed class ScanHeadline
         if (_assessment.Basis != AssessmentBasis.Deployment)
         {
             parts.Add(
-                _assessment.Basis == AssessmentBasis.TooLittle ? "inconclusive" : "code only, no production deployment found"
+                _assessment.Basis == AssessmentBasis.Inconclusive ? "inconclusive" : "code only, no production deployment found"
             );
         }
 

@@ -20,10 +20,7 @@ internal sealed class ServiceSummarizer
         _target = target;
         Resolver = new DependencyResolver(target);
         _components = target.Components.DistinctBy(c => c.Id).ToDictionary(c => c.Id, StringComparer.Ordinal);
-        Finding[] failures =
-        [
-            .. assessment.Findings.Where(f => f.TargetId == target.Id && f is { IsAboutFailure: true, Nodes.IsEmpty: true }),
-        ];
+        Finding[] failures = [.. assessment.Findings.Where(f => f.TargetId == target.Id && f is { IsAboutFailure: true })];
         _findingsByNode = failures
             .Select((finding, position) => (finding, position))
             .Where(f => !IsAboutDomain(f.finding))
@@ -116,7 +113,7 @@ internal sealed class ServiceSummarizer
     }
 
     private static bool IsAboutDomain(Finding finding) =>
-        finding.Class > FailureClass.ThirdParty || finding.NodeId.StartsWith("domain:", StringComparison.Ordinal);
+        finding.Class > FailureClass.ThirdParty || new NodeId(finding.NodeId).IsFailureDomain;
 
     private Finding[] GetFailuresAffecting(Service service) =>
         _failuresByService.GetOrAdd(service.Id, id => Array.FindAll(_reportedFailures, f => f.AffectedServices.Contains(id)));

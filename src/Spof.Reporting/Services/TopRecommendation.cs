@@ -8,7 +8,7 @@ internal sealed record TopRecommendation(string NodeName, Advice Advice)
     /// <summary>Returns the top recommendation, or null if there is no advice or the scan is inconclusive.</summary>
     public static TopRecommendation? Find(Assessment assessment)
     {
-        if (assessment.Basis == AssessmentBasis.TooLittle || assessment.FirstAdvice is not var (targetId, advice))
+        if (assessment.Basis == AssessmentBasis.Inconclusive || assessment.FirstAdvice is not var (targetId, advice))
         {
             return null;
         }
@@ -31,6 +31,6 @@ internal sealed record TopRecommendation(string NodeName, Advice Advice)
         };
         return fixPhrase is not null && ChangeEffectText.DescribeSurvivors(Advice) is { } survivors
             ? $"{NodeName}. {fixPhrase}, {survivors}."
-            : $"{NodeName}. {Remedy.GetAction(Advice.Text)}";
+            : $"{NodeName}. {Phrases.GetFirstSentence(Advice.Text)}";
     }
 }

@@ -53,7 +53,7 @@ public sealed class AcceptedRiskList
             ];
         }
 
-        var state = (finding.IsAccepted, acceptance.EndsSoon) switch
+        var state = (finding.IsAccepted, acceptance.ExpiresSoon) switch
         {
             (false, _) => "expired",
             (true, true) => "expires soon",

@@ -101,10 +101,13 @@ public sealed class AdviceReport(
         }
 
         output.WriteWrapped("costs     ", FormatNumber(effect.Cost));
-        if (!effect.LeavesPairs.IsEmpty)
+        if (!effect.RemainingDoubleFailures.IsEmpty)
         {
-            var count = Phrases.FormatCount(effect.LeavesPairs.Length, "double failure", "double failures");
-            var examples = Phrases.FormatList(effect.LeavesPairs.Select(pair => DescribeDoubleFailure(pair)), maxShown: 3);
+            var count = Phrases.FormatCount(effect.RemainingDoubleFailures.Length, "double failure", "double failures");
+            var examples = Phrases.FormatList(
+                effect.RemainingDoubleFailures.Select(pair => DescribeDoubleFailure(pair)),
+                maxShown: 3
+            );
             output.WriteWrapped("remaining ", $"{count}: {examples}");
         }
     }

@@ -67,7 +67,7 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
             var bound = estimate.HighestPercent is { } highest
                 ? $"at most {DisplayText.FormatAvailability(highest)}%"
                 : "not computed";
-            output.WriteLine($"  {name, -NameWidth} {bound}: {SafeText.MakeSafe(estimate.WhyNotExact ?? "", 200)}");
+            output.WriteLine($"  {name, -NameWidth} {bound}: {SafeText.MakeSafe(estimate.InexactReason ?? "", 200)}");
             return;
         }
 
@@ -105,7 +105,7 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
             output.WriteWrapped("mostly ", string.Join(", ", shares));
         }
 
-        if (estimate.WhyNotExact is { } reason)
+        if (estimate.InexactReason is { } reason)
         {
             output.WriteWrapped("bounds ", reason);
         }

@@ -17,7 +17,7 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
     public void Write(bool includeUnknown)
     {
         // Groups with no instance left are skipped, because the findings already describe their failure.
-        var groupsWithKnownLoad = capacity.Groups.Where(g => g.Verdict is not null and not LoadOutcome.NoneLeft).ToArray();
+        var groupsWithKnownLoad = capacity.Groups.Where(g => g.Verdict is not null and not LoadOutcome.NoSurvivors).ToArray();
         if (groupsWithKnownLoad.Length > 0)
         {
             var loadFactorSuffix = capacity.LoadFactor == 1 ? "" : $", at {FormatUtilization(capacity.LoadFactor)} of the load";
@@ -80,7 +80,7 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
         {
             LoadOutcome.Carried => "sufficient",
             LoadOutcome.Overloaded => "overloaded",
-            LoadOutcome.NoneLeft => "none left",
+            LoadOutcome.NoSurvivors => "none left",
             _ => "unknown",
         };
 }

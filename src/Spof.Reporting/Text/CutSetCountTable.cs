@@ -39,7 +39,7 @@ internal sealed class CutSetCountTable(TextWriter output, Assessment assessment)
                     NameWidth
                 );
             output.WriteLine(
-                cutSetsOfEntryPoint.WhyNotComputed is { } reason
+                cutSetsOfEntryPoint.NotComputedReason is { } reason
                     ? $"  {name} not computed: {SafeText.MakeSafe(reason)}"
                     : $"  {name}{string.Concat(cutSetsOfEntryPoint.Counts.Select(c => $"{c.Sets, CountWidth}"))}"
             );

@@ -102,7 +102,7 @@ internal sealed class FindingList
         }
 
         var availableWidth = _screen.Width - Indent.Length;
-        string[] actions = [Remedy.GetAction(finding.Fix), Remedy.GetShortAction(finding.Fix)];
+        string[] actions = [finding.Remedy.GetAction(), finding.Remedy.GetShortAction()];
         string[] forms =
         [
             .. Enumerable
@@ -153,6 +153,6 @@ internal sealed class FindingList
             return SafeText.MakeSafe(DisplayText.Describe(component));
         }
 
-        return finding is { Class: { } failureClass, Nodes.IsEmpty: true } ? DisplayText.Describe(failureClass) : finding.RuleId;
+        return finding is { Class: { } failureClass } ? DisplayText.Describe(failureClass) : finding.RuleId;
     }
 }

@@ -76,7 +76,7 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
 
     private void WriteOtherServices(ServiceMap services)
     {
-        var uncertain = services.GetImpactOfEntryPoints(finding.NotKnown);
+        var uncertain = services.GetImpactOfEntryPoints(finding.MayBeDown);
         WriteSection("May also affect", uncertain.IsEmpty ? [] : [ImpactText.ListServices(uncertain, MaxRoutesShown)]);
         string[] path = [.. finding.Witness.Select(services.GetName).Distinct()];
         WriteSection("Failure path", path.Length > 1 ? [string.Join(" → ", path)] : []);

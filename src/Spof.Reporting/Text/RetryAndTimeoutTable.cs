@@ -24,7 +24,7 @@ internal sealed class RetryAndTimeoutTable(TextWriter output, Assessment assessm
                 .EntryPoints.DistinctBy(e => e.Id)
                 .ToDictionary(e => e.Id, services.GetLabel, StringComparer.Ordinal);
             var shownRequests = requests.Where(r =>
-                HasRetryOrTimeoutProblem(r) || (includeHealthy && (r.HopsTimed > 0 || r.Most is not null))
+                HasRetryOrTimeoutProblem(r) || (includeHealthy && (r.HopsWithTimeout > 0 || r.Most is not null))
             );
             var requestsByService = shownRequests.GroupBy(r => entryNames.GetValueOrDefault(r.EntryPointId, r.EntryPointId));
             var worstRequests = requestsByService.Select(group =>
@@ -67,11 +67,11 @@ internal sealed class RetryAndTimeoutTable(TextWriter output, Assessment assessm
         {
             { Unlimited.IsEmpty: false } => $"{request.Unlimited.Length} missing",
             { Late.IsEmpty: false } => $"{request.Late.Length} out of order",
-            _ => request.HopsTimed == request.Hops ? "in order" : $"{request.HopsTimed} of {request.Hops} known",
+            _ => request.HopsWithTimeout == request.Hops ? "in order" : $"{request.HopsWithTimeout} of {request.Hops} known",
         };
 
     private static string DescribeCircuitBreakers(RequestAssessment request) =>
-        request.HopsRepeated == 0 ? "no retries" : $"{request.HopsBroken} of {request.HopsRepeated}";
+        request.HopsWithRetry == 0 ? "no retries" : $"{request.HopsWithCircuitBreaker} of {request.HopsWithRetry}";
 
     private void WriteRow(string entryPoint, string calls, string timeouts, string breakers) =>
         output.WriteLine(

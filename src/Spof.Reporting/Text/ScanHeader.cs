@@ -200,14 +200,14 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, Fo
             yield return $"Production is declared outside this repository. {release.At}: {release.Reason}";
         }
 
-        foreach (var target in _analyzed.Where(t => t.StandsInFor is not null))
+        foreach (var target in _analyzed.Where(t => t.UnreadProductionFormat is not null))
         {
             yield return $"{target.Id} shows the dependencies, but not the replica counts of production.";
         }
 
         string[] unpublishedAppHostIds =
         [
-            .. _analyzed.Where(t => t is { IsUnpublished: true, StandsInFor: null }).Select(t => t.Id),
+            .. _analyzed.Where(t => t is { IsUnpublished: true, UnreadProductionFormat: null }).Select(t => t.Id),
         ];
         if (unpublishedAppHostIds.Length > 0)
         {

@@ -119,7 +119,9 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
         // A guess must be visible where it may be the only reason that the gate passes.
         if (findings.All(f => f.Level < FindingLevel.Error))
         {
-            var guesses = assessment.System.Assumptions.Where(assumption => assumption.Id == Assumption.GuessedTierId);
+            var guesses = assessment.System.Assumptions.Where(assumption =>
+                assumption.Id is Assumption.GuessedTierId or Assumption.GuessedToolId
+            );
             lines.AddRange(guesses.SelectMany(guess => Wrap(SafeText.MakeSafe(guess.Text, 400))));
         }
 
@@ -150,7 +152,7 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
             yield return saveCommand;
         }
 
-        if (topFinding is { Class: not null, Nodes.IsEmpty: true })
+        if (topFinding is { Class: not null })
         {
             var name = DisplayText.GetUniqueName(
                 assessment.System.Targets.First(t => t.Id == topFinding.TargetId),

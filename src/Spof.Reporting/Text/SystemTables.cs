@@ -21,7 +21,7 @@ internal sealed class SystemTables(TextWriter output, Assessment assessment, Tex
 
             if (isDetailed)
             {
-                new CommonCauseFailureReport(output, target).Write(targetAssessment.JointLosses);
+                new CommonCauseFailureReport(output, target).Write(targetAssessment.CommonCauseFailures);
             }
         }
 
@@ -33,7 +33,7 @@ internal sealed class SystemTables(TextWriter output, Assessment assessment, Tex
 
     private void WriteSkippedAnalyses()
     {
-        SkippedAnalysis[] skippedAnalyses = [.. assessment.Targets.SelectMany(t => t.LeftOut)];
+        SkippedAnalysis[] skippedAnalyses = [.. assessment.Targets.SelectMany(t => t.SkippedAnalyses)];
         foreach (var skipped in skippedAnalyses)
         {
             output.WriteWrapped("skipped   ", skipped.Text);

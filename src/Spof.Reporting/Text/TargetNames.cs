@@ -13,8 +13,8 @@ internal sealed class TargetNames
 
         string ShortenIfUnique(string id)
         {
-            var lastSegment = NodeNameResolver.GetLastSegment(id);
-            var isUnique = ids.Count(other => NodeNameResolver.GetLastSegment(other) == lastSegment) == 1;
+            var lastSegment = new NodeId(id).Name;
+            var isUnique = ids.Count(other => new NodeId(other).Name == lastSegment) == 1;
             return isUnique ? lastSegment : id;
         }
     }

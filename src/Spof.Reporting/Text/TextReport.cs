@@ -103,7 +103,7 @@ public sealed class TextReport(
         finding.RuleId is RuleIds.SinglePointOfFailure or RuleIds.ManualFailover
         || (
             finding is { RuleId: RuleIds.Overload or RuleIds.CascadingOverload, Stops.IsEmpty: false }
-            && !finding.NodeId.StartsWith("domain:", StringComparison.Ordinal)
+            && !new NodeId(finding.NodeId).IsFailureDomain
         );
 
     private void WriteAccepted(Finding[] analyzed)

@@ -40,17 +40,21 @@ internal sealed class BaselineLoader(
         }
     }
 
+    /// <summary>Returns true for a name that is not a file and has no <see cref="RefPrefix"/>.</summary>
+    public static bool IsPlainRef(string name) =>
+        !name.StartsWith(RefPrefix, StringComparison.Ordinal)
+        && !File.Exists(name)
+        && !name.EndsWith(".json", StringComparison.OrdinalIgnoreCase);
+
     /// <summary>Reads a baseline or result file, or scans a commit.</summary>
     /// <param name="name">A path or a Git ref. With <see cref="RefPrefix"/>, it is always a ref.</param>
+    /// <param name="fromMergeBase">True to load the commit at which the current branch diverged from a Git ref.</param>
     /// <exception cref="UserError">The name is both a file and a ref, or cannot be read as either.</exception>
-    public async Task<BaselineVersion> LoadFileOrCommitAsync(string name)
+    public async Task<BaselineVersion> LoadFileOrCommitAsync(string name, bool fromMergeBase = false)
     {
-        var isFile =
-            !name.StartsWith(RefPrefix, StringComparison.Ordinal)
-            && (File.Exists(name) || name.EndsWith(".json", StringComparison.OrdinalIgnoreCase));
-        if (!isFile)
+        if (name.StartsWith(RefPrefix, StringComparison.Ordinal) || IsPlainRef(name))
         {
-            return await LoadCommitAsync(name, fromMergeBase: false);
+            return await LoadCommitAsync(name, fromMergeBase);
         }
 
         // A pull request could add a file that is named like its base branch.

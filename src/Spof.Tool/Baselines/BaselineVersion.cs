@@ -34,26 +34,6 @@ internal sealed record BaselineVersion(Baseline Baseline, string? Commit = null,
         return lines.AddUnreadEdits(lines.MoveFindingsToChangedLines(compared));
     }
 
-    private static IEnumerable<string> DescribeRelaxedGateSettings(SpofSettings before, SpofSettings current)
-    {
-        var earlierSeverity = before.FailOnSeverity ?? FindingLevel.Error;
-        var severity = current.FailOnSeverity ?? FindingLevel.Error;
-        if (earlierSeverity != FindingLevel.None && (severity == FindingLevel.None || severity > earlierSeverity))
-        {
-            yield return $"gate.failOn from {earlierSeverity.ToString().ToLowerInvariant()} to {severity.ToString().ToLowerInvariant()}";
-        }
-
-        if (current.MinimumCoverage < before.MinimumCoverage)
-        {
-            yield return $"gate.coverage from {before.MinimumCoverage:0.#} to {current.MinimumCoverage:0.#}";
-        }
-
-        if (before.IsAvailabilityGateEnabled && !current.IsAvailabilityGateEnabled)
-        {
-            yield return "gate.budget is turned off";
-        }
-    }
-
     private Assessment Compare(Assessment current, ScanRequest request) =>
         BaselineComparison.Compare(current, Baseline, added =>
             SystemAnalyzer.ApplySettings(added, request.Settings, request.Risks, request.Today)
@@ -67,7 +47,7 @@ internal sealed record BaselineVersion(Baseline Baseline, string? Commit = null,
         CancellationToken cancellationToken
     )
     {
-        List<string> relaxed = [.. DescribeRelaxedGateSettings(earlier, request.Settings)];
+        List<string> relaxed = [.. QualityGate.DescribeRelaxedSettings(earlier, request.Settings)];
         try
         {
             var requestWithEarlierSettings = request with { Settings = earlier };

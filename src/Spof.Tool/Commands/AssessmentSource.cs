@@ -114,7 +114,7 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
 
         var assessment = await LoadAsync(parsed, stderr, cancellationToken);
         var mayMissFindings =
-            assessment.Basis == AssessmentBasis.TooLittle
+            assessment.Basis == AssessmentBasis.Inconclusive
             || assessment.System.Inputs.IsEmpty
             || assessment.System.Gaps.Any(g => g.IsError);
         if (mayMissFindings)

@@ -7,31 +7,27 @@ namespace Spof.Tool.Commands;
 /// <summary>Defines the scan options that select a baseline, whose findings do not fail the quality gate.</summary>
 internal sealed class BaselineOptions(ScanOptions scan)
 {
-    private readonly Option<string?> _baseline = new("--baseline")
+    private readonly Option<string?> _baseline = new("--since", "--baseline")
     {
-        HelpName = "file|ref",
+        HelpName = "ref|file",
         Description =
-            "Fail only on findings that are new or worse than in this baseline, result or commit. git:REF is always a commit.",
-    };
-    private readonly Option<string?> _since = new("--since")
-    {
-        HelpName = "ref",
-        Description = "Show and fail only on changes since this branch diverged from the Git ref.",
+            "Fail only on what is new or worse than in a baseline file, where this branch left a Git ref, or exactly at git:REF.",
     };
     private readonly Option<bool> _ignore = new("--ignore-baseline")
     {
         Description = "Do not use a baseline, even if spof.yml names one.",
     };
 
-    public Option[] All => [_baseline, _since, _ignore];
+    public Option[] All => [_baseline, _ignore];
 
     /// <summary>
-    /// Returns true if --baseline or --since is set, so that the result may depend on more than the scanned files.
+    /// Returns true if --since is set, so that the result may depend on more than the scanned files.
     /// </summary>
-    public bool HasExplicitBaseline(ParseResult parsed) => (parsed.GetValue(_baseline) ?? parsed.GetValue(_since)) is not null;
+    public bool HasExplicitBaseline(ParseResult parsed) => parsed.GetValue(_baseline) is not null;
 
     /// <summary>Returns true if the text report shows only what changed.</summary>
-    public bool ShouldShowNewOnly(ParseResult parsed) => !parsed.GetValue(_ignore) && parsed.GetValue(_since) is not null;
+    public bool ShouldShowNewOnly(ParseResult parsed) =>
+        !parsed.GetValue(_ignore) && parsed.GetValue(_baseline) is { } name && BaselineLoader.IsPlainRef(name);
 
     /// <summary>Loads the baseline that the options or settings select. Returns null if none is requested.</summary>
     /// <exception cref="UserError">The options conflict, or the baseline cannot be loaded.</exception>
@@ -43,12 +39,11 @@ internal sealed class BaselineOptions(ScanOptions scan)
             return null;
         }
 
-        return (parsed.GetValue(_baseline), parsed.GetValue(_since)) switch
+        if (parsed.GetValue(_baseline) is { } name)
         {
-            (not null, not null) => throw new UserError("Use either --baseline or --since, not both."),
-            ({ } named, _) => await baselineLoader.LoadFileOrCommitAsync(named),
-            (_, { } since) => await baselineLoader.LoadCommitAsync(since, fromMergeBase: true),
-            _ => request.Settings.BaselinePath is not null ? new(BaselineLoader.LoadFile(request.BaselineFile)) : null,
-        };
+            return await baselineLoader.LoadFileOrCommitAsync(name, fromMergeBase: BaselineLoader.IsPlainRef(name));
+        }
+
+        return request.Settings.BaselinePath is not null ? new(BaselineLoader.LoadFile(request.BaselineFile)) : null;
     }
 }

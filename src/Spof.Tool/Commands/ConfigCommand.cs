@@ -95,7 +95,7 @@ internal static class ConfigCommand
         {
             "--environment" => "inputs.environment",
             "--fail-on" => "gate.failOn",
-            "--baseline" => "gate.baseline",
+            "--since" => "gate.baseline",
             var other => other,
         };
 

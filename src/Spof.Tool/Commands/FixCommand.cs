@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
-using Spof.Analysis.Edits;
-using Spof.Tool.Fixing;
+using Spof.Analysis;
+using Spof.Fixing;
 using Spof.Tool.Output;
 using Spof.Tool.Scanning;
 
@@ -103,15 +103,13 @@ internal sealed partial class FixCommand
         using var progress = new ProgressLine(stderr, enabled: !_scan.IsSilent(parsed));
         var scan = await ScanPipeline.RunEditableAsync(request, request.CreateBudget(), progress, cancellationToken);
         var system = scan.Assessment.System;
-        if (
-            NothingToAnalyzeException.FindReason(system, [.. system.AnalyzedTargets], Path.GetFileName(request.ProjectFile)) is
-            { } reason
-        )
+        var projectName = Path.GetFileName(request.ProjectFile);
+        if (QualityGate.FindReasonNothingCanBeAnalyzed(system, [.. system.AnalyzedTargets], projectName) is { } reason)
         {
             throw new NothingToAnalyzeException(reason);
         }
 
-        if (scan.Assessment.Basis == AssessmentBasis.TooLittle)
+        if (scan.Assessment.Basis == AssessmentBasis.Inconclusive)
         {
             progress.Clear();
             stderr.WriteLine("spof: The scan is inconclusive, so findings may be missing. Run 'spof doctor' for the reason.");
@@ -122,7 +120,7 @@ internal sealed partial class FixCommand
             AllowsUnsafe = parsed.GetValue(_unsafe),
             IsForPatch = _scan.Output.GetFormat(parsed) == DiffFormat,
         };
-        var original = new EditedSystem(request, scan);
+        var original = new EditedSystem(new Rescanner(request), scan);
         var plan = await new FixPlanner(original, options, cancellationToken).CreatePlanAsync(
             CreateFilter(parsed, scan.Assessment)
         );

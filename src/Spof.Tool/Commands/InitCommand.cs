@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using Spof.Analysis;
 using Spof.Tool.Output;
 using Spof.Tool.Scanning;
 using Spof.Tool.Settings;

@@ -4,7 +4,6 @@ using System.Globalization;
 using Spof.Analysis;
 using Spof.Code.Caching;
 using Spof.Files;
-using Spof.Tool.Fixing;
 using Spof.Tool.Output;
 using Spof.Tool.Scanning;
 

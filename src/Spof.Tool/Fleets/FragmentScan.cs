@@ -64,14 +64,16 @@ internal static class FragmentScan
             .SearchPaths.Select(searchPath => Path.GetFullPath(searchPath, request.Root))
             .FirstOrDefault(ownerFiles.Contains);
         var owners = new CodeOwners(codeOwnersFile is null ? "" : SettingsFile.Read(codeOwnersFile, request.Root));
-        var fragment = partialSystem.ToFragment(
-            head,
-            rawAssessment.Findings,
-            assessment.Findings,
-            request.Settings,
-            [.. catalogs.SelectMany(c => c.Entities)],
-            path => owners.GetOwners(new SourcePosition(path, 1).ToRepositoryRelative(request.FolderPathPrefix).Path)
-        );
+        var fragment = partialSystem
+            .WithSystem(rawAssessment.System)
+            .ToFragment(
+                head,
+                rawAssessment.AnalyzedFindings.Where(finding => finding.Level >= FindingLevel.Warning),
+                assessment.Findings,
+                request.Settings,
+                [.. catalogs.SelectMany(c => c.Entities)],
+                path => owners.GetOwners(new SourcePosition(path, 1).ToRepositoryRelative(request.FolderPathPrefix).Path)
+            );
         var system = fragment.Body.System;
         var completedSystem = system with
         {

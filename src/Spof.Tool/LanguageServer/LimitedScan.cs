@@ -1,4 +1,5 @@
 using Spof.Files;
+using Spof.Fixing;
 using Spof.Tool.Scanning;
 
 namespace Spof.Tool.LanguageServer;

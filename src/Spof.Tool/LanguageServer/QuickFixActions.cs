@@ -1,4 +1,4 @@
-using Spof.Tool.Fixing;
+using Spof.Fixing;
 
 namespace Spof.Tool.LanguageServer;
 

@@ -1,4 +1,6 @@
+using Spof.Analysis;
 using Spof.Files;
+using Spof.Fixing;
 using Spof.Tool.Scanning;
 
 namespace Spof.Tool.LanguageServer;
@@ -16,7 +18,7 @@ internal sealed class WorkspaceResult
     public WorkspaceResult(ScanRequest request, EditableScan scan, OpenDocuments documents)
     {
         (Request, Assessment, Documents) = (request, scan.Assessment, documents);
-        QuickFixes = new(this, new(request, scan));
+        QuickFixes = new(this, new(new Rescanner(request), scan));
         _root = new ScanRoot(request.Root, request.Folder);
         var locations = new EditorLocations(_root, documents);
         Findings = locations.Locate(EditorProblemList.ListFindings(Assessment));
@@ -56,12 +58,12 @@ internal sealed class WorkspaceResult
     public string? FindInconclusiveReason()
     {
         var system = Assessment.System;
-        if (Assessment.Basis == AssessmentBasis.TooLittle)
+        if (Assessment.Basis == AssessmentBasis.Inconclusive)
         {
             return "The result is inconclusive: too little is known about the deployment. Run 'spof doctor' for the reason.";
         }
 
-        return NothingToAnalyzeException.FindReason(system, [.. system.AnalyzedTargets], Request.ProjectFile);
+        return QualityGate.FindReasonNothingCanBeAnalyzed(system, [.. system.AnalyzedTargets], Request.ProjectFile);
     }
 
     public async Task<CodeLens[]> GetCodeLensesAsync(string path) =>

@@ -48,14 +48,24 @@ internal sealed class ProofFiles(ScanRequest request)
     /// <returns>A sentence for each file.</returns>
     public IEnumerable<string> WriteSkeleton(ProofPlan plan)
     {
-        var documents = plan.Programs.SelectMany(FindOpenApiTexts, (program, text) =>
-            (program, Document: RequestSkeleton.ParseOpenApi(text))
-        );
+        var documents = plan
+            .Programs.SelectMany(FindOpenApiFiles, (program, file) =>
+                (program, file.Path, Document: RequestSkeleton.ParseOpenApi(file.Text))
+            )
+            .ToList();
+        var problems = documents
+            .Where(item => item.Document is null)
+            .Select(item => $"{SafeText.MakeSafe(item.Path)} was ignored, because it is not a valid OpenAPI document.");
         var requests = RequestSkeleton.Format(
             plan.Programs,
             documents.Where(item => item.Document is not null).ToLookup(item => item.program, item => item.Document!)
         );
-        return [WriteIfMissing(ProofSettings.FileName, FormatSettingsSkeleton(plan)), WriteIfMissing(RequestsFileName, requests)];
+        return
+        [
+            .. problems,
+            WriteIfMissing(ProofSettings.FileName, FormatSettingsSkeleton(plan)),
+            WriteIfMissing(RequestsFileName, requests),
+        ];
     }
 
     /// <summary>Returns the files that differ from the commit at which this branch diverged from a Git ref.</summary>
@@ -126,7 +136,7 @@ internal sealed class ProofFiles(ScanRequest request)
     }
 
     /// <summary>Returns the JSON files that may be OpenAPI documents: those next to the project, and those that its build wrote.</summary>
-    private IEnumerable<string> FindOpenApiTexts(PlannedProgram program)
+    private IEnumerable<(string Path, string Text)> FindOpenApiFiles(PlannedProgram program)
     {
         var folder = Path.GetDirectoryName(program.ProjectFile)!;
         var files = new[] { folder, Path.Join(folder, "obj") }
@@ -134,9 +144,8 @@ internal sealed class ProofFiles(ScanRequest request)
             .SelectMany(f => Directory.GetFiles(f, "*.json"));
         return files
             .Order(StringComparer.Ordinal)
-            .Select(request.ReadFile)
-            .OfType<string>()
-            .Where(text => text.Contains("\"paths\"", StringComparison.Ordinal));
+            .Select(file => (Path: Path.GetRelativePath(request.Folder, file), Text: request.ReadFile(file) ?? ""))
+            .Where(file => file.Text.Contains("\"paths\"", StringComparison.Ordinal));
     }
 
     private string ReadRequiredFile(string path) =>

@@ -1,16 +1,14 @@
 using Spof.Analysis;
 using Spof.Code;
 using Spof.Files;
+using Spof.Fixing;
 using Spof.Linking;
 using Spof.Manifests;
-using Spof.Manifests.Editing;
+using Spof.Manifests.Scanning;
 using Spof.Proving.Observations;
 using Spof.Tool.Settings;
 
 namespace Spof.Tool.Scanning;
-
-/// <summary>The result of a scan, with the inputs that are needed to propose and check edits.</summary>
-internal sealed record EditableScan(Assessment Assessment, CodeModel Code, ManifestEditor Manifests);
 
 /// <summary>
 /// Runs a scan: reads code and deployment manifests in parallel, links them into one dependency graph, analyzes that graph and
@@ -47,17 +45,17 @@ internal static class ScanPipeline
         CancellationToken cancellationToken
     )
     {
-        var editor = new ManifestEditor();
+        var sources = new ManifestSources();
         var (code, system) = await ReadAndLinkAsync(
             request,
             budget,
             progress,
             (code, manifests, options) => (Code: code, System: Linker.Link(code, manifests, options)),
             linked => linked.System,
-            editor,
+            sources,
             cancellationToken
         );
-        return new(Analyze(system, request, budget, cancellationToken), code, editor);
+        return new(Analyze(system, request, budget, cancellationToken), code, new(sources));
     }
 
     private static Assessment Analyze(
@@ -92,12 +90,12 @@ internal static class ScanPipeline
         IProgress<CodeProgress>? progress,
         Func<CodeModel, ManifestModel, LinkOptions, T> link,
         Func<T, SystemModel> getSystem,
-        ManifestEditor? editor,
+        ManifestSources? sources,
         CancellationToken cancellationToken
     )
     {
         using var monitored = budget.StartMonitoring("reading the files");
-        var manifestOptions = CreateManifestReaderOptions(request, budget) with { Editor = editor };
+        var manifestOptions = CreateManifestReaderOptions(request, budget) with { Sources = sources };
         var manifests = Task.Run(() => ManifestReader.Read(manifestOptions, cancellationToken), cancellationToken);
         var code = request.Code ?? await ReadCodeAsync(request, budget, progress, cancellationToken);
         var manifestModel = await manifests;

@@ -25,7 +25,7 @@ internal static class SettingsTemplate
             .DistinctBy(u => (u.From, u.Text))
             .Take(MaxRowsPerSection)
             .Select(u =>
-                $"#   - {{ from: {QuoteYamlString(u.From)}, to: {QuoteYamlString(u.Candidates.FirstOrDefault() ?? "host:" + u.Text)}, strength: hard }}\n"
+                $"#   - {{ from: {QuoteYamlString(u.From)}, to: {QuoteYamlString(u.Candidates.FirstOrDefault() ?? NodeId.FormatHost(u.Text))}, strength: hard }}\n"
             );
         return $"# yaml-language-server: $schema={RuleBook.RepositoryUrl}/raw/HEAD/schema/spof.schema.json\nversion: 1\n"
             + FormatCommentedSection(

@@ -6,6 +6,7 @@ namespace SpofAnalyzers.Flow;
 /// </summary>
 internal sealed class AbstractHeap(CallGraph graph)
 {
+    private readonly Dictionary<(ClosedType, Setting), Instance> _boundObjects = [];
     private const string SingletonInitializationReason = "it is used only when a singleton is created";
 
     private readonly Dictionary<ClosedType, Instance> _statics = [];
@@ -236,4 +237,8 @@ internal sealed class AbstractHeap(CallGraph graph)
             && !instance.IsFailureResult
             && graph.Program.GetMutations(member).Any(write => !_startupWrites.Contains(write));
     }
+
+    /// <summary>Returns an object whose properties are the values of a section.</summary>
+    public Instance GetBoundObject(ClosedType type, Setting section) =>
+        _boundObjects.GetOrAdd((type, section), _ => new(type) { Section = section with { IsSection = true }, IsExact = true });
 }

@@ -32,9 +32,9 @@ internal sealed class CallDispatcher(CallGraph graph)
             return Value.Unknown;
         }
 
-        if (graph.Dependencies.FindModeledSourceConnection(call) is { } connection)
+        if (graph.Framework.EvaluateModeledSourceCall(call, scope) is { } modeledResult)
         {
-            return ClientIntrinsics.CallServer(call, connection, scope);
+            return modeledResult;
         }
 
         // An extension block (C# 14) is a nested type without a name.
@@ -75,13 +75,13 @@ internal sealed class CallDispatcher(CallGraph graph)
         var constructors = ((INamedTypeSymbol)type.Symbol).InstanceConstructors;
         var constructor = call.Method
             ?? Overloads.FindApplicable(constructors, call with { TypeArguments = [] }, graph.Types).FirstOrDefault();
-        ClientIntrinsics.AttachConnection(instance, call, scope);
+        graph.Framework.OnConstructing(instance, call, scope);
         if (constructor is not null)
         {
             RunConstructor(call with { Receiver = instance, Method = constructor, TypeArguments = [] }, type, scope);
         }
 
-        ClientIntrinsics.RunOnConfiguring(instance, scope);
+        graph.Framework.OnConstructed(instance, scope);
         return instance;
     }
 
@@ -119,10 +119,10 @@ internal sealed class CallDispatcher(CallGraph graph)
 
         if (receiver is Setting section && type.IsSource)
         {
-            return graph.Services.Options.GetBoundObject(type, section);
+            return graph.Heap.GetBoundObject(type, section);
         }
 
-        return receiver.IsUnknown ? graph.Services.InferValue(type, scope) : receiver;
+        return receiver.IsUnknown ? graph.Framework.InferValue(type, scope) : receiver;
     }
 
     private Value DispatchStatic(EvaluatedCall call, CallScope scope)
@@ -146,6 +146,13 @@ internal sealed class CallDispatcher(CallGraph graph)
         return LibraryCalls.Evaluate(call, scope);
     }
 
+    /// <summary>
+    /// Returns true for a gRPC client whose generated source is present. Its methods are analyzed as remote calls, like those of
+    /// a library's client.
+    /// </summary>
+    private static bool IsGeneratedClient(Instance instance) =>
+        instance.Connection is not null && instance.Type?.FindLibraryType("ClientBase") is not null;
+
     private Value DispatchOnReceiver(EvaluatedCall call, CallScope scope)
     {
         if (call.Receiver is Function function && call.Name is nameof(Action.Invoke) or nameof(Delegate.DynamicInvoke))
@@ -153,7 +160,7 @@ internal sealed class CallDispatcher(CallGraph graph)
             return InvokeFunction((Function)call.Receiver, call, scope);
         }
 
-        if (call.Receiver is not Instance { Type: { } type } instance || ClientIntrinsics.IsGeneratedClient(instance))
+        if (call.Receiver is not Instance { Type: { } type } instance || IsGeneratedClient(instance))
         {
             return DispatchUnresolved(call, scope);
         }

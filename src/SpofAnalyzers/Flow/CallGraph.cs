@@ -1,3 +1,5 @@
+using Microsoft.CodeAnalysis.FlowAnalysis;
+
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
@@ -26,38 +28,24 @@ internal sealed class CallGraph
 
     /// <summary>Creates an empty call graph.</summary>
     /// <param name="program">The source code.</param>
-    /// <param name="dependencies">The clients and connections that fact extraction found.</param>
+    /// <param name="createFramework">Creates the model of the code that is not in source.</param>
     /// <param name="maxSteps">
     /// The limit on evaluated operations. After that, each further body counts as an unresolved call.
     /// </param>
-    public CallGraph(SourceProgram program, DependencyTable dependencies, long maxSteps = InterpreterLimits.DefaultMaxSteps)
+    public CallGraph(
+        SourceProgram program,
+        Func<CallGraph, FrameworkModel> createFramework,
+        long maxSteps = InterpreterLimits.DefaultMaxSteps
+    )
     {
         _maxSteps = maxSteps;
         Program = program;
         Types = new(program);
         Members = new(Types);
-        Dependencies = dependencies;
         Heap = new(this);
-        Services = new(this);
         Dispatcher = new(this);
-        var contexts = new DbContextIntrinsics(this);
-        Dependencies.ContextResolver = contexts.FindTargets;
-        Intrinsics =
-        [
-            new TaskIntrinsics(),
-            new CompletionIntrinsics(),
-            new ResultIntrinsics(),
-            new ConfigurationIntrinsics(),
-            new RequestIntrinsics(),
-            new ServiceIntrinsics(),
-            contexts,
-            new ClientIntrinsics(),
-            new TextIntrinsics(),
-            new ReflectionIntrinsics(),
-            new MediatorIntrinsics(),
-            new CollectionIntrinsics(),
-            new ResilienceIntrinsics(),
-        ];
+        Framework = createFramework(this);
+        Intrinsics = Framework.CreateIntrinsics();
     }
 
     public SourceProgram Program { get; }
@@ -66,11 +54,9 @@ internal sealed class CallGraph
 
     public MemberLookup Members { get; }
 
-    public DependencyTable Dependencies { get; }
-
     public AbstractHeap Heap { get; }
 
-    public ServiceResolver Services { get; }
+    public FrameworkModel Framework { get; }
 
     public CallDispatcher Dispatcher { get; }
 
@@ -99,6 +85,12 @@ internal sealed class CallGraph
 
     /// <summary>The source types whose code has been evaluated, or that have been instantiated.</summary>
     public HashSet<ClosedType> ReachedTypes { get; } = [];
+
+    /// <summary>The bodies that have been evaluated in some context.</summary>
+    public IEnumerable<MethodBody> ReachedBodies => _usages.Keys;
+
+    /// <summary>The blocks of those bodies that can run in some context.</summary>
+    public HashSet<BasicBlock> ReachedBlocks { get; } = [];
 
     /// <summary>The number of bodies that are being evaluated.</summary>
     public int Depth => _depth;

@@ -2,22 +2,6 @@ using Microsoft.CodeAnalysis.FlowAnalysis;
 
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Specifies the effect of an unavailable dependency, weakest first. A path is as strong as its weakest edge.</summary>
-internal enum CallDependencyStrength
-{
-    /// <summary>The dependency is called only once, for example to create a singleton, and the result is kept.</summary>
-    Start,
-
-    /// <summary>The caller continues without the dependency.</summary>
-    Soft,
-
-    /// <summary>The effect could not be determined.</summary>
-    Unknown,
-
-    /// <summary>The caller fails.</summary>
-    Hard,
-}
-
 /// <summary>
 /// Represents a method body with what is known about its receiver, type arguments and arguments. Equal contexts share one
 /// call-graph node.

@@ -330,6 +330,7 @@ internal static class LibraryReader
         )
         {
             Seconds = fields.GetNonNegativeInteger("seconds"),
+            ConnectionOption = fields.GetString("connectionOption"),
             UnlessOptions = fields.GetStrings("unlessOptions"),
             ResourceTypes = fields.GetStrings("resourceTypes"),
         };

@@ -27,6 +27,9 @@ internal sealed record RecoveryModel(UsageCondition Condition, string After, str
     /// <summary>The connection string options, of which any one changes the behavior.</summary>
     public string[] UnlessOptions { get; init; } = [];
 
+    /// <summary>The <c>name=value</c> pair that applies the fix in a connection string; null if the fix is another change.</summary>
+    public string? ConnectionOption { get; init; }
+
     /// <summary>The types of the cloud resources to which the behavior is limited; empty for any server.</summary>
     public string[] ResourceTypes { get; init; } = [];
 }

@@ -1,11 +1,10 @@
 namespace Spof.Text;
 
-/// <summary>The IDs of the rules that code refers to. Each has a page in <c>docs/rules</c>.</summary>
+/// <summary>The IDs of the rules. Each has a page in <c>docs/rules</c>.</summary>
 internal static class RuleIds
 {
     public const string HardCodedEndpoint = "SPOF1001";
     public const string FixedIpAddress = "SPOF1002";
-    public const string SingleServerList = "SPOF1005";
     public const string GrpcWithoutFailover = "SPOF1007";
 
     public const string DatabaseWithoutFailover = "SPOF2001";
@@ -16,11 +15,9 @@ internal static class RuleIds
     public const string InMemoryDatabase = "SPOF2006";
     public const string SingleMongoServer = "SPOF2007";
     public const string RedisBlocksStartup = "SPOF2008";
-    public const string SingleRedisEndpoint = "SPOF2009";
+    public const string SingleEndpoint = "SPOF2009";
     public const string PinnedCosmosRegion = "SPOF2010";
-    public const string SingleClusterNode = "SPOF2011";
     public const string UnreplicatedTopic = "SPOF2012";
-    public const string SingleBroker = "SPOF2013";
     public const string DisabledConnectionRecovery = "SPOF2014";
     public const string NonDurableQueue = "SPOF2015";
     public const string InMemoryTransport = "SPOF2017";
@@ -58,12 +55,15 @@ internal static class RuleIds
     public const string SingleCloudInstance = "SPOF6001";
     public const string SingleCloudZone = "SPOF6002";
     public const string StandbyWithoutFailover = "SPOF6003";
+    public const string SingleNetworkPath = "SPOF6004";
+    public const string SingleCloudRegion = "SPOF6005";
+    public const string UndetectedFailure = "SPOF6006";
+    public const string NonProductionTier = "SPOF6008";
+    public const string NoAutoscaling = "SPOF6009";
     public const string LostInPublishing = "SPOF6011";
     public const string LostStartOrder = "SPOF6012";
-    public const string LocalDaprComponent = "SPOF6013";
 
     public const string SinglePointOfFailure = "SPOF7001";
-    public const string DoubleFailure = "SPOF7002";
     public const string SingleHost = "SPOF7003";
     public const string SingleZone = "SPOF7004";
     public const string SingleRegion = "SPOF7005";
@@ -95,4 +95,7 @@ internal static class RuleIds
     /// <summary>Returns true for a rule that compares two versions of a system.</summary>
     public static bool IsChangeRule(string ruleId) =>
         ruleId is ChangeCausesOutage or ChangeAddsUnknown or ChangeRemovesRedundancy;
+
+    /// <summary>Returns true for the code rules about state that instances do not share.</summary>
+    public static bool IsStateRule(string id) => id.StartsWith("SPOF40", StringComparison.Ordinal);
 }

@@ -17,7 +17,7 @@ public sealed class SingleInstanceTests
     [Theory]
     [InlineData(SelfHealingPolicy.OnExitOrUnhealthy, RelocationPolicy.Elsewhere, Restart + (HostsAYear * 380 / 60))]
     [InlineData(SelfHealingPolicy.OnExit, RelocationPolicy.WithVolume, Restart + (HostsAYear * 740 / 60))]
-    [InlineData(SelfHealingPolicy.OnExitOrUnhealthy, RelocationPolicy.OnceHostIsGone, Restart + (HostsAYear * 60))]
+    [InlineData(SelfHealingPolicy.OnExitOrUnhealthy, RelocationPolicy.AfterHostRemoval, Restart + (HostsAYear * 60))]
     [InlineData(SelfHealingPolicy.OnExit, RelocationPolicy.None, Restart + (HostsAYear * 240))]
     [InlineData(SelfHealingPolicy.None, RelocationPolicy.None, ByHand + (HostsAYear * 240))]
     public void Downtime_includes_each_process_failure_and_each_host_failure(
@@ -120,7 +120,7 @@ public sealed class SingleInstanceTests
             {
                 ("Kubernetes, Deployment", SelfHealingPolicy.OnExitOrUnhealthy, RelocationPolicy.Elsewhere),
                 ("the same with a volume of one host", SelfHealingPolicy.OnExitOrUnhealthy, RelocationPolicy.WithVolume),
-                ("Kubernetes, StatefulSet", SelfHealingPolicy.OnExitOrUnhealthy, RelocationPolicy.OnceHostIsGone),
+                ("Kubernetes, StatefulSet", SelfHealingPolicy.OnExitOrUnhealthy, RelocationPolicy.AfterHostRemoval),
                 ("Compose, restart: always", SelfHealingPolicy.OnExit, RelocationPolicy.None),
                 ("Compose without restart", SelfHealingPolicy.None, RelocationPolicy.None),
             }

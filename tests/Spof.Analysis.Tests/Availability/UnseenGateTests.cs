@@ -43,7 +43,7 @@ public sealed class UnseenGateTests
         var answer = AvailabilityAnalysis
             .Estimate(new TargetIndex(system.Build().Targets[0]), AvailabilityDefaults.Default)
             .EntryPoints[0];
-        Assert.Null(answer.WhyNotExact);
+        Assert.Null(answer.InexactReason);
         Assert.Equal(99.9999, answer.Percent!.Value, 1e-9);
     }
 

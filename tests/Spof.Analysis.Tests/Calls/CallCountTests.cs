@@ -112,6 +112,9 @@ public sealed class CallCountTests
             .AddCall("orders", "database", retries: 2)
             .AddEntryPoint("shop")
             .AnalyzeRequest();
-        Assert.Equal((3, 1, 2, 1), (request.Hops, request.HopsTimed, request.HopsRepeated, request.HopsBroken));
+        Assert.Equal(
+            (3, 1, 2, 1),
+            (request.Hops, request.HopsWithTimeout, request.HopsWithRetry, request.HopsWithCircuitBreaker)
+        );
     }
 }

@@ -100,7 +100,7 @@ public sealed class SurvivorTests
 
         Assert.Equal((LoadOutcome.Carried, null), (apart.Verdict, apart.Reason));
         Assert.Equal((LoadOutcome.Unknown, "no spread is declared"), (perhaps.Verdict, perhaps.Reason));
-        Assert.Equal((LoadOutcome.NoneLeft, null), (all.Verdict, all.Utilisation));
+        Assert.Equal((LoadOutcome.NoSurvivors, null), (all.Verdict, all.Utilisation));
     }
 
     [Fact]

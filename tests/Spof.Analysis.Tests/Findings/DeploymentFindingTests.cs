@@ -45,7 +45,7 @@ public sealed class DeploymentFindingTests
             Instances = Count.FromExact(1),
             Update = UpdateStyle.AllAtOnce,
             UpdateAt = Recreate,
-            HasLastingVolume = hasVolume,
+            HasPersistentVolume = hasVolume,
         };
 
         Assert.Equal(

@@ -79,26 +79,6 @@ public sealed class DomainFindingTests
     }
 
     [Fact]
-    public void A_double_failure_lists_all_outages_including_those_of_either_failure_alone()
-    {
-        var pair = new SystemBuilder()
-            .AddComponent("web", 3)
-            .AddComponent("pay", 3)
-            .AddComponent("help", 3)
-            .AddComponent("a")
-            .AddComponent("b")
-            .AddAlternatives(1, "web", "a", "b")
-            .AddDependency("pay", "a")
-            .AddEntryPoint("web")
-            .AddEntryPoint("pay")
-            .AddEntryPoint("help")
-            .Analyze()
-            .Findings.Single(f => f.RuleId == "SPOF7002");
-        Assert.Equal(["entry:pay", "entry:web"], pair.Stops.Order(StringComparer.Ordinal));
-        Assert.Equal(["entry:help"], pair.Survives);
-    }
-
-    [Fact]
     public void The_evidence_of_a_domain_lists_the_affected_components_with_the_decisive_one_first()
     {
         static Placement At(string name, int instances, string domain = "a") =>

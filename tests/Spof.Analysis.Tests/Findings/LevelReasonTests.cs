@@ -116,20 +116,4 @@ public sealed class LevelReasonTests
             .Findings.Single(f => f.RuleId == "SPOF7003");
         Assert.Equal((level, reason), (finding.Level, string.Join("; ", finding.LevelReasons)));
     }
-
-    [Theory]
-    [InlineData(0, FindingLevel.Warning, "two failures together take down an entry point; 'web' has tier 0")]
-    [InlineData(1, FindingLevel.Note, "two failures together take down an entry point; 'web' has tier 1")]
-    public void A_double_failure_is_not_an_error(int tier, FindingLevel level, string reason)
-    {
-        var finding = new SystemBuilder()
-            .AddComponent("web", 3)
-            .AddThirdParty("a.example.com")
-            .AddThirdParty("b.example.com")
-            .AddAlternatives(1, "web", "host:a.example.com", "host:b.example.com")
-            .AddEntryPoint("web", tier)
-            .Analyze()
-            .Findings.Single(f => f.RuleId == "SPOF7002");
-        Assert.Equal((level, reason), (finding.Level, string.Join("; ", finding.LevelReasons)));
-    }
 }

@@ -26,11 +26,11 @@ public sealed class SinglePointTests
         );
 
         var finding = Assert.Single(assessment.Findings, f => f.NodeId == "api");
-        Assert.Equal(["entry:help"], finding.NotKnown);
+        Assert.Equal(["entry:help"], finding.MayBeDown);
         Assert.Equal(["entry:news"], finding.Survives);
         Assert.Equal(1, finding.SurvivesCount);
         Assert.Equal(["web", "api"], finding.Services.Select(s => s.Name));
-        Assert.Equal(["entry:help"], assessment.Targets[0].OpenCalls.Select(o => o.EntryPointId));
+        Assert.Equal(["entry:help"], assessment.Targets[0].UnresolvedCalls.Select(o => o.EntryPointId));
 
         var estimates = assessment
             .Targets[0]
@@ -39,7 +39,7 @@ public sealed class SinglePointTests
         Assert.NotNull(estimates["entry:news"].Percent);
         Assert.Null(estimates["entry:help"].Percent);
         Assert.InRange(estimates["entry:help"].HighestPercent!.Value, 90, 99.99999);
-        Assert.Equal("the address of 'http://{tenant}' is unresolved", estimates["entry:help"].WhyNotExact);
+        Assert.Equal("the address of 'http://{tenant}' is unresolved", estimates["entry:help"].InexactReason);
     }
 
     [Fact]
@@ -86,7 +86,7 @@ public sealed class SinglePointTests
         static string FixOf(ComponentKind? store) =>
             new SystemBuilder()
                 .AddComponent("web", 3)
-                .AddComponent(CreateComponent("host:db.acme.io") with { Kind = ComponentKind.ThirdParty, StoreBehind = store })
+                .AddComponent(CreateComponent("host:db.acme.io") with { Kind = ComponentKind.ThirdParty, BackingStore = store })
                 .AddDependency("web", "host:db.acme.io")
                 .AddEntryPoint("web")
                 .Analyze()
@@ -336,7 +336,7 @@ public sealed class SinglePointTests
             .AddEntryPoint("web")
             .Analyze()
             .Findings;
-        var finding = findings.Single(f => f.RuleId != "SPOF7002");
+        var finding = findings.Single();
         Assert.Equal(("SPOF7006", FindingLevel.Error), (finding.RuleId, finding.Level));
         Assert.Equal(
             "'db' needs a manual failover (about 15 min). If the primary fails, web cannot write. Enable automatic failover.",
@@ -353,7 +353,7 @@ public sealed class SinglePointTests
             .AddDependency("web", "db")
             .AddEntryPoint("web")
             .Analyze()
-            .Findings.Single(f => f.RuleId != "SPOF7002");
+            .Findings.Single();
         Assert.Equal("SPOF7001", finding.RuleId);
         Assert.StartsWith("'db' has no automatic failover. If the primary fails, web cannot write.", finding.Message);
     }

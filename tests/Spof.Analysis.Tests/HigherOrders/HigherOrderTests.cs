@@ -22,7 +22,7 @@ public sealed class HigherOrderTests
                 var entryPoint = target.EntryPoints.Single(e => e.Id == answer.EntryPointId);
                 var expected = FindMinimalCutSets(definition, entryPoint, answer.Mode);
                 var where = $"seed {seed}, {answer.EntryPointId}, {answer.Mode}: ";
-                Assert.Null(answer.WhyNotComputed);
+                Assert.Null(answer.NotComputedReason);
                 Assert.Equal(
                     where + string.Join(' ', Enumerable.Range(1, MaxOrder).Select(o => expected.Count(s => GetOrder(s) == o))),
                     where + string.Join(' ', answer.Counts.Select(c => c.Sets))

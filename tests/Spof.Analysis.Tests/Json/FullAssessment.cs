@@ -18,7 +18,7 @@ internal static class FullAssessment
             Name = "orders-db",
             Kind = ComponentKind.Database,
             Technology = "PostgreSQL",
-            StoreBehind = ComponentKind.Database,
+            BackingStore = ComponentKind.Database,
             Instances = Count.FromRange(1, 3, "autoscaled"),
             Required = Count.FromExact(1),
             Replication = ReplicationStyle.PrimaryReplica,
@@ -251,7 +251,7 @@ internal static class FullAssessment
                             Mode = OperationMode.Read,
                             Counts = [new CutSetCount(1, ulong.MaxValue)],
                             CutSets = [cutSet],
-                            WhyNotComputed = "too large",
+                            NotComputedReason = "too large",
                         },
                     ],
                     Capacity = new CapacityAssessment
@@ -313,7 +313,7 @@ internal static class FullAssessment
                                 LowestPercent = 99.1,
                                 HighestPercent = 99.9,
                                 AtMostPercent = 99.95,
-                                WhyNotExact = "the diagram grew too large",
+                                InexactReason = "the diagram grew too large",
                                 Shares =
                                 [
                                     new AvailabilityShare(FailureClass.Instance, component.Id, 2628, 0.9, 0.8, 0.7, 200, 5),
@@ -342,12 +342,12 @@ internal static class FullAssessment
                             Late = [new TimeoutInversion("orders", "shop", 5, "orders-db", 12.5)],
                             Unlimited = [new CallHop("orders", "ledger", 1)],
                             Hops = 4,
-                            HopsTimed = 3,
-                            HopsRepeated = 2,
-                            HopsBroken = 1,
+                            HopsWithTimeout = 3,
+                            HopsWithRetry = 2,
+                            HopsWithCircuitBreaker = 1,
                         },
                     ],
-                    JointLosses =
+                    CommonCauseFailures =
                     [
                         new CommonCauseFailure
                         {
@@ -361,7 +361,7 @@ internal static class FullAssessment
                             OnlyWrites = true,
                         },
                     ],
-                    LeftOut =
+                    SkippedAnalyses =
                     [
                         new SkippedAnalysis(
                             AnalysisSection.Availability,
@@ -380,7 +380,7 @@ internal static class FullAssessment
                             Effect = new ChangeEffect
                             {
                                 Removes = [component.Id],
-                                LeavesPairs =
+                                RemainingDoubleFailures =
                                 [
                                     ["orders-db", "orders-db"],
                                 ],

@@ -49,7 +49,7 @@ public sealed class OracleTests
     public void The_impact_of_a_finding_matches_a_simulation_of_its_failure()
     {
         var exact = new Dictionary<string, int>();
-        var notKnown = 0;
+        var mayBeDown = 0;
         for (var seed = 0; seed < Systems; seed++)
         {
             var target = RandomSystems.Create(seed);
@@ -92,9 +92,9 @@ public sealed class OracleTests
                     Assert.Equal(where + Join(tried.SurvivingEntryPointIds), where + Join(finding.Survives));
                     Assert.Equal(
                         where + Join(target.EntryPoints.Select(e => e.Id).Except(stops).Except(tried.SurvivingEntryPointIds)),
-                        where + Join(finding.NotKnown)
+                        where + Join(finding.MayBeDown)
                     );
-                    notKnown += finding.NotKnown.Length;
+                    mayBeDown += finding.MayBeDown.Length;
                 }
                 else
                 {
@@ -107,8 +107,7 @@ public sealed class OracleTests
         Assert.All(["SPOF7001", "SPOF7003", "SPOF7004", "SPOF7005"], rule =>
             Assert.True(exact.GetValueOrDefault(rule) > Systems / 30, $"{rule}: {exact.GetValueOrDefault(rule)}")
         );
-        Assert.True(exact.GetValueOrDefault("SPOF7002") > 0);
-        Assert.True(notKnown > Systems / 30, $"{notKnown} not known");
+        Assert.True(mayBeDown > Systems / 30, $"{mayBeDown} not known");
 
         static string Join(IEnumerable<string> ids) => string.Join(' ', ids.Order(StringComparer.Ordinal));
     }

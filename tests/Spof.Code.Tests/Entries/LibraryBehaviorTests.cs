@@ -42,19 +42,19 @@ public sealed class LibraryBehaviorTests
     }
 
     /// <summary>Returns the strongest impact of a configured server on an entry point; null if there is none.</summary>
-    private static DependencyImpact? FindImpact(CodeProject project, string key, string entry = "GET /")
+    private static DependencyStrength? FindImpact(CodeProject project, string key, string entry = "GET /")
     {
         var ids = project.Dependencies.Where(dependency => dependency.Address.Key == key).Select(dependency => dependency.Id);
         return project
             .Entries.Single(e => e.Name == entry)
             .Needs.Where(n => ids.Contains(n.Dependency))
-            .Max(n => (DependencyImpact?)n.Level);
+            .Max(n => (DependencyStrength?)n.Level);
     }
 
     [Theory]
-    [InlineData("IPublishEndpoint", DependencyImpact.Soft)]
-    [InlineData("IBus", DependencyImpact.Hard)]
-    public async Task Only_a_call_that_bypasses_the_outbox_requires_the_broker(string sender, DependencyImpact expected)
+    [InlineData("IPublishEndpoint", DependencyStrength.Soft)]
+    [InlineData("IBus", DependencyStrength.Hard)]
+    public async Task Only_a_call_that_bypasses_the_outbox_requires_the_broker(string sender, DependencyStrength expected)
     {
         const string Bus = """
             services.AddMassTransit(bus =>
@@ -74,11 +74,11 @@ public sealed class LibraryBehaviorTests
     }
 
     [Theory]
-    [InlineData("", DependencyImpact.Hard)]
-    [InlineData("o.Policies.UseDurableOutboxOnAllSendingEndpoints();", DependencyImpact.Soft)]
-    [InlineData("""o.PublishMessage<Docked>().ToRabbitQueue("ships").UseDurableOutbox();""", DependencyImpact.Soft)]
-    [InlineData("""o.PublishMessage<Fleet>().ToRabbitQueue("ships").UseDurableOutbox();""", DependencyImpact.Hard)]
-    public async Task A_sender_that_would_lose_its_message_requires_the_broker(string outbox, DependencyImpact expected)
+    [InlineData("", DependencyStrength.Hard)]
+    [InlineData("o.Policies.UseDurableOutboxOnAllSendingEndpoints();", DependencyStrength.Soft)]
+    [InlineData("""o.PublishMessage<Docked>().ToRabbitQueue("ships").UseDurableOutbox();""", DependencyStrength.Soft)]
+    [InlineData("""o.PublishMessage<Fleet>().ToRabbitQueue("ships").UseDurableOutbox();""", DependencyStrength.Hard)]
+    public async Task A_sender_that_would_lose_its_message_requires_the_broker(string outbox, DependencyStrength expected)
     {
         var project = await ReadAsync(
             "WolverineFx.RabbitMQ",
@@ -112,11 +112,11 @@ public sealed class LibraryBehaviorTests
     }
 
     [Theory]
-    [InlineData("true", DependencyImpact.Start)]
+    [InlineData("true", DependencyStrength.Start)]
     [InlineData("false", null)]
     public async Task A_flag_client_requires_its_server_only_if_it_waits_for_the_first_fetch(
         string waits,
-        DependencyImpact? expected
+        DependencyStrength? expected
     )
     {
         var project = await ReadAsync(
@@ -130,9 +130,9 @@ public sealed class LibraryBehaviorTests
     }
 
     [Theory]
-    [InlineData("""(IDataProtectionProvider keys) => keys.CreateProtector("a").Protect("b")""", DependencyImpact.Start)]
+    [InlineData("""(IDataProtectionProvider keys) => keys.CreateProtector("a").Protect("b")""", DependencyStrength.Start)]
     [InlineData("() => 1", null)]
-    public async Task A_route_that_uses_the_key_ring_requires_its_store_at_first_use(string handler, DependencyImpact? expected)
+    public async Task A_route_that_uses_the_key_ring_requires_its_store_at_first_use(string handler, DependencyStrength? expected)
     {
         var project = await ReadAsync(
             "StackExchange.Redis",
@@ -154,7 +154,7 @@ public sealed class LibraryBehaviorTests
             "() => 1"
         );
 
-        Assert.Equal(DependencyImpact.Hard, FindImpact(project, "Members", "start-up"));
+        Assert.Equal(DependencyStrength.Hard, FindImpact(project, "Members", "start-up"));
         Assert.Null(FindImpact(project, "Members"));
     }
 }

@@ -100,7 +100,7 @@ internal static class SampleWebApp
             '\n',
             project.Entries.Select(e =>
                 $"{e.Name}: {string.Join(", ", e.Needs.OrderByDescending(n => n.Level).ThenBy(n => names[n.Dependency], StringComparer.Ordinal)
-            .Select(n => names[n.Dependency] + (n.Level == DependencyImpact.Hard ? "" : $" ({n.Level})") + FormatCondition(n.When)))}".TrimEnd()
+            .Select(n => names[n.Dependency] + (n.Level == DependencyStrength.Hard ? "" : $" ({n.Level})") + FormatCondition(n.When)))}".TrimEnd()
             )
         );
     }

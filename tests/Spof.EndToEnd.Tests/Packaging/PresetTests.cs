@@ -12,11 +12,8 @@ public sealed class PresetTests(PackedPackage package)
 
     private static readonly string[] Recommended =
     [
-        "SPOF1005",
         "SPOF1007",
         "SPOF2009",
-        "SPOF2011",
-        "SPOF2013",
         "SPOF3002",
         "SPOF3006",
         "SPOF4004",

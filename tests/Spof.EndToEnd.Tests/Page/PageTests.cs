@@ -236,7 +236,7 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
                                 0,
                                 target.Components[0] with
                                 {
-                                    LivesOn = target.Components[1].Id,
+                                    HostedBy = target.Components[1].Id,
                                 }
                             ),
                         };

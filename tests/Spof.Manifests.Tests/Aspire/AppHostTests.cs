@@ -283,7 +283,7 @@ public sealed class AppHostTests
         var model = Read("desk.WithReplicas(3);", [.. files.Chunk(2).Select(file => (file[0], file[1]))]);
 
         Assert.Equal(instances, GetDeskWorkload(model).Instances.Min);
-        Assert.Equal(instances < 3, GetDeskWorkload(model).FailedChecks.Any(c => c.RuleId == "SPOF6011"));
+        Assert.Equal(instances < 3, GetDeskWorkload(model).FailedChecks.Any(c => c.Kind == CheckKind.LostInPublishing));
         Assert.Equal(["Desk/Town.Desk.csproj"], GetDeskWorkload(model).Containers[0].Build!.ProjectFiles);
         Assert.DoesNotContain(model.Gaps, g => g.Kind != GapKind.Note);
     }

@@ -79,7 +79,7 @@ public sealed class ConceptTests
                 .Except(All.SelectMany(c => c.Line.Split(" | ")[0].Split(' '), (c, concept) => (concept, c.Format)))
         );
         Assert.Equal(
-            ResourceCatalog.Concepts.Keys.Where(concept => GetRule(concept) is not null && !IsGraphConcept(concept)).Order(),
+            ResourceCatalog.Concepts.Keys.Where(concept => GetRule(concept) is not null).Order(),
             Services.Select(cell => cell.Key.Concept).Distinct().Order()
         );
     }
@@ -112,9 +112,9 @@ public sealed class ConceptTests
         Assert.Contains(table + "\n", File.ReadAllText(path), StringComparison.Ordinal);
     }
 
-    private static string? GetRule(string concept) => ResourceCatalog.Concepts[concept].GetConstantText("rule");
-
-    private static bool IsGraphConcept(string concept) => GetRule(concept)?[4] == '7';
+    // Each kind of check has the name of its rule.
+    private static string? GetRule(string concept) =>
+        (string?)typeof(Text.RuleIds).GetField(ResourceCatalog.Concepts[concept].GetConstantText("kind") ?? "")?.GetValue(null);
 
     /// <summary>The services that have a check, and the first letters of the cloud formats in which they have it.</summary>
     private static string DescribeScope(string concept)
@@ -122,7 +122,7 @@ public sealed class ConceptTests
         var cloudFormats = Formats.Where(f => Services.Contains((concept, f))).ToArray();
         var cloudServices = string.Join(", ", cloudFormats.SelectMany(f => Services[(concept, f)]).Distinct());
         var initials = string.Join('/', cloudFormats.Select(f => f[0]));
-        return IsGraphConcept(concept) ? "all formats" : $"{cloudServices} ({initials})";
+        return $"{cloudServices} ({initials})";
     }
 
     private static string GetFormat(string type) =>

@@ -126,7 +126,7 @@ public sealed class VolumeTests
     )]
     [InlineData("Deployment", "{ name: d, persistentVolumeClaim: { claimName: elsewhere } }", null, RelocationPolicy.WithVolume)]
     [InlineData("Deployment", "{ name: d, persistentVolumeClaim: { claimName: data } }", "volumeName: pv", RelocationPolicy.None)]
-    [InlineData("StatefulSet", "", null, RelocationPolicy.OnceHostIsGone)]
+    [InlineData("StatefulSet", "", null, RelocationPolicy.AfterHostRemoval)]
     [InlineData(
         "StatefulSet",
         "{ name: d, persistentVolumeClaim: { claimName: data } }",

@@ -90,7 +90,7 @@ public sealed class AvailabilityTableTests
         {
             EntryPointId = Checkout,
             Mode = OperationMode.Read,
-            WhyNotExact = "a cycle is too large",
+            InexactReason = "a cycle is too large",
         };
         var answer = assessment.Targets[0].Availability!;
         Assert.Contains(

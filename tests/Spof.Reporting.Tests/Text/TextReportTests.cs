@@ -58,7 +58,7 @@ public sealed class TextReportTests
         var text = Write(
             Sample.CreateAssessment() with
             {
-                Targets = [new TargetAssessment { TargetId = "k8s", JointLosses = [loss] }],
+                Targets = [new TargetAssessment { TargetId = "k8s", CommonCauseFailures = [loss] }],
             },
             TextDetail.Detailed
         );
@@ -167,7 +167,7 @@ public sealed class TextReportTests
                         new TargetAssessment
                         {
                             TargetId = "k8s",
-                            LeftOut = [new SkippedAnalysis(AnalysisSection.Advice, "What to change was not asked for.")],
+                            SkippedAnalyses = [new SkippedAnalysis(AnalysisSection.Advice, "What to change was not asked for.")],
                         },
                     ],
                 }
@@ -260,8 +260,8 @@ public sealed class TextReportTests
     [Fact]
     public void Notes_are_counted_and_shown_only_in_detail()
     {
-        var assessment = Sample.CreateAssessment(Sample.CreateFinding("SPOF7002", FindingLevel.Note));
-        Assert.Contains("1 note (SPOF7002 1)", Write(assessment), StringComparison.Ordinal);
+        var assessment = Sample.CreateAssessment(Sample.CreateFinding("SPOF7005", FindingLevel.Note));
+        Assert.Contains("1 note (SPOF7005 1)", Write(assessment), StringComparison.Ordinal);
         Assert.DoesNotContain("NOTE ", Write(assessment), StringComparison.Ordinal);
         Assert.Contains("NOTE ", Write(assessment, TextDetail.Detailed), StringComparison.Ordinal);
     }

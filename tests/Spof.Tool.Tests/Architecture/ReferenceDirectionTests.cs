@@ -18,15 +18,17 @@ public sealed class ReferenceDirectionTests
         ["Spof.Files"] = ["Spof.Model"],
         ["Spof.Libraries"] = [],
         ["Spof.Libraries.Packages"] = [],
-        ["Spof.Code"] = ["SpofAnalyzers", "SpofAnalyzers.CodeFixes", "Spof.Model", "Spof.Files", "Spof.Libraries"],
+        ["Spof.Code"] = ["SpofAnalyzers", "Spof.Model", "Spof.Files", "Spof.Libraries"],
         ["Spof.Manifests"] = ["Spof.Model", "Spof.Files"],
         ["Spof.Linking"] = ["Spof.Model"],
         ["Spof.Analysis"] = ["Spof.Model"],
         ["Spof.Proving"] = ["Spof.Model", "Spof.Files", "Spof.Analysis", "Spof.Proving.Guard"],
         ["Spof.Proving.Guard"] = [],
         ["Spof.Reporting"] = ["Spof.Model", "Spof.Analysis"],
+        ["Spof.Fixing"] = ["SpofAnalyzers.CodeFixes", "Spof.Code", "Spof.Manifests", "Spof.Analysis", "Spof.Reporting"],
         ["Spof.Tool"] =
         [
+            "Spof.Fixing",
             "Spof.Model",
             "Spof.Files",
             "Spof.Libraries",

@@ -14,7 +14,7 @@ public sealed class BaseNameTests
     [InlineData(Unfetched, "scan --baseline " + Unfetched, 2, "is both a file and a Git ref")]
     [InlineData(Unfetched, "scan --baseline git:" + Unfetched, 2, "Git cannot find")]
     [InlineData("main", "scan --baseline git:main", 1, "1 new error")]
-    [InlineData("main", "scan --since main", 1, "1 new error")]
+    [InlineData("main", "scan --since main", 2, "both a file and a Git ref")]
     [InlineData("main", "diff git:main --merge-base --format json", 0, "\"isWorse\": true")]
     [InlineData("main", "scan --baseline ./main", 0, "nothing new")]
     [InlineData("other", "scan --baseline other", 0, "nothing new")]

@@ -204,7 +204,7 @@ public sealed class DiffTests : IDisposable
         await ExternalPrograms.RunGitAsync(_shop.Folder, "checkout", "--quiet", start);
 
         Assert.Equal(0, (await _shop.ScanAsync("--since", "main")).Code);
-        Assert.Equal(1, (await _shop.ScanAsync("--baseline", "main")).Code);
+        Assert.Equal(1, (await _shop.ScanAsync("--since", "git:main")).Code);
     }
 
     [Fact]

@@ -1,5 +1,5 @@
+using Spof.Analysis;
 using Spof.Model;
-using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Tests.Commands;
 
@@ -112,7 +112,7 @@ public sealed class GateTests
             strict: false
         );
 
-        Assert.Equal(new GateResult(ExitCode.Incomplete, "inconclusive: internal error in deploy/db.yaml:1"), result);
+        Assert.Equal(new GateResult(GateOutcome.Inconclusive, "inconclusive: internal error in deploy/db.yaml:1"), result);
         Assert.Equal(ExitCode.Passed, ordinary.Code);
     }
 
@@ -135,7 +135,7 @@ public sealed class GateTests
             Class = failureClass,
             Verdict = OutageCertainty.Certain,
         };
-        var assessment = CreateAssessment(level: null) with { Findings = [finding], LeastCoverage = 90 };
+        var assessment = CreateAssessment(level: null) with { Findings = [finding], MinimumCoverage = 90 };
 
         var result = QualityGate.Evaluate(assessment, FindingLevel.Error, strict: false);
 
@@ -148,7 +148,7 @@ public sealed class GateTests
         var result = QualityGate.Evaluate(
             CreateAssessment(FindingLevel.Error) with
             {
-                LeastCoverage = 90,
+                MinimumCoverage = 90,
             },
             FindingLevel.Error,
             strict: false
@@ -160,7 +160,7 @@ public sealed class GateTests
         Assert.Equal(
             ExitCode.GateFailed,
             QualityGate
-                .Evaluate(CreateAssessment(FindingLevel.Error) with { LeastCoverage = 87 }, FindingLevel.Error, strict: false)
+                .Evaluate(CreateAssessment(FindingLevel.Error) with { MinimumCoverage = 87 }, FindingLevel.Error, strict: false)
                 .Code
         );
     }
@@ -183,7 +183,8 @@ public sealed class GateTests
         {
             Findings = [CreateFinding(level, TargetRole.Analyzed) with { RuleId = rule }],
         };
-        Assert.Equal(new GateResult(code, reason), QualityGate.Evaluate(assessment, FindingLevel.Error, strict: false, budget));
+        var result = QualityGate.Evaluate(assessment, FindingLevel.Error, strict: false, budget);
+        Assert.Equal((code, reason), (result.Code, result.Reason));
     }
 
     [Fact]
@@ -200,7 +201,7 @@ public sealed class GateTests
             },
         };
         Assert.Equal(
-            new GateResult(ExitCode.Incomplete, "the availability of 'web' could not be estimated (gate.budget)"),
+            new GateResult(GateOutcome.Inconclusive, "the availability of 'web' could not be estimated (gate.budget)"),
             QualityGate.Evaluate(assessment, FindingLevel.Error, strict: false, enforceSlos: true)
         );
         EntryPointAvailability[] estimates =
@@ -252,7 +253,7 @@ public sealed class GateTests
         );
         Assert.Equal(
             (ExitCode.Incomplete, "inconclusive: coverage 77% is below 80% (gate.coverage)"),
-            Told(QualityGate.Evaluate(assessment with { LeastCoverage = 80 }, FindingLevel.Error, strict: false))
+            Told(QualityGate.Evaluate(assessment with { MinimumCoverage = 80 }, FindingLevel.Error, strict: false))
         );
 
         static (ExitCode, string) Told(GateResult result) => (result.Code, result.Reason);
@@ -289,7 +290,7 @@ public sealed class GateTests
             strict: false
         );
         Assert.Equal(
-            new GateResult(ExitCode.Passed, "passed (fail-on error), code only: no production deployment was found"),
+            new GateResult(GateOutcome.Passed, "passed (fail-on error), code only: no production deployment was found"),
             alone
         );
     }
@@ -304,7 +305,7 @@ public sealed class GateTests
         );
         Assert.Equal(
             ExitCode.Passed,
-            QualityGate.Evaluate(assessment with { LeastCoverage = 87 }, FindingLevel.Error, strict: true).Code
+            QualityGate.Evaluate(assessment with { MinimumCoverage = 87 }, FindingLevel.Error, strict: true).Code
         );
     }
 
@@ -380,7 +381,7 @@ public sealed class GateTests
         );
         Assert.Equal(
             new GateResult(
-                ExitCode.NothingToAnalyze,
+                GateOutcome.NothingToAnalyze,
                 "Nothing to analyze: no C# project of 'shop.slnx' could be read. Run 'spof doctor' for the reason."
             ),
             result

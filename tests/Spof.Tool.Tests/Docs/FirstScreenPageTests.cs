@@ -1,6 +1,6 @@
+using Spof.Analysis;
 using Spof.Model;
 using Spof.Reporting;
-using Spof.Tool.Scanning;
 using Spof.Tool.Tests.Samples;
 
 namespace Spof.Tool.Tests.Docs;

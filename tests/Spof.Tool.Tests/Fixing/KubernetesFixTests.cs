@@ -233,9 +233,9 @@ public sealed class KubernetesFixTests
     public void No_file_is_written_if_one_has_changed_since_it_was_read()
     {
         using var folder = new FixFolder(("a.yaml", "a"), ("b.yaml", "edited meanwhile"));
-        var files = new Tool.Fixing.EditableFiles(new(folder.Root));
+        var files = new Spof.Fixing.EditableFiles(new(folder.Root));
 
-        var error = Assert.Throws<UserError>(() => files.Write([new("a.yaml", "a", "A"), new("b.yaml", "b", "B")]));
+        var error = Assert.Throws<IOException>(() => files.Write([new("a.yaml", "a", "A"), new("b.yaml", "b", "B")]));
 
         Assert.Contains("'b.yaml' has changed", error.Message, StringComparison.Ordinal);
         Assert.Empty(folder.ChangedPaths);

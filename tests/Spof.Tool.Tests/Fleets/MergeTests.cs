@@ -490,7 +490,7 @@ public sealed class MergeTests
 
         var merged = await company.MergeAsync();
 
-        var open = Assert.Single(merged.Targets[0].OpenCalls);
+        var open = Assert.Single(merged.Targets[0].UnresolvedCalls);
         Assert.Equal(["GET /"], merged.System.Targets[0].EntryPoints.Single(e => e.Id == open.EntryPointId).Routes.ToArray());
         Assert.Equal(["GET /", "GET /hours"], FindService(merged, "shop/desk").Routes.Select(r => r.Name));
     }

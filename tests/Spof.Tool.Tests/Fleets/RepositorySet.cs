@@ -97,7 +97,7 @@ internal sealed class RepositorySet : IDisposable
                             .Order(StringComparer.Ordinal)
                             .Concat(
                                 answer
-                                    .OpenCalls.Where(open => open.EntryPointId == entry.Id)
+                                    .UnresolvedCalls.Where(open => open.EntryPointId == entry.Id)
                                     .SelectMany(open => open.Calls)
                                     .Select(call => $"({call.Text})")
                             )

@@ -111,13 +111,6 @@ public sealed class DaprSystemTests
             u is { Text: "loans", IsSoft: false }
         );
 
-    [Fact]
-    public async Task State_in_the_sidecar_is_a_warning() =>
-        Assert.Equal(
-            FindingLevel.Warning,
-            (await CreateCluster(Read, "spec: { type: state.in-memory }").GetFindingAsync("SPOF6013"))?.Level
-        );
-
     [Theory]
     [InlineData("""app.MapPost("/due", () => 1).WithTopic("events", "due");""", "other")]
     [InlineData("""app.MapPost("/due", [Dapr.Topic("events", "due")] () => 1);""", "other")]

@@ -141,7 +141,7 @@ public sealed class InstanceTests
     [Theory]
     [InlineData(2, "", "/v/loans.db", FindingLevel.Warning)]
     [InlineData(1, Claim, "/v/loans.db", FindingLevel.Note)]
-    [InlineData(1, Claim, "v/loans.db", FindingLevel.Note)]
+    [InlineData(1, Claim, "v/loans.db", FindingLevel.Warning)]
     [InlineData(1, Claim, "loans.db", FindingLevel.Warning)]
     public async Task A_database_file_is_a_warning_unless_it_is_on_a_volume(
         int replicas,

@@ -1,3 +1,4 @@
+using System.Reflection;
 using Spof.Model;
 using Spof.Tool.Tests.Commands;
 
@@ -38,5 +39,64 @@ public sealed class NameGuessTests
 
         Assert.Equal(exitCode, code);
         Assert.Equal(exitCode == 0, text.Contains("Assumed from the name not to serve users", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Renaming_workloads_and_projects_at_random_changes_no_error_or_warning()
+    {
+        var random = new Random(55);
+        Type[] guesses = [typeof(OperationsNames), typeof(OperationsNames).Assembly.GetType("Spof.Model.NonProductNames")!];
+        var words = guesses
+            .SelectMany(type => type.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic))
+            .SelectMany(field => (string[])field.GetValue(null)!)
+            .Distinct()
+            .ToArray();
+        random.Shuffle(words);
+
+        var expected = await ScanShopAsync("fleet-booking", "stock-ledger");
+
+        Assert.Equal(2, expected.Count(finding => finding == "SPOF7001 Error"));
+        await Assert.AllAsync(words.Chunk(2).Take(RandomCases.IsLongRun ? words.Length : 6), async pair =>
+            Assert.Equal(expected, await ScanShopAsync("fleet-" + pair[0], "stock-" + pair[^1]))
+        );
+    }
+
+    [Theory]
+    [InlineData("pricing-tool", true)]
+    [InlineData("pricing", false)]
+    public async Task A_program_that_only_its_name_excuses_is_listed(string name, bool isListed)
+    {
+        const string Route = """app.MapGet("/", () => 1);""";
+        var assessment = await new SmallSystem()
+            .AddProgram("desk", "", Route)
+            .AddProgram(name, "", Route)
+            .Deploy("desk", 2)
+            .ScanAsync();
+
+        Assert.Equal(isListed, assessment.System.Assumptions.Any(assumption => assumption.Id == Assumption.GuessedToolId));
+        Assert.Equal(!isListed, assessment.System.UnjoinedPrograms.Any());
+    }
+
+    private static async Task<string[]> ScanShopAsync(string front, string back)
+    {
+        var assessment = await new SmallSystem()
+            .AddProgram(front, "", """app.MapGet("/", () => new HttpClient().GetStringAsync(app.Configuration["Next"]));""")
+            .AddProgram(back, "", """app.MapGet("/", () => 1);""")
+            .Deploy(front, 1, SmallSystem.FormatVariable("Next", "http://" + back))
+            .Deploy(back, 1)
+            .AddObject(
+                "networking.k8s.io/v1",
+                "Ingress",
+                "web",
+                $"spec: {{ defaultBackend: {{ service: {{ name: {front}, port: {{ number: 80 }} }} }} }}"
+            )
+            .ScanAsync();
+        return
+        [
+            .. assessment
+                .AnalyzedFindings.Where(f => f.Level >= FindingLevel.Warning)
+                .Select(f => $"{f.RuleId} {f.Level}")
+                .Order(),
+        ];
     }
 }

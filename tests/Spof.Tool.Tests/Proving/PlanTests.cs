@@ -189,6 +189,14 @@ public sealed class PlanTests : IDisposable
     }
 
     [Fact]
+    public async Task Init_names_an_invalid_OpenAPI_file()
+    {
+        _folder.Add("Shop/Shop.json", """{ "openapi": "3.0.1", "paths": """);
+
+        Assert.Contains("Shop.json was ignored", (await _folder.RunAsync("prove", "init")).Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_change_outside_the_programs_starts_nothing()
     {
         await ExternalPrograms.CommitAsync(_folder.Root);

@@ -79,9 +79,12 @@ public sealed class ProofRuleTests
     }
 
     [Theory]
-    [InlineData(DependencyImpact.Unknown, DependencyImpact.Soft)]
-    [InlineData(DependencyImpact.Hard, DependencyImpact.Hard)]
-    public void An_observation_never_removes_a_dependency_that_the_code_shows(DependencyImpact scanned, DependencyImpact expected)
+    [InlineData(DependencyStrength.Unknown, DependencyStrength.Soft)]
+    [InlineData(DependencyStrength.Hard, DependencyStrength.Hard)]
+    public void An_observation_never_removes_a_dependency_that_the_code_shows(
+        DependencyStrength scanned,
+        DependencyStrength expected
+    )
     {
         var entry = new ProgramEntry(EntryKind.Route, "GET /", [new("db", scanned, AccessModes.Both, null, [])], null, []);
         var project = new CodeProject

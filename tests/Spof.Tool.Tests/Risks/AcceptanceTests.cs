@@ -113,7 +113,7 @@ public sealed class AcceptanceTests : IDisposable
     }
 
     [Theory]
-    [InlineData("rule: SPOF7002, node: orders-db", "the acceptance of SPOF7002 of 'orders-db' is stale")]
+    [InlineData("rule: SPOF7005, node: orders-db", "the acceptance of SPOF7005 of 'orders-db' is stale")]
     [InlineData("finding: 0123456789", "the acceptance of 0123456789 is stale")]
     [InlineData("rule: SPOF7001, node: orders-db, entryPoints: [admin]", "does not cover web; the finding stays open")]
     public async Task An_entry_that_matches_no_finding_is_listed_and_does_not_fail_the_scan(string which, string note)

@@ -133,7 +133,7 @@ public sealed class EShopOnContainersTests
         );
 
         // Both call an identity service whose address comes from a shell variable.
-        Assert.All([Id + "webmvc#:5100", Id + "webspa#:5104"], id => Assert.Contains(id, database.NotKnown));
+        Assert.All([Id + "webmvc#:5100", Id + "webspa#:5104"], id => Assert.Contains(id, database.MayBeDown));
         Assert.Equal(OutageCertainty.Possible, Assert.Single(findings, f => f.NodeName == "nosqldata").Verdict);
     }
 

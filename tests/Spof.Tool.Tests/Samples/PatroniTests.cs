@@ -7,8 +7,6 @@ namespace Spof.Tool.Tests.Samples;
 /// </summary>
 public sealed class PatroniTests
 {
-    private static readonly string[] EtcdPairs = ["etcd1+etcd2", "etcd1+etcd3", "etcd2+etcd3"];
-
     [Fact]
     public async Task Three_technologies_in_one_image_are_distinguished_by_command()
     {
@@ -62,11 +60,7 @@ public sealed class PatroniTests
         Assert.Equal((id + "/haproxy", FindingLevel.Error, OutageCertainty.Certain), (proxy.NodeId, proxy.Level, proxy.Verdict));
         Assert.Equal(port, proxy.Chain[0].At.ToString());
         Assert.Equal("domain:host/" + id["compose:".Length..], Assert.Single(findings, f => f.RuleId == "SPOF7003").NodeId);
-        Assert.Equal(
-            EtcdPairs.Select(p => id + "/" + p.Replace("+", "+" + id + "/", StringComparison.Ordinal)),
-            findings.Where(f => f.RuleId == "SPOF7002").Select(f => f.NodeId)
-        );
-        Assert.Equal(5, findings.Length);
+        Assert.Equal(2, findings.Length);
     }
 
     [Fact]

@@ -53,13 +53,13 @@ internal static class ShapeTable
         new(
             "11-rabbitmq-one-host",
             "RabbitMQ on one host without recovery",
-            ["SPOF1001", "SPOF2013", "SPOF2014"],
+            ["SPOF1001", "SPOF2009", "SPOF2014"],
             "endpoint list, recovery on"
         ),
         new(
             "12-kafka-one-broker",
             "Kafka producer with one broker that waits for the leader only",
-            ["SPOF2013"],
+            ["SPOF2009"],
             "several brokers, all replicas acknowledge"
         ),
         new("13-static-sessions", "static map of sessions", ["SPOF4001"], "copy of what a database holds, read through"),

@@ -232,17 +232,19 @@ public sealed class DatabaseWithoutRetryRuleTests
             );
 
     [Fact]
-    public Task Migrators_and_engines_that_retry_by_default_are_not_analyzed() =>
-        Task.WhenAll(
-            new RuleTest
-            {
-                Analyzer = new DefaultRulesAnalyzer(),
-                Rule = "SPOF2003",
-                AssemblyName = "Shop.Migrator",
-            }.VerifyAsync(CreateContextSource("UseSqlServer(text)")),
-            CreateRuleTest()
-                .VerifyAsync(CreateContextSource("ConfigureSqlEngine(e => e.EnableRetryOnFailureByDefault()).UseSqlServer(text)"))
-        );
+    public Task An_engine_that_retries_by_default_is_not_reported() =>
+        CreateRuleTest()
+            .VerifyAsync(CreateContextSource("ConfigureSqlEngine(e => e.EnableRetryOnFailureByDefault()).UseSqlServer(text)"));
+
+    [Theory]
+    [InlineData("host.StopApplication();", "UseSqlServer")]
+    [InlineData("", "[|UseSqlServer|]")]
+    public Task A_program_that_migrates_is_exempt_only_if_it_then_stops(string stop, string provider) =>
+        CreateRuleTest()
+            .VerifyAsync(
+                CreateContextSource(provider + "(text)")
+                    + $"class Job {{ void Run(DbContext db, Microsoft.Extensions.Hosting.IHostApplicationLifetime host) {{ db.Database.Migrate(); {stop} }} }}"
+            );
 
     [Theory]
     [InlineData(

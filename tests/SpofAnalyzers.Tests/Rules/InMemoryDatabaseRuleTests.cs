@@ -133,10 +133,8 @@ public sealed class InMemoryDatabaseRuleTests
         CreateRuleTest().VerifyAsync(CreateProgram("", more));
 
     [Theory]
-    [InlineData("Shop.Sample")]
-    [InlineData("BlazorDemo")]
     [InlineData("Shop.Tests")]
-    public Task Samples_demos_and_tests_are_not_analyzed(string assembly) =>
+    public Task Tests_are_not_analyzed(string assembly) =>
         CreateRuleTest(assembly)
             .VerifyAsync(CreateProgram("services.AddDbContext<OrdersDb>(o => o.UseInMemoryDatabase(\"orders\"));"));
 }

@@ -90,7 +90,6 @@ public sealed class InMemoryJobStoreRuleTests
     [InlineData(
         "builder.Services.AddQuartz(q => { if (args.Length > 0) { q.UseInMemoryStore(); } else { q.UsePersistentStore(s => { }); } });"
     )]
-    [InlineData("builder.Services.AddQuartz(q => q.AddJob<PriceRefresh>(j => { }));")]
     [InlineData(
         "var settings = new System.Collections.Specialized.NameValueCollection { [\"quartz.jobStore.type\"] = \"Quartz.Impl.AdoJobStore.JobStoreTX, Quartz\" }; builder.Services.AddQuartz(settings);"
     )]

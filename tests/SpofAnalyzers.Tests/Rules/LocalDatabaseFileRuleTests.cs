@@ -127,19 +127,11 @@ public sealed class LocalDatabaseFileRuleTests
         CreateRuleTest().VerifyAsync(CreateProgram("", more));
 
     [Fact]
-    public Task Tools_and_samples_are_not_analyzed() =>
-        Task.WhenAll(
-            new RuleTest
-            {
-                Analyzer = new DefaultRulesAnalyzer(),
-                Rule = "SPOF2005",
-                Options = ["spof.application_kind = tool"],
-            }.VerifyAsync(CreateProgram("services.AddDbContext<OrdersDb>(o => o.UseSqlite(\"Data Source=orders.db\"));")),
-            new RuleTest
-            {
-                Analyzer = new DefaultRulesAnalyzer(),
-                Rule = "SPOF2005",
-                AssemblyName = "Shop.Sample",
-            }.VerifyAsync(CreateProgram("services.AddDbContext<OrdersDb>(o => o.UseSqlite(\"Data Source=orders.db\"));"))
-        );
+    public Task Tools_are_not_analyzed() =>
+        new RuleTest
+        {
+            Analyzer = new DefaultRulesAnalyzer(),
+            Rule = "SPOF2005",
+            Options = ["spof.application_kind = tool"],
+        }.VerifyAsync(CreateProgram("services.AddDbContext<OrdersDb>(o => o.UseSqlite(\"Data Source=orders.db\"));"));
 }

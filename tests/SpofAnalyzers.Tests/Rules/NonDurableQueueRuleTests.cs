@@ -60,8 +60,6 @@ public sealed class NonDurableQueueRuleTests
     [InlineData("await channel.QueueDeclareAsync(\"orders\");")]
     [InlineData("await channel.QueueDeclareAsync(args[1], true, false, false);")]
     [InlineData("await channel.QueueDeclareAsync(\"orders\", args.Length > 0, false, false);")]
-    [InlineData("await channel.QueueDeclareAsync(\"orders-dead-letter\", true, false, false);")]
-    [InlineData("await channel.QueueDeclareAsync(\"rpc.reply\", false, false, false);")]
     [InlineData("await channel.QueueDeclareAsync(\"orders\", true, false, false, null, passive: true);")]
     [InlineData("if (builder.Environment.IsDevelopment()) { await channel.QueueDeclareAsync(\"orders\", true, false, false); }")]
     public Task Replicated_private_and_unknown_queues_are_not_reported(string statements) => VerifyAsync(statements);

@@ -28,7 +28,7 @@ public sealed class SingleBrokerRuleTests
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
-            Rule = "SPOF2013",
+            Rule = "SPOF2009",
             Libraries = Libraries,
             AdditionalFiles = files,
         }.VerifyAsync(
@@ -128,7 +128,7 @@ public sealed class SingleBrokerRuleTests
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
-            Rule = "SPOF2013",
+            Rule = "SPOF2009",
             Options = ["spof.connection_names_ignored = Rabbit:Host"],
             AdditionalFiles = [("appsettings.json", """{ "Rabbit": { "Host": "rabbit1.corp" } }""")],
         }.VerifyAsync(

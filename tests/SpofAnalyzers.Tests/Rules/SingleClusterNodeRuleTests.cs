@@ -1,4 +1,3 @@
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -94,7 +93,7 @@ public sealed class SingleClusterNodeRuleTests
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
-            Rule = "SPOF2011",
+            Rule = "SPOF2009",
             Libraries = Libraries,
             AdditionalFiles = files,
         }.VerifyAsync(
@@ -169,48 +168,8 @@ public sealed class SingleClusterNodeRuleTests
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
-            Rule = "SPOF2011",
+            Rule = "SPOF2009",
             Libraries = Libraries,
             Options = ["spof.managed_suffixes = search.shop.com"],
         }.VerifyAsync("""var s = new Elastic.Transport.SingleNodePool(new Uri("https://search.shop.com:9200"));""");
-
-    private static string CreateNodePoolSource(string body) =>
-        $$"""
-            using System;
-            using Elastic.Clients.Elasticsearch;
-            using Elastic.Transport;
-            public class Search
-            {
-                {{body}}
-            }
-            """;
-
-    private static Task VerifyFixAsync(string before, string after, bool remains = true) =>
-        new FixTest<DefaultRulesAnalyzer, SingleClusterNodeCodeFix>("SPOF2011")
-        {
-            Libraries = Libraries,
-            Remains = remains,
-        }.VerifyAsync(CreateNodePoolSource(before), CreateNodePoolSource(after));
-
-    /// <summary>The fix creates a pool that can hold more nodes but adds none, so the rule still reports the result.</summary>
-    [Theory]
-    [InlineData(
-        "public ElasticsearchClientSettings A() => new([|new SingleNodePool(new Uri(\"https://es01.corp:9200\"))|]);",
-        "public ElasticsearchClientSettings A() => new([|new StaticNodePool(new[] { new Uri(\"https://es01.corp:9200\") })|]);"
-    )]
-    [InlineData(
-        "public NodePool A() { var pool = [|new SingleNodePool(uri: new Uri(\"https://es01.corp:9200\"))|]; return pool; }",
-        "public NodePool A() { var pool = [|new StaticNodePool(new[] { new Uri(\"https://es01.corp:9200\") })|]; return pool; }"
-    )]
-    [InlineData(
-        "public OpenSearch.Net.IConnectionPool A() => [|new OpenSearch.Net.SingleNodeConnectionPool(new Uri(\"https://os1.corp\"))|]; public NodePool B() => [|new SingleNodePool(new Uri(\"https://es01.corp\"))|];",
-        "public OpenSearch.Net.IConnectionPool A() => [|new OpenSearch.Net.StaticConnectionPool(new[] { new Uri(\"https://os1.corp\") })|]; public NodePool B() => [|new StaticNodePool(new[] { new Uri(\"https://es01.corp\") })|];"
-    )]
-    public Task The_fix_moves_the_node_into_a_multi_node_pool(string before, string after) => VerifyFixAsync(before, after);
-
-    [Theory]
-    [InlineData("public SingleNodePool A() => [|new SingleNodePool(new Uri(\"https://es01.corp:9200\"))|];")]
-    [InlineData("public ElasticsearchClient A() => [|new ElasticsearchClient(new Uri(\"https://es01.corp:9200\"))|];")]
-    public Task No_fix_is_offered_if_the_code_names_the_pool_or_has_none(string code) =>
-        VerifyFixAsync(code, code, remains: false);
 }

@@ -13,8 +13,8 @@ public sealed class SingleEndpointSeverityTests
     [Theory]
     [InlineData("SPOF2009", Redis, "builder.Configuration[\"Host\"]!", DiagnosticSeverity.Warning)]
     [InlineData("SPOF2009", Redis, "\"10.0.3.17\"", DiagnosticSeverity.Info)]
-    [InlineData("SPOF2013", RabbitMq, "builder.Configuration[\"Host\"]!", DiagnosticSeverity.Warning)]
-    [InlineData("SPOF2013", RabbitMq, "\"10.0.3.17\"", DiagnosticSeverity.Info)]
+    [InlineData("SPOF2009", RabbitMq, "builder.Configuration[\"Host\"]!", DiagnosticSeverity.Warning)]
+    [InlineData("SPOF2009", RabbitMq, "\"10.0.3.17\"", DiagnosticSeverity.Info)]
     public async Task The_severity_depends_on_where_the_host_is_set(
         string rule,
         string client,

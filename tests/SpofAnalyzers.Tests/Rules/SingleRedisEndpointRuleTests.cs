@@ -71,7 +71,7 @@ public sealed class SingleRedisEndpointRuleTests
                 )
         );
         var message = found.GetMessage(System.Globalization.CultureInfo.InvariantCulture);
-        Assert.Contains("'cache.contoso.com' (Production)", message, StringComparison.Ordinal);
+        Assert.Contains("(Production) lists only 'cache.contoso.com'", message, StringComparison.Ordinal);
         Assert.DoesNotContain("hunter2", message, StringComparison.Ordinal);
     }
 

@@ -29,7 +29,7 @@ public sealed class SingleServerListRuleTests
         new RuleTest
         {
             Analyzer = new DefaultRulesAnalyzer(),
-            Rule = "SPOF1005",
+            Rule = "SPOF2009",
             Libraries = Libraries,
             AdditionalFiles = files,
         }.VerifyAsync(
@@ -108,11 +108,11 @@ public sealed class SingleServerListRuleTests
     [InlineData("""{ "Services": { "Catalog": "https://catalog.corp" } }""")]
     [InlineData("""{ "Billing": { "catalog": { "https": [ "https://catalog.corp" ] } } }""")]
     public Task Service_discovery_settings_are_checked_for_a_single_endpoint(string json) =>
-        new SettingsTest("SPOF1005").VerifyAsync(("appsettings.json", json));
+        new SettingsTest("SPOF2009").VerifyAsync(("appsettings.json", json));
 
     [Fact]
     public Task An_endpoint_added_by_an_overlay_counts_as_an_alternative() =>
-        new SettingsTest("SPOF1005").VerifyAsync(
+        new SettingsTest("SPOF2009").VerifyAsync(
             ("appsettings.json", """{ "Services": { "catalog": { "https": [ "https://a.corp" ] } } }"""),
             ("appsettings.Production.json", """{ "Services": { "catalog": { "https": { "1": "https://b.corp" } } } }""")
         );

@@ -45,12 +45,16 @@ public sealed class UnprotectedClientFixTests
             "http.GetStringAsync(\"v1/charges\")"
         );
 
-    [Fact]
-    public Task No_fix_is_offered_for_a_timeout_that_the_handler_would_shorten()
+    [Theory]
+    [InlineData("FromMinutes(10)")]
+    [InlineData("FromSeconds(20)")]
+    public Task No_fix_is_offered_for_a_timeout_that_the_handler_would_shorten(string timeout)
     {
-        const string Registration =
-            "builder.Services.[|AddHttpClient<Stripe>|](c => { c.BaseAddress = new Uri(\"https://api.stripe.com\"); c.Timeout = TimeSpan.FromMinutes(10); });";
-        return VerifyAsync(Registration, Registration);
+        var registration =
+            "builder.Services.[|AddHttpClient<Stripe>|](c => { c.BaseAddress = new Uri(\"https://api.stripe.com\"); c.Timeout = TimeSpan."
+            + timeout
+            + "; });";
+        return VerifyAsync(registration, registration);
     }
 
     [Fact]

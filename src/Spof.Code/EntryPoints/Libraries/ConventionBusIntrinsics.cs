@@ -13,7 +13,7 @@ internal sealed class ConventionBusIntrinsics(CallGraph graph, LibraryUses uses)
     [
         .. graph.Dependencies.Models.Libraries.Select(library => library.ConventionBus).OfType<ConventionBusModel>(),
     ];
-    private readonly ClientConnection _brokers = ClientConnection.ToBrokers(graph.Dependencies);
+    private readonly ClientConnection _brokers = graph.Dependencies.ConnectToBrokers();
     private ConventionBusModel? _bus;
     private List<ClosedMethod> _handlers = [];
 

@@ -11,7 +11,7 @@ internal sealed class OutboxIntrinsics(CallGraph graph, LibraryUses uses) : IInt
         .. graph.Dependencies.Models.Libraries.Select(library => library.Outbox).OfType<OutboxModel>(),
     ];
     private readonly List<(OutboxModel Outbox, EvaluatedCall Call)> _registrations = [];
-    private readonly ClientConnection _brokers = ClientConnection.ToBrokers(graph.Dependencies);
+    private readonly ClientConnection _brokers = graph.Dependencies.ConnectToBrokers();
 
     public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {

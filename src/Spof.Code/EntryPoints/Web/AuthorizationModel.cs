@@ -35,7 +35,7 @@ internal sealed class AuthorizationModel : IIntrinsic
     public void AddToEntryPoint(ProgramEntryPoint entry, IReadOnlyList<EvaluatedCall> conventions)
     {
         var scope = entry.Scope;
-        if (entry.Category != EntryCategory.Health)
+        if (entry.Category != EntryKind.Health)
         {
             _authentication.AddOptionalAuthentication(scope);
         }

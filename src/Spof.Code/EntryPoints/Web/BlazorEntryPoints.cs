@@ -51,7 +51,7 @@ internal static class BlazorEntryPoints
                 var scope = graph.CreateScope(route.Syntax);
                 nodes.ToList().ForEach(scope.AddEdge);
                 var path = RouteNames.Join(WebApplicationModel.GetPrefix(mapping), WebApplicationModel.GetTemplate(route));
-                return web.CreateEndpoint(EntryCategory.Route, $"{method} {path}", scope, mapping, page.GetAttributes());
+                return web.CreateEndpoint(EntryKind.Route, $"{method} {path}", scope, mapping, page.GetAttributes());
             }
         }
 

@@ -36,7 +36,7 @@ internal static class FastEndpointsEntryPoints
                 HandlerInvoker.CallWithInjection(endpoint, scope, "OnBeforeHandleAsync", "HandleAsync", "ExecuteAsync");
                 AddProcessorsAndAuthorization(calls, type, web, scope);
                 var fullPath = RouteNames.Join(RouteNames.Join(prefix, group), path);
-                entries.Add(new(EntryCategory.Route, $"{method.ToUpperInvariant()} {fullPath}", scope));
+                entries.Add(new(EntryKind.Route, $"{method.ToUpperInvariant()} {fullPath}", scope));
             }
         }
 

@@ -96,7 +96,7 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
         }
 
         var path = RouteNames.Join(WebApplicationModel.GetPrefix(mapping), TextIntrinsics.ToTemplate(mapping[0]) ?? "{path}");
-        return new(EntryCategory.Health, "GET " + path, scope)
+        return new(EntryKind.Health, "GET " + path, scope)
         {
             MappingCall = mapping,
             Condition = mapping.Condition,

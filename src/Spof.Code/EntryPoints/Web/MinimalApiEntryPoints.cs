@@ -143,8 +143,8 @@ internal static class MinimalApiEntryPoints
         }
 
         var category = HealthCheckAddresses.IsHealthCheckPath(name.Substring(name.IndexOf(' ') + 1))
-            ? EntryCategory.Health
-            : EntryCategory.Route;
+            ? EntryKind.Health
+            : EntryKind.Route;
         return web.CreateEndpoint(category, name, scope, mapping, (handler as Function)?.Method.GetAllAttributes() ?? []);
 
         bool IsForwardingDestination(RemoteDependency dependency) =>

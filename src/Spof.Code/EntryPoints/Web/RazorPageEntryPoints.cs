@@ -46,7 +46,7 @@ internal static class RazorPageEntryPoints
 
                     filters.AddToEntryPoint(scope, instance, attributes);
                     entries.Add(
-                        web.CreateEndpoint(EntryCategory.Route, name, scope, mapping, attributes, GetConventions(page, graph))
+                        web.CreateEndpoint(EntryKind.Route, name, scope, mapping, attributes, GetConventions(page, graph))
                     );
                 }
             }

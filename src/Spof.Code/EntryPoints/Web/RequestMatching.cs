@@ -15,7 +15,7 @@ internal static class RequestMatching
     {
         if (
             variable.Kind != VariableKind.Request
-            || entry.Category is not (EntryCategory.Route or EntryCategory.Health)
+            || entry.Category is not (EntryKind.Route or EntryKind.Health)
             || entry.Name.Split([' '], 2) is not [var verb, var template]
         )
         {

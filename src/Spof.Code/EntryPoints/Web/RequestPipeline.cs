@@ -19,7 +19,7 @@ internal sealed class RequestPipeline(WebApplicationModel web)
     ];
 
     /// <summary>The registration method, base type, filter methods and entry point category of each kind of filter.</summary>
-    private static readonly (string Call, string BaseType, string[] Methods, EntryCategory Category)[] FilterKinds =
+    private static readonly (string Call, string BaseType, string[] Methods, EntryKind Category)[] FilterKinds =
     [
         (
             "Add",
@@ -30,16 +30,16 @@ internal sealed class RequestPipeline(WebApplicationModel web)
                 "ClientStreamingServerHandler",
                 "DuplexStreamingServerHandler",
             ],
-            EntryCategory.GrpcMethod
+            EntryKind.GrpcMethod
         ),
-        ("AddFilter", "IHubFilter", ["InvokeMethodAsync"], EntryCategory.HubMethod),
-        ("UseConsumeFilter", "IFilter", ["Send"], EntryCategory.Consumer),
+        ("AddFilter", "IHubFilter", ["InvokeMethodAsync"], EntryKind.HubMethod),
+        ("UseConsumeFilter", "IFilter", ["Send"], EntryKind.Consumer),
     ];
 
     private readonly CallGraph _graph = web.Graph;
     private readonly Dictionary<EvaluatedCall, CallNode> _endpointFilters = [];
     private List<PipelineStep>? _middleware;
-    private ILookup<EntryCategory, PipelineStep>? _filters;
+    private ILookup<EntryKind, PipelineStep>? _filters;
 
     /// <summary>Returns the condition under which a request enters a pipeline branch.</summary>
     public static Condition EvaluatePredicate(EvaluatedCall branch, CallGraph graph)
@@ -176,7 +176,7 @@ internal sealed class RequestPipeline(WebApplicationModel web)
         }
     }
 
-    private ILookup<EntryCategory, PipelineStep> FindFilters()
+    private ILookup<EntryKind, PipelineStep> FindFilters()
     {
         var steps =
             from filter in FilterKinds
@@ -187,12 +187,12 @@ internal sealed class RequestPipeline(WebApplicationModel web)
         return steps.ToLookup(pair => pair.Category, pair => pair.Step);
     }
 
-    private PipelineStep CreateFilterStep(EvaluatedCall call, ClosedType type, string[] methods, EntryCategory category)
+    private PipelineStep CreateFilterStep(EvaluatedCall call, ClosedType type, string[] methods, EntryKind category)
     {
         var node = HandlerInvoker.CreateSharedStep(_graph, call.NameSyntax, scope =>
             HandlerInvoker.CallWithInjection(HandlerInvoker.CreateInstance(type, scope), scope, methods)
         );
-        var isForOneMessage = category == EntryCategory.Consumer && type.Arguments.IsEmpty;
+        var isForOneMessage = category == EntryKind.Consumer && type.Arguments.IsEmpty;
         var condition = isForOneMessage ? call.Condition.And(CreateUnknownCondition(call)) : call.Condition;
         return new PipelineStep(call, node, condition);
     }

@@ -20,14 +20,14 @@ internal static class RpcEntryPoints
             from service in GetMappedClasses(web, "MapGrpcService", services)
             from method in HandlerInvoker.GetPublicMethods(service.Type)
             where IsGrpcMethod(method) || (HasNoBaseClass(service.Type) && !method.Method.IsOverride)
-            select CreateEntryPoint(EntryCategory.GrpcMethod, "grpc", service, method, web);
+            select CreateEntryPoint(EntryKind.GrpcMethod, "grpc", service, method, web);
         List<ProgramEntryPoint> entries = [.. grpcEntries];
 
         var hubEntries =
             from hub in GetMappedClasses(web, "MapHub", types.GetSubclassesOfLibraryType("Hub"))
             from method in HandlerInvoker.GetPublicMethods(hub.Type)
             where !method.Method.IsOverride || method.Method.Name == "OnConnectedAsync"
-            select CreateEntryPoint(EntryCategory.HubMethod, "hub", hub, method, web);
+            select CreateEntryPoint(EntryKind.HubMethod, "hub", hub, method, web);
         entries.AddRange(hubEntries);
 
         var actorEntries =
@@ -57,7 +57,7 @@ internal static class RpcEntryPoints
         ];
 
     private static ProgramEntryPoint CreateEntryPoint(
-        EntryCategory category,
+        EntryKind category,
         string prefix,
         (ClosedType Type, EvaluatedCall? Mapping) owner,
         ClosedMethod method,
@@ -86,6 +86,6 @@ internal static class RpcEntryPoints
             HandlerInvoker.CallWithInjection(actor, method, scope);
         }
 
-        return new(EntryCategory.Route, ActorRoutePrefix + name, scope) { Condition = registration.Condition };
+        return new(EntryKind.Route, ActorRoutePrefix + name, scope) { Condition = registration.Condition };
     }
 }

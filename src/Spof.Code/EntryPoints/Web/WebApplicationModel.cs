@@ -73,7 +73,7 @@ internal sealed class WebApplicationModel
 
     /// <summary>Creates an entry point for a route, with the endpoint filters and the authorization that apply to it.</summary>
     public ProgramEntryPoint CreateEndpoint(
-        EntryCategory category,
+        EntryKind category,
         string name,
         CallScope scope,
         EvaluatedCall? mapping,
@@ -100,10 +100,7 @@ internal sealed class WebApplicationModel
     /// <summary>Adds the path base to the name of a route and redacts possible secrets.</summary>
     public ProgramEntryPoint NormalizeRouteName(ProgramEntryPoint entry)
     {
-        if (
-            entry.Category is not (EntryCategory.Route or EntryCategory.Health)
-            || entry.Name.Split([' '], 2) is not [var verb, var path]
-        )
+        if (entry.Category is not (EntryKind.Route or EntryKind.Health) || entry.Name.Split([' '], 2) is not [var verb, var path])
         {
             return entry;
         }

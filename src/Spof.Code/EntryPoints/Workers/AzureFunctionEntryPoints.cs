@@ -67,11 +67,11 @@ internal static class AzureFunctionEntryPoints
         }
     }
 
-    private static IEnumerable<(EntryCategory Category, string Name)> GetEntryPointNames(string function, EvaluatedCall trigger)
+    private static IEnumerable<(EntryKind Category, string Name)> GetEntryPointNames(string function, EvaluatedCall trigger)
     {
         if (trigger.Name != "HttpTrigger")
         {
-            var category = trigger.Name == "TimerTrigger" ? EntryCategory.Job : EntryCategory.Consumer;
+            var category = trigger.Name == "TimerTrigger" ? EntryKind.Job : EntryKind.Consumer;
             return [(category, ConsumerEntryPoints.FormatEntryPointName(category, function))];
         }
 
@@ -80,10 +80,10 @@ internal static class AzureFunctionEntryPoints
             .Arguments.Where(argument => argument.Position >= 0)
             .Select(argument => argument.Value.AsString)
             .OfType<string>();
-        return methods.DefaultIfEmpty("ANY").Select(method => (EntryCategory.Route, $"{method.ToUpperInvariant()} {path}"));
+        return methods.DefaultIfEmpty("ANY").Select(method => (EntryKind.Route, $"{method.ToUpperInvariant()} {path}"));
     }
 
-    private static ProgramEntryPoint CreateEntryPoint(EntryCategory category, string name, ClosedMethod method, CallGraph graph)
+    private static ProgramEntryPoint CreateEntryPoint(EntryKind category, string name, ClosedMethod method, CallGraph graph)
     {
         var scope = graph.CreateScope(method.Method.GetSyntax());
         AddBindings(method.Method, scope);

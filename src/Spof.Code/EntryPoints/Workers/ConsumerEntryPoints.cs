@@ -21,20 +21,14 @@ internal static class ConsumerEntryPoints
         var libraryWorkers = graph.Dependencies.Models.EntryPoints.SelectMany(model => FindLibraryWorkers(model, graph));
         var customConsumers = FindConsumerInterfaceImplementations(graph)
             .Concat(FindSubscribers(graph))
-            .Select(type => new WorkerDefinition(
-                type.Name,
-                type,
-                GetContractMethods(type),
-                EntryCategory.Consumer,
-                Server: null
-            ));
+            .Select(type => new WorkerDefinition(type.Name, type, GetContractMethods(type), EntryKind.Consumer, Server: null));
         var listeners = bus.GetListeners()
             .GroupBy(handler => handler.Owner)
             .Select(handlers => new WorkerDefinition(
                 handlers.Key.Name,
                 handlers.Key,
                 [.. handlers],
-                EntryCategory.Consumer,
+                EntryKind.Consumer,
                 Server: null
             ));
         var workers = libraryWorkers.Concat(customConsumers).Concat(listeners).Where(worker => worker.Methods.Count > 0);
@@ -45,17 +39,17 @@ internal static class ConsumerEntryPoints
     }
 
     /// <summary>Returns the name of an entry point that is not a route.</summary>
-    public static string FormatEntryPointName(EntryCategory category, string name) =>
+    public static string FormatEntryPointName(EntryKind category, string name) =>
         category switch
         {
-            EntryCategory.Consumer => "consume " + name,
-            EntryCategory.Job => "job " + name,
+            EntryKind.Consumer => "consume " + name,
+            EntryKind.Job => "job " + name,
             _ => "background " + name,
         };
 
     private static IEnumerable<WorkerDefinition> FindLibraryWorkers(EntryPointModel model, CallGraph graph)
     {
-        var category = (EntryCategory)Enum.Parse(typeof(EntryCategory), model.Kind.ToString());
+        var category = (EntryKind)Enum.Parse(typeof(EntryKind), model.Kind.ToString());
         var server = model.Library.Server;
         if (model.BaseType is { } baseType)
         {
@@ -129,9 +123,9 @@ internal static class ConsumerEntryPoints
         // A worker that is a single method is named "Type.Method".
         var declaration = worker.Name.Contains('.') ? worker.Methods[0].Method : (ISymbol)worker.Type.Symbol;
         var scope = graph.CreateScope(declaration.GetSyntax());
-        if (worker.Category == EntryCategory.Consumer)
+        if (worker.Category == EntryKind.Consumer)
         {
-            scope.AddRemoteCall(new(ClientConnection.ToBrokers(graph.Dependencies, worker.Server), scope.Location));
+            scope.AddRemoteCall(new(graph.Dependencies.ConnectToBrokers(worker.Server), scope.Location));
         }
 
         var instance = worker.Type.IsConcrete ? HandlerInvoker.CreateInstance(worker.Type, scope, isWorker: true) : Value.Unknown;
@@ -144,7 +138,7 @@ internal static class ConsumerEntryPoints
         string Name,
         ClosedType Type,
         List<ClosedMethod> Methods,
-        EntryCategory Category,
+        EntryKind Category,
         Server? Server
     );
 }

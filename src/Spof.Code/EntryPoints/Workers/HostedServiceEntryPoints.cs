@@ -59,7 +59,7 @@ internal static class HostedServiceEntryPoints
         var scope = host.Graph.CreateScope(type.Symbol.GetSyntax());
         var isBackgroundService = type.FindLibraryType("BackgroundService") is not null;
         HandlerInvoker.CallWithInjection(service, scope, isBackgroundService ? ["ExecuteAsync"] : StartMethodNames);
-        return new(EntryCategory.Background, "background " + type.Name, scope)
+        return new(EntryKind.Background, "background " + type.Name, scope)
         {
             Condition = host.Condition,
             IsHostedServiceStart = !isBackgroundService,

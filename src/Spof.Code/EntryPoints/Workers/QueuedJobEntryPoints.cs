@@ -36,11 +36,7 @@ internal static class QueuedJobEntryPoints
                     var scope = graph.CreateScope(call.Syntax);
                     scope.AddRemoteCall(new(store, call.Syntax));
                     EvaluateJob(call, job, scope);
-                    entries[name] = new(
-                        EntryCategory.Job,
-                        ConsumerEntryPoints.FormatEntryPointName(EntryCategory.Job, name),
-                        scope
-                    );
+                    entries[name] = new(EntryKind.Job, ConsumerEntryPoints.FormatEntryPointName(EntryKind.Job, name), scope);
                 }
             }
         }

@@ -101,7 +101,7 @@ internal sealed class CloudSystemFormat : IManifestFormat
             target = targetBuilder.Build(target) with { TaggedEnvironment = FindEnvironmentTag(cloudResources) };
             foreach (var (id, resource) in targetBuilder.Components)
             {
-                scanContext.Editor?.AddWorkload(target.Id, id, new Editing.CloudResourceEditor(resource, deployments));
+                scanContext.Sources?.Workloads.Add(new CloudResourceSource(target.Id, id, resource, deployments));
             }
 
             foreach (var deployment in deployments.Where(_ => !isVariant))

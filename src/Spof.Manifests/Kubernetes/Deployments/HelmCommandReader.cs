@@ -14,13 +14,11 @@ internal sealed class HelmCommandReader(HelmCommand command, PipelineStep step, 
 {
     private const int MaxValuesFiles = 20;
 
-    /// <summary>Words in the names of scripts that install a chart only to test it.</summary>
-    private static readonly string[] TestScriptWords = ["e2e", "lint", "smoke", "kind", "minikube"];
-
     private readonly ScannedFiles _files = scanContext.Files;
     private readonly StepPathResolver _paths = new(step);
 
-    private bool IsInTestScript => RepositoryPath.GetFileName(step.At.Path).Split('.', '-', '_').Any(TestScriptWords.Contains);
+    private bool IsInTestScript =>
+        RepositoryPath.GetFileName(step.At.Path).Split('.', '-', '_').Any(NonProductNames.TestScriptWords.Contains);
 
     /// <summary>Gets the name of the chart without its registry and version; null if it is unknown.</summary>
     private string? ChartName

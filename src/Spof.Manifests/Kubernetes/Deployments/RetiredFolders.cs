@@ -7,18 +7,6 @@ namespace Spof.Manifests.Kubernetes.Deployments;
 /// <summary>Recognizes the folders in which manifests are kept after they are no longer deployed.</summary>
 internal sealed class RetiredFolders(ScannedFiles files, AppliedManifests applied)
 {
-    private static readonly string[] RetiredWords =
-    [
-        "old",
-        "deprecated",
-        "obsolete",
-        "unused",
-        "archived",
-        "retired",
-        "attic",
-        "bak",
-    ];
-
     /// <summary>Names of retired folders that can also be the name of a service.</summary>
     private static readonly string[] AmbiguousNames = ["reference", "legacy", "archive"];
 
@@ -32,7 +20,7 @@ internal sealed class RetiredFolders(ScannedFiles files, AppliedManifests applie
     {
         var name = RepositoryPath.GetFileName(folder).ToLowerInvariant().Trim('_', '.');
         var isNamedAsRetired =
-            RetiredWords.Contains(name.Split('-', '_', '.')[^1])
+            NonProductNames.RetiredWords.Contains(name.Split('-', '_', '.')[^1])
             || (AmbiguousNames.Contains(name) && !HoldsService(folder, name));
         return isNamedAsRetired && !applied.IsMentioned(folder);
     }

@@ -2,7 +2,7 @@
 // number of items to stay readable.
 
 const MOST_IN_FLOW = 30, MOST_LINKS = 45, MOST_COLUMNS = 6, MOST_NEIGHBOURS = 9, MOST_IN_DOMAINS = 60, MOST_DOMAINS = 6;
-const STRENGTHS = ['unknown', 'hard', 'soft'];
+const STRENGTHS = ['start', 'soft', 'unknown', 'hard'];
 
 /**
  * Adds the outgoing edges (`needs`) and incoming edges (`users`) to each component. This is deferred, because the first view

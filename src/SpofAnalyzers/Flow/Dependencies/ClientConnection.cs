@@ -49,10 +49,6 @@ internal sealed class ClientConnection(IReadOnlyList<RemoteDependency> candidate
     public static ClientConnection FromDependency(RemoteDependency dependency) =>
         new([dependency]) { TargetResolver = () => [new(dependency, Condition.True)] };
 
-    /// <summary>Returns a connection to the brokers that the program configures, optionally only those of one product.</summary>
-    public static ClientConnection ToBrokers(DependencyTable table, Server? server = null) =>
-        new([]) { TargetResolver = () => table.GetBrokers(server) };
-
     /// <summary>Returns the placeholder object that represents all clients of a type that use this connection.</summary>
     public Instance GetClient(ClosedType? type) =>
         _clients.GetOrAdd(type?.Id ?? -1, _ => new(type) { Connection = this, IsPlaceholder = true });

@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis.FlowAnalysis;
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
-/// Determines how one function continues if one of its calls fails, by running the failure pass of <see cref="ExceptionFlow"/>.
+/// Determines how one function continues if one of its calls fails, by running a failure pass of the interpreter.
 /// Facts and rules use it, because they cannot evaluate the whole program. Only the function itself and the nearest helpers that
 /// it calls after the failure are analyzed. The class is thread-safe.
 /// </summary>
@@ -98,7 +98,7 @@ internal sealed class LocalExceptionFlow
             };
 
             // The caller names the call that fails, so no client has to be recognized.
-            _graph = new(program, new([], LibraryModels.Empty), FlowLimits.MaxOperations);
+            _graph = new(program, graph => new FrameworkModel(graph), FlowLimits.MaxOperations);
             if (FindBody(program) is not { } body)
             {
                 return;
@@ -178,7 +178,7 @@ internal sealed class LocalExceptionFlow
                 return CallOutcome.Substitutes;
             }
 
-            var outcomes = ExceptionFlow.ClassifyExits(_node, scenario).Where(outcome => !outcome.Condition.IsFalse).ToList();
+            var outcomes = FailureExits.ClassifyExits(_node, scenario).Where(outcome => !outcome.Condition.IsFalse).ToList();
             if (outcomes.TrueForAll(outcome => !ResultIntrinsics.IsError(outcome.Effect)))
             {
                 return CallOutcome.Substitutes;

@@ -60,7 +60,7 @@ internal static class OutageExceptions
         }
 
         return graph
-            .Dependencies.Models.Libraries.Where(other => other.Server == dependency.Server && other.Exceptions.Length > 0)
+            .Framework.Models.Libraries.Where(other => other.Server == dependency.Server && other.Exceptions.Length > 0)
             .OrderBy(other => other.Vendor is not null || other.HasClients)
             .FirstOrDefault();
     }
@@ -101,7 +101,7 @@ internal static class OutageExceptions
             return !IsNetworkException(exceptionType);
         }
 
-        var isOfOtherLibrary = graph.Dependencies.Models.Libraries.Any(library => library.Exceptions.Any(exceptionType.HasName));
+        var isOfOtherLibrary = graph.Framework.Models.Libraries.Any(library => library.Exceptions.Any(exceptionType.HasName));
         return isOfOtherLibrary;
     }
 
@@ -110,7 +110,7 @@ internal static class OutageExceptions
         IsCatchAll(type)
         || IsNetworkException(type!)
         || type!.Name is "BrokenCircuitException" or "TimeoutRejectedException" or "ApiRequestException"
-        || graph.Dependencies.Models.Libraries.Any(library =>
+        || graph.Framework.Models.Libraries.Any(library =>
             library.Exceptions.Any(name => graph.Types.GetByName(name).IsSubtypeOf(type))
         );
 

@@ -126,7 +126,7 @@ internal sealed partial class BodyInterpreter
         {
             _block = Blocks[ordinal];
             _blockEntryState = _state = state;
-            _scenario?.ReachedBlocks.Add(_block);
+            (_scenario?.ReachedBlocks ?? _graph.ReachedBlocks).Add(_block);
             EnterHandlers(worklist);
             foreach (var operation in _block.Operations)
             {

@@ -125,7 +125,7 @@ internal sealed class CollectionIntrinsics : IIntrinsic
 
         var value = call.Arguments.Last().Value;
         scope.Graph.Dispatcher.Delegates.Add(StoredDelegates.GetCollectionStorageKey(scope), value);
-        MediatorIntrinsics.RaiseDomainEvent(call.Arguments.Last(), scope);
+        scope.Graph.Framework.OnAddedToCollection(call.Arguments.Last(), scope);
         if (call.Receiver is Instance { Elements: not null } collection)
         {
             var key = call.Arguments.Length == 2 && call.Name != "Insert" ? call[0] : null;

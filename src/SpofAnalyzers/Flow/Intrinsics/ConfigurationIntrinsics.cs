@@ -98,7 +98,7 @@ internal sealed class ConfigurationIntrinsics : IIntrinsic
             return section with { IsSection = false };
         }
 
-        return scope.Graph.Services.Options.GetBoundObject(type, section);
+        return scope.Graph.Heap.GetBoundObject(type, section);
     }
 
     private static Value EvaluateBind(Setting root, EvaluatedCall call)

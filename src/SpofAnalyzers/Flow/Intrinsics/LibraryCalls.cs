@@ -104,7 +104,7 @@ internal static class LibraryCalls
     {
         if (
             type is { IsScalar: true } or { IsSource: true } or { IsSystem: true }
-            || (type is not null && scope.Graph.Services.CanInferValue(type))
+            || (type is not null && scope.Graph.Framework.CanInferValue(type))
         )
         {
             return Value.Unknown;

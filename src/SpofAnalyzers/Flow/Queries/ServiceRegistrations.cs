@@ -16,7 +16,7 @@ internal sealed record ServiceRegistration(
 
 /// <summary>
 /// Finds the registrations of one compilation, in the container of the generic host or in Autofac. Facts and rules use it,
-/// because they cannot evaluate the startup code that <see cref="ServiceResolver"/> needs.
+/// because they cannot evaluate the startup code that <c>ServiceResolver</c> needs.
 /// </summary>
 internal static class ServiceRegistrations
 {
@@ -44,12 +44,14 @@ internal static class ServiceRegistrations
     public static IReadOnlyList<string> SingletonMethods { get; } =
     ["AddSingleton", "TryAddSingleton", "AddKeyedSingleton", "TryAddKeyedSingleton"];
 
+    public static string[] LifetimeNames { get; } = ["Singleton", "Scoped", "Transient"];
+
     /// <summary>
     /// Returns true for a method that registers a service, such as <c>TryAddKeyedScoped</c> or
     /// <c>ServiceDescriptor.Transient</c>.
     /// </summary>
     public static bool IsRegistration(string method) =>
-        Array.Exists(ServiceIntrinsics.LifetimeNames, lifetime => method.EndsWith(lifetime, StringComparison.Ordinal));
+        Array.Exists(LifetimeNames, lifetime => method.EndsWith(lifetime, StringComparison.Ordinal));
 
     /// <summary>Returns true if the operation is a call that registers a singleton.</summary>
     public static bool IsSingleton(IOperation? operation) =>

@@ -117,7 +117,7 @@ internal sealed class DevelopmentOnlyHealthEndpointRule() : OperationRule(Rule)
         }
 
         return CreateFinding(call.GetNameLocation(), Fix, "'MapDefaultEndpoints' (ServiceDefaults template) maps health checks")
-            .WithInfoSeverity();
+            .WithCaveat("the source of the method was not read");
     }
 
     private static bool IsTemplateMethodInOtherProject(IMethodSymbol method, FactContext context) =>

@@ -49,7 +49,6 @@ internal abstract class CodeRule(DiagnosticDescriptor descriptor)
         new(
             Descriptor,
             fix,
-            Descriptor.DefaultSeverity,
             location,
             ImmutableArray<Location>.Empty,
             arguments.ToImmutableArray(),

@@ -7,7 +7,6 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 /// <param name="Rule">The descriptor of the rule, which has the default severity.</param>
 /// <param name="Fix">The recommended fix, in one or two sentences.</param>
-/// <param name="Severity">The severity of this finding, which can differ from the default.</param>
 /// <param name="Location">The location to report.</param>
 /// <param name="AdditionalLocations">Related locations.</param>
 /// <param name="Arguments">The arguments of the message format.</param>
@@ -15,7 +14,6 @@ namespace SpofAnalyzers.Rules;
 internal sealed record RuleFinding(
     DiagnosticDescriptor Rule,
     string Fix,
-    DiagnosticSeverity Severity,
     Location Location,
     ImmutableArray<Location> AdditionalLocations,
     ImmutableArray<string> Arguments,
@@ -27,6 +25,15 @@ internal sealed record RuleFinding(
     /// after it has read the deployment files.
     /// </summary>
     public bool DependsOnDeployment { get; init; }
+
+    /// <summary>What makes the finding uncertain or limits its harm, as a clause; null if nothing does.</summary>
+    public string? Caveat { get; init; }
+
+    /// <summary>The severity after the project's settings are applied; null if they have not been.</summary>
+    public DiagnosticSeverity? EffectiveSeverity { get; init; }
+
+    /// <summary>The severity of the rule, or Info if the finding has a caveat. Rules do not set it.</summary>
+    public DiagnosticSeverity Severity => EffectiveSeverity ?? (Caveat is null ? Rule.DefaultSeverity : DiagnosticSeverity.Info);
 
     /// <summary>The connection whose connection string a deployment may override, or null if there is none.</summary>
     public (ConnectionUse Use, AddressFact Address)? Connection { get; init; }
@@ -54,20 +61,8 @@ internal sealed record RuleFinding(
             Properties = Properties.SetItem(property, value),
         };
 
-    /// <summary>Returns a copy with Info severity, which a default build does not show.</summary>
-    public RuleFinding WithInfoSeverity() => this with { Severity = DiagnosticSeverity.Info };
-
-    /// <summary>
-    /// Returns the finding as a warning if a settings file supplies its host. For a host in code, SPOF1001 or SPOF1002 already
-    /// warns.
-    /// </summary>
-    public RuleFinding WarnIfInSettings() =>
-        AdditionalLocations.Any(location => location.Kind == LocationKind.ExternalFile)
-            ? this with
-            {
-                Severity = DiagnosticSeverity.Warning,
-            }
-            : this;
+    /// <summary>Returns a copy with the given <see cref="Caveat"/>, or this finding if the caveat does not apply.</summary>
+    public RuleFinding WithCaveat(string caveat, bool applies = true) => applies ? this with { Caveat = caveat } : this;
 
     /// <summary>Returns a copy with the given additional locations.</summary>
     public RuleFinding WithAdditionalLocations(params Location[] locations) =>

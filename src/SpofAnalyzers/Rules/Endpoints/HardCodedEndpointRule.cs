@@ -99,12 +99,11 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
         return new RuleFinding(
             Rule,
             Fix,
-            isVendorEndpoint ? DiagnosticSeverity.Info : DiagnosticSeverity.Warning,
             sink.Address.Location,
             ImmutableArray.Create(sink.Location),
             ImmutableArray.Create(sink.ContainingTypeName, endpoint.Host),
             properties
-        );
+        ).WithCaveat("it is the global endpoint of a known vendor", isVendorEndpoint);
     }
 
     /// <summary>

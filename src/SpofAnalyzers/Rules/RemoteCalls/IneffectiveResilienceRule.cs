@@ -217,7 +217,7 @@ internal sealed class IneffectiveResilienceRule() : OperationRule(Rule)
             "the gRPC channel connects without it",
             "Add a RetryPolicy to the ServiceConfig"
         );
-        return finding with { Severity = DiagnosticSeverity.Info };
+        return finding with { Caveat = "the handler still covers other faults" };
     }
 
     private static bool IsBypassedByGrpcChannel(IInvocationOperation handlerCall, ClientFact client)

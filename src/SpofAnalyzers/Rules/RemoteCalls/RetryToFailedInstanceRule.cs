@@ -86,9 +86,9 @@ internal sealed class RetryToFailedInstanceRule() : OperationRule(Rule)
 
         return CreateHandlerOrderFinding(handler, defaultDiscovery, " in the client defaults", client) with
         {
-            Severity = ClientAddresses.IsLogicalServiceName(client.Address)
-                ? DiagnosticSeverity.Warning
-                : DiagnosticSeverity.Info,
+            Caveat = ClientAddresses.IsLogicalServiceName(client.Address)
+                ? null
+                : "the client is not known to use service discovery",
         };
     }
 

@@ -68,7 +68,7 @@ internal sealed class StackedResilienceHandlersRule() : OperationRule(Rule)
                     ""
                 ) with
                 {
-                    Severity = DiagnosticSeverity.Info,
+                    Caveat = "the source of the client defaults was not read",
                     AdditionalLocations = ImmutableArray.Create(externalDefaultsCall.GetNameLocation()),
                 };
             }

@@ -213,7 +213,7 @@ internal sealed class UnlimitedRetriesRule() : OperationRule(Rule)
                 : reportedOperation.Syntax.GetLocation();
         return CreateFinding(location, FixText, subject) with
         {
-            Severity = usage.IsUseFound ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
+            Caveat = usage.IsUseFound ? null : "no request is known to use the policy",
             Properties = ImmutableDictionary<string, string?>.Empty.Add("clientName", usage.ClientName),
         };
     }

@@ -117,7 +117,10 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
             .WithProperty("unregisteredName", client.UnregisteredName)
             .WithProperty("readsOnly", readsOnly)
             .WithProperty("hasLongTimeout", hasLongTimeout);
-        return MayBeProtectedByReferencingApp(client, context) ? finding.WithInfoSeverity() : finding;
+        return finding.WithCaveat(
+            "the program that uses this library may add resilience",
+            MayBeProtectedByReferencingApp(client, context)
+        );
     }
 
     /// <summary>Returns true if the code may allow a call more time than the standard handler does.</summary>

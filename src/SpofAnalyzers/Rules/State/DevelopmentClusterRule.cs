@@ -141,7 +141,7 @@ internal sealed class DevelopmentClusterRule() : OperationRule(Rule)
         var isCache = providerName is not null && providerName.IndexOf("cache", StringComparison.OrdinalIgnoreCase) >= 0;
         return CreateFinding(call.GetNameLocation(), provider.FixText, call.TargetMethod.Name, provider.ConsequenceText) with
         {
-            Severity = isCache ? DiagnosticSeverity.Info : DiagnosticSeverity.Warning,
+            Caveat = isCache ? "the provider is named like a cache" : null,
             Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "cluster"),
         };
     }

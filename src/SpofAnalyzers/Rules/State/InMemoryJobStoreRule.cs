@@ -20,9 +20,6 @@ internal sealed class InMemoryJobStoreRule() : OperationRule(Rule)
         "In-memory jobs and triggers are lost on restart and are not shared between replicas. A persistent store keeps them and lets another replica run them."
     );
 
-    /// <summary>The words that identify a job that only refreshes cached data, for which a missed run is harmless.</summary>
-    private static readonly string[] CacheRefreshJobWords = ["Cache", "Refresh", "Warmup", "WarmUp", "Reload"];
-
     public override IReadOnlyList<string> CalledMethodNames =>
         ["UseInMemoryStorage", "UseMemoryStorage", "UseInMemoryStore", "AddQuartz", "UseScheduler"];
 
@@ -73,11 +70,6 @@ internal sealed class InMemoryJobStoreRule() : OperationRule(Rule)
         CancellationToken cancellationToken
     )
     {
-        if (HasOnlyCacheRefreshJobs(context, cancellationToken))
-        {
-            return null;
-        }
-
         var finding = CreateSchedulerFinding(
             call,
             CoravelFixText,
@@ -85,7 +77,7 @@ internal sealed class InMemoryJobStoreRule() : OperationRule(Rule)
             "UseScheduler",
             "Runs are missed during downtime, and every replica runs every schedule. Take a lock in a shared store"
         );
-        return finding with { Severity = DiagnosticSeverity.Info };
+        return finding with { Caveat = "the code may create the schedule again at startup" };
     }
 
     /// <summary>Reports in-memory Hangfire storage, unless a condition chooses between it and another storage.</summary>
@@ -112,7 +104,9 @@ internal sealed class InMemoryJobStoreRule() : OperationRule(Rule)
             "Enqueued and scheduled jobs are lost on restart. Use persistent storage (for example, package Hangfire.SqlServer)"
         ) with
         {
-            Severity = HasOnlyRecurringJobs(context, cancellationToken) ? DiagnosticSeverity.Info : DiagnosticSeverity.Warning,
+            Caveat = HasOnlyRecurringJobs(context, cancellationToken)
+                ? "all jobs are recurring, and are added again at startup"
+                : null,
         };
     }
 
@@ -169,11 +163,6 @@ internal sealed class InMemoryJobStoreRule() : OperationRule(Rule)
             return null;
         }
 
-        if (HasOnlyCacheRefreshJobs(context, cancellationToken))
-        {
-            return null;
-        }
-
         var finding = CreateSchedulerFinding(
             call,
             QuartzFixText,
@@ -181,7 +170,7 @@ internal sealed class InMemoryJobStoreRule() : OperationRule(Rule)
             "AddQuartz",
             "Scheduled jobs are lost on restart, and every replica fires every trigger. Call UsePersistentStore with UseClustering"
         );
-        return finding with { Severity = DiagnosticSeverity.Info };
+        return finding with { Caveat = "the code may create the schedule again at startup" };
     }
 
     private static bool MaySelectQuartzJobStore(FactContext context, CancellationToken cancellationToken)
@@ -228,16 +217,4 @@ internal sealed class InMemoryJobStoreRule() : OperationRule(Rule)
 
     private static bool IsDeclaredInQuartzAssembly(IInvocationOperation call) =>
         call.TargetMethod.ContainingAssembly?.Name.StartsWith("Quartz", StringComparison.Ordinal) == true;
-
-    /// <summary>Returns true if there is at least one job and the name of every job indicates a cache refresh.</summary>
-    private static bool HasOnlyCacheRefreshJobs(FactContext context, CancellationToken cancellationToken)
-    {
-        var jobTypeNames = new[] { "AddJob", "ScheduleJob", "Schedule" }
-            .SelectMany(name => CallSearch.FindCallsByName(name, context, cancellationToken))
-            .SelectMany(c => c.TargetMethod.TypeArguments)
-            .Select(t => t.Name)
-            .ToArray();
-        return jobTypeNames.Length > 0
-            && jobTypeNames.All(j => CacheRefreshJobWords.Any(w => j.IndexOf(w, StringComparison.Ordinal) >= 0));
-    }
 }

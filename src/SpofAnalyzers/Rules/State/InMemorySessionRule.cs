@@ -61,7 +61,7 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
         {
             var cacheFinding = CreateInMemoryCacheFinding(call, CacheEntriesText, qualifier: "") with
             {
-                Severity = DiagnosticSeverity.Info,
+                Caveat = "no session is known to use the cache",
             };
             return CacheRegistrationAnalysis.HoldsOnlyCopyOfData(context, cancellationToken)
                 ? cacheFinding.WithMultiReplicaImpact("each has different data")
@@ -76,7 +76,7 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
         return CreateInMemoryCacheFinding(call, "sessions", $" (via '{memoryCacheCall.TargetMethod.Name}')") with
         {
             AdditionalLocations = ImmutableArray.Create(memoryCacheCall.GetNameLocation()),
-            Severity = IsSessionUnused(context, cancellationToken) ? DiagnosticSeverity.Info : Rule.DefaultSeverity,
+            Caveat = IsSessionUnused(context, cancellationToken) ? "no code is known to use the session" : null,
         };
     }
 
@@ -85,7 +85,7 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
         var (contents, branch) = hasSession ? ("sessions", "sessions") : (CacheEntriesText, "cache");
         var finding = CreateInMemoryCacheFinding(call, contents, " in this branch").WithProperty("branch", branch) with
         {
-            Severity = DiagnosticSeverity.Info,
+            Caveat = "production may take another branch",
         };
         return hasSession ? finding.WithMultiReplicaImpact("each takes this branch and has different data") : finding;
     }

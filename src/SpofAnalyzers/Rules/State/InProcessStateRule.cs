@@ -38,6 +38,6 @@ internal abstract class InProcessStateRule(DiagnosticDescriptor descriptor) : Fa
             .WithAdditionalLocations([.. related.Where(location => location.IsInSource).Except([fact.Memory.Location])])
             .WithProperty("dependencyKind", "inProcessState")
             .WithProperty("stateShape", fact.Memory.Shape.ToString().ToLowerInvariant());
-        return isCertain ? finding : finding.WithInfoSeverity();
+        return isCertain ? finding : finding.WithCaveat("no request is known to write it");
     }
 }

@@ -62,18 +62,6 @@ internal sealed class JobWithoutLeaderRule() : TypeRule(Rule)
         "WaitToRead",
         "Subscribe",
     ];
-    private static readonly string[] PerInstanceJobWords =
-    [
-        "heartbeat",
-        "metrics",
-        "telemetry",
-        "health",
-        "flush",
-        "flusher",
-        "token",
-        "cache",
-    ];
-
     public override IReadOnlyList<string> BaseTypeNames => ["BackgroundService", "IHostedService"];
 
     public override bool IsEnabledForMultipleReplicas => true;
@@ -114,10 +102,10 @@ internal sealed class JobWithoutLeaderRule() : TypeRule(Rule)
         var finding = CreateFinding(location, FixText, type.Name, write.TargetMethod.Name, effect)
             .WithAdditionalLocations(write.GetNameLocation())
             .WithProperty("dependencyKind", "lock");
-        return DuplicatesWork(type, calls) ? finding.WithMultiReplicaImpact("each runs the job") : finding;
+        return DuplicatesWork(calls) ? finding.WithMultiReplicaImpact("each runs the job") : finding;
     }
 
-    private static bool DuplicatesWork(INamedTypeSymbol job, IInvocationOperation[] calls)
+    private static bool DuplicatesWork(IInvocationOperation[] calls)
     {
         // Repeating a cleanup or a refresh is harmless.
         if (!Array.Exists(calls, c => SendsMessage(c) || InsertsIntoSharedStore(c)))
@@ -126,13 +114,7 @@ internal sealed class JobWithoutLeaderRule() : TypeRule(Rule)
         }
 
         // Instances that consume a queue share its work.
-        if (Array.Exists(calls, c => MethodNameVerbs.StartsWithWord(c.TargetMethod.Name, ConsumeVerbs)))
-        {
-            return false;
-        }
-
-        // A job such as a heartbeat or a cache flush is meant to run on every replica.
-        return !NameTokenizer.SplitIntoWords(job.Name).Any(PerInstanceJobWords.Contains);
+        return !Array.Exists(calls, c => MethodNameVerbs.StartsWithWord(c.TargetMethod.Name, ConsumeVerbs));
     }
 
     private static bool InsertsIntoSharedStore(IInvocationOperation call) =>

@@ -12,6 +12,8 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
     private const string ShareKeysAdvice =
         "Call PersistKeysToDbContext (package Microsoft.AspNetCore.DataProtection.EntityFrameworkCore)";
 
+    private const string SharedVolumeCaveat = "the files may be on a shared volume";
+
     private const string FixText =
         "Store the keys where all replicas can read them. Use 'PersistKeysToDbContext' (package Microsoft.AspNetCore.DataProtection.EntityFrameworkCore), 'PersistKeysToStackExchangeRedis' (package Microsoft.AspNetCore.DataProtection.StackExchangeRedis) or 'PersistKeysToAzureBlobStorage' (package Azure.Extensions.AspNetCore.DataProtection.Blobs).";
 
@@ -149,7 +151,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
         return CreateKeyStorageFinding(
                 call,
                 "uses machine-local keys. Other replicas reject its cookies. " + ShareKeysAdvice,
-                isCertain ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info
+                isCertain ? null : "no feature of a program is known to use these keys"
             )
             .WithProperty(DefaultKeysPropertyKey, "true");
     }
@@ -169,7 +171,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
             return CreateKeyStorageFinding(
                 call,
                 "loses its keys on restart. Users are signed out. " + ShareKeysAdvice,
-                DiagnosticSeverity.Warning
+                caveat: null
             );
         }
 
@@ -188,12 +190,12 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
             : default;
         if (path is not { HasValue: true, Value: string folder })
         {
-            return CreateKeyStorageFinding(call, FormatMessage("a folder"), DiagnosticSeverity.Info, folder: "");
+            return CreateKeyStorageFinding(call, FormatMessage("a folder"), SharedVolumeCaveat, folder: "");
         }
 
         return folder.StartsWith(@"\\", StringComparison.Ordinal)
             ? null
-            : CreateKeyStorageFinding(call, FormatMessage("'" + folder + "'"), DiagnosticSeverity.Info, folder);
+            : CreateKeyStorageFinding(call, FormatMessage("'" + folder + "'"), SharedVolumeCaveat, folder);
 
         static string FormatMessage(string folderDescription) =>
             $"stores the keys in {folderDescription}. Replicas that do not share it reject each other's cookies. Mount it from a shared volume, or use a shared key store";
@@ -202,18 +204,18 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
     private RuleFinding CreateKeyStorageFinding(
         IOperation call,
         string message,
-        DiagnosticSeverity severity,
+        string? caveat,
         string folder = "~/.aspnet/DataProtection-Keys"
     )
     {
         var method = SyntaxNameIndex.GetSimpleName((InvocationExpressionSyntax)call.Syntax)!;
         return CreateFinding(call.GetNameLocation(), FixText, method, message) with
         {
-            Severity = severity,
+            Caveat = caveat,
 
             // Many applications add MVC views but render no forms.
             MultiReplicaImpact =
-                severity == DiagnosticSeverity.Info && method is "AddMvc" or "AddControllersWithViews"
+                caveat is not null && method is "AddMvc" or "AddControllersWithViews"
                     ? null
                     : ("they reject each other's cookies and forms", folder),
             Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "inProcessState"),
@@ -363,7 +365,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
             return CreateTokenKeyFinding(
                 call,
                 "creates a token key per instance. Other replicas reject its tokens, and replacing it signs users out. Give all replicas the same certificate",
-                RegistrationConditions.IsConditional(call.Syntax) ? DiagnosticSeverity.Info : DiagnosticSeverity.Warning
+                RegistrationConditions.IsConditional(call.Syntax) ? "production may take another branch" : null
             );
         }
 
@@ -376,13 +378,13 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
         return CreateTokenKeyFinding(
             call,
             "reads its token key from a file. Replicas that do not share the file reject each other's tokens. Put it on a shared volume, or use one certificate",
-            DiagnosticSeverity.Info
+            SharedVolumeCaveat
         );
     }
 
-    private RuleFinding CreateTokenKeyFinding(IOperation call, string message, DiagnosticSeverity severity)
+    private RuleFinding CreateTokenKeyFinding(IOperation call, string message, string? caveat)
     {
-        var finding = CreateKeyStorageFinding(call, message, severity);
+        var finding = CreateKeyStorageFinding(call, message, caveat);
         return finding with
         {
             Fix =

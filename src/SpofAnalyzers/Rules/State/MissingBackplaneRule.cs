@@ -63,7 +63,9 @@ internal sealed class MissingBackplaneRule() : OperationRule(Rule)
             : "keeps each user's circuit in one replica's memory. The circuit is lost with that replica. Use sticky sessions and store important state elsewhere";
         var finding = CreateFinding(call.GetNameLocation(), fix, method.Name, problem)
             .WithProperty("dependencyKind", "inProcessState");
-        return isHub ? finding.WithMultiReplicaImpact("clients miss messages") : finding.WithInfoSeverity();
+        return isHub
+            ? finding.WithMultiReplicaImpact("clients miss messages")
+            : finding.WithCaveat("a user can reload the page on another replica");
     }
 
     private static bool MayHaveBackplane(FactContext context, CancellationToken cancellationToken)

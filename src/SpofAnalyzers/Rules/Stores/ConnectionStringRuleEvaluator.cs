@@ -52,7 +52,7 @@ internal static class ConnectionStringRuleEvaluator
             .GetKnownConnectionStrings(address, context)
             .Select(v => (v.Text, v.Source, Issue: use.Analyze(rule.Id, v.Text, location: null)))
             .Where(v => v.Issue is not null)
-            .OrderByDescending(v => v.Issue!.IsWarning)
+            .OrderByDescending(v => v.Issue!.Caveat is null)
             .ToArray();
         if (results is not [var worst, ..])
         {
@@ -72,7 +72,7 @@ internal static class ConnectionStringRuleEvaluator
         finding = finding.WithProperty("host", issue.Host).WithAdditionalLocations([.. valueLocations]) with
         {
             Fix = issue.Fix,
-            Severity = issue.IsWarning ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
+            Caveat = issue.Caveat,
             Arguments = issue.Arguments.ToImmutableArray(),
         };
         if (issue.Edit is not var (editPropertyKey, editValue))
@@ -95,7 +95,6 @@ internal static class ConnectionStringRuleEvaluator
         var finding = new RuleFinding(
             rule,
             Fix: "",
-            DiagnosticSeverity.Info,
             location,
             AdditionalLocations: ImmutableArray<Location>.Empty,
             Arguments: ImmutableArray<string>.Empty,

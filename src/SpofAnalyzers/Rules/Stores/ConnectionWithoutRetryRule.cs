@@ -62,7 +62,7 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
                 fact.Address is { Source: AddressSource.Literal, Text: { } text }
                 && DatabaseWithoutRetryRule.IsTemplateOrLocalDatabase(text, fact.Address, fact.Server)
             );
-        return isMinor ? finding.WithInfoSeverity() : finding;
+        return isMinor ? finding.WithCaveat("the database is local, or the program that uses this library may retry") : finding;
     }
 
     /// <summary>Returns true for the connection class of a database driver, and for the members that create its data source.</summary>

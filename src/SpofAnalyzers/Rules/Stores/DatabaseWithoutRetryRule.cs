@@ -188,7 +188,7 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
         var isMinor =
             DefaultAddressGuards.RunsOnlyIfUnset(call)
             || (connectionStrings is [var only] && IsTemplateOrLocalDatabase(only, address!, server));
-        return isMinor ? finding?.WithInfoSeverity() : finding;
+        return isMinor ? finding?.WithCaveat("the database is local or a default") : finding;
     }
 
     /// <summary>
@@ -245,7 +245,8 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
             retries.TrueForAll(retry => LostConnectionRetries.AreExcluded(retry, server))
             && !CompilationIdentifiers.Get(context).ContainsAny(WindowsHostingMethodNames, cancellationToken);
         return omitsLostConnection
-            ? Report($"does not retry error {errorNumber} (connection lost on Linux)").WithInfoSeverity()
+            ? Report($"does not retry error {errorNumber} (connection lost on Linux)")
+                .WithCaveat("the other transient errors are retried")
             : null;
 
         RuleFinding Report(string problem) =>
@@ -268,14 +269,13 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
         (call.Arguments.FindArgument("connectionString") ?? call.Arguments.FindArgument("dataSource"))
             is { ConstantValue: not { HasValue: true, Value: null } };
 
-    /// <summary>Returns true for a migration tool, which needs no retries because it is restarted when it fails.</summary>
-    public static bool IsMigrationProject(FactContext context) =>
-        context.Compilation.AssemblyName is { } name
-        && (
-            name.IndexOf("Migrat", StringComparison.OrdinalIgnoreCase) >= 0
-            || name.EndsWith("DbUp", StringComparison.OrdinalIgnoreCase)
-        )
-        && !CompilationIdentifiers
-            .Get(context)
-            .ContainsAny(["MapControllers", "MapGet", "MapPost", "MapRazorPages"], CancellationToken.None);
+    /// <summary>Returns true for a program that migrates a database and exits. It needs no retries, because it is restarted when it fails.</summary>
+    public static bool IsMigrationProject(FactContext context)
+    {
+        return Uses("StopApplication")
+            && Uses("Migrate", "MigrateAsync", "EnsureCreated", "EnsureCreatedAsync", "PerformUpgrade")
+            && !Uses("MapControllers", "MapGet", "MapPost", "MapRazorPages");
+
+        bool Uses(params string[] methods) => CompilationIdentifiers.Get(context).ContainsAny(methods, CancellationToken.None);
+    }
 }

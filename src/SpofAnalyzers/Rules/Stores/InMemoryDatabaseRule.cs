@@ -22,10 +22,7 @@ internal sealed class InMemoryDatabaseRule() : OperationRule(Rule)
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (
-            operation is not IInvocationOperation { TargetMethod: { } method } call
-            || SampleProjects.IsSampleProject(context.Compilation)
-        )
+        if (operation is not IInvocationOperation { TargetMethod: { } method } call)
         {
             return null;
         }

@@ -35,7 +35,7 @@ internal sealed class LocalDatabaseFileRule() : OperationRule(Rule)
         }
 
         var contextType = ConnectionNames.FindDbContextType(operation, context);
-        if (DevelopmentOnlyCode.IsDevelopmentOnly(operation) || SampleProjects.IsSampleProject(context.Compilation))
+        if (DevelopmentOnlyCode.IsDevelopmentOnly(operation))
         {
             return null;
         }

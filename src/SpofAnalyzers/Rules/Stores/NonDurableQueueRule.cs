@@ -10,21 +10,6 @@ internal sealed class NonDurableQueueRule() : OperationRule(Rule)
     private const string FixText =
         "Declare a durable quorum queue. Set the argument 'x-queue-type' to 'quorum'. The type of an existing queue cannot be changed in place.";
 
-    /// <summary>The words that identify queues whose messages do not need to survive a failure.</summary>
-    private static readonly string[] IgnoredQueueWords =
-    [
-        "reply",
-        "replies",
-        "response",
-        "dead",
-        "dlq",
-        "dlx",
-        "error",
-        "parking",
-        "temp",
-        "test",
-    ];
-
     private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         RuleIds.NonDurableQueue,
         DiagnosticSeverity.Warning,
@@ -56,11 +41,6 @@ internal sealed class NonDurableQueueRule() : OperationRule(Rule)
             return null;
         }
 
-        if (IgnoredQueueWords.Any(w => queue.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0))
-        {
-            return null;
-        }
-
         var isExplicitlyClassic = SelectsClassicQueueType(call);
         var (problem, consequence) = GetConstantBoolArgument(call, "durable") switch
         {
@@ -84,7 +64,7 @@ internal sealed class NonDurableQueueRule() : OperationRule(Rule)
             .WithProperty("destination", queue)
             .WithProperty("server", Server.RabbitMq.Name)
             .WithProperty("queueType", isExplicitlyClassic || isTransient ? "classic" : null);
-        return isTransient ? finding : finding.WithInfoSeverity();
+        return isTransient ? finding : finding.WithCaveat("the messages survive a restart of the broker");
     }
 
     private static bool SelectsClassicQueueType(IInvocationOperation call)

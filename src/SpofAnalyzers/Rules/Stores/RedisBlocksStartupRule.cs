@@ -68,7 +68,7 @@ internal sealed class RedisBlocksStartupRule() : OperationRule(Rule)
             return finding with
             {
                 DependsOnDeployment = false,
-                Severity = DiagnosticSeverity.Warning,
+
                 Fix = issue.Fix,
                 Arguments = ImmutableArray.Create(fact.Address.Key!, consequence),
             };

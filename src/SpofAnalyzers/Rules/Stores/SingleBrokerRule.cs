@@ -3,21 +3,13 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2013: Reports a client that is configured with one broker of a cluster. It cannot connect while that broker is
-/// unavailable, even though the others also hold the queues and topics. SPOF1005 covers NATS.
+/// Finds a client that is configured with one broker of a cluster. It cannot connect while that broker is
+/// unavailable, even though the others also hold the queues and topics.
 /// </summary>
-internal sealed class SingleBrokerRule() : SingleEndpointRule(Rule)
+internal sealed class SingleBrokerRule : SingleEndpointRule
 {
     private const string FixText =
         "List the other brokers, or use a load-balanced name. The additional brokers must exist first.";
-
-    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
-        RuleIds.SingleBroker,
-        DiagnosticSeverity.Info,
-        "Message broker client has a single broker",
-        "{0} lists only the broker '{1}'. While it is down, the client cannot connect. {2}.",
-        "A client that is configured with one broker depends on it to connect, even if the cluster has other brokers."
-    );
 
     public override IReadOnlyList<string> TriggerAssemblies =>
         ["RabbitMQ.Client", "MassTransit.RabbitMqTransport", "Confluent.Kafka", "MQTTnet"];
@@ -34,7 +26,7 @@ internal sealed class SingleBrokerRule() : SingleEndpointRule(Rule)
         IOperation operation,
         FactContext context,
         CancellationToken cancellationToken
-    ) => AnalyzeBrokerClient(operation, context, cancellationToken)?.WarnIfInSettings();
+    ) => AddCaveatIfHardCoded(AnalyzeBrokerClient(operation, context, cancellationToken));
 
     private RuleFinding? AnalyzeBrokerClient(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         operation switch

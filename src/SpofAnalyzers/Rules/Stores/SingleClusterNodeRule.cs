@@ -1,10 +1,10 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2011: Reports a search, graph or wide-column client that is configured with one node. When that node is down, the client
+/// Finds a search, graph or wide-column client that is configured with one node. When that node is down, the client
 /// fails or cannot start, even though the rest of the cluster is up.
 /// </summary>
-internal sealed class SingleClusterNodeRule() : SingleEndpointRule(Rule)
+internal sealed class SingleClusterNodeRule : SingleEndpointRule
 {
     private const string FixText = "List several nodes, or use a load-balanced name. The additional nodes must exist first.";
 
@@ -13,14 +13,6 @@ internal sealed class SingleClusterNodeRule() : SingleEndpointRule(Rule)
     private const string ListMoreHostsAdvice = "List more hosts";
 
     private const string CouchbaseOptionsTypeName = "Couchbase.ClusterOptions";
-
-    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
-        RuleIds.SingleClusterNode,
-        DiagnosticSeverity.Info,
-        "Search, graph or wide-column client has a single node",
-        "{0} lists only the node '{1}'. While it is down, the client cannot reach the cluster. {2}.",
-        "A client that is configured with one node depends on that node to reach the cluster."
-    );
 
     /// <summary>The pool, settings and client types of search libraries. A plain address creates a single-node pool.</summary>
     private static readonly string[] SearchClientTypeNames =
@@ -69,7 +61,9 @@ internal sealed class SingleClusterNodeRule() : SingleEndpointRule(Rule)
         IOperation operation,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
+    ) => AnalyzeClient(operation, context, cancellationToken)?.WithCaveat(LoadBalancerCaveat);
+
+    private RuleFinding? AnalyzeClient(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         operation switch
         {
             IObjectCreationOperation creation when Array.Exists(SearchClientTypeNames, c => context.IsType(creation.Type, c)) =>

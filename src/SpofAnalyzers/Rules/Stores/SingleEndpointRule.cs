@@ -2,13 +2,28 @@ using SpofAnalyzers.Connections;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>
-/// Base class of the rules about a client that is configured with only one member of a cluster.
-/// </summary>
-internal abstract class SingleEndpointRule(DiagnosticDescriptor descriptor) : OperationRule(descriptor)
+/// <summary>SPOF2009: Reports a client that lists one server of a cluster. Each derived class finds it for one kind of client.</summary>
+internal abstract class SingleEndpointRule() : OperationRule(Rule)
 {
+    public const string LoadBalancerCaveat = "the host may be a load balancer";
+
+    public static readonly DiagnosticDescriptor Rule = CreateDescriptor(
+        RuleIds.SingleEndpoint,
+        DiagnosticSeverity.Warning,
+        "Cluster client has a single endpoint",
+        "{0} lists only '{1}'. While it is down, the client cannot connect. {2}.",
+        "A client that is configured with one server depends on it to connect, even if the cluster has other servers."
+    );
+
     /// <summary>Gets the value of the <c>dependencyKind</c> property of the findings.</summary>
     protected abstract string DependencyKind { get; }
+
+    /// <summary>Adds a caveat unless a settings file supplies the host, so that one line of code does not get two warnings.</summary>
+    protected static RuleFinding? AddCaveatIfHardCoded(RuleFinding? finding) =>
+        finding?.WithCaveat(
+            "another rule reports the hard-coded host",
+            finding.AdditionalLocations.All(location => location.Kind != LocationKind.ExternalFile)
+        );
 
     /// <summary>
     /// Returns the only cluster member in a server list. Returns null if the list is unknown, has several entries, is ignored, or

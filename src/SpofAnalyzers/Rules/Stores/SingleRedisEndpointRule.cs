@@ -3,23 +3,17 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2009: Reports a Redis client that has the address of only one machine. It cannot discover the other nodes while that
+/// Finds a Redis client that has the address of only one machine. It cannot discover the other nodes while that
 /// machine is down.
 /// </summary>
-internal sealed class SingleRedisEndpointRule() : OperationRule(Rule)
+internal sealed class SingleRedisEndpointRule : SingleEndpointRule
 {
-    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
-        RuleIds.SingleRedisEndpoint,
-        DiagnosticSeverity.Info,
-        "Redis client has a single endpoint",
-        "{0} has the single endpoint '{1}'{2}. While it is down, a new process cannot connect. List the replicas, or use Sentinel ('serviceName').",
-        "A Redis client with a single endpoint depends on that host to discover the others."
-    );
-
     public override IReadOnlyList<string> TriggerAssemblies => ["StackExchange.Redis"];
 
     public override IReadOnlyList<string> CalledMethodNames =>
         ["Connect", "ConnectAsync", "AddStackExchangeRedisCache", "AddStackExchangeRedisOutputCache", "AddStackExchangeRedis"];
+
+    protected override string DependencyKind => "cache";
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
@@ -46,10 +40,10 @@ internal sealed class SingleRedisEndpointRule() : OperationRule(Rule)
         var use = ConnectionStringRuleEvaluator.CreateConnectionUse(ConnectionDriver.Other, fact.Name, fact.Address, [], context);
         var location = isOutsideCall ? addressLocation : fact.Location;
         var address = isOutsideCall ? fact.Address with { Location = fact.Location } : fact.Address;
-        return ConnectionStringRuleEvaluator
+        var finding = ConnectionStringRuleEvaluator
             .Evaluate(Rule, location, use, address, context)
-            ?.WithProperty("dependencyKind", "cache")
-            .WithProperty("clientName", fact.Name)
-            .WarnIfInSettings();
+            ?.WithProperty("dependencyKind", DependencyKind)
+            .WithProperty("clientName", fact.Name);
+        return AddCaveatIfHardCoded(finding);
     }
 }

@@ -13,7 +13,7 @@ internal sealed class TransactionOutsideRetryRule() : OperationRule(Rule)
 
     private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         RuleIds.TransactionOutsideRetry,
-        DiagnosticSeverity.Info,
+        DiagnosticSeverity.Warning,
         "Transaction runs outside the retrying execution strategy",
         "{0} uses retries, but this transaction starts outside the execution strategy. Its first query or save throws. Wrap it in CreateExecutionStrategy().ExecuteAsync.",
         "With EnableRetryOnFailure, a transaction must run inside the execution strategy."
@@ -57,7 +57,7 @@ internal sealed class TransactionOutsideRetryRule() : OperationRule(Rule)
 
         return CreateFinding(operation.GetNameLocation(), FixText, type.Name) with
         {
-            Severity = isRetryCertain ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
+            Caveat = isRetryCertain ? null : "the context is not known to retry",
             AdditionalLocations = retryingContexts.GetRetryLocations(type),
             Properties = ImmutableDictionary<string, string?>
                 .Empty.Add("dependencyKind", "database")

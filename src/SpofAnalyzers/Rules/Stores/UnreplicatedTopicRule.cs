@@ -83,7 +83,7 @@ internal sealed class UnreplicatedTopicRule() : OperationRule(Rule)
 
         var streamName = GetResourceName(creation, context, cancellationToken);
         finding = finding.WithProperty("server", Server.Nats.Name).WithProperty("destination", streamName);
-        return finding with { Severity = DiagnosticSeverity.Info };
+        return finding with { Caveat = "the server may not be a cluster" };
     }
 
     private RuleFinding? AnalyzeCassandraReplication(IInvocationOperation call)

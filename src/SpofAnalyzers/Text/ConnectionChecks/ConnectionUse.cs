@@ -21,9 +21,9 @@ internal enum ConnectionDriver
 /// Represents a rule's result for a connection string. Contains keywords and hosts, but never the whole string.
 /// </summary>
 /// <param name="Fix">The recommended fix.</param>
-/// <param name="IsWarning">True for a warning, or false for an informational finding.</param>
+/// <param name="Caveat">What makes the result uncertain or limits its harm, as a clause; null if nothing does.</param>
 /// <param name="Arguments">The format arguments of the rule's message.</param>
-internal sealed record ConnectionStringIssue(string Fix, bool IsWarning, params string[] Arguments)
+internal sealed record ConnectionStringIssue(string Fix, string? Caveat, params string[] Arguments)
 {
     /// <summary>The affected host, or null if the issue does not concern a specific host.</summary>
     public string? Host { get; init; }
@@ -85,7 +85,7 @@ internal sealed record ConnectionUse(
             ),
             RuleIds.SingleMongoServer => SingleHostChecks.AnalyzeMongoConnection(connectionString, locationSuffix, this),
             RuleIds.RedisBlocksStartup => RedisConfigurationChecks.AnalyzeAbortOnConnect(connectionString, this),
-            RuleIds.SingleRedisEndpoint => RedisConfigurationChecks.AnalyzeSingleEndpoint(connectionString, locationSuffix, this),
+            RuleIds.SingleEndpoint => RedisConfigurationChecks.AnalyzeSingleEndpoint(connectionString, locationSuffix, this),
             _ => throw new ArgumentException($"{ruleId} does not analyze connection strings.", nameof(ruleId)),
         };
     }
@@ -97,7 +97,8 @@ internal sealed record ConnectionUse(
             return null;
         }
 
-        return new(conflict.Fix, conflict.IsCertain, Name + locationSuffix, conflict.Reason)
+        var caveat = conflict.IsCertain ? null : "the conflict depends on how the connection or its host is used";
+        return new(conflict.Fix, caveat, Name + locationSuffix, conflict.Reason)
         {
             Edit = conflict.Edit is { } edit ? (edit, conflict.EditValue!) : null,
         };

@@ -15,8 +15,13 @@ internal static class LocalDatabaseFileCheck
             return null;
         }
 
-        var isWarning = (isEmbedded || isFromConfiguration) && !IsTemplateDefault(connectionString);
-        return new(Fix, isWarning, use.Name, DescribeDatabaseFile(path, isEmbedded));
+        var isDeliberate = (isEmbedded || isFromConfiguration) && !IsTemplateDefault(connectionString);
+        return new(
+            Fix,
+            isDeliberate ? null : "it may be a default that production replaces",
+            use.Name,
+            DescribeDatabaseFile(path, isEmbedded)
+        );
     }
 
     /// <summary>

@@ -40,7 +40,7 @@ internal static class RedisConfigurationChecks
             || HostSuffixMatcher.MatchesAny(use.ExemptHosts, e.Host)
             || (use.Key is null && SingleHostChecks.IsLocalOrPlaceholder(e.Host))
         );
-        return hasExemptHost ? null : new(DisableAbortConnectAdvice, IsWarning: true, host, use.Name) { Host = host };
+        return hasExemptHost ? null : new(DisableAbortConnectAdvice, Caveat: null, host, use.Name) { Host = host };
     }
 
     /// <summary>Reports a configuration that lists a single machine and does not use Sentinel. Otherwise, returns null.</summary>
@@ -53,7 +53,16 @@ internal static class RedisConfigurationChecks
         }
 
         return SingleHostChecks.IsSingleClusterMember(host, use.ExemptHosts)
-            ? new(AddEndpointsAdvice, IsWarning: false, use.Name, host, locationSuffix) { Host = host }
+            ? new(
+                AddEndpointsAdvice,
+                Caveat: null,
+                use.Name + locationSuffix,
+                host,
+                "List the replicas, or use Sentinel ('serviceName')"
+            )
+            {
+                Host = host,
+            }
             : null;
     }
 

@@ -42,7 +42,7 @@ internal static class SingleHostChecks
 
         return new(
             RelationalFailoverAdvice,
-            IsWarning: !isReadOnlyConnection,
+            isReadOnlyConnection ? "the connection is only for reads" : null,
             use.Name,
             host,
             locationSuffix,
@@ -72,7 +72,10 @@ internal static class SingleHostChecks
         var reason = isDirect
             ? $"is bound to '{host}'{locationSuffix} by 'directConnection=true'. It does not fail over. Remove the option and list the replica set members"
             : $"has the single seed host '{host}'{locationSuffix}. While it is down, a new process cannot connect. List several members or use 'mongodb+srv'";
-        return new(MongoFailoverAdvice, IsWarning: isDirect, reason) { Host = host };
+        return new(MongoFailoverAdvice, isDirect ? null : "a running process discovers the other members", reason)
+        {
+            Host = host,
+        };
 
         bool HasMongoTopologyOption() =>
             parsed.Options.Any(o => o is "srv" || o.StartsWith("replicaSet", StringComparison.Ordinal))

@@ -179,8 +179,6 @@ service "Lambda" {
   worker     = given(all(this.triggers, this.events))
   checks = {
     "fn.multi-az" = given(this.subnets) ? this.spread : null
-    "fn.timeout"  = given(timeout)
-    "fn.dlq"      = any(this.triggers.is_event, [for e in this.events : is(e.type, "SNS", "S3", "Schedule", "EventBridgeRule")]) ? given(dead_letter_config ?? dead_letter_queue ?? event_invoke_config) : null
     # Reserved concurrency reduces the capacity of all other functions, so it is not required. A value of zero blocks all
     # invocations.
     "fn.concurrency" = reserved_concurrent_executions != 0
@@ -193,7 +191,6 @@ service "trigger" {
   type "aws_lambda_event_source_mapping" "AWS::Lambda::EventSourceMapping" {}
   type "aws_lambda_permission" "AWS::Lambda::Permission" {
     is_request = has(principal, "apigateway.", "elasticloadbalancing.")
-    is_event   = has(principal, "sns.", "s3.", "events.")
   }
   function = find(function_name ?? target_function_arn, "Lambda")
 }
@@ -447,19 +444,12 @@ service "MSK configuration" {
 }
 
 service "SQS" {
-  source = "Developer Guide (2023-06-15): messages lie on several servers, those of a FIFO queue in several zones; no dead-letter queue is made by itself. Assumed: the zones of a standard queue."
+  source = "Developer Guide (2023-06-15): messages lie on several servers, those of a FIFO queue in several zones. Assumed: the zones of a standard queue."
   type "aws_sqs_queue" "AWS::SQS::Queue" {}
   name       = name ?? queue_name
   kind       = "Broker"
   technology = "Amazon SQS"
   managed    = true
-  dead       = mentioned(redrive_policy)
-  checks     = { "queue.dlq" = given(all(redrive_policy, users("SQS", "dead"), users("redrive policy", "queues"))) }
-}
-
-service "redrive policy" {
-  type "aws_sqs_queue_redrive_policy" {}
-  queues = mentioned(queue_url, redrive_policy)
 }
 
 service "SNS" {
@@ -484,7 +474,6 @@ service "Kinesis" {
   type "aws_kinesis_stream" "AWS::Kinesis::Stream" {}
   kind    = "Broker"
   managed = true
-  checks  = { "stream.durability" = (retention_period ?? retention_period_hours ?? 24) > 24 }
 }
 
 service "OpenSearch" {

@@ -137,7 +137,6 @@ service "Container Apps" {
     "paas.instance-count"  = this.redundant
     "paas.zone-redundancy" = this.redundant && !this.managed ? this.spread : null
     "paas.health-check"    = this.worker || this.add_on != null ? null : given(all(this.parts.probes, this.parts.liveness_probe, this.parts.readiness_probe))
-    "wl.local-storage"     = every([for v in template.volume ?? template.volumes : (v.storage_type ?? "EmptyDir") != "EmptyDir"])
     "wl.session-affinity"  = this.ingress.sticky_sessions.affinity != "sticky"
   }
   fix_instances = this.add_on != null ? "Replace it with a managed service that has a standby. An add-on is meant for development." : "Keep at least two replicas: set 'minReplicas' (in Terraform 'min_replicas'). Idle replicas are billed."
@@ -418,7 +417,6 @@ service "Service Bus" {
     technology = "Azure Event Hubs"
     checks = {
       "broker.capacity"   = (sku.name ?? sku) == "Standard" ? (auto_inflate_enabled ?? is_auto_inflate_enabled) == true : null
-      "stream.durability" = every(users("part of a namespace", "stands_for").keeps)
     }
   }
   kind       = "Broker"
@@ -432,10 +430,7 @@ service "Service Bus" {
 service "part of a namespace" {
   type "azurerm_servicebus_queue" "azurerm_servicebus_topic" "azurerm_servicebus_namespace_authorization_rule" "azurerm_servicebus_queue_authorization_rule" {}
   type "azurerm_servicebus_topic_authorization_rule" "azurerm_eventhub_authorization_rule" "azurerm_eventhub_namespace_authorization_rule" {}
-  type "azurerm_eventhub" "Microsoft.EventHub/namespaces/eventhubs" {
-    days  = message_retention ?? message_retention_in_days ?? unknown("a hub has no retention period")
-    keeps = retention_description.cleanup_policy == "Compact" || (retention_description.retention_time_in_hours ?? this.days * 24) > 24
-  }
+  type "azurerm_eventhub" "Microsoft.EventHub/namespaces/eventhubs" {}
   stands_for = all(find(namespace_id ?? queue_id ?? topic_id ?? parent), find(namespace_name, "Service Bus"))
 }
 
@@ -444,13 +439,6 @@ service "Event Grid" {
   type "azurerm_eventgrid_topic" "Microsoft.EventGrid/topics" {}
   kind    = "Broker"
   managed = true
-  checks  = { "queue.dlq" = every(users("event subscription", "topic").keeps) }
-}
-
-service "event subscription" {
-  type "azurerm_eventgrid_event_subscription" "Microsoft.EventGrid/eventSubscriptions" "Microsoft.EventGrid/topics/eventSubscriptions" {}
-  topic = find(scope ?? parent)
-  keeps = given(storage_blob_dead_letter_destination ?? dead_letter_destination ?? dead_letter_with_resource_identity)
 }
 
 service "SignalR Service" {

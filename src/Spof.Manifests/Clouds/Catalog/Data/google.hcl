@@ -174,13 +174,11 @@ service "Pub/Sub" {
   published = "pubsub.googleapis.com"
   managed   = true
   region    = null
-  checks    = { "queue.dlq" = every(users("Pub/Sub subscription", "stands_for").keeps) }
 }
 
 service "Pub/Sub subscription" {
   type "google_pubsub_subscription" {}
   stands_for = find(topic, "Pub/Sub")
-  keeps      = given(dead_letter_policy)
 }
 
 service "Cloud Load Balancing" {

@@ -10,13 +10,15 @@ namespace Spof.Manifests.Kubernetes.Helm.Inference;
 internal sealed record StoreWorkload(string Suffix, string[] CountKeys, int? DefaultCount, params string[] ServiceSuffixes)
 {
     /// <summary>Gets the variables that show how the store replicates. <c>*</c> stands for the chart's full name.</summary>
-    public (string Name, string Value)[] Variables { get; init; } = [];
+    public Dictionary<string, string> Variables { get; init; } = [];
 
     /// <summary>Gets the variables that the chart copies from its values, each with the chart's default.</summary>
-    public (string Name, string Key, string Default)[] VariablesFromValues { get; init; } = [];
+    public CopiedVariable[] VariablesFromValues { get; init; } = [];
 
     public Value? FindStatedCount(Value values) => CountKeys.Select(values.Find).FirstOrDefault(count => count.Text is not null);
 }
+
+internal sealed record CopiedVariable(string Name, string Key, string Default);
 
 /// <summary>Describes one way in which a chart runs its store.</summary>
 /// <param name="Conditions">The values that select the layout, as <c>key=value</c>. One of them is sufficient.</param>
@@ -85,7 +87,7 @@ internal sealed record StoreChart(string Name, string Image, params StoreLayout[
         var (values, fullName) = (factory.Release.Values, factory.FullName);
         var name = fullName + workload.Suffix;
         var variables = workload.Variables.Select(v =>
-            InferredObjectFactory.CreateVariable(v.Name, v.Value.Replace("*", fullName, StringComparison.Ordinal))
+            InferredObjectFactory.CreateVariable(v.Key, v.Value.Replace("*", fullName, StringComparison.Ordinal))
         );
         var copiedVariables = workload.VariablesFromValues.Select(v =>
             Value.CreateMap(("name", v.Name), ("value", values.Find(v.Key).DefaultIfNull(v.Default)))

@@ -1,0 +1,345 @@
+using Spof.Text;
+
+namespace Spof.Analysis.Findings;
+
+/// <summary>
+/// Re-evaluates the findings of code rules with facts from the analyzed deployments: connection strings, active configuration
+/// branches and instance counts.
+/// </summary>
+internal static class DeploymentFindingRefiner
+{
+    /// <summary>Returns the system with refined code findings and with the <see cref="Component.ScaleOutBlockers"/> of its programs.</summary>
+    public static SystemModel Refine(SystemModel system) =>
+        system with
+        {
+            Targets = [.. system.Targets.Select(target => AddScaleOutBlockers(target, system))],
+            CodeFindings = [.. RefineFindings(system).Where(finding => !HasDeclaredFallback(finding, system))],
+            ProgramDeployments = [],
+        };
+
+    private static bool HasDeclaredFallback(CodeFinding finding, SystemModel system) =>
+        finding.RuleId == RuleIds.UnprotectedClient
+        && CodeRuleFindings.GetThirdPartyIds(finding).Any(system.IdsWithDeclaredFallback.Contains);
+
+    /// <summary>Returns the refined findings. Findings in code that no analyzed deployment runs are unchanged.</summary>
+    private static IEnumerable<CodeFinding> RefineFindings(SystemModel system)
+    {
+        // Skip a development deployment that is analyzed only because the production one could not be read. Its settings do
+        // not apply to production.
+        var targetIds = system
+            .AnalyzedTargets.Where(t => t.UnreadProductionFormat is null)
+            .Select(t => t.Id)
+            .ToHashSet(StringComparer.Ordinal);
+        var programs = system.ProgramDeployments.Where(program => targetIds.Contains(program.Target.Id)).ToList();
+        var programsByProjectId = programs
+            .SelectMany(program => program.Projects, (program, project) => (project.Id, program))
+            .ToLookup(pair => pair.Id, pair => pair.program, StringComparer.Ordinal);
+        var deferredKeys = programs
+            .SelectMany(program => program.Findings)
+            .Select(f => GetFindingKey(f.Deferred.Finding))
+            .ToHashSet();
+        var findingsFromCodeAlone = system
+            .CodeFindings.Where(f =>
+                !deferredKeys.Contains(GetFindingKey(f)) && !IsReplicatedQueue(f, programsByProjectId[f.ProjectId])
+            )
+            .Select(f => MarkIfNoHealthProbes(f, programsByProjectId[f.ProjectId]));
+
+        // A finding is refined once for each deployed program. Keep only its worst result.
+        var reported = system.CodeFindings.ToLookup(GetFindingKey);
+        var refined =
+            from program in programs
+            from configured in program.Findings
+            let finding = RefineFinding(
+                configured,
+                reported[GetFindingKey(configured.Deferred.Finding)].FirstOrDefault(),
+                program
+            )
+            where finding is not null
+            orderby finding.IsReplicated descending, finding.Level descending
+            select finding;
+        return findingsFromCodeAlone.Concat(refined.DistinctBy(GetFindingKey));
+    }
+
+    private static DeploymentTarget AddScaleOutBlockers(DeploymentTarget target, SystemModel system)
+    {
+        var reported = system.CodeFindings.ToLookup(GetFindingKey);
+        var blockers =
+            from program in system.ProgramDeployments
+            where program.Target.Id == target.Id
+            from configured in program.Findings
+            where configured.Deferred is { WithSeveralInstances: not null, Finding.Stated: null }
+            let finding = configured.Deferred.Finding
+            where
+                RefineFinding(configured, reported[GetFindingKey(finding)].FirstOrDefault(), program, minInstances: 2)
+                    is { IsReplicated: true }
+            select (program.Component!.Id, Blocker: DescribeBlocker(finding, program));
+        var blockersById = blockers
+            .DistinctBy(b => (b.Id, b.Blocker.Name))
+            .ToLookup(b => b.Id, b => b.Blocker, StringComparer.Ordinal);
+        return blockersById.Count == 0 ? target : target with { Components = [.. target.Components.Select(AddBlockers)] };
+
+        Component AddBlockers(Component component) =>
+            blockersById.Contains(component.Id)
+                ? component with
+                {
+                    ScaleOutBlockers = [.. blockersById[component.Id]],
+                }
+                : component;
+    }
+
+    private static ScaleOutBlocker DescribeBlocker(CodeFinding finding, ProgramDeployment program)
+    {
+        var type = new NodeId(finding.NodeId).Name;
+        ScaleOutBlocker blocker = finding.RuleId switch
+        {
+            RuleIds.LocalDatabaseFile => new("the database file"),
+            RuleIds.InMemorySession => new("the in-memory cache"),
+            RuleIds.LocalDataProtectionKeys => new("the Data Protection keys"),
+            RuleIds.MissingBackplane => new("the SignalR messages"),
+            RuleIds.InMemoryJobStore => new("the job schedule"),
+            RuleIds.JobWithoutLeader => new(type, IsTimer: true),
+            RuleIds.LocalFileStorage => new("the local files"),
+            _ => new(program.Projects.SelectMany(p => p.State).FirstOrDefault(s => s.Id == finding.NodeId)?.Name ?? type),
+        };
+        return blocker with { At = finding.Evidence.FirstOrDefault()?.At, RuleId = finding.RuleId };
+    }
+
+    /// <summary>Returns true for a queue without an explicit type if every RabbitMQ broker replicates it.</summary>
+    private static bool IsReplicatedQueue(CodeFinding finding, IEnumerable<ProgramDeployment> programs)
+    {
+        if (finding.RuleId != RuleIds.NonDurableQueue || finding.Properties.ContainsKey("queueType"))
+        {
+            return false;
+        }
+
+        var brokers = programs
+            .SelectMany(program => program.AllWorkloads)
+            .Where(w => w.Component.Technology == Libraries.Server.RabbitMq.Product)
+            .Select(w => w.Workload)
+            .ToList();
+        return brokers.Count > 0 && brokers.TrueForAll(IsReplicatedBy);
+
+        bool IsReplicatedBy(WorkloadDeclaration broker)
+        {
+            // A declaration for this queue takes precedence over the default for all queues.
+            var destination = broker
+                .Replication?.Destinations.Where(d => d.Name is null || d.Name == finding.Properties["destination"])
+                .MinBy(d => d.Name is null);
+            return destination?.ReplicationFactor > 1;
+        }
+    }
+
+    private static CodeFinding MarkIfNoHealthProbes(CodeFinding finding, IEnumerable<ProgramDeployment> programs) =>
+        finding with
+        {
+            HasNoHttpProbe =
+                programs.Any()
+                && programs.All(program =>
+                    program.Target.Kind.DeclaresAllProbes && program.Workload.Containers.All(c => c.Probes.IsEmpty)
+                ),
+        };
+
+    private static (string RuleId, SourcePosition? At, string NodeId) GetFindingKey(CodeFinding finding) =>
+        (finding.RuleId, finding.Evidence.FirstOrDefault()?.At, finding.NodeId);
+
+    /// <summary>Returns the finding that applies to one deployment of the code, or null if none does.</summary>
+    /// <param name="configured">The finding whose result depends on the deployment.</param>
+    /// <param name="reportedFinding">The finding that the rule reported from the code alone, or null.</param>
+    /// <param name="program">The deployed program.</param>
+    /// <param name="minInstances">The number of instances to assume when fewer are deployed.</param>
+    private static CodeFinding? RefineFinding(
+        ConfiguredFinding configured,
+        CodeFinding? reportedFinding,
+        ProgramDeployment program,
+        int minInstances = 0
+    )
+    {
+        var (deferred, isActive, setting) = configured;
+        if (AreKeysSharedByPlatform(deferred.Finding, program))
+        {
+            return null;
+        }
+
+        if (isActive != true)
+        {
+            return isActive is null ? reportedFinding : null;
+        }
+
+        var path = deferred.SharedPath;
+        if (deferred.Connection is { } connection && setting is not null)
+        {
+            // The connection string is not in the scanned files, so keep the result from the code alone.
+            if (setting.RawConnectionString is not { } text)
+            {
+                return reportedFinding;
+            }
+
+            reportedFinding = AnalyzeConnectionString(deferred, connection, text, setting);
+            path = path is null ? null : ConnectionKeywords.Parse(text)?.GetFirstValue("datasource", "filename") ?? path;
+        }
+
+        if (reportedFinding is not null)
+        {
+            reportedFinding = reportedFinding with { Mitigation = FindMitigation(reportedFinding, path, program) };
+        }
+
+        if (deferred.WithSeveralInstances is not { } consequence)
+        {
+            return reportedFinding;
+        }
+
+        var finding = deferred.Connection is null ? deferred.Finding : reportedFinding;
+        if (finding is null || program.Component is not { } component)
+        {
+            return reportedFinding;
+        }
+
+        var peers = GetPeerComponents(component, program, finding);
+        var instances = Math.Max(minInstances, peers.Sum(c => (long)(c.Instances.Min ?? 0)));
+        if (instances <= 1 || (path is not null && CanShareVolume(path, peers, program)))
+        {
+            return reportedFinding;
+        }
+
+        return finding with
+        {
+            IsReplicated = true,
+            Message = DiagnosticMessageFormatter.ReplaceConsequence(
+                finding.Message,
+                $"'{component.Name}' runs {instances} replicas: {consequence}."
+            ),
+            Evidence = finding.Evidence.Add(component.Evidence[0]),
+        };
+    }
+
+    private static bool AreKeysSharedByPlatform(CodeFinding finding, ProgramDeployment program) =>
+        finding.Properties.ContainsKey("defaultKeys") && program.Workload.Cloud is { SharesDataProtectionKeys: true };
+
+    /// <summary>Returns the reason why the deployment removes the risk of a finding, or null.</summary>
+    private static string? FindMitigation(CodeFinding finding, string? path, ProgramDeployment program)
+    {
+        if (path is null)
+        {
+            var isSingleHub = finding.RuleId == RuleIds.MissingBackplane && program.Component?.Instances.Max == 1;
+            return isSingleHub ? "a single instance needs no backplane" : null;
+        }
+
+        var candidates = FindSharedVolumeNames(GetFullPath(path), program.Workload).ToList();
+        var volume = program.Workload.Volumes.FirstOrDefault(v => v.MountPath is not null && candidates.Contains(v.Name));
+        return volume is null ? null : $"the files are on the persistent volume at {volume.MountPath}";
+    }
+
+    /// <summary>Resolves a relative path against <c>/app</c>, the working directory of the SDK's images and Dockerfile templates.</summary>
+    private static string GetFullPath(string path)
+    {
+        var segments = path.Split('/', '\\').Where(segment => segment is not ("" or "."));
+        return path is ['/' or '~', ..] ? path : "/app/" + string.Join('/', segments);
+    }
+
+    /// <summary>Returns true if a volume that all peer instances share may contain the path.</summary>
+    private static bool CanShareVolume(string path, Component[] peers, ProgramDeployment program)
+    {
+        var peerWorkloads = program.AllWorkloads.Where(w => peers.Any(peer => peer.Id == w.Component.Id)).Select(w => w.Workload);
+        var commonVolumeNames = FindSharedVolumeNames(path, program.Workload);
+        foreach (var peerWorkload in peerWorkloads)
+        {
+            commonVolumeNames = commonVolumeNames.Intersect(FindSharedVolumeNames(path, peerWorkload));
+        }
+
+        return commonVolumeNames.Any();
+    }
+
+    /// <summary>
+    /// Returns the names of the volumes that all instances of a workload share and that may contain the path. <c>~</c> expands to
+    /// the home folder of root or of the <c>app</c> user of the .NET images.
+    /// </summary>
+    private static IEnumerable<string> FindSharedVolumeNames(string path, WorkloadDeclaration workload)
+    {
+        string[] candidatePaths = path.StartsWith('~') ? ["/root" + path[1..], "/home/app" + path[1..]] : [path];
+        return workload
+            .Volumes.Where(v => v is { Kind: VolumeKind.Claim or VolumeKind.Host, MountPath: not "" })
+            .Where(v => !v.IsPerInstance || (v.Kind == VolumeKind.Host && workload.Placement.Host is not null))
+            .Where(v => v.MountPath is not { } mount || candidatePaths.Any(p => MayContain(mount, p)))
+            .Select(v => v.Name);
+
+        static bool MayContain(string mount, string candidate) =>
+            !candidate.StartsWith('/') || $"{candidate}/".StartsWith(mount.TrimEnd('/') + "/", StringComparison.Ordinal);
+    }
+
+    /// <summary>
+    /// Returns the component and those that run the same program behind the same proxy or name. For timers (SPOF4009), which
+    /// run without a request, identically configured workloads are included too.
+    /// </summary>
+    private static Component[] GetPeerComponents(Component component, ProgramDeployment program, CodeFinding finding)
+    {
+        var identical = program
+            .AllWorkloads.Where(w =>
+                finding.RuleId == RuleIds.JobWithoutLeader && AreIdenticallyConfigured(w.Workload, program.Workload)
+            )
+            .Select(w => w.Component);
+        var candidates = program.Alternatives.Concat(identical).Append(component);
+        return [.. candidates.Where(c => c.Projects.SequenceEqual(component.Projects)).DistinctBy(c => c.Id)];
+    }
+
+    /// <summary>
+    /// Returns true if two workloads have the same arguments and variables. Any difference or unknown value may indicate a
+    /// different role or tenant.
+    /// </summary>
+    private static bool AreIdenticallyConfigured(WorkloadDeclaration one, WorkloadDeclaration other)
+    {
+        if (one.Scope != other.Scope || !one.Unknowns.IsEmpty || !other.Unknowns.IsEmpty)
+        {
+            return false;
+        }
+
+        return one.Containers.Length == other.Containers.Length
+            && one.Containers.Zip(other.Containers).All(pair => AreIdenticallyConfigured(pair.First, pair.Second));
+    }
+
+    private static bool AreIdenticallyConfigured(ContainerDeclaration one, ContainerDeclaration other)
+    {
+        if (!one.Arguments.SequenceEqual(other.Arguments) || one.Environment.Any(v => v.UnknownReason is not null))
+        {
+            return false;
+        }
+
+        var variables = one.Environment.Select(ToKeyValuePair).ToHashSet();
+        return variables.SetEquals(other.Environment.Select(ToKeyValuePair));
+    }
+
+    private static (string Key, string Value) ToKeyValuePair(Setting variable) =>
+        (variable.Key, variable.RawConnectionString ?? variable.Display);
+
+    private static CodeFinding? AnalyzeConnectionString(
+        DeferredFinding deferred,
+        DeferredConnection connection,
+        string connectionString,
+        Setting setting
+    )
+    {
+        var finding = deferred.Finding;
+        var use = new ConnectionUse(
+            Enum.Parse<ConnectionDriver>(connection.Driver),
+            connection.Name,
+            connection.Address.Key,
+            connection.Options,
+            connection.ExemptHosts
+        );
+        if (use.Analyze(finding.RuleId, connectionString, setting.Key) is not { } result)
+        {
+            return null;
+        }
+
+        var nodeId = result.Host is null ? finding.NodeId : NodeId.FormatHost(result.Host);
+        var caveat =
+            finding.RuleId == RuleIds.SingleEndpoint ? "the system rules rate the servers of a deployment" : result.Caveat;
+        return SeverityPolicy.ApplyCaveat(finding, caveat) with
+        {
+            Message = DiagnosticMessageFormatter.Format(connection.MessageFormat, result.Arguments),
+            Fix = result.Fix,
+            NodeId = nodeId,
+            Evidence = [.. setting.Evidence.Reverse(), .. finding.Evidence.Where(e => e.Layer == EvidenceLayer.Code)],
+            Properties = result.Host is null ? finding.Properties : finding.Properties.SetItem("host", result.Host),
+        };
+    }
+}

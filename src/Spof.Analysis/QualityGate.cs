@@ -1,0 +1,304 @@
+using Spof.Text;
+
+namespace Spof.Analysis;
+
+/// <summary>The pass or fail decision for a scan.</summary>
+/// <param name="Outcome">The decision.</param>
+/// <param name="Reason">The explanation that is written as the last line on stderr.</param>
+public sealed record GateResult(GateOutcome Outcome, string Reason);
+
+/// <summary>Decides whether a finished scan passes.</summary>
+public static class QualityGate
+{
+    /// <summary>Decides whether an assessment passes, fails or is inconclusive.</summary>
+    /// <param name="assessment">The result of the scan.</param>
+    /// <param name="failOn">The lowest severity that fails the gate; with <c>None</c>, no finding fails it.</param>
+    /// <param name="strict">True to reject inputs that were not fully read and settings that do not apply.</param>
+    /// <param name="enforceSlos">
+    /// True to fail if an entry point misses its SLO, regardless of the severity of that finding.
+    /// </param>
+    /// <param name="requestedProject">The solution or project that the user specified; null for a folder.</param>
+    public static GateResult Evaluate(
+        Assessment assessment,
+        FindingLevel failOn,
+        bool strict,
+        bool enforceSlos = false,
+        string? requestedProject = null
+    )
+    {
+        // An input that crashed its reader may contain anything, so this check comes before the one for "nothing to analyze".
+        var internalError = assessment.System.Gaps.FirstOrDefault(g => g is { IsInternalError: true, IsError: true });
+        if (failOn != FindingLevel.None && internalError is not null)
+        {
+            return new GateResult(
+                GateOutcome.Inconclusive,
+                $"inconclusive: internal error in {SafeText.MakeSafe(internalError.At.ToString())}"
+            );
+        }
+
+        var overLimit = assessment.System.Gaps.FirstOrDefault(g => g.IsOverLimit);
+        if (failOn != FindingLevel.None && overLimit is not null)
+        {
+            return new GateResult(
+                GateOutcome.Inconclusive,
+                $"inconclusive: {SafeText.MakeSafe(overLimit.At.Path)} exceeds a limit of the scan (--limit-factor)"
+            );
+        }
+
+        var analyzedTargets = assessment.System.AnalyzedTargets.ToArray();
+        if (FindReasonNothingCanBeAnalyzed(assessment.System, analyzedTargets, requestedProject) is { } reason)
+        {
+            // If all deployment files are in an unsupported format, there is something to analyze but no result is possible.
+            var hasOnlyUnreadDeploymentFiles =
+                requestedProject is null && assessment.System.Targets.IsEmpty && assessment.Basis == AssessmentBasis.Inconclusive;
+            if (!hasOnlyUnreadDeploymentFiles)
+            {
+                return new GateResult(GateOutcome.NothingToAnalyze, reason);
+            }
+
+            return failOn == FindingLevel.None
+                ? new GateResult(GateOutcome.Passed, "passed (fail-on none)")
+                : new GateResult(GateOutcome.Inconclusive, "inconclusive: no deployment file was read");
+        }
+
+        if (failOn == FindingLevel.None)
+        {
+            return new GateResult(GateOutcome.Passed, "passed (fail-on none)");
+        }
+
+        var coverage = assessment.System.Coverage;
+        if (strict && coverage.InputsNotRead > 0)
+        {
+            var subject = coverage.InputsNotRead == 1 ? "input was" : "inputs were";
+            return new GateResult(
+                GateOutcome.Inconclusive,
+                $"{coverage.InputsNotRead} {subject} not fully read (--strict; use -v d for the list)"
+            );
+        }
+
+        var invalidSettingCount = assessment.System.Remarks.Count(r => r.IsError);
+        if (strict && invalidSettingCount > 0)
+        {
+            var subject = invalidSettingCount == 1 ? "1 setting does" : $"{invalidSettingCount} settings do";
+            return new GateResult(GateOutcome.Inconclusive, $"{subject} not apply (--strict)");
+        }
+
+        Finding[] activeFindings = [.. assessment.UnacceptedFindings.Where(f => !f.IsInBaseline)];
+        var hasBaseline = assessment.Changes is not null;
+        string[] reasons = [.. DescribeFailures(activeFindings, failOn, enforceSlos, hasBaseline)];
+        var codeOnlySuffix =
+            assessment.Basis == AssessmentBasis.CodeAlone ? ", code only: no production deployment was found" : "";
+        var failure = new GateResult(GateOutcome.Failed, string.Join("; ", reasons) + codeOnlySuffix);
+
+        // An outage or lost redundancy that the change causes is certain, so it fails the gate even if the scan is inconclusive.
+        if (
+            Array.Exists(activeFindings, f =>
+                f.RuleId is RuleIds.ChangeCausesOutage or RuleIds.ChangeRemovesRedundancy && f.Level >= failOn
+            )
+        )
+        {
+            return failure;
+        }
+
+        // Knowing more of the production deployment cannot remove a certain single point of failure from it.
+        if (
+            assessment.System is { HasProductionDeployment: true, Repositories.IsEmpty: true }
+            && Array.Exists(activeFindings, IsCertainInstanceFailure)
+        )
+        {
+            return failure;
+        }
+
+        if (FindReasonToDistrustFindings(assessment, enforceSlos) is { } distrustReason)
+        {
+            return new GateResult(GateOutcome.Inconclusive, distrustReason);
+        }
+
+        if (reasons.Length > 0)
+        {
+            return failure;
+        }
+
+        if (FindInconclusiveReason(assessment, activeFindings) is { } inconclusiveReason)
+        {
+            return new GateResult(GateOutcome.Inconclusive, $"inconclusive: {inconclusiveReason}");
+        }
+
+        var baselineSuffix = hasBaseline ? " compared with the baseline" : "";
+        return new GateResult(GateOutcome.Passed, $"passed (fail-on {FormatSeverity(failOn)}){baselineSuffix}{codeOnlySuffix}");
+    }
+
+    /// <summary>Returns the reason why a system cannot be analyzed, or null if it can.</summary>
+    /// <param name="system">The system.</param>
+    /// <param name="analyzedTargets">The deployment targets selected for analysis.</param>
+    /// <param name="requestedProject">The solution or project that the user specified; null for a folder.</param>
+    public static string? FindReasonNothingCanBeAnalyzed(
+        SystemModel system,
+        IReadOnlyCollection<DeploymentTarget> analyzedTargets,
+        string? requestedProject
+    )
+    {
+        if (requestedProject is not null && system.Projects.IsEmpty)
+        {
+            return $"Nothing to analyze: no C# project of '{requestedProject}' could be read. Run 'spof doctor' for the reason.";
+        }
+
+        if (system is { Projects.IsEmpty: true, Targets.IsEmpty: true })
+        {
+            return system.Gaps.IsEmpty
+                ? "Nothing to analyze: no C# project and no manifest was found."
+                : $"Nothing to analyze: no input could be read. Run 'spof doctor' to list the problems ({system.Gaps.Length}).";
+        }
+
+        return analyzedTargets.Count > 0 && analyzedTargets.All(t => t.EntryPoints.IsEmpty)
+            ? "Nothing to analyze: no entry point was found. Add one under 'entryPoints' in spof.yml."
+            : null;
+    }
+
+    /// <summary>Describes each gate setting that a change has relaxed.</summary>
+    public static IEnumerable<string> DescribeRelaxedSettings(SpofSettings before, SpofSettings current)
+    {
+        var earlierSeverity = before.FailOnSeverity ?? FindingLevel.Error;
+        var severity = current.FailOnSeverity ?? FindingLevel.Error;
+        if (earlierSeverity != FindingLevel.None && (severity == FindingLevel.None || severity > earlierSeverity))
+        {
+            yield return $"gate.failOn from {earlierSeverity.ToString().ToLowerInvariant()} to {severity.ToString().ToLowerInvariant()}";
+        }
+
+        if (current.MinimumCoverage < before.MinimumCoverage)
+        {
+            yield return $"gate.coverage from {before.MinimumCoverage:0.#} to {current.MinimumCoverage:0.#}";
+        }
+
+        if (before.IsAvailabilityGateEnabled && !current.IsAvailabilityGateEnabled)
+        {
+            yield return "gate.budget is turned off";
+        }
+    }
+
+    private static bool IsCertainInstanceFailure(Finding finding) =>
+        finding is { Class: FailureClass.Instance, Verdict: OutageCertainty.Certain, Level: FindingLevel.Error };
+
+    private static string FormatSeverity(FindingLevel level) => level.ToString().ToLowerInvariant();
+
+    private static IEnumerable<string> DescribeFailures(
+        Finding[] activeFindings,
+        FindingLevel failOn,
+        bool enforceSlos,
+        bool hasBaseline
+    )
+    {
+        var prefix = hasBaseline ? "new " : "";
+        var failingFindings = activeFindings.Where(f => f.Level >= failOn && f.RuleId != RuleIds.ChangeAddsUnknown);
+        var severityGroups = failingFindings.GroupBy(f => f.Level).OrderByDescending(group => group.Key);
+        string[] counts =
+        [
+            .. severityGroups.Select(group =>
+                Phrases.FormatCount(group.Count(), prefix + FormatSeverity(group.Key), $"{prefix}{FormatSeverity(group.Key)}s")
+            ),
+        ];
+        if (counts.Length > 0)
+        {
+            yield return $"{string.Join(" and ", counts)} (fail-on {FormatSeverity(failOn)})";
+        }
+
+        var missed = activeFindings.Count(f => f.RuleId == RuleIds.MissedSlo);
+        if (enforceSlos && missed > 0)
+        {
+            yield return $"{Phrases.FormatCount(missed, "entry point misses its SLO", "entry points miss their SLOs")} (gate.budget)";
+        }
+    }
+
+    /// <summary>Returns why the findings cannot be trusted; null if they can.</summary>
+    private static string? FindReasonToDistrustFindings(Assessment assessment, bool enforceSlos)
+    {
+        // A development setup was analyzed in place of the production deployment, whose files could not be read.
+        var fallbackTarget = assessment.System.AnalyzedTargets.FirstOrDefault(t => t.UnreadProductionFormat is not null);
+        if (fallbackTarget is not null)
+        {
+            var form = fallbackTarget.Kind.IsApplicationModel ? "AppHost" : "Compose files";
+            return $"inconclusive: {fallbackTarget.UnreadProductionFormat} was not read (use --target to treat the {form} as production)";
+        }
+
+        if (assessment.System.FindDependencyOnUnreadRepository() is { } dependency)
+        {
+            return $"inconclusive: a repository that was not read may provide '{SafeText.MakeSafe(dependency)}'";
+        }
+
+        if (assessment.Basis == AssessmentBasis.Inconclusive)
+        {
+            var percent = Math.Floor((assessment.System.Coverage.Share ?? 0) * 100);
+            return $"inconclusive: coverage {percent:0}% is below {assessment.MinimumCoverage:0.#}% (gate.coverage)";
+        }
+
+        if (assessment.Changes?.Broken is [var broken, ..])
+        {
+            return $"inconclusive: {SafeText.MakeSafe(broken.At.ToString())} can no longer be read";
+        }
+
+        return enforceSlos && FindEntryPointWithoutEstimate(assessment) is { } entryPoint
+            ? $"the availability of '{entryPoint.Name}' could not be estimated (gate.budget)"
+            : null;
+    }
+
+    /// <summary>Returns why a scan without failing findings is still inconclusive; null if it passes.</summary>
+    private static string? FindInconclusiveReason(Assessment assessment, Finding[] activeFindings)
+    {
+        string[] names =
+        [
+            .. activeFindings
+                .Where(f => f is { RuleId: RuleIds.ChangeAddsUnknown, Level: >= FindingLevel.Warning })
+                .Select(f => $"'{f.NodeName}'")
+                .Distinct(),
+        ];
+        if (names.Length > 0)
+        {
+            return $"the change makes facts about {SafeText.MakeSafe(Phrases.FormatList(names, maxShown: 2))} unknown ({RuleIds.ChangeAddsUnknown})";
+        }
+
+        string[] programs = [.. assessment.System.UnjoinedPrograms.Select(program => program.Text)];
+        if (programs.Length > 0 && assessment is { MinimumCoverage: > 0, Basis: AssessmentBasis.Deployment })
+        {
+            return $"no workload is known to run {SafeText.MakeSafe(Phrases.FormatList(programs, maxShown: 1))}";
+        }
+
+        var failed = assessment.System.Gaps.FirstOrDefault(g => g is { IsError: true, Subject: GapSubject.Rendering });
+        return failed is not null && assessment.MinimumCoverage > 0 ? $"some {failed.Deploys} files could not be rendered" : null;
+    }
+
+    /// <summary>Returns an entry point that has an SLO but no availability estimate, or null if there is none.</summary>
+    private static EntryPoint? FindEntryPointWithoutEstimate(Assessment assessment)
+    {
+        var estimated = assessment
+            .Targets.SelectMany(t => t.Availability?.EntryPoints ?? [], (t, e) => (t.TargetId, e.EntryPointId, e.Mode, e.Percent))
+            .Where(e => e.Percent is not null)
+            .Select(e => (e.TargetId, e.EntryPointId, e.Mode))
+            .ToHashSet();
+        foreach (var target in assessment.System.AnalyzedTargets)
+        {
+            foreach (var entryPoint in target.EntryPoints)
+            {
+                if (LacksEstimate(OperationMode.Read) || LacksEstimate(OperationMode.Write))
+                {
+                    return entryPoint;
+                }
+
+                bool LacksEstimate(OperationMode mode) =>
+                    entryPoint.GetSlo(mode) is not null && !estimated.Contains((target.Id, entryPoint.Id, mode));
+            }
+        }
+
+        return null;
+    }
+}
+
+/// <summary>Specifies the decision of the quality gate.</summary>
+public enum GateOutcome
+{
+    Passed,
+    Failed,
+    NothingToAnalyze,
+
+    /// <summary>Too much is unknown to pass or fail.</summary>
+    Inconclusive,
+}

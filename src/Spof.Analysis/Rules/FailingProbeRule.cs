@@ -1,0 +1,16 @@
+using Spof.Analysis.CutSets;
+using Spof.Text;
+
+namespace Spof.Analysis.Rules;
+
+/// <summary>Reports probes that a program cannot pass (SPOF7016).</summary>
+internal sealed class FailingProbeRule(TargetAnalysis analysis) : DeploymentDefectRule(RuleIds.FailingProbe, analysis)
+{
+    protected override FindingEffect? GetEffect(DefectKind kind, EntryPoint[] dependents) =>
+        kind switch
+        {
+            DefectKind.FailingProbe => FindingEffect.Malfunction,
+            DefectKind.InterruptedStartup => FindingEffect.ReducedAvailability,
+            _ => null,
+        };
+}

@@ -1,0 +1,111 @@
+using Spof.Analysis.Findings;
+using Spof.Text;
+
+namespace Spof.Analysis.Severity;
+
+/// <summary>Finds what limits the harm of a code finding in the scanned system.</summary>
+internal sealed class CodeFindingMitigations(SystemModel system)
+{
+    private readonly ILookup<string, EntryKind> _callerKindsByDependency = (
+        from target in system.Targets
+        where target is { Role: TargetRole.Analyzed, Kind.HasManifests: true }
+        from id in target.Components.SelectMany(c => c.Projects)
+        join project in system.Projects on id equals project.Id
+        from entry in project.Entries
+        from dependencyUse in entry.Needs
+        select (dependencyUse.Dependency, entry.Kind)
+    )
+        .Distinct()
+        .ToLookup(n => n.Dependency, n => n.Kind, StringComparer.Ordinal);
+
+    private readonly HashSet<string> _undeployedProjectIds = FindUndeployedProjectIds(system);
+
+    private readonly HashSet<string> _commandLineToolIds = FindCommandLineToolIds(system);
+
+    /// <summary>Returns the mitigation as a clause, or null if there is none.</summary>
+    public string? Find(CodeFinding finding) =>
+        finding.RuleId switch
+        {
+            _ when finding.Mitigation is { } mitigation => mitigation,
+            _ when _undeployedProjectIds.Contains(finding.ProjectId) => "no program that runs in production contains this code",
+            _ when _commandLineToolIds.Contains(finding.ProjectId) => "it is in a command-line tool beside the services",
+            RuleIds.UnprotectedClient when _callerKindsByDependency[finding.NodeId].ToArray() is [EntryKind.Background] =>
+                "only background work calls it",
+            RuleIds.UnprotectedClient when IsMarginalClient(finding) => MarginalUse.Reason,
+            RuleIds.UnprotectedClient when FindUnreadServiceDefaults(finding) is { } package =>
+                $"the package {package} was not read, and may add resilience to all clients",
+            RuleIds.DatabaseWithoutRetry when IsRepeatedInProject(finding) =>
+                "another warning reports the same cause in this project",
+            RuleIds.InMemoryDatabase when NonProductFolders.GetPurpose(finding.Evidence[0].At.Path) == FolderPurpose.Example =>
+                "a sample uses it to run without a server",
+            RuleIds.DevelopmentOnlyHealthEndpoint
+                when !system.HasProductionDeployment && system.Gaps.Any(g => g.Deploys is not null) =>
+                "the deployment was not read, so no probe is known",
+            RuleIds.DevelopmentOnlyHealthEndpoint when finding.HasNoHttpProbe => "the deployment has no HTTP probe",
+            _ => null,
+        };
+
+    /// <summary>Returns the console programs without background work, if only the code of a system with services is known.</summary>
+    private static HashSet<string> FindCommandLineToolIds(SystemModel system)
+    {
+        var services = system.Projects.Where(p => p.Kind is ProjectKind.Web or ProjectKind.Worker).ToList();
+        if (system.HasProductionDeployment || services.Count == 0)
+        {
+            return [];
+        }
+
+        var tools = system.Projects.Where(p => p.Kind == ProjectKind.Console && !p.Entries.Any(e => e.Kind.IsBackground()));
+        var usedByServices = services.SelectMany(new ProjectReferenceGraph(system.Projects).GetProjectAndReferences);
+        return [.. tools.Select(p => p.Id).Except(usedByServices.Select(p => p.Id))];
+    }
+
+    /// <summary>Returns the projects that only tools, mocks and other programs outside the deployment contain.</summary>
+    private static HashSet<string> FindUndeployedProjectIds(SystemModel system)
+    {
+        var deployedIds = system.AnalyzedTargets.SelectMany(t => t.Components).SelectMany(c => c.Projects).ToHashSet();
+        if (!system.HasProductionDeployment || deployedIds.Count == 0)
+        {
+            return [];
+        }
+
+        deployedIds.UnionWith(system.UnjoinedPrograms.Select(program => program.From));
+        var otherIds = system.AnalyzedTargets.SelectMany(t => t.Unlinked).Where(u => u.IsProject).Select(u => u.From).ToHashSet();
+        var references = new ProjectReferenceGraph(system.Projects);
+        return [.. GetWithReferences(otherIds).Except(GetWithReferences(deployedIds))];
+
+        IEnumerable<string> GetWithReferences(HashSet<string> ids) =>
+            system.Projects.Where(p => ids.Contains(p.Id)).SelectMany(references.GetProjectAndReferences).Select(p => p.Id);
+    }
+
+    private bool IsMarginalClient(CodeFinding finding)
+    {
+        var uses =
+            from program in system.AnalyzedTargets.SelectMany(target => target.Programs)
+            let requiring = program.Entries.Count(entry => entry.Needs.Any(IsRequiredUse))
+            where requiring > 0
+            select (requiring, program.Entries.Length);
+        return MarginalUse.IsMarginal(finding.Properties.GetValueOrDefault("category"), [.. uses]);
+
+        bool IsRequiredUse(ProgramEntryDependency use) => use.Dependency == finding.NodeId && use.Level > DependencyStrength.Soft;
+    }
+
+    /// <summary>
+    /// Returns a missing package of service defaults. The Aspire template of that name adds resilience to every HTTP client.
+    /// </summary>
+    private string? FindUnreadServiceDefaults(CodeFinding finding) =>
+        system
+            .Projects.Where(project => project.Id == finding.ProjectId)
+            .SelectMany(project => project.Load.PackagesMissing)
+            .FirstOrDefault(package => package.EndsWith("ServiceDefaults", StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>Returns true for a finding about an unnamed client if the project has the same finding about a named one.</summary>
+    private bool IsRepeatedInProject(CodeFinding finding) =>
+        !IsAboutNamedClient(finding)
+        && system.CodeFindings.Any(other =>
+            (other.RuleId, other.ProjectId, other.Level) == (finding.RuleId, finding.ProjectId, finding.Level)
+            && other.Stated is null
+            && IsAboutNamedClient(other)
+        );
+
+    private static bool IsAboutNamedClient(CodeFinding finding) => finding.Properties.ContainsKey("clientName");
+}

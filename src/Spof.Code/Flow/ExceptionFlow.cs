@@ -1,0 +1,381 @@
+using Microsoft.CodeAnalysis.Operations;
+using Spof.Text;
+using SpofAnalyzers.Flow;
+
+namespace Spof.Code.Flow;
+
+/// <summary>
+/// Propagates the failure of each remote call up the call graph. Where a body can handle a failure, it is interpreted again
+/// with that call failing (a "failure pass") to see whether it throws, returns an error, or continues with a fallback.
+/// </summary>
+/// <param name="graph">The call graph.</param>
+/// <param name="createException">Returns the exception that a failed call to a dependency throws; null to ignore its failures.</param>
+internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, CallGraph, ThrownException?> createException)
+{
+    public const string FallbackCallReason = "it is called only after another call has failed";
+
+    public const string NotAwaitedReason = "the call does not wait for a response";
+
+    public const string HandledReason = "its failure is handled, and the work continues without it";
+
+    public const string OutboxReason = "an outbox keeps the messages until the broker is available";
+
+    private readonly Dictionary<CallNode, NodeSummary> _summaries = [];
+    private readonly Dictionary<(FlowPoint, CallNode, RemoteDependency?, Value), IReadOnlyList<FailureOutcome>> _outcomes = [];
+    private readonly Dictionary<RemoteDependency, ThrownException?> _exceptions = [];
+    private int _depth;
+
+    /// <summary>Counts the changes to all summaries.</summary>
+    private int _version;
+
+    /// <summary>Returns the outcome of the node for an outage of each dependency that it reaches.</summary>
+    public IReadOnlyDictionary<Outage, OutageDetails> GetOutages(CallNode node)
+    {
+        if (!_summaries.ContainsKey(node))
+        {
+            ComputeReachableSummaries(node);
+        }
+
+        return _summaries[node].Outages;
+    }
+
+    /// <summary>Returns how a body ends if one of its calls throws or returns a value.</summary>
+    /// <param name="node">The body in its calling context.</param>
+    /// <param name="point">The call.</param>
+    /// <param name="effect">A <see cref="ThrownException"/> exception, or the result of the call.</param>
+    /// <param name="dependency">The dependency whose later calls fail too; null if only this call fails.</param>
+    public IReadOnlyList<FailureOutcome> GetOutcomesAfterFailure(
+        CallNode node,
+        FlowPoint point,
+        Value effect,
+        RemoteDependency? dependency
+    )
+    {
+        if (IsPropagatedUnhandled(node, point, effect))
+        {
+            return
+            [
+                new(
+                    FailureExits.GetExitEffect(node, (effect as FaultedResult)?.Exception ?? (ThrownException)effect),
+                    Condition.True
+                ),
+            ];
+        }
+
+        var key = (point, node, dependency, effect);
+        if (_outcomes.TryGetValue(key, out var cached))
+        {
+            return cached;
+        }
+
+        var scenario = new FailureScenario(point, effect, edges => FindEffect(edges, dependency));
+        _depth++;
+        var isComplete = _depth < InterpreterLimits.MaxCallDepth && new BodyInterpreter(graph, node, scenario).TryEvaluate();
+        _depth--;
+        scenario.UnknownReason ??= isComplete ? null : "the program's call graph exceeds the analysis limit";
+        ErrorExitAttribution.AttributeExits(node.Context!.Body.Graph, scenario);
+        return _outcomes[key] = [.. FailureExits.ClassifyExits(node, scenario).Where(outcome => !outcome.Condition.IsFalse)];
+    }
+
+    /// <summary>Returns true if no handler can see a failure, so that no failure pass is needed.</summary>
+    private static bool IsPropagatedUnhandled(CallNode node, FlowPoint point, Value effect)
+    {
+        var isAwaited =
+            point.Operation.Parent
+            is IAwaitOperation
+                or IInvocationOperation
+                {
+                    TargetMethod.Name: nameof(Task.ConfigureAwait),
+                    Parent: IAwaitOperation,
+                    Arguments: [{ Value.ConstantValue.Value: bool }]
+                };
+        return (effect is ThrownException || (effect is FaultedResult && isAwaited))
+            && !node.Context!.Body.HasHandlers(point.Block);
+    }
+
+    /// <summary>Computes the outages of all nodes reachable from the root, callees first, iterating to a fixed point.</summary>
+    private void ComputeReachableSummaries(CallNode root)
+    {
+        var order = SortCalleesFirst(root, out var hasCycles);
+        int versionBeforePass;
+        do
+        {
+            versionBeforePass = _version;
+            order.ForEach(UpdateSummary);
+        } while (hasCycles && _version > versionBeforePass);
+    }
+
+    private List<CallNode> SortCalleesFirst(CallNode root, out bool hasCycles)
+    {
+        var order = new List<CallNode>();
+        var active = new HashSet<CallNode> { root };
+        var stack = new Stack<(CallNode Node, int Next)>([(root, 0)]);
+        _summaries[root] = new();
+        hasCycles = false;
+        while (stack.Count > 0)
+        {
+            var (node, next) = stack.Pop();
+            if (next == node.Edges.Count)
+            {
+                active.Remove(node);
+                order.Add(node);
+                continue;
+            }
+
+            stack.Push((node, next + 1));
+            if (node.Edges[next].Callee is { } callee)
+            {
+                hasCycles |= active.Contains(callee);
+                if (!_summaries.ContainsKey(callee))
+                {
+                    _summaries[callee] = new();
+                    active.Add(callee);
+                    stack.Push((callee, 0));
+                }
+            }
+        }
+
+        return order;
+    }
+
+    /// <summary>Propagates the outages that have changed in the callees of a node since its last update.</summary>
+    private void UpdateSummary(CallNode node)
+    {
+        graph.Program.CancellationToken.ThrowIfCancellationRequested();
+        var summary = _summaries[node];
+        var since = summary.LastUpdateVersion;
+        summary.LastUpdateVersion = _version;
+        foreach (var edge in node.Edges.FindAll(edge => GetLastChange(edge) > since))
+        {
+            foreach (var (outage, details) in GetOutagesAt(edge, since).ToList())
+            {
+                foreach (var outcome in GetOutageOutcomes(node, edge, outage))
+                {
+                    AddOutage(node, outage, details, outcome);
+                }
+            }
+        }
+    }
+
+    private IReadOnlyList<FailureOutcome> GetOutageOutcomes(CallNode node, CallEdge edge, Outage outage)
+    {
+        if (edge.Point is null || outage.MaxStrength < CallDependencyStrength.Unknown || outage.Effect is MarkerValue)
+        {
+            return [new(outage.Effect, Condition.True)];
+        }
+
+        return GetOutcomesAfterFailure(node, edge.Point, outage.Effect, outage.Dependency);
+    }
+
+    /// <summary>
+    /// Returns the version of the callee's last change, or 0 for a remote call or a callee that has no summary yet.
+    /// </summary>
+    private int GetLastChange(CallEdge edge) =>
+        edge.Callee is { } callee && _summaries.TryGetValue(callee, out var summary) ? summary.LastChangeVersion : 0;
+
+    private void AddOutage(CallNode node, Outage outage, OutageDetails details, FailureOutcome outcome)
+    {
+        var condition = details.Condition.And(outcome.Condition);
+        if (node.Context?.StartupCondition is not null)
+        {
+            // Assume that the host starts, because a branch that does not start it is a command-line subcommand. The conditions
+            // of the other branches in startup code depend on its input and are dropped.
+            condition = condition.Assume(graph.HostCondition).Eliminate(static variable => variable.Kind == VariableKind.Branch);
+        }
+
+        if (outcome.UnknownReason is { } reason && outage.MaxStrength > CallDependencyStrength.Unknown)
+        {
+            outage = outage with { MaxStrength = CallDependencyStrength.Unknown };
+            details = details with { Reason = reason };
+        }
+
+        outage = outage with { Effect = outage.MaxStrength < CallDependencyStrength.Unknown ? Outage.Handled : outcome.Effect };
+        if (outage.Effect == Outage.Handled && outage.MaxStrength > CallDependencyStrength.Soft)
+        {
+            outage = outage with { MaxStrength = CallDependencyStrength.Soft };
+            details = details with { Reason = HandledReason };
+        }
+
+        // An unresolved call matters only while its failure can still fail the caller.
+        var isRelevant = outage.Dependency is not null || outage.Effect is not MarkerValue;
+        if (isRelevant && !condition.IsFalse)
+        {
+            MergeOutage(_summaries[node], outage, details, condition);
+        }
+    }
+
+    /// <summary>Adds a path to an outage of a node, unless a stronger one covers it.</summary>
+    private void MergeOutage(NodeSummary summary, Outage outage, OutageDetails details, Condition condition)
+    {
+        var outages = summary.Outages;
+        if (outages.TryGetValue(outage, out var existing) && existing.LocalCondition.IsTrue)
+        {
+            return;
+        }
+
+        var isCovered =
+            outage.MaxStrength == CallDependencyStrength.Unknown
+            && outages.TryGetValue(outage with { MaxStrength = CallDependencyStrength.Hard }, out var hard)
+            && hard.Condition.IsTrue;
+        var localCondition = existing?.LocalCondition.Or(condition) ?? condition;
+        if (isCovered || localCondition.Equals(existing?.LocalCondition) || (!graph.TrySpendSteps(1) && existing is not null))
+        {
+            return;
+        }
+
+        // The existing condition is kept as an alternative, because the new one may have lost precision by being too complex.
+        var merged = localCondition.MergeChoices().Or(existing?.Condition ?? Condition.False);
+        var isChanged = !merged.Equals(existing?.Condition);
+        if (isChanged)
+        {
+            summary.LastChangeVersion = ++_version;
+        }
+
+        var version = isChanged ? summary.LastChangeVersion : existing!.Version;
+
+        // An unconditional path is the better evidence.
+        var evidence = existing is null || condition.IsTrue ? details : existing;
+        outages[outage] = evidence with { Condition = merged, LocalCondition = localCondition, Version = version };
+    }
+
+    /// <summary>Returns the outages that arrive at the call of an edge, before the caller handles them.</summary>
+    /// <param name="edge">The edge.</param>
+    /// <param name="since">Leaves out the outages of a callee that have not changed after this version.</param>
+    private IEnumerable<(Outage Outage, OutageDetails Details)> GetOutagesAt(CallEdge edge, int since)
+    {
+        // The conditions under which the call is made when nothing has failed, and only after another call has failed.
+        var ordinary = edge.Condition.Substitute(static variable => variable.Kind == VariableKind.Failure ? false : null);
+        var fallback = edge
+            .Condition.Substitute(static variable => variable.Kind == VariableKind.Failure ? true : null)
+            .And(ordinary.Not());
+        foreach (var (incoming, details) in GetIncomingOutages(edge, since))
+        {
+            var effect = GetEffectOnCaller(incoming.Effect, edge);
+            var outage = ReferenceEquals(effect, incoming.Effect) ? incoming : incoming with { Effect = effect };
+            var path = details with { Path = new(edge.Location, details.Path) };
+            if (edge.MaxStrength < outage.MaxStrength)
+            {
+                outage = outage with { MaxStrength = edge.MaxStrength };
+                path = path with { Reason = edge.Reason };
+            }
+
+            if (!ordinary.IsFalse)
+            {
+                yield return (outage, path with { Condition = ordinary.And(path.Condition) });
+            }
+
+            if (!fallback.IsFalse && outage is { MaxStrength: > CallDependencyStrength.Start, Dependency: not null })
+            {
+                var softOutage = outage with { MaxStrength = CallDependencyStrength.Soft };
+                var fallbackPath = path with { Condition = fallback.And(path.Condition), Reason = FallbackCallReason };
+                yield return (softOutage, fallbackPath);
+            }
+        }
+    }
+
+    private IEnumerable<(Outage, OutageDetails)> GetIncomingOutages(CallEdge edge, int since)
+    {
+        if (edge.Callee is { } callee)
+        {
+            return GetOutages(callee).Where(pair => pair.Value.Version > since).Select(pair => (pair.Key, pair.Value));
+        }
+
+        if (edge.RemoteCall is not { } remote)
+        {
+            // The call is unresolved, so it may fail because of an unknown dependency.
+            var failure = new ThrownException(ValueList<ClosedType>.Empty, IsOutage: true);
+            var unknownOutage = new Outage(Dependency: null, Route: null, failure, CallDependencyStrength.Unknown);
+            return [(unknownOutage, new OutageDetails(Condition.True, Path: null, edge.Reason))];
+        }
+
+        return from target in graph.Dependencies.GetTargets(remote)
+            let exception = _exceptions.GetOrAdd(target.Dependency, dependency => createException(dependency, graph))
+            where exception is not null
+            select (
+                new Outage(target.Dependency, remote.Route, remote.FailureResult ?? exception, CallDependencyStrength.Hard),
+                new OutageDetails(target.Condition, Path: null, Reason: null)
+            );
+    }
+
+    /// <summary>Returns what the caller observes if the target of an edge ends with an effect.</summary>
+    private Value GetEffectOnCaller(Value effect, CallEdge edge)
+    {
+        if (edge.Mode == CallMode.Background)
+        {
+            return ResultIntrinsics.IsError(effect) ? Outage.Abandoned : ToMarker(effect);
+        }
+
+        if (edge is { Mode: CallMode.Direct } and ({ Callee: not null } or { RemoteCall.FailureResult: not null }))
+        {
+            return effect;
+        }
+
+        if (((effect as FaultedResult)?.Exception ?? effect as ThrownException) is not { } exception)
+        {
+            return ResultIntrinsics.IsError(effect) ? effect : ToMarker(effect);
+        }
+
+        var operation = edge.Point?.Operation;
+        if (
+            operation is IInvocationOperation
+            {
+                TargetMethod: { ContainingType.Name: nameof(Parallel), ReturnType.Name: not nameof(Task) }
+            }
+        )
+        {
+            return OutageExceptions.WrapInAggregateException(exception, graph);
+        }
+
+        // The exception of an async call is deferred until its task is awaited. An unbound call whose result is discarded is
+        // assumed to be synchronous: its name can end in "Async" although it returns no task, as the rules of a validator do.
+        var defers =
+            operation is not (null or IInvalidOperation { Parent: IExpressionStatementOperation })
+            && TaskIntrinsics.IsFailureDeferred(graph.Types.Close(operation.Type, bindings: null), operation.Syntax);
+        return defers && operation is not IPropertyReferenceOperation { Type.Name: not (nameof(Task) or nameof(ValueTask)) }
+            ? new FaultedResult(exception)
+            : exception;
+
+        static Value ToMarker(Value value) => value as MarkerValue ?? Outage.Handled;
+    }
+
+    /// <summary>
+    /// Returns the effect of the dependency's outage on a call: <see cref="PossibleFailure"/> if it is unknown, or null for none.
+    /// </summary>
+    private Value? FindEffect(List<CallEdge> edges, RemoteDependency? dependency)
+    {
+        if (dependency is null)
+        {
+            return null;
+        }
+
+        var outages = edges
+            .SelectMany(edge => GetOutagesAt(edge, since: 0))
+            .Where(found => dependency.IsSameServerAs(found.Outage.Dependency))
+            .ToList();
+        var certain = outages
+            .Where(found =>
+                found
+                    is {
+                        Outage: { MaxStrength: CallDependencyStrength.Hard, Effect: not MarkerValue },
+                        Details.Condition.IsTrue: true
+                    }
+            )
+            .Select(found => found.Outage.Effect)
+            .OrderByDescending(ResultIntrinsics.IsError)
+            .FirstOrDefault();
+        var mayFail = outages.Exists(found => found.Outage is { MaxStrength: CallDependencyStrength.Unknown, IsFailure: true });
+        return certain ?? (mayFail ? new PossibleFailure() : null);
+    }
+
+    /// <summary>The outages of one node.</summary>
+    private sealed class NodeSummary
+    {
+        public Dictionary<Outage, OutageDetails> Outages { get; } = [];
+
+        /// <summary>The version at which the outages last changed.</summary>
+        public int LastChangeVersion { get; set; }
+
+        /// <summary>The version up to which changes in callees are included. Negative before the first update.</summary>
+        public int LastUpdateVersion { get; set; } = -1;
+    }
+}

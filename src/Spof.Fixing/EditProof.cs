@@ -1,0 +1,146 @@
+using Spof.Text;
+
+namespace Spof.Fixing;
+
+/// <summary>Compares the scans before and after an edit, and decides whether the edit may be offered.</summary>
+/// <param name="before">The result before the edit.</param>
+/// <param name="after">The result of scanning the edited files.</param>
+internal sealed class EditProof(Assessment before, Assessment after)
+{
+    /// <summary>The rules that show harm even as notes: a transaction that throws, and pods that cannot be scheduled.</summary>
+    private static readonly string[] BreakingRuleIds = [RuleIds.TransactionOutsideRetry, RuleIds.UnschedulableInstances];
+
+    private readonly ILookup<FindingKey, Finding> _findingsBefore = before.AnalyzedFindings.ToLookup(GetKey);
+    private readonly ILookup<FindingKey, Finding> _findingsAfter = after.AnalyzedFindings.ToLookup(GetKey);
+
+    /// <summary>Returns the finding of another scan that is the same as a given one; null if there is none.</summary>
+    public static Finding? FindSame(Finding finding, Assessment assessment)
+    {
+        // The fingerprint of a code finding contains its ordinal, which changes when an earlier finding is resolved.
+        var candidates = assessment.AnalyzedFindings.Where(other => GetKey(other) == GetKey(finding));
+        return finding.TargetId is null
+            ? candidates.FirstOrDefault(other => other.Message == finding.Message)
+            : candidates.FirstOrDefault(other => other.Fingerprint == finding.Fingerprint);
+    }
+
+    /// <summary>Returns why an edit changes more than it should; null if it changes only its own objects in one environment.</summary>
+    /// <param name="edit">The edit.</param>
+    /// <param name="objectsBefore">What all environments deploy before the edit.</param>
+    /// <param name="objectsAfter">What they deploy after it.</param>
+    public static Refusal? FindSideEffect(
+        ProposedEdit edit,
+        ImmutableHashSet<RenderedObject> objectsBefore,
+        ImmutableHashSet<RenderedObject> objectsAfter
+    )
+    {
+        var (changed, results) = (objectsBefore.Except(objectsAfter), objectsAfter.Except(objectsBefore));
+        string[] environments = [.. changed.Concat(results).Select(DescribeEnvironment).Distinct().Order(StringComparer.Ordinal)];
+        if (environments.Length > 1)
+        {
+            return new($"The edit would change several environments: {Phrases.FormatList(environments)}.");
+        }
+
+        if (edit.ObjectNames.IsEmpty)
+        {
+            return null;
+        }
+
+        // A chart may add objects for a workload that has several replicas, such as a PodDisruptionBudget.
+        var names = changed.Concat(results.Where(item => item.IsWorkload)).Select(item => item.Name);
+        string[] others = [.. names.Except(edit.ObjectNames).Order(StringComparer.Ordinal)];
+        if (others.Length > 0)
+        {
+            return new($"The edit would also change {Phrases.FormatList(others)}.");
+        }
+
+        var resultsByName = results.ToLookup(item => (item.Source, item.Name));
+        return changed
+            .OrderBy(item => item.Name, StringComparer.Ordinal)
+            .Select(item => FindUnintendedChange(edit, item, [.. resultsByName[(item.Source, item.Name)]]))
+            .FirstOrDefault(refusal => refusal is not null);
+
+        static string DescribeEnvironment(RenderedObject item) => item.Environment == "" ? "the defaults" : item.Environment;
+    }
+
+    /// <summary>Returns true if a finding is gone. A finding that only became uncertain or less severe is not resolved.</summary>
+    public bool IsResolved(Finding finding) =>
+        FindSame(finding, after) is null && _findingsAfter[GetKey(finding)].Count() < _findingsBefore[GetKey(finding)].Count();
+
+    /// <summary>Returns the harm that the edit does; null if the scan shows none.</summary>
+    /// <param name="finding">The finding that the edit resolves.</param>
+    public Refusal? FindHarm(Finding finding)
+    {
+        if (after.System.Gaps.Count(gap => gap.IsError) > before.System.Gaps.Count(gap => gap.IsError))
+        {
+            return new("The edited files cannot be read.");
+        }
+
+        var (coverageBefore, coverageAfter) = (before.System.Coverage, after.System.Coverage);
+        if (coverageAfter.UnknownCount > coverageBefore.UnknownCount)
+        {
+            return new("After the edit, less of the system would be known.");
+        }
+
+        var scaledOut = FindScaledOutComponents().ToList();
+        var scaleOut = new ScaleOutCheck(after.System);
+        foreach (var component in scaledOut)
+        {
+            if (scaleOut.FindObstacles(component).FirstOrDefault()?.Refusal is { } obstacle)
+            {
+                return obstacle with { Reason = $"'{component.Name}' would also run twice. {obstacle.Reason}" };
+            }
+        }
+
+        string[] changedIds = [finding.NodeId, .. scaledOut.Select(component => component.Id)];
+        var raised = _findingsAfter
+            .Where(group => CountSevere(group) > CountSevere(_findingsBefore[group.Key]))
+            .Select(group => group.MaxBy(other => other.Level)!)
+            .FirstOrDefault(other => !IsNextWeakness(other, changedIds));
+        return raised is null ? null : new($"The edit would cause {raised.RuleId}: {raised.Message}", raised.PrimaryEvidence?.At);
+    }
+
+    /// <summary>Finds the other uses of an edited variable or YAML anchor, and objects of the same name in other namespaces.</summary>
+    private static Refusal? FindUnintendedChange(ProposedEdit edit, RenderedObject original, RenderedObject[] results)
+    {
+        if (results is not [var result])
+        {
+            return new($"The edit would not change exactly one {original.Name}.");
+        }
+
+        // Charts put checksums of their values into annotations.
+        var paths = original
+            .Values.Where(value => result.Values.GetValueOrDefault(value.Key) != value.Value)
+            .Select(value => value.Key)
+            .Where(path => !path.Contains("metadata.annotations.", StringComparison.Ordinal))
+            .ToList();
+        return paths.Count > edit.MaxChangedValues
+            ? new($"The edited value has other uses in {original.Name}. It would change {Phrases.FormatList(paths)}.")
+            : null;
+    }
+
+    private static FindingKey GetKey(Finding finding) => new(finding.RuleId, finding.NodeId, finding.TargetId);
+
+    private static int CountSevere(IEnumerable<Finding> findings) =>
+        findings.Count(finding => finding.Level >= FindingLevel.Warning || BreakingRuleIds.Contains(finding.RuleId));
+
+    /// <summary>Returns true for the host or zone of a changed component. Its single instance depended on these too.</summary>
+    private static bool IsNextWeakness(Finding finding, string[] changedIds) =>
+        (finding.Class is FailureClass.Host or FailureClass.Zone || finding.RuleId == RuleIds.SingleCloudZone)
+        && finding.Witness.Append(finding.NodeId).Any(changedIds.Contains);
+
+    /// <summary>Returns the components that ran one instance and now run several, such as all apps of an App Service plan.</summary>
+    private IEnumerable<Component> FindScaledOutComponents()
+    {
+        var singleInstanceIds = before
+            .System.AnalyzedTargets.SelectMany(target =>
+                target.Components.Where(component => component.Instances.Min == 1).Select(component => (target.Id, component.Id))
+            )
+            .ToHashSet();
+        return from target in after.System.AnalyzedTargets
+            from component in target.Components
+            where component.Instances.Min > 1 && singleInstanceIds.Contains((target.Id, component.Id))
+            select component;
+    }
+
+    private readonly record struct FindingKey(string RuleId, string NodeId, string? TargetId);
+}

@@ -1,0 +1,103 @@
+using Spof.Text;
+
+namespace Spof.Fixing;
+
+/// <summary>Selects the kinds of edit that may resolve a finding, and the order in which findings are fixed.</summary>
+/// <param name="assessment">The result that contains the findings.</param>
+internal sealed class EditSelector(Assessment assessment)
+{
+    /// <summary>The code rules that are reported as evidence of a system finding, and whose fix resolves that finding.</summary>
+    private static readonly string[] MergedCodeRuleIds =
+    [
+        RuleIds.RedisBlocksStartup,
+        RuleIds.CriticalState,
+        RuleIds.DevelopmentOnlyHealthEndpoint,
+        RuleIds.RemoteLivenessCheck,
+    ];
+
+    /// <summary>
+    /// Returns the findings that are not accepted risks, in the order of <c>spof advise</c>. Findings without advice follow in
+    /// the order of their rank.
+    /// </summary>
+    public IEnumerable<Finding> ListFindings()
+    {
+        var advice = assessment
+            .Targets.SelectMany(target => target.Advice, (target, item) => (target.TargetId, item.Id))
+            .ToList();
+        return assessment.UnacceptedFindings.OrderBy(finding =>
+            advice.IndexOf((finding.TargetId ?? "", finding.Advice ?? "")) is >= 0 and var index ? index : advice.Count
+        );
+    }
+
+    /// <summary>Returns the edit of a deployment file that the remedy of a finding calls for; null if none is possible.</summary>
+    public (Component Component, EditKind Kind)? GetManifestEdit(Finding finding)
+    {
+        if (finding.Remedy.Edit is not { } kind || FindComponent(finding) is not { } component)
+        {
+            return null;
+        }
+
+        var hasNothingToSpread =
+            kind is EditKind.SpreadOverHosts or EditKind.SpreadOverZones && component.Instances.Min is not > 1;
+        if (kind != EditKind.AddInstance && !hasNothingToSpread)
+        {
+            return (component, kind);
+        }
+
+        return component.Instances.Min == 1 && CanRunTwice(component) ? (component, EditKind.AddInstance) : null;
+    }
+
+    /// <summary>Returns the findings of code rules that a finding stands for.</summary>
+    public IEnumerable<CodeFinding> GetCodeFindings(Finding finding) =>
+        assessment.System.CodeFindings.Where(code =>
+            (code.RuleId == finding.RuleId || (finding.TargetId is not null && MergedCodeRuleIds.Contains(code.RuleId)))
+            && code.Evidence is [var first, ..]
+            && finding.Chain.Any(evidence => evidence.At == first.At)
+            && (finding.Class is null || finding.Modes is [OperationMode.Start])
+        );
+
+    /// <summary>Returns the option that resolves a finding, for each setting that may hold the connection string.</summary>
+    public IEnumerable<(SourcePosition Setting, string Option, char Separator)> GetConnectionOptions(Finding finding)
+    {
+        if (finding.Remedy.ConnectionOption is { } option)
+        {
+            return GetSettings(finding.Chain).Select(at => (at, option, ';'));
+        }
+
+        return GetCodeFindings(finding)
+            .Where(code => code.RuleId == RuleIds.RedisBlocksStartup && !code.Properties.ContainsKey("isEmbedded"))
+            .SelectMany(code => GetSettings(code.Evidence))
+            .Select(at => (at, "abortConnect=false", ','));
+
+        // The last evidence is nearest to the value.
+        static IEnumerable<SourcePosition> GetSettings(IEnumerable<Evidence> chain) =>
+            chain.Where(evidence => evidence.Layer != EvidenceLayer.Code).Select(evidence => evidence.At).Reverse().Distinct();
+    }
+
+    /// <summary>Returns the finding that the instances of a component can share a host; null if there is none.</summary>
+    public Finding? FindHostFinding(string targetId, Component component) =>
+        assessment.AnalyzedFindings.FirstOrDefault(finding =>
+            finding.RuleId == RuleIds.SingleHost && finding.TargetId == targetId && finding.NodeId == component.Id
+        );
+
+    /// <summary>Returns the deployment target of a finding; null for a finding that is based only on the code.</summary>
+    public DeploymentTarget? FindTarget(Finding finding) =>
+        assessment.System.Targets.FirstOrDefault(target => target.Id == finding.TargetId);
+
+    /// <summary>A second instance of a data store is a second store, unless a provider replicates it.</summary>
+    private static bool CanRunTwice(Component component) =>
+        component.Kind.IsStore()
+            ? component is { Cloud: not null, InstanceFix: not null }
+            : component.Kind is ComponentKind.Workload or ComponentKind.Gateway or ComponentKind.LoadBalancer
+                || !component.Projects.IsEmpty;
+
+    /// <summary>Returns the component of a finding. For the named host of a cloud plan, it is an app on that plan.</summary>
+    private Component? FindComponent(Finding finding)
+    {
+        var components = FindTarget(finding)?.Components ?? [];
+        return components.FirstOrDefault(component => component.Id == finding.NodeId)
+            ?? components.FirstOrDefault(component =>
+                finding.Class == FailureClass.Host && component.Cloud is not null && finding.Witness.Contains(component.Id)
+            );
+    }
+}

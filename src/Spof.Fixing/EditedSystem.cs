@@ -1,0 +1,72 @@
+using Spof.Files;
+using Spof.Fixing.Code;
+
+namespace Spof.Fixing;
+
+/// <summary>A scanned system with edits that exist only in memory.</summary>
+internal sealed class EditedSystem
+{
+    private readonly IRescanner _scanner;
+    private readonly EditableScan _scan;
+    private readonly ImmutableDictionary<string, string> _textsByPath;
+
+    /// <summary>Creates the system as it was scanned, without edits.</summary>
+    public EditedSystem(IRescanner scanner, EditableScan scan)
+        : this(scanner, scan, new(scanner.Root), []) { }
+
+    private EditedSystem(
+        IRescanner scanner,
+        EditableScan scan,
+        EditableFiles files,
+        ImmutableDictionary<string, string> textsByPath
+    ) => (_scanner, _scan, Files, _textsByPath) = (scanner, scan, files, textsByPath);
+
+    public Assessment Assessment => _scan.Assessment;
+
+    public EditableFiles Files { get; }
+
+    public EditSelector Selector => new(Assessment);
+
+    /// <summary>Returns the ways to change a workload in its manifests.</summary>
+    public Task<List<ProposedEdit>> ProposeAsync(string targetId, Component component, EditKind kind) =>
+        LargeStackThread.Start(() =>
+            _scan.Manifests.Propose(targetId, [component.Id, .. component.Aliases], kind, ReadText).ToList()
+        );
+
+    /// <summary>Returns the edits that set an option in a connection string and so may resolve a finding.</summary>
+    public IEnumerable<ProposedEdit> ProposeConnectionOptions(Finding finding) =>
+        Selector
+            .GetConnectionOptions(finding)
+            .SelectMany(edit => _scan.Manifests.ProposeConnectionOption(edit.Setting, edit.Option, edit.Separator, ReadText));
+
+    /// <summary>Returns the code fix for a finding of a code rule; null if there is none.</summary>
+    public Task<ProposedEdit?> ProposeCodeFixAsync(string ruleId, SourcePosition at, CancellationToken cancellationToken)
+    {
+        var fixer = new CodeFixer(_scanner.CreateCodeReaderOptions(), ReadText);
+        return CreateUnsavedFiles(_textsByPath).RunAsync(() => fixer.ProposeAsync(ruleId, at, cancellationToken));
+    }
+
+    /// <summary>Scans the system with one more edit. The code is analyzed again only if the edit changes it.</summary>
+    public async Task<EditedSystem> ApplyAsync(ProposedEdit edit, CancellationToken cancellationToken)
+    {
+        var texts = _textsByPath.SetItems(edit.Changes.Select(change => KeyValuePair.Create(change.Path, change.After)));
+        var code = edit.ChangesCode ? null : _scan.Code;
+        var scan = await CreateUnsavedFiles(texts).RunAsync(() => _scanner.ScanAsync(code, cancellationToken));
+        return new(_scanner, scan, Files, texts);
+    }
+
+    /// <summary>Returns why an edit changes more than it should; null if it does not.</summary>
+    /// <param name="edit">The edit.</param>
+    /// <param name="after">This system with that edit.</param>
+    public Task<Refusal?> FindSideEffectAsync(ProposedEdit edit, EditedSystem after) =>
+        LargeStackThread.Start(() =>
+            edit.ChangesCode
+                ? null
+                : EditProof.FindSideEffect(edit, _scan.Manifests.RenderedObjects, after._scan.Manifests.RenderedObjects)
+        );
+
+    private string? ReadText(string path) => _textsByPath.GetValueOrDefault(path) ?? Files.Read(path);
+
+    private UnsavedFiles CreateUnsavedFiles(ImmutableDictionary<string, string> texts) =>
+        UnsavedFiles.Extend(texts.Select(file => KeyValuePair.Create(Files.GetFullPath(file.Key), file.Value)));
+}

@@ -1,0 +1,21 @@
+using Spof.Code;
+using Spof.Files;
+using Spof.Fixing.Manifests;
+
+namespace Spof.Fixing;
+
+/// <summary>The result of a scan, with the inputs that are needed to propose and check edits.</summary>
+internal sealed record EditableScan(Assessment Assessment, CodeModel Code, ManifestEditor Manifests);
+
+/// <summary>Repeats a scan with the same options, to confirm an edit.</summary>
+internal interface IRescanner
+{
+    ScanRoot Root { get; }
+
+    CodeReaderOptions CreateCodeReaderOptions();
+
+    /// <summary>Scans the files, including the current <see cref="UnsavedFiles"/>.</summary>
+    /// <param name="code">The code model to reuse; null to read the code again.</param>
+    /// <param name="cancellationToken">Cancels the scan.</param>
+    Task<EditableScan> ScanAsync(CodeModel? code, CancellationToken cancellationToken);
+}

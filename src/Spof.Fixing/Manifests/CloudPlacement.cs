@@ -1,0 +1,154 @@
+using System.Text.RegularExpressions;
+using Spof.Manifests.Clouds;
+using Spof.Manifests.Containers;
+using Spof.Manifests.Scanning;
+using Spof.Manifests.Values;
+using Spof.Manifests.Yaml;
+
+namespace Spof.Fixing.Manifests;
+
+/// <summary>
+/// Finds the places that can decide a property of a cloud resource: a parameter file, a module call, or the literal. The default
+/// of a module is never edited, because other callers may rely on it.
+/// </summary>
+/// <param name="deployment">The root module or template with its parameter files.</param>
+/// <param name="resource">The resource.</param>
+/// <param name="readText">Returns the text of a file.</param>
+internal sealed partial class CloudPlacement(CloudDeployment deployment, CloudResource resource, Func<string, string?> readText)
+{
+    /// <summary>Returns the ways to change the value that a property has.</summary>
+    public IEnumerable<TextEdit[]> Replace(Value current, Value wanted)
+    {
+        if ((current.At?.ValuePosition ?? current.At) is not { } at)
+        {
+            return [];
+        }
+
+        var inPlace = current.Text is { } text ? TextEdit.ReplaceLiteral(at, text, wanted.Text!) : [];
+        if (FindParameterWithDefaultAt(at) is not { } parameter)
+        {
+            return inPlace;
+        }
+
+        // A parameter of the type string needs a string, even if the resource converts it.
+        var argument = current.Data is string ? (Value)wanted.Text : wanted;
+        if (deployment.Root.SourcePaths.Contains(at.Path))
+        {
+            var files = deployment.Parameters.Paths.Reverse().Take(1);
+            return files.Select(file => new[] { SetParameter(file, parameter, argument) }).Concat(inPlace);
+        }
+
+        string[] argumentPath = IsBicep(at.Path) ? ["params", parameter] : [parameter];
+        return resource
+            .GetModuleCalls()
+            .Where(call => call.Module == at.Path || call.Module == RepositoryPath.GetFolder(at.Path))
+            .Select(call => new[] { BlockEditor.Add(call.At, argumentPath, argument) });
+    }
+
+    /// <summary>Returns the ways to set a property that has no value.</summary>
+    /// <param name="path">The path of the property in the syntax of the resource's format.</param>
+    /// <param name="wanted">The new value.</param>
+    /// <param name="parent">The object that lacks the property.</param>
+    public IEnumerable<TextEdit[]> Add(string[] path, Value wanted, Value parent)
+    {
+        // A Bicep module can receive the whole object from its caller.
+        if (
+            path.Length > 1
+            && parent.Map is not null
+            && (parent.At?.ValuePosition ?? parent.At) is { } origin
+            && IsBicep(origin.Path)
+        )
+        {
+            return
+            [
+                [BlockEditor.Add(origin, path[^1..], wanted)],
+            ];
+        }
+
+        if (deployment.Root.Kind == TargetKind.CloudFormation)
+        {
+            return
+            [
+                [YamlEditor.SetInMapping(resource.At, ["Properties", .. path], wanted)],
+            ];
+        }
+
+        if (ManifestFileExtensions.IsJson(resource.At.Path))
+        {
+            return
+            [
+                [YamlEditor.SetInMapping(resource.At, path, wanted)],
+            ];
+        }
+
+        // The resource of a remote module has the position of the call, whose arguments are not the resource's properties.
+        var isResourceBlock = ReadLines(resource.At.Path)[resource.At.Line]
+            .TrimStart()
+            .StartsWith("resource ", StringComparison.Ordinal);
+        return isResourceBlock
+            ?
+            [
+                [BlockEditor.Add(resource.At, path, wanted)],
+            ]
+            : [];
+    }
+
+    private static bool IsBicep(string path) => path.EndsWith(".bicep", StringComparison.Ordinal);
+
+    private static TextEdit AppendLine(string file, string line) => new(new(file, 1), text =>
+        {
+            var lines = new SourceLines(text);
+            return lines.InsertAfter(lines.Count, [line]).ToString();
+        });
+
+    [GeneratedRegex("""^(?:variable\s+"?|param\s+)(?<name>[\w-]+)""")]
+    private static partial Regex GetParameterDeclarationRegex();
+
+    private SourceLines ReadLines(string path) => new((readText(path) ?? "").TrimStart('\uFEFF'));
+
+    /// <summary>Returns the name of the parameter whose default is at a position; null for any other literal.</summary>
+    private string? FindParameterWithDefaultAt(SourcePosition at)
+    {
+        if (!IsBicep(at.Path) && Path.GetExtension(at.Path) is not (".tf" or ".tofu"))
+        {
+            return
+                YamlEditor.FindPath(readText(at.Path), at)
+                    is ["parameters" or "Parameters", var name, "defaultValue" or "Default"]
+                ? name
+                : null;
+        }
+
+        var lines = ReadLines(at.Path);
+        var declarationLine = Enumerable
+            .Range(1, at.Line)
+            .LastOrDefault(line => !lines.IsBlankOrComment(line) && lines.GetIndent(line).Length == 0);
+        var declaration = GetParameterDeclarationRegex().Match(lines[declarationLine]);
+        return declaration.Success ? declaration.Groups["name"].Value : null;
+    }
+
+    private TextEdit SetParameter(string file, string name, Value value)
+    {
+        if (file.EndsWith(".tfvars", StringComparison.Ordinal))
+        {
+            return AppendLine(file, $"{name} = {BlockEditor.FormatLiteral(value, isBicep: false)}");
+        }
+
+        if (file.EndsWith(".bicepparam", StringComparison.Ordinal))
+        {
+            return AppendLine(file, $"param {name} = {BlockEditor.FormatLiteral(value, isBicep: true)}");
+        }
+
+        var root = YamlEditor.ReadRoot(readText(file));
+        return deployment.Root.Kind switch
+        {
+            TargetKind.Arm => YamlEditor.SetInFile(file, ["parameters", name, "value"], value),
+            TargetKind.CloudFormation when root is YamlSequence => YamlEditor.SetInFile(
+                file,
+                [YamlEditor.AppendSegment],
+                Value.CreateMap(("ParameterKey", name), ("ParameterValue", value.Text))
+            ),
+            TargetKind.CloudFormation => YamlEditor.SetInFile(file, ["Parameters", name], value.Text),
+            _ => YamlEditor.SetInFile(file, [name], value),
+        };
+    }
+}

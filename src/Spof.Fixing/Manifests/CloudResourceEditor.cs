@@ -1,0 +1,107 @@
+using Spof.Manifests.Clouds;
+using Spof.Manifests.Clouds.Catalog;
+using Spof.Manifests.Clouds.Terraform;
+using Spof.Manifests.Values;
+
+namespace Spof.Fixing.Manifests;
+
+/// <summary>Decides which properties of a cloud resource an edit changes, by the rules in <c>edits.hcl</c>.</summary>
+/// <param name="component">The resource that a finding is about.</param>
+/// <param name="deployments">The deployments that form its system.</param>
+internal sealed class CloudResourceEditor(CatalogResource component, IReadOnlyList<CloudDeployment> deployments) : IWorkloadEditor
+{
+    private static readonly Lazy<HclBlock> Rules = new(() => ResourceCatalog.ParseEmbeddedFiles("edits.hcl"));
+
+    public EditAlternatives? Propose(EditKind kind, Func<string, string?> readText) => Propose(component, kind, readText);
+
+    private static Value Evaluate(CatalogResource resource, HclBlock rule, string attribute) =>
+        rule.Attributes.TryGetValue(attribute, out var property) ? resource.EvaluateOrUnknown(property.Value) : Value.Null;
+
+    /// <summary>Returns true if a value is the wanted one, or is a higher count.</summary>
+    private static bool IsSufficient(Value current, Value wanted) =>
+        wanted.Data is long count
+            ? long.TryParse(current.Text, out var currentCount) && currentCount >= count
+            : string.Equals(current.Text, wanted.Text, StringComparison.OrdinalIgnoreCase);
+
+    private EditAlternatives? Propose(CatalogResource resource, EditKind kind, Func<string, string?> readText)
+    {
+        var rules = Rules
+            .Value.GetBlocks("edit")
+            .Where(rule => rule.Labels.Contains(resource.Resource.Type, StringComparer.OrdinalIgnoreCase))
+            .Where(rule => Evaluate(resource, rule, "kinds").Items.Exists(name => name.Text == $"{kind}"));
+        foreach (var rule in rules)
+        {
+            if (Evaluate(resource, rule, "via").Data is CatalogResource other)
+            {
+                return Propose(other, kind, readText);
+            }
+
+            if (rule.Attributes.ContainsKey("summary"))
+            {
+                return Apply(resource, rule, readText);
+            }
+        }
+
+        return null;
+    }
+
+    private EditAlternatives? Apply(CatalogResource resource, HclBlock rule, Func<string, string?> readText)
+    {
+        var declared = resource.Resource;
+        switch (Evaluate(resource, rule, "blocked"))
+        {
+            case { Unknown: { } unknown }:
+                return EditAlternatives.Refuse(
+                    $"It is unknown whether the resource supports the change: {unknown.Reason}.",
+                    declared.At
+                );
+            case { Text: { } reason }:
+                return EditAlternatives.Refuse(reason, declared.At);
+        }
+
+        if (deployments.FirstOrDefault(candidate => candidate.Resources.Contains(declared)) is not { } deployment)
+        {
+            return null;
+        }
+
+        var placement = new CloudPlacement(deployment, declared, readText);
+        var changes = new List<IEnumerable<TextEdit[]>>();
+        if (Evaluate(resource, rule, "count") is { Unknown: null, Text: "1" } count)
+        {
+            changes.Add(placement.Replace(count, 2));
+        }
+
+        foreach (var (name, wanted) in Evaluate(resource, rule, "set").Entries.Where(entry => !entry.Value.IsNull))
+        {
+            var path = name.Split('.');
+            var parent = path[..^1].Aggregate(declared.Properties, resource.GetAttribute);
+            var current = resource.GetAttribute(parent, path[^1]);
+            if (current.Unknown is { } unknown)
+            {
+                return EditAlternatives.Refuse(
+                    $"The value of '{path[^1]}' is unknown: {unknown.Reason}.",
+                    current.At ?? declared.At
+                );
+            }
+
+            // A property of a list, such as the profiles of an autoscaler, has one value per item.
+            var values = resource.FlattenToList(current).Items;
+            changes.AddRange(
+                values.Where(value => !IsSufficient(value, wanted)).Select(value => placement.Replace(value, wanted))
+            );
+            if (values.Count == 0)
+            {
+                changes.Add(current.At is null ? placement.Add(path, wanted, parent) : placement.Replace(current, wanted));
+            }
+        }
+
+        var description = new ProposedEdit(Evaluate(resource, rule, "summary").Text!)
+        {
+            ObjectNames = [Renderings.GetName(declared, deployment.Evaluation.Symbols)],
+            MaxChangedValues = changes.Count,
+            Caution = Evaluate(resource, rule, "caution").Text,
+            UnsafeReason = Evaluate(resource, rule, "unsafe").Text,
+        };
+        return new(description, TextEdit.CombineAlternatives(changes));
+    }
+}

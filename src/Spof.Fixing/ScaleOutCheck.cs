@@ -1,0 +1,65 @@
+using Spof.Analysis.Findings;
+using Spof.Text;
+
+namespace Spof.Fixing;
+
+/// <summary>Something that makes a second instance of a program harmful.</summary>
+/// <param name="Refusal">What it is, and where.</param>
+/// <param name="RuleId">The code rule whose fix may remove it; null if there is none.</param>
+internal sealed record ScaleOutObstacle(Refusal Refusal, string? RuleId = null);
+
+/// <summary>Checks whether a program can run a second instance without harm.</summary>
+/// <param name="system">The system that contains the program.</param>
+internal sealed class ScaleOutCheck(SystemModel system)
+{
+    private readonly CriticalStateFinder _state = new(system.Projects);
+
+    /// <summary>Returns the state, keys and timers in the process. The severity of their findings does not matter.</summary>
+    public IEnumerable<ScaleOutObstacle> FindObstacles(Component component)
+    {
+        var projects = _state.GetProjects(component);
+        var blockers = _state.GetScaleOutBlockers(component).Select(blocker => Describe(component, blocker));
+        var stateFindings =
+            from finding in system.CodeFindings
+            where IsStateRule(finding.RuleId) && projects.Any(project => project.Id == finding.ProjectId)
+            select new ScaleOutObstacle(new(finding.Message, finding.Evidence.FirstOrDefault()?.At), finding.RuleId);
+        var timers =
+            from project in projects
+            where component.Projects.Contains(project.Id)
+            from entry in project.Entries
+            where entry.Kind == EntryKind.Job
+            select new ScaleOutObstacle(new($"It runs the {entry.Name}, which a second instance may repeat.", entry.At?.At));
+        return blockers.Concat(stateFindings).Concat(timers).DistinctBy(obstacle => obstacle.Refusal.At);
+    }
+
+    /// <summary>Returns an edit that adds an instance, with what is unknown about a program whose code was not scanned.</summary>
+    public static ProposedEdit AddUnknownRisks(ProposedEdit edit, Component component)
+    {
+        if (!component.Projects.IsEmpty || component.Kind != ComponentKind.Workload)
+        {
+            return edit;
+        }
+
+        var receivesNoRequests = component.Cloud?.IsWorker ?? component.Aliases.IsEmpty;
+        if (receivesNoRequests)
+        {
+            const string Reason = "Its code was not scanned, and it receives no requests. Two instances may repeat its work.";
+            return edit with { UnsafeReason = edit.UnsafeReason ?? Reason };
+        }
+
+        const string Caution = "Its code was not scanned. Check that it keeps no state, keys or timers in the process.";
+        return edit with { Caution = $"{edit.Caution} {Caution}".TrimStart() };
+    }
+
+    private static bool IsStateRule(string ruleId) =>
+        ruleId is RuleIds.LocalDatabaseFile or RuleIds.InMemoryDatabase or RuleIds.InMemoryTransport
+        || RuleIds.IsStateRule(ruleId);
+
+    private static ScaleOutObstacle Describe(Component component, ScaleOutBlocker blocker)
+    {
+        var reason = blocker.IsTimer
+            ? $"A second instance would repeat the timer of {blocker.Name}."
+            : $"A second instance would not share {blocker.Name}.";
+        return new(new(reason, blocker.At ?? component.Evidence.FirstOrDefault()?.At), blocker.RuleId);
+    }
+}

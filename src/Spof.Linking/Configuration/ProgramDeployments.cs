@@ -1,0 +1,103 @@
+using Spof.Text;
+
+namespace Spof.Linking;
+
+/// <summary>Collects the facts about deployed programs on which the findings of code rules depend.</summary>
+internal static class ProgramDeployments
+{
+    public static IEnumerable<ProgramDeployment> Describe(
+        IEnumerable<RunningProgram> programs,
+        IEnumerable<DeferredFinding> deferredFindings
+    )
+    {
+        var findingsByProjectId = deferredFindings.ToLookup(deferred => deferred.Finding.ProjectId, StringComparer.Ordinal);
+        foreach (var programsOfGraph in programs.GroupBy(program => program.Graph))
+        {
+            var graph = programsOfGraph.Key;
+            var workloads = ListWorkloads(graph).ToImmutableArray();
+            var dependenciesByTarget = IndexByTarget(graph);
+            foreach (var program in programsOfGraph)
+            {
+                var component = graph.FindComponent(program.Workload.Id);
+                var incoming = component is null ? [] : dependenciesByTarget[component.Id];
+                yield return new()
+                {
+                    Target = graph.Declaration,
+                    Workload = program.Workload,
+                    Component = component,
+                    Projects = program.Projects,
+                    AllWorkloads = workloads,
+                    Alternatives =
+                    [
+                        .. incoming
+                            .SelectMany(dependency => dependency.Targets)
+                            .Distinct()
+                            .Select(graph.FindComponent)
+                            .OfType<Component>(),
+                    ],
+                    Findings =
+                    [
+                        .. program
+                            .Projects.SelectMany(project => findingsByProjectId[project.Id])
+                            .Select(deferred => Configure(deferred, program)),
+                    ],
+                };
+            }
+        }
+    }
+
+    private static IEnumerable<(WorkloadDeclaration Workload, Component Component)> ListWorkloads(TargetGraph graph) =>
+        from workload in graph.Declaration.Workloads
+        let component = graph.FindComponent(workload.Id)
+        where component is not null
+        select (workload, component);
+
+    private static ILookup<string, Dependency> IndexByTarget(TargetGraph graph)
+    {
+        var pairs = from dependency in graph.Dependencies from id in dependency.Targets select (id, dependency);
+        return pairs.ToLookup(pair => pair.id, pair => pair.dependency, StringComparer.Ordinal);
+    }
+
+    private static ConfiguredFinding Configure(DeferredFinding deferred, RunningProgram program) =>
+        new(deferred, EvaluateConditionChain(deferred.When, program), FindUnseenConnectionSetting(deferred, program));
+
+    private static Setting? FindUnseenConnectionSetting(DeferredFinding deferred, RunningProgram program)
+    {
+        if (deferred.Connection is not { } connection)
+        {
+            return null;
+        }
+
+        var setting = program.Configuration.FindAddressSetting(program.Configuration.SelectConfiguredAddress(connection.Address));
+        return setting is not null && IsSettingUnseenByRule(deferred.Finding, setting, program) ? setting : null;
+    }
+
+    /// <summary>
+    /// Returns true if the code rule could not see the value of a setting when it analyzed the project. That is the case if the
+    /// deployment supplies the value. It is also the case for a finding in a library, if the program that references the library
+    /// configures a host other than localhost or a placeholder.
+    /// </summary>
+    private static bool IsSettingUnseenByRule(CodeFinding finding, Setting setting, RunningProgram program) =>
+        program.Configuration.IsSetByDeployment(setting)
+        || (
+            finding.ProjectId != program.Projects[0].Id
+            && setting.Endpoints.Any(e => !SingleHostChecks.IsLocalOrPlaceholder(e.Host))
+        );
+
+    /// <summary>
+    /// Evaluates all terms of a condition. Returns null if the result is unknown. An empty setting is usually a placeholder for
+    /// a value that is supplied later, so it is trusted to stay empty only if all variables of the container could be read.
+    /// </summary>
+    private static bool? EvaluateConditionChain(SettingCondition? condition, RunningProgram program) =>
+        condition is null ? true : EvaluateSingleCondition(condition, program) & EvaluateConditionChain(condition.And, program);
+
+    private static bool? EvaluateSingleCondition(SettingCondition condition, RunningProgram program)
+    {
+        var staysEmpty =
+            program.Configuration.Find(condition.Key) is { NonSecretValue.Length: 0, UnknownReason: null }
+            && program.Workload.Unknowns.IsEmpty;
+        return staysEmpty && condition.Values.Contains("") == condition.IsOneOf
+            ? true
+            : ConfiguredPrograms.EvaluateCondition(condition, program.Configuration);
+    }
+}

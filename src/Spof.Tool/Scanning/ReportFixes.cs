@@ -1,0 +1,47 @@
+using Spof.Code;
+using Spof.Files;
+using Spof.Fixing;
+
+namespace Spof.Tool.Scanning;
+
+/// <summary>Specifies which edits the reports of a scan include.</summary>
+internal enum ReportFixScope
+{
+    Manifests,
+    All,
+    None,
+}
+
+/// <summary>Finds the edits that the reports of a scan show next to its findings.</summary>
+internal static class ReportFixes
+{
+    /// <summary>Each edit costs at least one more scan of the manifests, so their number is limited.</summary>
+    private const int MaxFindings = 20;
+
+    private const int MaxComponents = 1000;
+
+    /// <summary>Runs a scan, and sets the <see cref="Finding.Edit"/> of the most urgent errors and warnings.</summary>
+    public static async Task<Assessment> ScanAsync(
+        ScanRequest request,
+        ScanBudget budget,
+        IProgress<CodeProgress>? progress,
+        ReportFixScope scope,
+        CancellationToken cancellationToken
+    )
+    {
+        var scan = await ScanPipeline.RunEditableAsync(request, budget, progress, cancellationToken);
+        var assessment = scan.Assessment;
+        if (assessment.System.AnalyzedTargets.Sum(target => target.Components.Length) > MaxComponents)
+        {
+            return assessment;
+        }
+
+        var system = new EditedSystem(new Rescanner(request), scan);
+        var findings = system.Selector.ListFindings().Where(finding => finding.Level >= FindingLevel.Warning).Take(MaxFindings);
+        var options = new FixOptions { AllowsCodeFixes = scope == ReportFixScope.All };
+        var fixes = await new FixPlanner(system, options, cancellationToken).ListIndependentFixesAsync(findings);
+        return assessment with { Findings = [.. assessment.Findings.Select(AddEdit)] };
+
+        Finding AddEdit(Finding finding) => finding with { Edit = fixes.Find(fix => ReferenceEquals(fix.Finding, finding)) };
+    }
+}

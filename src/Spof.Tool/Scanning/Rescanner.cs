@@ -1,0 +1,33 @@
+using Spof.Code;
+using Spof.Files;
+using Spof.Fixing;
+
+namespace Spof.Tool.Scanning;
+
+/// <inheritdoc/>
+internal sealed class Rescanner(ScanRequest original) : IRescanner
+{
+    // Edited text must not enter the cache on disk, or evict what the unedited files need from the one in memory.
+    private readonly ScanRequest _request = original with
+    {
+        CacheFolder = null,
+        ShouldRestorePackages = false,
+        Compilations = original.Compilations.CreateChild(),
+    };
+
+    public ScanRoot Root { get; } = new(original.Root, original.Folder);
+
+    public CodeReaderOptions CreateCodeReaderOptions() =>
+        ScanPipeline.CreateCodeReaderOptions(_request, new(_request.LimitFactor));
+
+    public Task<EditableScan> ScanAsync(CodeModel? code, CancellationToken cancellationToken) =>
+        ScanPipeline.RunEditableAsync(
+            _request with
+            {
+                Code = code,
+            },
+            new(_request.LimitFactor),
+            progress: null,
+            cancellationToken
+        );
+}

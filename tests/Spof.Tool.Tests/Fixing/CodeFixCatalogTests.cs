@@ -1,0 +1,17 @@
+using Microsoft.CodeAnalysis.CodeFixes;
+using Spof.Fixing.Code;
+
+namespace Spof.Tool.Tests.Fixing;
+
+public sealed class CodeFixCatalogTests
+{
+    [Fact]
+    public void The_tool_lists_every_code_fix_of_the_package()
+    {
+        var providers = typeof(SpofAnalyzers.CodeFixes.SpofCodeFix)
+            .Assembly.GetTypes()
+            .Where(type => !type.IsAbstract && type.IsAssignableTo(typeof(CodeFixProvider)));
+
+        Assert.Equal(providers.ToHashSet(), CodeFixCatalog.Entries.Select(entry => entry.Provider.GetType()).ToHashSet());
+    }
+}
