@@ -23,6 +23,12 @@ public static class SystemAnalyzer
             AnalyzeTargets(DeploymentFindingRefiner.Refine(system), options, cancellation)
         );
 
+    /// <summary>
+    /// Runs the first step of <see cref="Analyze"/>, which applies the deployed programs to the code findings. Call it earlier to free
+    /// the memory of their declarations.
+    /// </summary>
+    public static SystemModel RefineCodeFindings(SystemModel system) => DeploymentFindingRefiner.Refine(system);
+
     private static Assessment AnalyzeTargets(SystemModel system, AnalysisOptions options, CancellationToken cancellation)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(options.MaxOrder, 1);

@@ -79,6 +79,9 @@ public static class Linker
             .ToHashSet(StringComparer.Ordinal);
 
         var guessedTools = selection.ShouldAnalyzeCodeAlone ? [] : selection.UndeployedPrograms.Where(matcher.IsGuessedTool);
+        var guessedTests = selection
+            .NonProductionPrograms.SelectMany(folder => folder)
+            .Where(ExpectedPrograms.IsExcludedByOwnFolder);
         var system = new SystemModel
         {
             Name = options.Settings.SystemName ?? options.SystemName,
@@ -98,7 +101,11 @@ public static class Linker
             ],
             Remarks = [.. overlay.GetUnmatchedSettingRemarks(linkedTargets).Concat(options.Remarks).OrderBy(r => r.At)],
             Suppressions = manifests.Suppressions,
-            Assumptions = [.. DeploymentAssumptions.Collect(linkedTargets, manifests.Targets, guessedTools), .. code.Assumptions],
+            Assumptions =
+            [
+                .. DeploymentAssumptions.Collect(linkedTargets, manifests.Targets, guessedTools.Concat(guessedTests)),
+                .. code.Assumptions,
+            ],
             Projects = code.Projects,
             CodeFindings = code.Findings.RemoveAll(f => excludedProjectIds.Contains(f.ProjectId)),
             ProgramDeployments =

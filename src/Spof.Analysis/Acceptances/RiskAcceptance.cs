@@ -197,7 +197,7 @@ internal static class RiskAcceptance
         ) && (entry.Rule is null || finding.RuleId.Equals(entry.Rule, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>
-    /// Returns the nodes that an entry can refer to in each target. This includes the nodes of double failures and code findings,
+    /// Returns the nodes that an entry can refer to in each target. This includes the nodes of startup cycles and code findings,
     /// which are not components.
     /// </summary>
     private static Dictionary<string, NamedNode[]> GetNamedNodesByTarget(Assessment assessment)

@@ -9,13 +9,21 @@ namespace Spof.Analysis.Findings;
 internal static class DeploymentFindingRefiner
 {
     /// <summary>Returns the system with refined code findings and with the <see cref="Component.ScaleOutBlockers"/> of its programs.</summary>
-    public static SystemModel Refine(SystemModel system) =>
-        system with
+    public static SystemModel Refine(SystemModel system)
+    {
+        if (system is { ProgramDeployments.IsEmpty: true, IdsWithDeclaredFallback.IsEmpty: true })
+        {
+            return system;
+        }
+
+        return system with
         {
             Targets = [.. system.Targets.Select(target => AddScaleOutBlockers(target, system))],
             CodeFindings = [.. RefineFindings(system).Where(finding => !HasDeclaredFallback(finding, system))],
             ProgramDeployments = [],
+            IdsWithDeclaredFallback = [],
         };
+    }
 
     private static bool HasDeclaredFallback(CodeFinding finding, SystemModel system) =>
         finding.RuleId == RuleIds.UnprotectedClient

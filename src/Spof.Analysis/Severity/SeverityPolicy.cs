@@ -30,10 +30,7 @@ internal static class SeverityPolicy
             return new(FindingLevel.Warning, ["several instances already run"]);
         }
 
-        var reported = new SeverityDecision(
-            finding.Level,
-            [finding.Caveat ?? $"the analyzer reports it with severity {finding.Level.ToString().ToLowerInvariant()}"]
-        );
+        var reported = new SeverityDecision(finding.Level, [finding.Caveat ?? "this is the default severity of the rule"]);
         return finding.Level == FindingLevel.Warning ? reported.Limit(FindingLevel.Note, mitigations.Find(finding)) : reported;
     }
 

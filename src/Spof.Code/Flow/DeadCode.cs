@@ -1,3 +1,4 @@
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using SpofAnalyzers.Flow;
 
 namespace Spof.Code.Flow;
@@ -20,6 +21,13 @@ internal sealed class DeadCode(CallGraph graph)
                     .Any(operation => operation?.Syntax.Span.Contains(location.SourceSpan) == true)
             )
             .ToList();
-        return !graph.IsStepLimitExceeded && blocks.Count > 0 && !graph.ReachedBlocks.Overlaps(blocks);
+        return !graph.IsStepLimitExceeded
+            && blocks.Count > 0
+            && !graph.ReachedBlocks.Overlaps(blocks)
+            && !HasRefAliases(location.SourceTree!);
     }
+
+    // The interpreter does not follow a write through a ref local or a ref return.
+    private static bool HasRefAliases(SyntaxTree tree) =>
+        tree.GetRoot().DescendantNodes().Any(node => node is RefExpressionSyntax);
 }

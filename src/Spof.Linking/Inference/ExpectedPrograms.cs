@@ -44,6 +44,11 @@ internal sealed class ExpectedPrograms
     /// <summary>Returns true for a server that is not expected in production because it is named like a tool or a mock.</summary>
     public bool IsGuessedTool(CodeProject project) => IsServer(project) && _guessedToolPaths.Contains(project.Path);
 
+    /// <summary>Returns true for a server that only the name of its own folder, such as <c>src/Orders.Test</c>, excludes from the product.</summary>
+    public static bool IsExcludedByOwnFolder(CodeProject project) =>
+        IsServer(project)
+        && project.Path == $"{NonProductFolders.GetOutermostNonProductFolder(project.Path)}/{Path.GetFileName(project.Path)}";
+
     private static bool IsServer(CodeProject project) =>
         project.Kind == ProjectKind.Web || (project.Kind == ProjectKind.Worker && !project.Entries.IsEmpty);
 

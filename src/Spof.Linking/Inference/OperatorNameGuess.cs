@@ -3,11 +3,13 @@ namespace Spof.Linking.Inference;
 /// <summary>Guesses from names that a workload serves operators or testers instead of users.</summary>
 internal sealed class OperatorNameGuess(TargetGraph graph, IReadOnlyDictionary<string, CodeProject> projects)
 {
-    /// <summary>Returns true if a workload is named like a tool. A declared ingress route or web program takes precedence over a name alone.</summary>
+    /// <summary>Returns true if a workload is named like a tool. An ingress, a load balancer or a web program takes precedence over a name alone.</summary>
     public bool IsTool(Component component, EntryPointKind kind)
     {
         var servesRequests =
-            kind is EntryPointKind.Ingress or EntryPointKind.GatewayRoute || graph.GetProgram(component)?.Kind == ProjectKind.Web;
+            kind is EntryPointKind.Ingress or EntryPointKind.GatewayRoute
+            || (kind == EntryPointKind.LoadBalancer && !OperationsNames.IsAccessPoint(component.Name))
+            || graph.GetProgram(component)?.Kind == ProjectKind.Web;
         var isMigrator = component.Projects is [var only] && IsDatabaseMigrator(projects.GetValueOrDefault(only));
         return IsHealthDashboard(component)
             || (!servesRequests && (isMigrator || ComponentClassifier.HasOperationsName(component)));
@@ -48,6 +50,5 @@ internal sealed class OperatorNameGuess(TargetGraph graph, IReadOnlyDictionary<s
 
     private static bool IsDatabaseMigrator(CodeProject? project) =>
         project is { Kind: not ProjectKind.Web }
-        && NameNormalizer.TrimServiceSuffixes(project.AssemblyName).TrimEnd('s') is var name
-        && (name.EndsWith("migrator", StringComparison.Ordinal) || name.EndsWith("migration", StringComparison.Ordinal));
+        && OperationsNames.IsMigrator(NameNormalizer.TrimServiceSuffixes(project.AssemblyName));
 }

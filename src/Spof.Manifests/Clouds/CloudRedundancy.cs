@@ -216,9 +216,7 @@ internal sealed class CloudRedundancy(CatalogResource resource, SymbolicValueTab
     private static int? ParseCount(Value value) =>
         value.Unknown is null && ushort.TryParse(value.Text, out var number) ? number : null;
 
-    /// <summary>Parses a remedy. The first sentence is the change to make, and the rest is a caution.</summary>
-    private static Remedy? ParseRemedy(string? text) =>
-        text?.Split(". ", 2) is [var change, .. var caution] ? new(change.TrimEnd('.') + ".", caution.FirstOrDefault()) : null;
+    private static Remedy? ParseRemedy(string? text) => text is null ? null : Remedy.FromText(text.TrimEnd('.') + ".");
 
     private ReplicationDeclaration CreatePrimaryReplica(Failover failover) =>
         new()

@@ -8,6 +8,8 @@ public static class OperationsNames
 
     private static readonly string[] AccessWords = ["jump", "jumper", "ssh"];
 
+    private static readonly string[] MigratorSuffixes = ["migrator", "migration"];
+
     /// <summary>Words that identify maintenance at the end of a name. Elsewhere, they can be the subject of a service.</summary>
     private static readonly string[] MaintenanceWords =
     [
@@ -35,4 +37,8 @@ public static class OperationsNames
     /// <summary>Returns true for a name such as <c>db-backup</c>, but not for <c>backup-api</c>.</summary>
     public static bool IsMaintenance(string name) =>
         NameTokenizer.SplitIntoWords(name) is [.., var last] && MaintenanceWords.Contains(last);
+
+    /// <summary>Returns true for a lowercase name such as <c>dbmigrator</c> or <c>shopmigrations</c>.</summary>
+    public static bool IsMigrator(string name) =>
+        Array.Exists(MigratorSuffixes, suffix => name.TrimEnd('s').EndsWith(suffix, StringComparison.Ordinal));
 }

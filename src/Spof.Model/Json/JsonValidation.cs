@@ -59,7 +59,7 @@ internal static class JsonValidation
                 Evidence.IsDefaultOrEmpty: true,
                 Weakness.Kind: not (WeaknessKind.NoFailover or WeaknessKind.TooFewCopies)
             } => false,
-            Dependency dependency => dependency.Needed >= 0,
+            Dependency dependency => dependency is { Needed: >= 0, Strength: not DependencyStrength.Start },
             DomainShare share => share.Instances >= 0,
             Gap gap => IsPlausibleCount(gap.Files),
             LoadQuality load => new[] { load.Files, load.Candidates, load.Bound, load.MatchedByName }.All(IsPlausibleCount),

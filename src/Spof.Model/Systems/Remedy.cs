@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Model;
 
-/// <summary>Represents a recommended change. The message, the advice and the edit of a finding derive from it.</summary>
+/// <summary>Represents a recommended change. It supplies the action in the message of a finding, and selects its edit.</summary>
 /// <param name="Change">The action to take, in one sentence.</param>
 /// <param name="Caution">A caveat; null if there is none.</param>
 public sealed record Remedy(string Change, string? Caution = null)

@@ -151,6 +151,11 @@ internal static class ChangeText
             yield return $"If the change to '{changeFinding.NodeName}' is intended, repeat this scan with '-o spof.json', and run: {DisplayText.FormatAcceptCommand(changeFinding, assessment.System)}";
         }
 
+        foreach (var guess in assessment.System.Assumptions.Where(assumption => assumption.IsGuessFromName()))
+        {
+            yield return guess.Text;
+        }
+
         var notes = assessment.Changes?.Findings.Count(c => c is { Kind: FindingChangeKind.New, Level: FindingLevel.Note }) ?? 0;
         if (notes > 0)
         {

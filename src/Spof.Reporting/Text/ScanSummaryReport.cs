@@ -119,9 +119,7 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
         // A guess must be visible where it may be the only reason that the gate passes.
         if (findings.All(f => f.Level < FindingLevel.Error))
         {
-            var guesses = assessment.System.Assumptions.Where(assumption =>
-                assumption.Id is Assumption.GuessedTierId or Assumption.GuessedToolId
-            );
+            var guesses = assessment.System.Assumptions.Where(assumption => assumption.IsGuessFromName());
             lines.AddRange(guesses.SelectMany(guess => Wrap(SafeText.MakeSafe(guess.Text, 400))));
         }
 

@@ -44,7 +44,7 @@ internal static class BaselineCommand
             stdout.WriteLine($"{file}: {baseline.Findings.Length} recorded. Commit this file.");
             stdout.Write(
                 request.Settings.BaselinePath is null
-                    ? $"To use it, pass it to --baseline or add 'gate: {{ baseline: {BaselineLoader.DefaultBaselineFile} }}' to spof.yml.{stdout.NewLine}"
+                    ? $"To use it, pass it to --since or add 'gate: {{ baseline: {BaselineLoader.DefaultBaselineFile} }}' to spof.yml.{stdout.NewLine}"
                     : ""
             );
             return (int)ExitCode.Passed;

@@ -33,7 +33,7 @@ internal static class ScanPipeline
         CancellationToken cancellationToken
     )
     {
-        var system = await ReadAndLinkAsync(request, budget, progress, Linker.Link, linked => linked, null, cancellationToken);
+        var system = await ReadAndLinkAsync(request, budget, progress, Link, linked => linked, null, cancellationToken);
         return Analyze(system, request, budget, cancellationToken);
     }
 
@@ -50,7 +50,7 @@ internal static class ScanPipeline
             request,
             budget,
             progress,
-            (code, manifests, options) => (Code: code, System: Linker.Link(code, manifests, options)),
+            (code, manifests, options) => (Code: code, System: Link(code, manifests, options)),
             linked => linked.System,
             sources,
             cancellationToken
@@ -72,6 +72,9 @@ internal static class ScanPipeline
             );
             return SystemAnalyzer.ApplySettings(assessment, request.Settings, request.Risks, request.Today);
         });
+
+    private static SystemModel Link(CodeModel code, ManifestModel manifests, LinkOptions options) =>
+        SystemAnalyzer.RefineCodeFindings(Linker.Link(code, manifests, options));
 
     /// <summary>Reads a repository and links it as one part of a larger system, leaving external references unresolved.</summary>
     public static Task<PartialSystem> ReadPartialSystemAsync(

@@ -20,7 +20,8 @@ internal static class SqliteConnectionString
             return false;
         }
 
-        return source is ":memory:" or "" || source.IndexOf("mode=memory", StringComparison.OrdinalIgnoreCase) >= 0;
+        return source.Split('?')[0] is ":memory:" or "file::memory:" or ""
+            || source.IndexOf("mode=memory", StringComparison.OrdinalIgnoreCase) >= 0;
     }
 
     /// <summary>Returns the path of the database file, or null if the connection string does not specify one.</summary>

@@ -8,14 +8,19 @@ public sealed class DeployedCodeTests
     [InlineData("true", 1)]
     [InlineData("DateTime.Now.Hour > 3", 1)]
     [InlineData("false", 0)]
-    public async Task A_client_in_a_branch_that_the_program_never_takes_is_not_a_dependency(string argument, int count)
+    [InlineData("false", 1, "ref var alias = ref isShared; alias = true;")]
+    public async Task A_client_in_a_branch_that_the_program_never_takes_is_not_a_dependency(
+        string argument,
+        int count,
+        string statement = ""
+    )
     {
-        const string Setup = """
+        var setup = $$"""
             static class Setup
             {
                 public static void AddCache(IServiceCollection services, bool isShared)
                 {
-                    if (isShared) services.AddStackExchangeRedisCache(o => o.Configuration = "cache.corp:6379");
+                    {{statement}} if (isShared) services.AddStackExchangeRedisCache(o => o.Configuration = "cache.corp:6379");
                 }
             }
             """;
@@ -23,7 +28,7 @@ public sealed class DeployedCodeTests
             "desk",
             $"Setup.AddCache(builder.Services, {argument});",
             """app.MapGet("/", () => 1);""",
-            Setup,
+            setup,
             "Microsoft.Extensions.Caching.StackExchangeRedis"
         );
 

@@ -41,6 +41,39 @@ public sealed class NameGuessTests
         Assert.Equal(exitCode == 0, text.Contains("Assumed from the name not to serve users", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("photo-backup", FindingLevel.Error)]
+    [InlineData("bastion", FindingLevel.Note)]
+    public async Task A_load_balancer_takes_precedence_over_the_name_except_for_a_bastion(string name, FindingLevel level)
+    {
+        var system = new SmallSystem()
+            .Deploy(name, 1)
+            .AddObject(
+                "v1",
+                "Service",
+                "public",
+                $"spec: {{ type: LoadBalancer, selector: {{ app: {name} }}, ports: [{{ port: 80 }}] }}"
+            );
+
+        Assert.Equal(level, (await system.GetFindingAsync("SPOF7001"))?.Level);
+    }
+
+    [Fact]
+    public async Task A_comparison_shows_the_guess_that_lets_a_new_workload_pass()
+    {
+        using var folder = new TemporaryFolder().WithFile("README.md", "");
+        await ExternalPrograms.CommitAsync(folder.Root);
+        folder.WithFile(
+            "compose.prod.yaml",
+            "services:\n  photo-backup: { image: acme/photos, ports: ['80:80'], restart: always }"
+        );
+
+        var (code, text, _) = await ShopFixture.RunAsync("scan", folder.Root, "--since", "HEAD");
+
+        Assert.Equal(0, code);
+        Assert.Contains("Assumed from the name", text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Renaming_workloads_and_projects_at_random_changes_no_error_or_warning()
     {
@@ -63,6 +96,7 @@ public sealed class NameGuessTests
 
     [Theory]
     [InlineData("pricing-tool", true)]
+    [InlineData("Pricing.Test", true)]
     [InlineData("pricing", false)]
     public async Task A_program_that_only_its_name_excuses_is_listed(string name, bool isListed)
     {

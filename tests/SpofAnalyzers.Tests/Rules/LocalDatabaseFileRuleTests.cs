@@ -56,6 +56,7 @@ public sealed class LocalDatabaseFileRuleTests
     [InlineData("services.AddDbContext<OrdersDb>(o => o.UseSqlite(\"Data Source=:memory:\"));")]
     [InlineData("services.AddDbContext<OrdersDb>(o => o.UseSqlite(\"Data Source=orders;Mode=Memory;Cache=Shared\"));")]
     [InlineData("services.AddSingleton(_ => new LiteDatabase(\":memory:\"));")]
+    [InlineData("services.AddDbContext<OrdersDb>(o => o.UseSqlite(\"DataSource=file::memory:?cache=shared\"));")]
     [InlineData("services.AddSingleton(_ => new LiteDatabase(\"Filename=:temp:\"));")]
     [InlineData("services.AddSingleton(_ => new LiteDatabase(new MemoryStream()));")]
     [InlineData("services.AddSingleton(_ => new LiteDatabase(args[0]));")]

@@ -272,7 +272,9 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
     /// <summary>Returns true for a program that migrates a database and exits. It needs no retries, because it is restarted when it fails.</summary>
     public static bool IsMigrationProject(FactContext context)
     {
-        return Uses("StopApplication")
+        var isProgram = context.Compilation.Options.OutputKind == OutputKind.ConsoleApplication;
+        var neverRunsHost = isProgram && Uses("Build") && !Uses("Run", "RunAsync", "Start", "StartAsync");
+        return (neverRunsHost || Uses("StopApplication"))
             && Uses("Migrate", "MigrateAsync", "EnsureCreated", "EnsureCreatedAsync", "PerformUpgrade")
             && !Uses("MapControllers", "MapGet", "MapPost", "MapRazorPages");
 
