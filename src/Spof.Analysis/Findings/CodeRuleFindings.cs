@@ -107,7 +107,7 @@ internal static class CodeRuleFindings
     private static IEnumerable<Finding> CreateStandaloneFindings(List<CodeFinding> findings, CodeFindingMitigations mitigations)
     {
         var groups = findings
-            .GroupBy(f => (f.RuleId, f.NodeId, f.ProjectId))
+            .GroupBy(f => (f.RuleId, GetSubjectId(f), f.ProjectId))
             .Select(g => g.OrderBy(f => f.Evidence.FirstOrDefault()?.At).ThenBy(f => f.Message, StringComparer.Ordinal));
         foreach (var group in groups)
         {
@@ -126,11 +126,19 @@ internal static class CodeRuleFindings
             Evidence = [.. findings.SelectMany(f => f.Evidence).Distinct()],
         };
 
+    // A typed client is identified by its class, so that extracting an interface does not make its finding new.
+    private static string GetSubjectId(CodeFinding code) =>
+        code.Properties.TryGetValue("clientClass", out var name) && !new NodeId(code.NodeId).IsHost
+            ? NodeId.FormatCode(new NodeId(code.ProjectId).Path, name)
+            : code.NodeId;
+
     // The ordinal distinguishes findings of the same rule for the same node. Unlike a path, it survives moving the file.
     private static Finding CreateFinding(CodeFinding code, SeverityDecision severity, int ordinal)
     {
         var confidence = ConfidenceCalculator.GetChainConfidence(code.Evidence);
-        var nodeName = code.Properties.TryGetValue("clientName", out var name) ? name : new NodeId(code.NodeId).Name;
+        var nodeName = code.Properties.GetValueOrDefault("clientClass")
+            ?? code.Properties.GetValueOrDefault("clientName")
+            ?? new NodeId(code.NodeId).Name;
         return new Finding
         {
             RuleId = code.RuleId,
@@ -145,7 +153,7 @@ internal static class CodeRuleFindings
             Fix = code.Fix,
             Fingerprint = Fingerprints.Compute(
                 code.RuleId,
-                code.NodeId,
+                GetSubjectId(code),
                 ordinal == 1 ? code.ProjectId : $"{code.ProjectId}#{ordinal}"
             ),
             Rank = FindingRanks.RankCodeFinding(severity.Level, confidence),

@@ -11,8 +11,27 @@ internal sealed partial class ClientCollector
     private const string GrpcChannelTypeName = "Grpc.Net.Client.GrpcChannel";
     private const string RestServiceTypeName = "Refit.RestService";
 
-    private void VisitRegistration(IInvocationOperation call) =>
-        VisitRegistration(new ClientRegistration(call, _context, Path: null));
+    private void VisitRegistration(IInvocationOperation call)
+    {
+        var contexts = FindCallsOfGenericHelper(call)
+            .Select(helperCall => _context.WithArguments(ArgumentBindings.None.WithCall(helperCall)));
+        foreach (var context in contexts.DefaultIfEmpty(_context))
+        {
+            VisitRegistration(new ClientRegistration(call, context, Path: null));
+        }
+    }
+
+    /// <summary>Returns the calls that supply the client type of a registration such as <c>AddHttpClient&lt;T&gt;</c>, if all are in this project.</summary>
+    private List<IInvocationOperation> FindCallsOfGenericHelper(IInvocationOperation registration)
+    {
+        if (registration.TargetMethod.TypeArguments is not [ITypeParameterSymbol { DeclaringMethod: { } helper }, ..])
+        {
+            return [];
+        }
+
+        var calls = Callers.Get(_context).FindInvocations(helper, _cancellationToken).ToList();
+        return calls.TrueForAll(call => _context.Compilation.ContainsSyntaxTree(call.Syntax.SyntaxTree)) ? calls : [];
+    }
 
     private void VisitRegistration(ClientRegistration registration)
     {

@@ -86,6 +86,33 @@ public sealed class DeployedCodeTests
         Assert.Equal(["it is the global endpoint of a known vendor"], finding.LevelReasons);
     }
 
+    [Theory]
+    [InlineData("AddHttpClient<IStock, Stock>()", "IStock")]
+    [InlineData("AddClient<Stock>()", "Stock")]
+    public async Task A_refactored_registration_keeps_the_fingerprint_of_its_finding(string registration, string injected)
+    {
+        Assert.Equal(
+            await GetFingerprintAsync("AddHttpClient<Stock>()", "Stock"),
+            await GetFingerprintAsync(registration, injected)
+        );
+
+        static async Task<string> GetFingerprintAsync(string registration, string injected)
+        {
+            const string Types = """
+                interface IStock { Task<string> Get(); }
+                class Stock(HttpClient http) : IStock { public Task<string> Get() => http.GetStringAsync("/count"); }
+                static class Setup { public static void AddClient<T>(this IServiceCollection all) where T : class => all.AddHttpClient<T>(); }
+                """;
+            var system = new SmallSystem().AddProgram(
+                "desk",
+                $"builder.Services.{registration};",
+                $"app.MapGet(\"/\", ({injected} stock) => stock.Get());",
+                Types
+            );
+            return (await system.GetFindingAsync("SPOF3001"))!.Fingerprint;
+        }
+    }
+
     private static SmallSystem CreatePaymentSystem() =>
         new SmallSystem()
             .AddProgram("desk", "", """app.MapGet("/", () => new HttpClient().GetStringAsync("https://api.stripe.com/v1"));""")

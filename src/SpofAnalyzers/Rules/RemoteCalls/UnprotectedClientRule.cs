@@ -113,6 +113,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
             )
             .WithProperty("dependencyKind", dependencyKind)
             .WithProperty("clientName", client.Name)
+            .WithProperty("clientClass", GetImplementationName(client))
             .WithProperty("configKey", call.GetEffectiveAddress(client).Key)
             .WithProperty("unregisteredName", client.UnregisteredName)
             .WithProperty("readsOnly", readsOnly)
@@ -126,6 +127,9 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
     /// <summary>Returns true if the code may allow a call more time than the standard handler does.</summary>
     private static bool HasLongTimeout(ClientFact client) =>
         client.TimeoutAssignments.Count > 0 && client.TimeoutSeconds is not (> 0 and <= StandardAttemptTimeoutSeconds);
+
+    private static string? GetImplementationName(ClientFact client) =>
+        client.TypeNames.ToArray() is [var contract, var implementation] && contract == client.Name ? implementation : null;
 
     private static string DescribeRecommendedAction(ClientFact client) =>
         client switch
