@@ -50,13 +50,12 @@ internal static class Git
         return git.ExitCode == 0 ? output : null;
     }
 
-    /// <summary>True if the name is a ref of the repository, or a full commit ID, which a shallow clone may not have.</summary>
+    /// <summary>True if the name is a ref of the repository.</summary>
     public static bool IsCommitName(string root, string name)
     {
         try
         {
-            return (name.Length is 40 or 64 && name.All(char.IsAsciiHexDigit))
-                || Run(root, "rev-parse", "--verify", "--quiet", "--end-of-options", name + "^{commit}") is not null;
+            return Run(root, "rev-parse", "--verify", "--quiet", "--end-of-options", name + "^{commit}") is not null;
         }
         catch (UserError)
         {

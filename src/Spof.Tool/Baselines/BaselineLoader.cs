@@ -40,11 +40,15 @@ internal sealed class BaselineLoader(
         }
     }
 
-    /// <summary>Returns true for a name that is not a file and has no <see cref="RefPrefix"/>.</summary>
+    /// <summary>
+    /// Returns true for a name that has no <see cref="RefPrefix"/> and is not written as a file: with the extension .json, a leading
+    /// dot or a root. Whether a file exists does not matter, because a pull request could add one.
+    /// </summary>
     public static bool IsPlainRef(string name) =>
         !name.StartsWith(RefPrefix, StringComparison.Ordinal)
-        && !File.Exists(name)
-        && !name.EndsWith(".json", StringComparison.OrdinalIgnoreCase);
+        && !name.EndsWith(".json", StringComparison.OrdinalIgnoreCase)
+        && !name.StartsWith('.')
+        && !Path.IsPathRooted(name);
 
     /// <summary>Reads a baseline or result file, or scans a commit.</summary>
     /// <param name="name">A path or a Git ref. With <see cref="RefPrefix"/>, it is always a ref.</param>

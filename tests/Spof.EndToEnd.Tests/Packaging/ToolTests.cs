@@ -48,6 +48,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
         Spof.Analysis.dll
         Spof.Code.dll
         Spof.Files.dll
+        Spof.Fixing.dll
         Spof.Linking.dll
         Spof.Manifests.dll
         Spof.Model.dll
