@@ -214,6 +214,13 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
         return resource;
     }
 
+    /// <summary>Returns a unique name such as "unnamed-line-12" for a resource whose name could not be evaluated.</summary>
+    private string CreateNameFromLocation(SourcePosition at)
+    {
+        var name = $"unnamed-line-{at.Line}";
+        return Resources.Any(resource => resource.Name == name) ? $"{name}-{Resources.Count}" : name;
+    }
+
     /// <summary>
     /// Adds a resource. Different branches may add the same name, in which case it is unknown which is deployed.
     /// </summary>
@@ -226,7 +233,7 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
             .Trim('-');
         var resource = new AppResource(
             this,
-            displayName.Length is 0 or > 64 ? $"resource-{Resources.Count + 1}" : displayName,
+            displayName.Length is 0 or > 64 ? CreateNameFromLocation(at) : displayName,
             integration,
             at
         )

@@ -184,8 +184,20 @@ internal sealed class GitHubWorkflowReader(PipelineRun run)
         }
 
         var shell = task.IsTask("azure/powershell") ? "pwsh" : "bash";
-        ReadScript(step.Find("with", "inlineScript") ?? step.Find("with", "command"), frame with { Shell = shell });
+        var scripts = (step["with"]?.Entries ?? []).Where(input =>
+            input.Key is "inlineScript" or "command" || RunsHelm(input.Value)
+        );
+        foreach (var script in scripts)
+        {
+            ReadScript(script.Value, frame with { Shell = shell });
+        }
     }
+
+    /// <summary>Returns true for an input of an action that is a script, because one of its lines installs a chart.</summary>
+    private static bool RunsHelm(YamlNode input) =>
+        (input.Text ?? "")
+            .Split('\n', StringSplitOptions.TrimEntries)
+            .Any(line => line.Split(' ') is ["helm", "upgrade" or "install", ..]);
 
     private PipelineStep AddTask(YamlNode node, string uses, Frame frame)
     {

@@ -50,6 +50,12 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
     private bool _isInTemplateFromValue;
     private bool _isRenderingSecret;
 
+    /// <summary>The number of values that were read and found to be null or empty.</summary>
+    private int _missingValueCount;
+
+    /// <summary>True in a branch whose condition reads a value that is not set. There, 'fail' means the same as 'required'.</summary>
+    private bool _isGuardedByMissingValue;
+
     /// <summary>The position of the statement that is being executed.</summary>
     public SourcePosition CurrentPosition { get; private set; } = new("", 1);
 
@@ -101,6 +107,7 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
         _unknownCondition = null;
         _isInTemplateFromValue = false;
         _isRenderingSecret = isSecret;
+        _isGuardedByMissingValue = false;
         try
         {
             return RemoveNoValueMarkers(render());
@@ -229,7 +236,9 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
     private TemplateStatement.Jump? Execute(TemplateStatement.Control control, Value dot, TemplateFrame frame)
     {
         var (variableCount, outerUnknownCondition) = (frame.Variables.Count, _unknownCondition);
+        var (missingBefore, wasGuarded) = (_missingValueCount, _isGuardedByMissingValue);
         var value = Evaluate(control.Pipeline, dot, frame);
+        _isGuardedByMissingValue = _missingValueCount > missingBefore;
         if (GetUnknownTruthinessReason(value) is { } unknown)
         {
             _unknownCondition = new(unknown.Reason);
@@ -253,6 +262,7 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
 
         frame.TruncateVariables(variableCount);
         _unknownCondition = outerUnknownCondition;
+        _isGuardedByMissingValue = wasGuarded;
         return jump;
     }
 
@@ -339,6 +349,11 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
                 ? throw EvaluationException.CreateDepthLimitExceeded()
                 : EvaluateCore(expression, dot, frame);
         _expressionDepth--;
+        if (expression is TemplateExpression.Call { Target: not null } && value.Data is null or "")
+        {
+            _missingValueCount++;
+        }
+
         return value;
     }
 
@@ -421,6 +436,7 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
                 (_, "tpl", [var text, var data]) => ExpandTemplateText(text, data, isFromValue: true),
                 (_, "required", [_, { Data: not (null or "") } or { Unknown: not null }]) => arguments[1],
                 (_, "required", [_, _]) => RecordMissingRequiredValue(call.Arguments[0]),
+                (_, "fail", [_, ..]) when _isGuardedByMissingValue => RecordFailureForMissingValue(),
                 (_, "fail", [_, ..]) => throw new EvaluationException("execution error: the template calls 'fail'"),
                 _ => _functions.Call(call.Name, arguments),
             };
@@ -445,6 +461,12 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
             ? "error calling tpl: its text requires a value that is not set"
             : "execution error: " + GetRedactedMessage(message);
         return new((object)UnknownValueInfo.PlaceholderText) { Unknown = new("a value that the chart requires is not set") };
+    }
+
+    private Value RecordFailureForMissingValue()
+    {
+        MissingRequiredValues[CurrentPosition] = "the chart requires a value that is not set";
+        return "";
     }
 
     private string MaskIfSecret(string word) => _isRenderingSecret ? Redaction.Mask : word;

@@ -17,7 +17,9 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
     /// <summary>The template paths, excluding JSON that was compiled from a Bicep file in the same folder.</summary>
     private readonly List<string> _templatePaths =
     [
-        .. files.Where(f => !IsParameterFile(f) && !IsCompiledFromBicep(f, scanContext.Files)).Select(f => f.Path),
+        .. files
+            .Where(f => !IsParameterFile(f) && !IsLinterTest(f, files) && !IsCompiledFromBicep(f, scanContext.Files))
+            .Select(f => f.Path),
     ];
 
     public static bool IsBicep(string path) =>
@@ -106,6 +108,14 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
     private static bool IsInModulesFolder(string path) => path.Split('/').SkipLast(1).TakeLast(2).Contains("modules");
 
     private static bool IsMainTemplate(string path) => Path.GetFileNameWithoutExtension(path) is "main" or "azuredeploy";
+
+    /// <summary>
+    /// Returns true for a file such as <c>main.test.bicep</c>, which gives PSRule values for a template that has a parameter file.
+    /// </summary>
+    private static bool IsLinterTest(ManifestFile file, IReadOnlyList<ManifestFile> all) =>
+        file.Name.Split('.') is [var name, "test" or "tests", "bicep"]
+        && file.Text.Contains(name + ".bicep'", StringComparison.Ordinal)
+        && all.Any(other => other.Folder == file.Folder && IsParameterFile(other));
 
     private static bool IsParameterFile(ManifestFile file)
     {
