@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Text;
 using Spof.Code.Caching;
 using Spof.Code.Projects;
@@ -49,7 +50,7 @@ internal sealed class RazorFileLoader(
             {
                 var tree = CreateTree(document, imports.Where(i => IsImportedBy(i.Path, document.Path)));
                 isComplete &= tree is not null && !tree.GetDiagnostics().Any(d => d.Severity == DiagnosticSeverity.Error);
-                trees.AddRange(tree is null ? [] : [tree]);
+                trees.AddRange(tree is null ? [] : [RemoveTopLevelStatements(tree)]);
             }
 
             if (!isComplete)
@@ -109,6 +110,12 @@ internal sealed class RazorFileLoader(
 
         return cache.Parse(SourceText.From(text), options, root.GetRelativePath(document.Path));
     }
+
+    /// <summary>Cuts a tree where a syntax error turns the rest into top-level statements, which would replace the program's Main.</summary>
+    private SyntaxTree RemoveTopLevelStatements(SyntaxTree tree) =>
+        tree.GetRoot().ChildNodes().OfType<GlobalStatementSyntax>().FirstOrDefault() is { } first
+            ? cache.Parse(SourceText.From(tree.ToString()[..first.SpanStart]), options, tree.FilePath)
+            : tree;
 
     private static bool IsImportsFile(string path) => Path.GetFileName(path) is "_Imports.razor" or "_ViewImports.cshtml";
 

@@ -27,7 +27,7 @@ internal static class ClientConnections
             operation,
             explicitArguments
         );
-        if (api.Server == Server.FileShare && !IsUncPath(address, context))
+        if (IsLocalFileAccess(api, address, context))
         {
             return null;
         }
@@ -56,15 +56,18 @@ internal static class ClientConnections
         return new(api, CreateUnspecifiedAddress(api, operation.Syntax.GetLocation()), [], operation);
     }
 
-    private static bool IsUncPath(AddressFact? address, FactContext context)
+    /// <summary>Returns true for a file API, unless its path is known to name a server, as a UNC path does.</summary>
+    public static bool IsLocalFileAccess(ClientApi api, AddressFact? address, FactContext context)
     {
-        if (address is null)
+        if (api.Server != Server.FileShare)
         {
             return false;
         }
 
-        var values = ConnectionValues.GetKnownConnectionStrings(address, context);
-        return values.Any(v => UriEndpointParser.GetUncHost(v.Text) is not null);
+        return address is null
+            || ConnectionValues
+                .GetKnownConnectionStrings(address, context)
+                .All(v => UriEndpointParser.GetUncHost(v.Text) is null);
     }
 
     private static bool IsAddressSetElsewhere(

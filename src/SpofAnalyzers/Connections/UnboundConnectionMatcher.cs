@@ -133,7 +133,7 @@ internal sealed class UnboundConnectionMatcher(
     {
         if (api.HasPlainAddress)
         {
-            return _clientAddresses.ResolveFromCreation(creation, api);
+            return KeepIfRemote(_clientAddresses.ResolveFromCreation(creation, api), api);
         }
 
         if (api.Address.Form == AddressKind.RabbitMqFactory)
@@ -150,6 +150,9 @@ internal sealed class UnboundConnectionMatcher(
                 : SyntacticAssignments.FindAssignedValue(creation, "ConnectionString");
         return text is null ? null : Resolve(text);
     }
+
+    private AddressFact? KeepIfRemote(AddressFact? address, ClientApi api) =>
+        ClientConnections.IsLocalFileAccess(api, address, context) ? null : address;
 
     private (ClientApi Api, AddressFact Address)? MatchCall(InvocationExpressionSyntax call)
     {
@@ -207,7 +210,7 @@ internal sealed class UnboundConnectionMatcher(
     {
         if (api.HasPlainAddress)
         {
-            return _clientAddresses.ResolveFromCall(call, api);
+            return KeepIfRemote(_clientAddresses.ResolveFromCall(call, api), api);
         }
 
         var parameterName = api.TakesConnectionOrServiceName ? api.Address.Parameters[0] : "connectionString";

@@ -263,6 +263,14 @@ internal static class ConnectionStringParser
         foreach (var piece in servers.Split([',', '(', ')'], StringSplitOptions.RemoveEmptyEntries))
         {
             var text = piece.Trim();
+
+            // A number is no host. It is the port of a SQL Server whose other keywords do not show the provider.
+            if (endpoints.Count > 0 && ushort.TryParse(text, out var trailingPort))
+            {
+                endpoints[endpoints.Count - 1] = endpoints[endpoints.Count - 1] with { Port = trailingPort };
+                continue;
+            }
+
             var equals = text.IndexOf('=');
             if (equals > 0)
             {

@@ -90,6 +90,10 @@ internal sealed class ObjectPropertyValues
         }
     }
 
+    private bool ReplacesProductionValue(IPropertyReferenceOperation target) =>
+        _values.ContainsKey(target.Property.Name)
+        && (DevelopmentOnlyCode.IsDevelopmentOnly(target) || RegistrationConditions.IsInNonProductionBranch(target.Syntax));
+
     private void CollectAssignmentsAndCalls(IOperation body, Func<IOperation, bool> isTrackedObject)
     {
         foreach (var operation in body.DescendantsAndSelf())
@@ -99,7 +103,7 @@ internal sealed class ObjectPropertyValues
                 case ISimpleAssignmentOperation
                 {
                     Target: IPropertyReferenceOperation { Instance: { } instance } target
-                } assignment when isTrackedObject(instance):
+                } assignment when isTrackedObject(instance) && !ReplacesProductionValue(target):
                     _values[target.Property.Name] = assignment.Value;
                     break;
                 case ISimpleAssignmentOperation
