@@ -177,7 +177,9 @@ public static class QualityGate
     }
 
     private static bool IsCertainInstanceFailure(Finding finding) =>
-        finding is { Class: FailureClass.Instance, Verdict: OutageCertainty.Certain, Level: FindingLevel.Error };
+        finding
+            is { Verdict: OutageCertainty.Certain, Level: FindingLevel.Error }
+                and ({ Class: FailureClass.Instance } or { Class: FailureClass.Host, Nodes.IsEmpty: false });
 
     private static string FormatSeverity(FindingLevel level) => level.ToString().ToLowerInvariant();
 
@@ -223,6 +225,11 @@ public static class QualityGate
         if (assessment.System.FindDependencyOnUnreadRepository() is { } dependency)
         {
             return $"inconclusive: a repository that was not read may provide '{SafeText.MakeSafe(dependency)}'";
+        }
+
+        if (assessment is { Basis: AssessmentBasis.Inconclusive, System.HasProductionDeployment: false })
+        {
+            return "inconclusive: the files that deploy this system were not read (gate.coverage)";
         }
 
         if (assessment.Basis == AssessmentBasis.Inconclusive)

@@ -81,6 +81,27 @@ internal static class DeploymentAssumptions
             );
         }
 
+        if (components.Any(c => c.IsUndeclared))
+        {
+            assumptions.Add(
+                new Assumption(
+                    "one-server-per-product",
+                    "Clients of one product whose address is not in the files use one server, unless they read different keys."
+                )
+            );
+        }
+
+        var sideWorkloads = targets
+            .Where(t => t.Role == TargetRole.Analyzed)
+            .SelectMany(t => t.EntryPoints)
+            .Where(e => e.IsSideWorkload);
+        if (sideWorkloads.Select(e => e.Name).Distinct().ToList() is [_, ..] sideNames)
+        {
+            var text =
+                $"Assumed not to serve users, because no program requires it: {Phrases.FormatList(sideNames)}. To change this, set the tier under 'entryPoints' in spof.yml.";
+            assumptions.Add(new Assumption(Assumption.SideWorkloadId, text));
+        }
+
         var guessed = targets
             .Where(t => t.Role == TargetRole.Analyzed)
             .SelectMany(t => t.EntryPoints)

@@ -224,7 +224,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
         var matchingCalls = _unlinked.Values.Where(u => u.From == from && IsCompatibleKind(u.Kind, to.Kind)).ToArray();
         var keys = matchingCalls.Select(UnlinkedEndpointKey.FromEndpoint).ToHashSet();
         var clientIds = _unlinkedClients.Where(c => keys.Contains(c.Key)).Select(c => c.Client.Id).ToHashSet();
-        ReplaceDependencies(d => IsPossibleUse(d) ? null : d);
+
         foreach (var call in matchingCalls)
         {
             MarkResolved(UnlinkedEndpointKey.FromEndpoint(call), callCount: 1);
@@ -234,6 +234,10 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
             .SelectMany(d => d.Targets)
             .Where(id => FindComponent(id) is { IsUndeclared: true } server && IsReplacedBy(server, to))
             .ToHashSet(StringComparer.Ordinal);
+        clientIds.UnionWith(
+            GetDependencies(from).Where(d => d.Targets.Any(undeclaredIds.Contains)).SelectMany(d => d.CodeDependencyIds)
+        );
+        ReplaceDependencies(d => IsPossibleUse(d) ? null : d);
         if (undeclaredIds.Count > 0)
         {
             ReplaceDependencies(d => d.From == from && d.Targets.Any(undeclaredIds.Contains) ? null : d);

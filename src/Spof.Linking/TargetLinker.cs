@@ -219,6 +219,8 @@ internal sealed class TargetLinker(
         {
             new MissingAddressLinker(graph, linker).LinkClients();
         }
+
+        ProviderChoices.RequireCommonServers(graph);
     }
 
     private TargetGraph CreateGraph(TargetDeclaration declaration)
@@ -358,7 +360,7 @@ internal sealed class TargetLinker(
         new MissingJoinReporter(graph, matcher).Report(undeployedProjects);
         var ownEndpoints = new ProxyOwnEndpoints(graph, _projectsById);
         var discoveredEntryPoints = new EntryPointFinder(graph, _projectsById, ownEndpoints).FindEntryPoints();
-        var entryPoints = overlay.ApplyEntryPoints(graph, discoveredEntryPoints);
+        var entryPoints = overlay.ApplyEntryPoints(graph, new SideWorkloads(graph).Demote(discoveredEntryPoints));
         var unreached = new ComponentReachability(graph).FindUnreachedIds(entryPoints);
         if (graph.ExternalConnections is null)
         {

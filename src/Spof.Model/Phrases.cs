@@ -20,6 +20,10 @@ public static class Phrases
         return hidden == 0 ? list : $"{list} and {hidden} more";
     }
 
+    /// <summary>Returns alternatives as "a, b or c".</summary>
+    public static string FormatChoice(string[] names) =>
+        names is [_, .., var last] ? $"{string.Join(", ", names[..^1])} or {last}" : string.Concat(names);
+
     /// <summary>Returns the most detailed form of a text that has at most <paramref name="maxLength"/> characters.</summary>
     /// <param name="maxLength">The number of characters available.</param>
     /// <param name="maxItems">The largest number of list items to try.</param>

@@ -146,8 +146,7 @@ public sealed class AdviceTests
             null,
             TestContext.Current.CancellationToken
         );
-        Assert.Equal(("k8s", advice[0].Id), (assessment.FirstAdvice!.Value.TargetId, assessment.FirstAdvice.Value.Advice.Id));
-        Assert.Null(new SystemBuilder().AddComponent("web", 2).AddEntryPoint("web").Analyze().FirstAdvice);
+        Assert.Equal(advice[0].Id, assessment.Targets[0].Advice[0].Id);
     }
 
     [Fact]

@@ -183,35 +183,10 @@ public sealed class CodeLinkTests
         Assert.Equal(DependencyStrength.Soft, Assert.Single(target.GetDependenciesFrom("code:Orders")).Strength);
     }
 
-    [Fact]
-    public void A_localhost_development_default_is_listed_but_is_not_a_dependency()
-    {
-        var project = TestModels.CreateProject(
-            "Orders",
-            dependencies: TestModels.CreateConfiguredDependency("ConnectionStrings:Orders", TechnologyIds.PostgreSql)
-        ) with
-        {
-            Configuration =
-            [
-                new ConfigurationFile(
-                    "src/Orders/appsettings.json",
-                    null,
-                    [TestModels.CreateSetting("ConnectionStrings:Orders", "Host=localhost;Database=orders")]
-                ),
-            ],
-        };
-        var target = LinkOrders(CreateOrdersWorkload(), project);
-
-        Assert.Empty(target.GetDependenciesFrom("code:Orders"));
-        Assert.Contains(target.Unlinked, u =>
-            u.Text == "localhost" && u.Reason.Contains("points to localhost", StringComparison.Ordinal)
-        );
-    }
-
     [Theory]
-    [InlineData(null, "orders-db")]
-    [InlineData("Staging", null)]
-    public void The_environment_of_the_container_chooses_the_overlay(string? environment, string? expected)
+    [InlineData(null, false)]
+    [InlineData("Staging", true)]
+    public void The_environment_of_the_container_chooses_the_overlay(string? environment, bool isAssumed)
     {
         var project = TestModels.CreateProject(
             "Orders",
@@ -233,7 +208,8 @@ public sealed class CodeLinkTests
             project
         );
 
-        Assert.Equal(expected is null ? [] : [Db.Id], target.GetDependenciesFrom("code:Orders").SelectMany(d => d.Targets));
+        var evidence = Assert.Single(target.GetDependenciesFrom("code:Orders")).Evidence;
+        Assert.Equal(isAssumed, evidence.Any(e => e.Text.Contains("is assumed", StringComparison.Ordinal)));
     }
 
     [Fact]

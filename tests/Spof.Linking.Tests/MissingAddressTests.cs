@@ -54,15 +54,15 @@ public sealed class MissingAddressTests
     }
 
     [Fact]
-    public void A_client_that_several_stores_could_serve_stays_unresolved()
+    public void A_client_that_several_equal_stores_could_serve_requires_one_of_them()
     {
         var target = Link(CreateStore("one", "postgres:17"), CreateStore("two", "postgres:17"));
 
         Assert.Equal(
-            [DependencyStrength.Unknown, DependencyStrength.Unknown],
+            [DependencyStrength.Unknown, DependencyStrength.Unknown, DependencyStrength.Hard],
             target.GetDependenciesFrom(Orders.Id).Select(d => d.Strength)
         );
-        Assert.Equal(Key, Assert.Single(target.Unlinked).Key);
+        Assert.Contains(target.Components, c => c is { Name: "PostgreSQL (one or two)", Instances.Max: 1 });
     }
 
     [Fact]
@@ -88,18 +88,19 @@ public sealed class MissingAddressTests
 
         var target = TestModels.Link(TestModels.CreateCluster([TestModels.CreateWorkload("orders")]), orders);
 
-        Assert.True(GetServer(target) is { Name: "Tax:Url", IsUndeclared: true, Instances.IsUnknown: true });
+        Assert.True(GetServer(target) is { Name: "API (Tax:Url)", IsUndeclared: true, Instances.IsUnknown: true });
     }
 
     [Fact]
-    public void A_local_address_that_the_deployment_does_not_override_is_not_linked()
+    public void A_local_address_in_a_settings_file_says_nothing_about_production()
     {
         var settings = new ConfigurationFile("appsettings.json", null, [TestModels.CreateSetting(Key, "Host=localhost")]);
         var cluster = TestModels.CreateCluster([TestModels.CreateWorkload("orders"), CreateStore("db", "postgres:17")]);
 
         var target = TestModels.Link(cluster, Orders with { Configuration = [settings] });
 
-        Assert.Equal("localhost", Assert.Single(target.Unlinked).Text);
+        Assert.Equal("db", GetServer(target).Name);
+        Assert.Empty(target.Unlinked);
     }
 
     [Fact]

@@ -207,7 +207,7 @@ public sealed class NamedHostTests
             TestModels.CreateWorkload("orders"),
             TestModels.CreateWorkload("catalog"),
             TestModels.CreateWorkload("catalog-db", containers: TestModels.CreateContainer("db", "postgres:17")),
-            TestModels.CreateWorkload("audit-db", containers: TestModels.CreateContainer("db", "postgres:17")),
+            TestModels.CreateWorkload("audit-db", 5, containers: TestModels.CreateContainer("db", "postgres:17")),
         ]);
 
         var target = TestModels.Link(

@@ -35,6 +35,7 @@ public sealed class PackedEntriesTests
         IsFireAndForget = true,
         IsForwarded = true,
         IsLibraryUse = true,
+        IsAlternative = true,
         FailsOnTimeout = true,
         IsFallback = true,
     };

@@ -28,6 +28,17 @@ internal static class PrecisionPage
         | 5 | FoxIDs, GCGS-Central-Digital-Platform, OpenShock, Universalis | 34 of 39 (87%) | 26 of 62 (42%) | 0 | Terragrunt read with development values; operator tools behind a load balancer |
         | 6 | FilterLists, KISS-frontend, PlatformPlatform | 20 of 28 (71%) | 7 of 12 (58%) | 0 | an Aspire AppHost for developers taken for production; a registered client that is never used |
 
+        ## The first screen
+
+        The three greatest risks of each repository were recorded before its scan, and a reviewer rated the first try. The targets are 11 risks, 4 first rows, 70% of the warnings and no false pass.
+        **No round has reached the target for warnings.** The risks and verdicts are in `eng/rounds/top-risks`.
+
+        | Round | Risks among the first five rows | First row is a top risk | Warnings worth acting on | False passes | Main cause of the other warnings |
+        |---|---|---|---|---|---|
+        | 7 | 9 of 15 | 4 of 5 | 5 of 21 (24%) | 0 | one `DbContext` reported in ten programs |
+        | 8 | 11 of 15 | 4 of 5 | 12 of 28 (43%) | 0 | state that belongs to a WebSocket connection; retries in the caller |
+        | 9 | 11 of 15 | 4 of 5 | 2 of 9 (22%) | 0 | a program matched to a Node.js site; a cache and a counter taken for state |
+
         ## Outage reports
 
         Public outage reports were rebuilt as a small system and its corrected twin, before the tool saw them. A pair counts if a finding names the cause in the first system only.

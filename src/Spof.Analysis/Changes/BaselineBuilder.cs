@@ -58,6 +58,7 @@ public static class BaselineBuilder
         BaselineFinding CreateBaselineFinding(Finding finding)
         {
             var checkedDependencies = finding.Properties.GetValueOrDefault(WeakHealthCheckRule.CheckedDependenciesProperty);
+            int? containerCount = finding is { Class: FailureClass.Host, Nodes.IsEmpty: false } ? finding.Nodes.Length : null;
             return new BaselineFinding(
                 finding.RuleId,
                 finding.NodeId,
@@ -72,7 +73,7 @@ public static class BaselineBuilder
                 finding.Fingerprint
             )
             {
-                CheckedDependencies = int.TryParse(checkedDependencies, out var count) ? count : null,
+                DependencyCount = int.TryParse(checkedDependencies, out var count) ? count : containerCount,
             };
         }
     }

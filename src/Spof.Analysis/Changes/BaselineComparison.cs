@@ -285,7 +285,7 @@ public sealed class BaselineComparison
             now.Level > before.Level
             || affectsMoreEntryPoints
             || hasFewerInstances
-            || current.CheckedDependencies > before.CheckedDependencies
+            || current.DependencyCount > before.DependencyCount
         )
         {
             return FindingChangeKind.Worse;

@@ -20,8 +20,8 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
             .. changes.Select(FindNewlyUncertainFailure).OfType<ChangeFinding>(),
         ];
 
-        // A store without callers is reported only if nothing else was found, because another finding probably explains it.
-        return found.Count > 0 || hasOutage ? found : [.. FindStoresWithoutCallers()];
+        // These are reported only if nothing else was found, because another finding probably explains them.
+        return found.Count > 0 || hasOutage ? found : [.. FindStoresWithoutCallers(), .. FindRemovedAddresses()];
     }
 
     /// <summary>
@@ -261,6 +261,22 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
             problem,
             "Keep one definition, or exclude the others in spof.yml.",
             [ChangeFinding.CreateEvidence(unknown.At!)]
+        );
+
+    /// <summary>Reports a server that is now only assumed, which usually means that its address was removed by mistake.</summary>
+    private IEnumerable<ChangeFinding> FindRemovedAddresses() =>
+        from component in diff.Components
+        where
+            diff.FindBaselineComponent(component) is { } earlier
+            && component.Facts.AssumedDependencies > earlier.AssumedDependencies
+            && component.Facts.Dependencies <= earlier.Dependencies
+        let problem = $"'{component.Facts.Name}' requires a server whose address is no longer in the scanned files."
+        select ChangeFinding.Create(
+            RuleIds.ChangeAddsUnknown,
+            component,
+            problem,
+            "Restore the address, or accept the change if it is set elsewhere.",
+            component.Component.Evidence
         );
 
     /// <summary>

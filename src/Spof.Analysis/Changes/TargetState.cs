@@ -19,9 +19,6 @@ internal sealed record UnresolvedAddressState(TargetState Target, UnlinkedEndpoi
 /// <summary>Derives the facts that a baseline records from the graph of a deployment target.</summary>
 internal sealed class TargetState
 {
-    /// <summary>The least critical tier of entry points, used for operator tools. Lower numbers are more critical.</summary>
-    private const int OperatorTier = 3;
-
     private readonly Dictionary<string, Component> _components;
     private readonly ILookup<string, Dependency> _dependencies;
     private readonly HashSet<string> _requiredIds;
@@ -32,6 +29,7 @@ internal sealed class TargetState
     private readonly HashSet<string> _entryPointComponentIds;
     private readonly HashSet<string> _unreachedIds;
     private readonly ILookup<string, string> _callees;
+    private readonly ILookup<string, string> _assumedCallees;
     private readonly ILookup<string, Dependency> _incomingDependencies;
     private readonly Dictionary<string, ComponentState> _states;
 
@@ -42,7 +40,7 @@ internal sealed class TargetState
         _components = target.Components.DistinctBy(c => c.Id).ToDictionary(c => c.Id, StringComparer.Ordinal);
         _dependencies = target.Dependencies.ToLookup(d => d.From, StringComparer.Ordinal);
 
-        EntryPoint[] critical = [.. target.EntryPoints.Where(e => e.Tier < OperatorTier)];
+        EntryPoint[] critical = [.. target.EntryPoints.Where(e => e.Tier < EntryPoint.SideTier)];
         _requiredIds = FindReachableComponents(critical, d => d.Strength == DependencyStrength.Hard);
         _possiblyRequiredIds = FindReachableComponents(critical, d => d.Strength != DependencyStrength.Soft);
         _reachableIds = FindReachableComponents(target.EntryPoints, _ => true);
@@ -61,6 +59,11 @@ internal sealed class TargetState
             .Where(call => call.From != call.To)
             .ToArray();
         _callees = calls.ToLookup(call => call.From, call => call.To, StringComparer.Ordinal);
+        _assumedCallees = calls
+            .Where(call => call.Dependency.Strength == DependencyStrength.Hard)
+            .GroupBy(call => (call.From, call.To))
+            .Where(pair => pair.All(call => call.Dependency.IsAssumed))
+            .ToLookup(pair => pair.Key.From, pair => pair.Key.To);
         _incomingDependencies = calls.ToLookup(call => call.To, call => call.Dependency, StringComparer.Ordinal);
 
         Components =
@@ -179,6 +182,7 @@ internal sealed class TargetState
                 : [],
             ConfinedTo = [.. FindMatchingDomainKinds(component, together => together.Min >= redundancy.Threshold)],
             Dependencies = _callees[component.Id].Distinct().Count(),
+            AssumedDependencies = _assumedCallees[component.Id].Count(),
             DeclaredObjects = objects.Where(o => o.IsDeclared).DistinctBy(o => o.Name).Count(),
             MissingObjects = [.. objects.Select(o => o.DescribeMissing()).OfType<string>()],
         };

@@ -10,6 +10,7 @@ namespace Spof.Analysis.Findings;
 /// </summary>
 internal static class CodeRuleFindings
 {
+    private const string RepeatedStateReason = "another finding reports that this program keeps state in memory";
     private const string MinorThirdPartyReason = "the primary function is not known to require this third party";
 
     public static IEnumerable<Finding> Merge(SystemModel system, IReadOnlyList<Finding> systemFindings)
@@ -18,6 +19,7 @@ internal static class CodeRuleFindings
         var byThirdParty = IndexThirdPartyFindings(system, findings);
         var byLine = IndexFindingsByCodeLine(findings);
         var unmerged = new List<CodeFinding>();
+        var mergedStates = new HashSet<(string RuleId, string ProjectId)>();
         foreach (var code in system.CodeFindings)
         {
             var isMergedIntoAnalyzedTarget = false;
@@ -35,7 +37,15 @@ internal static class CodeRuleFindings
             {
                 unmerged.Add(IsMinorThirdPartyAddress(code) ? code with { Mitigation = MinorThirdPartyReason } : code);
             }
+            else if (RuleIds.IsStateRule(code.RuleId))
+            {
+                mergedStates.Add((code.RuleId, code.ProjectId));
+            }
         }
+
+        unmerged = unmerged.ConvertAll(code =>
+            mergedStates.Contains((code.RuleId, code.ProjectId)) ? code with { Mitigation = RepeatedStateReason } : code
+        );
 
         return findings.Concat(CreateStandaloneFindings(unmerged, new CodeFindingMitigations(system)));
 

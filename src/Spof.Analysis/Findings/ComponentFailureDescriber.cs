@@ -203,9 +203,12 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
     /// </summary>
     private string? FindMitigation(Component failed, FailureImpacts impacts)
     {
-        if (failed is { Kind: ComponentKind.ThirdParty, Technology: "identity" } && impacts.Modes is [OperationMode.Start])
+        if (
+            failed is { Kind: ComponentKind.ThirdParty, Technology: "identity" or ProductImages.TokenIssuer }
+            && impacts.Modes is [OperationMode.Start]
+        )
         {
-            return "running instances keep the signing keys of this global identity service";
+            return "running instances keep the signing keys of this identity provider";
         }
 
         var affected = impacts.All.Select(impact => index.Target.EntryPoints[impact.EntryPoint]).Distinct().ToList();

@@ -74,6 +74,8 @@ internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceCh
             (true, { IsManaged: true }) => $"'{component.Name}' runs in one {domainKinds}.",
             (true, _) =>
                 $"One {domainKinds} holds {placement.Together.Min} of {component.Instances} instances of '{component.Name}'.",
+            (false, not null) when component.IsInOneZone() =>
+                $"'{component.Name}' runs in one zone, and it is unknown whether callers require it.",
             (false, not null) => $"It is unknown whether '{component.Name}' is spread over zones.",
             _ when unevenAfter is not null =>
                 $"After {unevenAfter}, the instances of '{component.Name}' can share a {domainKinds} despite their spread constraint.",

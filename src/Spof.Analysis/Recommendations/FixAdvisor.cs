@@ -35,10 +35,14 @@ internal sealed class FixAdvisor
     {
         _target = index.Target;
         _prices = prices;
+        var idsOnSingleHost = findings
+            .Where(f => f.TargetId == _target.Id && f.Class == FailureClass.Host)
+            .SelectMany(f => f.Nodes)
+            .ToHashSet();
         var catalog = new FixCatalog(index, projects);
         var hardDependencies = new HardDependencyAnalysis(index);
         _findingsByNode = findings
-            .Where(f => f.TargetId == _target.Id && IsFixable(f))
+            .Where(f => f.TargetId == _target.Id && IsFixable(f) && !idsOnSingleHost.Contains(f.NodeId))
             .ToLookup(f => f.NodeId, StringComparer.Ordinal);
         var nodeIdsByConfirmation = _findingsByNode
             .Select(l => l.Key)
@@ -171,6 +175,7 @@ internal sealed class FixAdvisor
             Kind = fix.Kind,
             NodeId = fix.NodeId,
             Text = fix.Remedy.Change,
+            MovesState = fix.StatefulComponentIds.Length > 0,
             Caution = fix.Remedy.Caution ?? "",
             Keeps = [.. _target.EntryPoints.Where(e => downEntryPointIds.Contains(e.Id)).OrderBy(e => e.Tier).Select(e => e.Id)],
             Services = [.. outages.SelectMany(f => f.Services).DistinctBy(s => s.ServiceId)],

@@ -47,13 +47,29 @@ internal sealed class SingleFailureRule : ISystemRule
     {
         // An unnamed domain is a host or zone that the manifests do not identify. It has the ID of the component that runs in it.
         var unnamedDomainFailures = new List<ReportableFailure>();
-        foreach (var failure in FindReportableFailures())
+        var failures = FindReportableFailures().ToList();
+        var componentFailures = failures
+            .Where(failure => failure.Class <= FailureClass.ThirdParty)
+            .Select(failure => _componentDescriber.Describe(failure.Class, failure.NodeId, failure.Impacts));
+        var host = new SingleHostFailure(_analysis, _domainDescriber);
+        foreach (var description in componentFailures)
         {
-            if (failure.Class is FailureClass.Instance or FailureClass.ThirdParty)
+            var finding = CreateFinding(description);
+            yield return host.TryInclude(finding) ? CreateFinding(SingleHostFailure.ReferToHost(description)) : finding;
+        }
+
+        if (host.Describe() is { } hostFailure)
+        {
+            yield return CreateFinding(hostFailure) with
             {
-                yield return CreateFinding(_componentDescriber.Describe(failure.Class, failure.NodeId, failure.Impacts));
-            }
-            else if (_analysis.Index.Domains.IndexOf(failure.NodeId) >= 0)
+                Nodes = host.IncludedIds,
+            };
+            failures.RemoveAll(failure => failure.NodeId == hostFailure.NodeId);
+        }
+
+        foreach (var failure in failures.Where(failure => failure.Class > FailureClass.ThirdParty))
+        {
+            if (_analysis.Index.Domains.IndexOf(failure.NodeId) >= 0)
             {
                 yield return CreateFinding(_domainDescriber.DescribeNamedDomain(failure.Class, failure.NodeId, failure.Impacts));
             }
@@ -63,9 +79,9 @@ internal sealed class SingleFailureRule : ISystemRule
             }
         }
 
-        foreach (var failures in unnamedDomainFailures.GroupBy(failure => failure.NodeId, StringComparer.Ordinal))
+        foreach (var group in unnamedDomainFailures.GroupBy(failure => failure.NodeId, StringComparer.Ordinal))
         {
-            foreach (var description in DescribeUnnamedDomainFailures(failures.Key, [.. failures]))
+            foreach (var description in DescribeUnnamedDomainFailures(group.Key, [.. group]))
             {
                 yield return CreateFinding(description);
             }
@@ -192,7 +208,11 @@ internal sealed class SingleFailureRule : ISystemRule
         SeverityFacts GetSeverityFacts(EntryPointImpact impact)
         {
             var effect = impact.Mode == OperationMode.Start ? FindingEffect.BlockedStartup : FindingEffect.Outage;
-            return SeverityFacts.FromFailure(failure.Class, impact.Cut.Verdict, effect) with
+            return SeverityFacts.FromFailure(
+                failure.IncludesInstances ? FailureClass.Instance : failure.Class,
+                impact.Cut.Verdict,
+                effect
+            ) with
             {
                 Confidence = GetConfidence(impact),
             };

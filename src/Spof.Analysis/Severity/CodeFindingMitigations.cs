@@ -36,6 +36,8 @@ internal sealed class CodeFindingMitigations(SystemModel system)
                 $"the package {package} was not read, and may add resilience to all clients",
             RuleIds.DatabaseWithoutRetry when IsRepeatedInProject(finding) =>
                 "another warning reports the same cause in this project",
+            RuleIds.DatabaseWithoutRetry when IsRepeatedForContext(finding) =>
+                "another warning reports the same cause for this database",
             RuleIds.InMemoryDatabase when NonProductFolders.GetPurpose(finding.Evidence[0].At.Path) == FolderPurpose.Example =>
                 "a sample uses it to run without a server",
             RuleIds.DevelopmentOnlyHealthEndpoint
@@ -106,6 +108,28 @@ internal sealed class CodeFindingMitigations(SystemModel system)
             && other.Stated is null
             && IsAboutNamedClient(other)
         );
+
+    /// <summary>Returns true if an earlier warning is about the same context: with another provider, or in a program that shares it.</summary>
+    private bool IsRepeatedForContext(CodeFinding finding) =>
+        finding.Properties.TryGetValue("clientName", out var name)
+        && system.CodeFindings.Any(other =>
+            other is { RuleId: RuleIds.DatabaseWithoutRetry, Level: FindingLevel.Warning, Stated: null, Mitigation: null }
+            && other.Properties.GetValueOrDefault("clientName") == name
+            && other.Evidence[0].At.CompareTo(finding.Evidence[0].At) < 0
+            && !_undeployedProjectIds.Contains(other.ProjectId)
+            && !_commandLineToolIds.Contains(other.ProjectId)
+            && (other.ProjectId == finding.ProjectId || SharesDatabase(finding, other))
+        );
+
+    private bool SharesDatabase(CodeFinding one, CodeFinding other)
+    {
+        var haveSameKey =
+            one.Properties.TryGetValue("configKey", out var key) && other.Properties.GetValueOrDefault("configKey") == key;
+        return haveSameKey && GetReferences(one).Intersect(GetReferences(other)).Any();
+
+        IEnumerable<string> GetReferences(CodeFinding finding) =>
+            system.Projects.Where(p => p.Id == finding.ProjectId).SelectMany(p => p.References);
+    }
 
     private static bool IsAboutNamedClient(CodeFinding finding) => finding.Properties.ContainsKey("clientName");
 }

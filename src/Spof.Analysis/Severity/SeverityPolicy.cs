@@ -76,7 +76,7 @@ internal static class SeverityPolicy
                 null,
                 "a short or partial failure becomes a long or complete one"
             ),
-            FindingEffect.LostWork => (FindingLevel.Warning, 3, "requests or data are lost in normal operation"),
+            FindingEffect.LostWork => (FindingLevel.Warning, 2, "requests or data are lost in normal operation"),
             FindingEffect.BlockedStartup => (FindingLevel.Warning, 2, "it blocks startup"),
             FindingEffect.Overload => (FindingLevel.Warning, 2, "one failure overloads the remaining instances"),
             FindingEffect.DomainOutage => (FindingLevel.Warning, 1, "the failure of a host or zone takes down an entry point"),

@@ -195,5 +195,6 @@ internal static class ProgramEntryPointMapper
             IsForwarded = entry.MappingCall?.Name == "MapForwarder" && dependency.Dependency.Server == Server.Http,
             IsOfIntegration = dependency.IsOnlyInAspireHealthCheck,
             IsLibraryUse = dependency.IsLibraryUse,
+            IsAlternative = dependency.IsAlternative,
         };
 }

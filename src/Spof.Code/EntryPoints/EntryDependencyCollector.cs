@@ -1,3 +1,4 @@
+using Spof.Libraries;
 using SpofAnalyzers.Flow;
 
 namespace Spof.Code.EntryPoints;
@@ -55,6 +56,13 @@ internal static class EntryDependencyCollector
             .GroupBy(candidate => (candidate.Dependency, candidate.Route))
             .SelectMany(group => MergeCandidates(entry, [.. group]))
             .ToList();
+        var alternatives = FindAlternativeStores(candidates);
+        dependencies = dependencies.ConvertAll(use =>
+            use with
+            {
+                IsAlternative = use.Strength >= CallDependencyStrength.Unknown && alternatives.Contains(use.Dependency),
+            }
+        );
         if (entry.AspireHealthChecks is { } checks)
         {
             dependencies.AddRange(GetAspireHealthCheckDependencies(entry, flow.GetOutages(checks), dependencies));
@@ -69,6 +77,39 @@ internal static class EntryDependencyCollector
             .OrderByDescending(dependency => dependency.Strength)
             .ThenBy(dependency => dependency.Dependency.Id, StringComparer.Ordinal);
         return new(entry, [.. strongestFirst], [.. unresolved.Distinct()]);
+    }
+
+    /// <summary>Returns the required stores that exclude another store of their kind, as the providers of one database do.</summary>
+    private static HashSet<RemoteDependency> FindAlternativeStores(List<DependencyCandidate> candidates)
+    {
+        var stores = candidates.FindAll(candidate =>
+            candidate
+                is {
+                    Strength: CallDependencyStrength.Hard,
+                    Details.Condition.IsTrue: false,
+                    Dependency.Server.Kind: not ServerKind.Service
+                }
+        );
+        var choices = stores
+            .Where(store => stores.Exists(other => AreAlternatives(store, other)))
+            .GroupBy(store => store.Dependency.Server.Kind);
+
+        // Production may do without a cache or a broker, but it rarely uses the local provider of a database.
+        return
+        [
+            .. choices
+                .Where(choice => choice.Key == ServerKind.Database || IsExhaustive(choice))
+                .SelectMany(choice => choice)
+                .Select(store => store.Dependency),
+        ];
+
+        static bool IsExhaustive(IEnumerable<DependencyCandidate> choice) =>
+            choice.Aggregate(Condition.False, (any, store) => any.Or(store.Details.Condition)).IsTrue;
+
+        static bool AreAlternatives(DependencyCandidate one, DependencyCandidate other) =>
+            one.Dependency.Id != other.Dependency.Id
+            && one.Dependency.Server.Kind == other.Dependency.Server.Kind
+            && one.Details.Condition.And(other.Details.Condition).IsFalse;
     }
 
     private static IEnumerable<EntryDependency> GetLibraryUses(
@@ -114,6 +155,12 @@ internal static class EntryDependencyCollector
     private static DependencyCandidate ClassifyOutage(ProgramEntryPoint entry, Outage outage, OutageDetails details)
     {
         var (strength, reason) = GetStrength(entry, outage);
+        if (entry.Category == EntryKind.Other && strength == CallDependencyStrength.Hard)
+        {
+            strength = CallDependencyStrength.Unknown;
+            reason = $"the callers of {entry.Name} are unknown";
+        }
+
         if (outage.MaxStrength <= strength && outage.MaxStrength != CallDependencyStrength.Hard)
         {
             return new(outage.Dependency!, outage.Route, outage.MaxStrength, details);

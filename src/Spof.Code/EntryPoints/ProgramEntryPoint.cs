@@ -63,6 +63,9 @@ internal sealed record EntryDependency(
 
     /// <summary>True for one of the <see cref="LibraryUses"/>.</summary>
     public bool IsLibraryUse { get; init; }
+
+    /// <inheritdoc cref="ProgramEntryDependency.IsAlternative"/>
+    public bool IsAlternative { get; init; }
 }
 
 /// <summary>Represents an entry point with the dependencies that the analysis found.</summary>

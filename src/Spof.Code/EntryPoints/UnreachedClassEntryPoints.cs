@@ -3,8 +3,8 @@ using SpofAnalyzers.Flow;
 namespace Spof.Code.EntryPoints;
 
 /// <summary>
-/// Finds classes that no entry point reaches but that an unmodeled framework can run, such as GraphQL resolvers. Each becomes a
-/// separate entry point so that its dependencies are still reported.
+/// Finds classes that no entry point reaches but that a framework can run. A class of GraphQL resolvers is a route. The callers of
+/// any other class are unknown, and so is whether requests require its dependencies.
 /// </summary>
 internal static class UnreachedClassEntryPoints
 {
@@ -29,6 +29,15 @@ internal static class UnreachedClassEntryPoints
         "DelegatingHandler",
     ];
 
+    /// <summary>The attributes with which Hot Chocolate adds the methods of a class to a GraphQL schema.</summary>
+    private static readonly string[] ResolverAttributeNames =
+    [
+        "QueryType",
+        "MutationType",
+        "SubscriptionType",
+        "ExtendObjectType",
+    ];
+
     public static List<ProgramEntryPoint> Find(CallGraph graph)
     {
         var typesNamedInSetupCalls = graph
@@ -46,7 +55,19 @@ internal static class UnreachedClassEntryPoints
             .Where(type => typesNamedInSetupCalls.Contains(type.Definition) || IsDiscoverable(type, graph))
             .Where(type => !type.Supertypes.Any(IsExcludedSupertype) && CanUseServices(type, graph))
             .ToList();
-        return [.. candidates.Select(type => CreateEntryPoint(type, graph))];
+        var schemaTypes = graph
+            .Log.StartupCalls.Where(call =>
+                call.Name is "AddQueryType" or "AddMutationType" or "AddSubscriptionType" or "AddTypeExtension"
+            )
+            .SelectMany(call => call.TypeArguments)
+            .Select(type => type.Definition)
+            .ToImmutableHashSet();
+        return
+        [
+            .. candidates.Select(type =>
+                CreateEntryPoint(type, schemaTypes.Contains(type.Definition) || HasResolverAttribute(type), graph)
+            ),
+        ];
 
         bool IsExcludedSupertype(ClosedType supertype) =>
             !supertype.IsSource
@@ -59,6 +80,9 @@ internal static class UnreachedClassEntryPoints
         && !ServiceIntrinsics.RegistrationNames.Contains(call.Name)
         && !call.Name.StartsWith("Register", StringComparison.Ordinal)
         && call.Name is not (HttpClientIntrinsics.AddHttpClient or "UseMiddleware" or "UseStartup" or "Decorate");
+
+    private static bool HasResolverAttribute(ClosedType type) =>
+        type.GetAttributes().Any(attribute => ResolverAttributeNames.Any(name => attribute.IsOrDerivesFrom(name)));
 
     /// <summary>
     /// Returns true if a framework may discover the class by base type or attribute. Classes of referenced projects are excluded
@@ -99,7 +123,7 @@ internal static class UnreachedClassEntryPoints
     private static bool CanBeService(IParameterSymbol parameter) =>
         parameter.Type is { IsValueType: false, SpecialType: SpecialType.None };
 
-    private static ProgramEntryPoint CreateEntryPoint(ClosedType type, CallGraph graph)
+    private static ProgramEntryPoint CreateEntryPoint(ClosedType type, bool isGraphQLResolver, CallGraph graph)
     {
         var scope = graph.CreateScope(type.Symbol.GetSyntax());
         var instance = HandlerInvoker.CreateInstance(type, scope);
@@ -109,6 +133,11 @@ internal static class UnreachedClassEntryPoints
         foreach (var method in methods)
         {
             HandlerInvoker.CallWithInjection(instance, method, scope);
+        }
+
+        if (isGraphQLResolver)
+        {
+            return new(EntryKind.Route, "graphql " + type.Name, scope);
         }
 
         var name = RazorViewRenderer.IsView(type)

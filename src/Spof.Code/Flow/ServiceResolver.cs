@@ -51,6 +51,10 @@ internal sealed class ServiceResolver(CallGraph graph)
     public bool IsRegistered(ClosedType type) =>
         _registrations.TryGetValue(type.Name, out var all) && all.Exists(r => r.Service.Matches(type));
 
+    /// <summary>Returns the registered service types of a name, such as each <c>IValidateOptions&lt;T&gt;</c>.</summary>
+    public List<ClosedType> GetServiceTypes(string name) =>
+        [.. (_registrations.GetValueOrDefault(name) ?? []).Select(registration => registration.Service).Distinct()];
+
     /// <summary>Returns true if <see cref="InferValue"/> knows more about a library type than its name.</summary>
     public bool CanInferValue(ClosedType type) =>
         ConfigurationIntrinsics.IsConfiguration(type) || IsRegistered(type) || graph.Dependencies.FindByType(type) is not null;

@@ -16,6 +16,7 @@ public static class ConfiguredPrograms
         EffectiveConfiguration configuration
     )
     {
+        var providers = new ProviderChoices(programProjects.SelectMany(project => project.Dependencies), configuration);
         var fallbacks = new SameServerFallbackDetector(
             programProjects.SelectMany(project => project.Dependencies),
             configuration
@@ -30,6 +31,7 @@ public static class ConfiguredPrograms
                 .. program
                     .Entries.Where(e => MayExist(e, configuration))
                     .Select(fallbacks.MarkSharedServerFallbacks)
+                    .Select(providers.Apply)
                     .Select(e => ResolveConditionalDependencies(e, configuration)),
             ],
             Messages = [.. program.Messages.Select(message => ApplyConfiguredDestinationName(message, configuration))],

@@ -51,6 +51,9 @@ internal sealed class EffectiveConfiguration
     /// <summary>True if the deployment passes variables whose names are unknown, so that any key can have a value.</summary>
     public bool HasUnknownSources { get; init; }
 
+    /// <summary>True if the scanned files show no variable of the deployment, or not all of them.</summary>
+    public bool MayBeOverridden => HasUnknownSources || _variables.Count == 0;
+
     /// <summary>True if the deployment declares all settings, including secrets, as an AppHost does.</summary>
     public bool IsComplete { get; init; }
 

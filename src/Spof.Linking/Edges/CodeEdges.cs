@@ -26,7 +26,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         );
         graph.SetProgram(component.Id, program);
         graph.Programs.Add(ConfiguredPrograms.IncludeDependencies(program, programProjects, configuration));
-        var entryDependencyResolver = new EntryDependencyResolver(program);
+        var entryDependencyResolver = new EntryDependencyResolver(program, programProjects.SelectMany(p => p.Dependencies));
         foreach (var project in programProjects)
         {
             var linked = new List<LinkedDependency>();
@@ -159,7 +159,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         }
 
         var isSuppliedByDeployment = IsAddressSuppliedByDeployment(endpoints, address, setting, configuration);
-        var isSetElsewhere = isSuppliedByDeployment && MayBeSetOutsideScannedFiles(endpoints, configuration);
+        var isSetElsewhere = isSuppliedByDeployment && MayBeSetOutsideScannedFiles(endpoints, dependency, setting, configuration);
         if (isSetElsewhere)
         {
             graph.MarkAddressElsewhere(component.Id, dependency);
@@ -178,7 +178,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                 }
             );
         }
-        else if (isSetElsewhere && address.Key is not null && endpoints.All(e => SingleHostChecks.IsLocalOrPlaceholder(e.Host)))
+        else if (isSetElsewhere && (HasOnlyLocalDefault(address, endpoints) || IsDeclaredAwsService(dependency)))
         {
             endpoints = [];
         }
@@ -293,14 +293,31 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             graph.Declaration.IsCloud && !host.Contains('.') && setting is not null && !configuration.IsSetByDeployment(setting);
     }
 
-    /// <summary>
-    /// Returns false if the files show all settings, so that a missing or local address is what the program really gets.
-    /// </summary>
-    private bool MayBeSetOutsideScannedFiles(ImmutableArray<EndpointAddress> endpoints, EffectiveConfiguration configuration)
+    /// <summary>Returns false if the files show that a missing or local address is what the program really gets.</summary>
+    private bool MayBeSetOutsideScannedFiles(
+        ImmutableArray<EndpointAddress> endpoints,
+        CodeDependency client,
+        Setting? setting,
+        EffectiveConfiguration configuration
+    )
     {
-        if (configuration.IsComplete)
+        var address = client.Address;
+        var isConnectionString =
+            address.Key?.StartsWith(ConfigurationKey.ConnectionStringsPrefix, StringComparison.OrdinalIgnoreCase) == true;
+        if (configuration.IsComplete && (isConnectionString || address.Origin == AddressOrigin.ServiceDiscovery))
         {
             return false;
+        }
+
+        // A local address in a settings file is for developers, and says nothing about production. Only a store is then linked,
+        // because its product identifies it.
+        if (
+            setting is not null
+            && !configuration.IsSetByDeployment(setting)
+            && ComponentClassifier.GetExpectedKind(client.Technology) != ComponentKind.Workload
+        )
+        {
+            return true;
         }
 
         return endpoints.IsEmpty
@@ -308,6 +325,15 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             || !graph.Declaration.Kind.HasManifests
             || configuration.HasUnknownSources;
     }
+
+    private static bool HasOnlyLocalDefault(CodeAddress address, ImmutableArray<EndpointAddress> endpoints) =>
+        address.Key is not null && endpoints.All(e => SingleHostChecks.IsLocalOrPlaceholder(e.Host));
+
+    /// <summary>Returns true if the deployment declares tables, queues or buckets of the AWS service that a client calls.</summary>
+    private bool IsDeclaredAwsService(CodeDependency client) =>
+        Libraries.Server.FindByName(client.Technology)
+            is { AwsEndpointPrefix: not null, Kind: not Libraries.ServerKind.Service } service
+        && graph.Declaration.Workloads.Any(w => w.Cloud is not null && w.Technology == service.Product);
 
     /// <summary>Returns the place in the code that creates or registers a client.</summary>
     public static ImmutableArray<Evidence> GetCodeEvidence(CodeDependency dependency) =>
@@ -404,6 +430,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                 Kind = ComponentClassifier.GetExpectedKind(dependency.Technology),
                 Technology = dependency.Technology,
                 Key = address.Key,
+                IsNamedAfterClient = true,
                 IsSoft = IsSoft(dependency),
             }
         );

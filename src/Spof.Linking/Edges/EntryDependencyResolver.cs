@@ -6,16 +6,25 @@ namespace Spof.Linking;
 /// </summary>
 internal sealed class EntryDependencyResolver
 {
+    private const string UnreachedReason = "no route or job is known to call it, but a library may";
+
     private readonly ProgramEntry[] _entries;
     private readonly ILookup<string, (ProgramEntry Entry, ProgramEntryDependency Need)> _usesByDependencyId;
 
-    public EntryDependencyResolver(CodeProject program)
+    /// <summary>The technologies that routes and jobs call. If there are none, a package or the startup code does all the work.</summary>
+    private readonly HashSet<string> _calledTechnologies;
+
+    public EntryDependencyResolver(CodeProject program, IEnumerable<CodeDependency> dependencies)
     {
         // The dependencies of a health endpoint affect restarts and routing, not responses.
         _entries = [.. program.Entries.Where(e => e.Kind != EntryKind.Health)];
         _usesByDependencyId = _entries
             .SelectMany(e => e.Needs, (e, n) => (Entry: e, Need: n))
             .ToLookup(n => n.Need.Dependency, StringComparer.Ordinal);
+        _calledTechnologies =
+        [
+            .. dependencies.Where(d => _usesByDependencyId[d.Id].Any(IsUseAfterStartup)).Select(d => d.Technology),
+        ];
     }
 
     /// <summary>
@@ -28,21 +37,21 @@ internal sealed class EntryDependencyResolver
         var libraryUses = uses.Select(use => use.Need).Where(need => need.IsLibraryUse).ToArray();
         if (libraryUses.Length == 0)
         {
-            return [Apply(dependency)];
+            var applied = Apply(dependency);
+            var isRequiredOnlyAtStartup =
+                applied.Strength != DependencyStrength.Hard
+                && applied.Unknowns is [{ Reason: UnreachedReason }]
+                && Array.Exists(uses, IsRequiredByNewInstance);
+            return isRequiredOnlyAtStartup
+                ? [applied with { Phase = applied.Phase & ~UsagePhases.Startup }, CreateStartupUse(dependency)]
+                : [applied];
         }
 
         var isReadAtStartup = Array.Exists(libraryUses, need =>
             need.Level is DependencyStrength.Hard or DependencyStrength.Start
         );
         var isRequiredAtStartup = isReadAtStartup || Array.Exists(uses, IsRequiredByNewInstance);
-        var atStartup = dependency with
-        {
-            Id = dependency.Id + CodeDependency.StartupIdSuffix,
-            Strength = DependencyStrength.Hard,
-            Phase = UsagePhases.Startup,
-            IsReadAtStartup = isReadAtStartup,
-            Unknowns = [],
-        };
+        var atStartup = CreateStartupUse(dependency) with { IsReadAtStartup = isReadAtStartup };
         var isCalled = Array.Exists(uses, IsUseAfterStartup);
         var afterStartup = isCalled
             ? Apply(dependency)
@@ -50,6 +59,15 @@ internal sealed class EntryDependencyResolver
         afterStartup = afterStartup with { Phase = afterStartup.Phase & ~UsagePhases.Startup };
         return isRequiredAtStartup ? [afterStartup, atStartup] : [afterStartup];
     }
+
+    private static CodeDependency CreateStartupUse(CodeDependency dependency) =>
+        dependency with
+        {
+            Id = dependency.Id + CodeDependency.StartupIdSuffix,
+            Strength = DependencyStrength.Hard,
+            Phase = UsagePhases.Startup,
+            Unknowns = [],
+        };
 
     private static bool IsRequiredByNewInstance((ProgramEntry Entry, ProgramEntryDependency Need) use) =>
         use is { Need.Level: DependencyStrength.Start } or { Entry.Kind: EntryKind.Startup, Need.Level: DependencyStrength.Hard };
@@ -104,7 +122,12 @@ internal sealed class EntryDependencyResolver
                 return dependency with { Phase = UsagePhases.Startup };
             }
 
-            return uses.Length > 0 || MayBeCalledByLibrary(dependency) ? dependency : MarkAsUncalled(dependency);
+            if (uses.Length == 0 && !MayBeCalledByLibrary(dependency))
+            {
+                return MarkAsUncalled(dependency);
+            }
+
+            return _calledTechnologies.Count == 0 ? dependency : WeakenUnreached(dependency, [.. uses.Select(use => use.Need)]);
         }
 
         var (_, strongest) = usesAfterStartup.MaxBy(n => n.Need.Level);
@@ -138,6 +161,35 @@ internal sealed class EntryDependencyResolver
 
         var unknownStrength = unresolvedCall with { What = UnknownFact.StrengthSubject };
         return dependency with { Strength = DependencyStrength.Unknown, Unknowns = [unknownStrength] };
+    }
+
+    /// <summary>Weakens a dependency that no route or job reaches, so that it does not count as required by all of them.</summary>
+    private CodeDependency WeakenUnreached(CodeDependency dependency, ProgramEntryDependency[] startupUses)
+    {
+        if (dependency.Strength == DependencyStrength.Soft || dependency.Phase == UsagePhases.Startup)
+        {
+            return dependency;
+        }
+
+        if (IsUsedOnlyByExplicitCalls(dependency) && startupUses.MaxBy(use => ToEdgeStrength(use.Level)) is { } strongest)
+        {
+            return dependency with
+            {
+                Phase = UsagePhases.Startup,
+                Strength = ToEdgeStrength(strongest.Level),
+                Unknowns = strongest.Level == DependencyStrength.Unknown ? [CreateUnknownStrength(strongest)] : [],
+            };
+        }
+
+        // The calls of a client without a key are in source, and the routes call its product through other clients.
+        var isUnusedCode =
+            dependency is { Address.Key: null, Strength: DependencyStrength.Hard }
+            && _calledTechnologies.Contains(dependency.Technology);
+        return dependency with
+        {
+            Strength = isUnusedCode ? DependencyStrength.Soft : DependencyStrength.Unknown,
+            Unknowns = [new(UnknownFact.StrengthSubject, UnreachedReason, dependency.Evidence.FirstOrDefault()?.At)],
+        };
     }
 
     /// <summary>Returns true for dependencies that only explicit calls use: HTTP, gRPC and Dapr.</summary>

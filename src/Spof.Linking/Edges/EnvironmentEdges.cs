@@ -178,6 +178,7 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
                 Strength = strength,
                 Phase = phase,
                 Reaches = linked.ProvidedAccess,
+                IsTelemetry = ConfigurationKey.IsTelemetryKey(ConfigurationKey.Normalize(variable.Key)),
                 Evidence = chain,
                 Unknowns = strength switch
                 {
@@ -225,7 +226,7 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
     /// <summary>Returns the reason why the variable alone does not prove a hard dependency, or null if it does.</summary>
     private string? FindUnknownStrengthReason(Setting variable, LinkedAddress linked)
     {
-        if (linked.Targets.All(IsPlainPublicName))
+        if (linked.Targets.All(IsPlainPublicName) || linked.Targets.All(IsOwnPublicHost))
         {
             // It may be the system's own public address.
             return $"no code that reads '{variable.Key}' was found";
@@ -256,6 +257,10 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
     }
 
     private bool IsStore(string id) => graph.FindComponent(id)!.Kind.IsStore();
+
+    private bool IsOwnPublicHost(string id) =>
+        new NodeId(id) is { IsHost: true } host
+        && graph.Declaration.Routes.Any(route => route.IsPublic && route.Host == host.Path);
 
     /// <summary>Counts the workloads that import each entry of a shared variable list, by the entry's source position.</summary>
     private static Dictionary<SourcePosition, int> CountWorkloadsPerListEntry(TargetDeclaration declaration)

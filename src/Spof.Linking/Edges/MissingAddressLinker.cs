@@ -1,4 +1,5 @@
 using Spof.Libraries;
+using Spof.Text;
 
 namespace Spof.Linking;
 
@@ -7,61 +8,160 @@ namespace Spof.Linking;
 /// still shows the product that a client calls, and its configuration key often names the service.
 /// </summary>
 /// <remarks>
-/// A client is linked to the only component that fits. If none can be its server, the server becomes a component whose
-/// redundancy is unknown. Otherwise the client stays unresolved, and may need each store that fits.
+/// A client is linked to the only component that fits. If none can be its server, the server becomes a component whose redundancy
+/// is unknown. If several fit, the client may need each of them, and what holds for all of them is certain.
 /// </remarks>
 internal sealed class MissingAddressLinker(TargetGraph graph, AddressLinker linker)
 {
+    private readonly UndeclaredServers _undeclared = new(graph, graph.GetUnlinkedClients().Select(c => c.Client));
+    private readonly ILookup<string, CodeDependency> _clientsByCaller = graph
+        .GetUnlinkedClients()
+        .ToLookup(c => c.Key.From, c => c.Client);
+    private readonly Dictionary<string, HashSet<string>> _undecidedIdsByCaller = [];
+
     /// <summary>Links the clients. Call this after all addresses are linked, because those can add stores.</summary>
     public void LinkClients()
     {
+        var edges = new List<Dependency>();
         var clientsByEndpoint = graph.GetUnlinkedClients().GroupBy(c => c.Key, c => c.Client).ToArray();
         foreach (var clients in clientsByEndpoint.Where(g => g.All(client => graph.HasAddressElsewhere(g.Key.From, client))))
         {
             var endpoint = graph.GetUnlinkedEndpoint(clients.Key);
-            var links = clients.Select(client => (Client: client, Server: FindServer(endpoint, client))).ToList();
-            if (links.Exists(link => link.Server is null))
+            var links = clients.Select(client => FindLink(endpoint, client)).ToList();
+            links.ForEach(link => AddEdgesToCandidates(endpoint, link));
+            if (links.TrueForAll(link => link.Server is not null))
             {
-                links.ForEach(link => AddEdgesToPossibleStores(endpoint, link.Client));
-                continue;
+                graph.MarkResolved(clients.Key, links.Count);
+                var added = links.ConvertAll(link => CreateEdge(endpoint.From, link.Client, link.Server!));
+                added.ForEach(graph.AddDependency);
+                edges.AddRange(added);
             }
+        }
 
-            graph.MarkResolved(clients.Key, links.Count);
-            foreach (var (client, server) in links)
-            {
-                graph.AddDependency(CreateEdge(endpoint.From, client, server!));
-            }
+        RemoveVariableEdges(edges);
+    }
+
+    private Link FindLink(UnlinkedEndpoint endpoint, CodeDependency client) =>
+        Server.FindByName(client.Technology) switch
+        {
+            null => new(client, Server: null),
+            { IsGeneralPurpose: true } => new(client, FindService(endpoint, client)),
+            { Kind: ServerKind.Service } protocol => new(
+                client,
+                MayBeDeclared(protocol) ? null : _undeclared.GetOrAdd(endpoint, [client])
+            ),
+            _ => FindStore(endpoint, client),
+        };
+
+    private Link FindStore(UnlinkedEndpoint endpoint, CodeDependency client)
+    {
+        if (FindServerOfOtherProvider(endpoint.From, client) is { } configured)
+        {
+            return new(client, configured);
+        }
+
+        var providers = GetProviders(endpoint.From, client);
+        var protocols = providers.ConvertAll(provider => Server.FindByName(provider.Technology)!);
+        var stores = protocols
+            .Distinct()
+            .SelectMany(FindPossibleStores)
+            .DistinctBy(store => store.Id)
+            .Where(store => !BelongsToOtherProduct(store))
+            .ToList();
+        if (stores.Count == 0)
+        {
+            return new(client, _undeclared.GetOrAdd(endpoint, providers));
+        }
+
+        var calledIds = graph.GetDependencies(endpoint.From).SelectMany(d => d.Targets);
+        var called = stores.IntersectBy(linker.GetClustersOrSelves(calledIds), store => store.Id).ToList();
+        var sameProduct = stores.FindAll(store => protocols.Exists(protocol => IsSameProduct(store, protocol)));
+        var likeliest = called.Count > 0 ? called : sameProduct;
+        if (likeliest is [var only])
+        {
+            return new(client, only);
+        }
+
+        return endpoint.IsSoft
+            ? new(client, Server: null)
+            : new(client, _undeclared.GetOrAddForCandidates(client, sameProduct)) { Candidates = sameProduct };
+    }
+
+    private HashSet<string> GetUndecidedIds(string callerId) =>
+        _undecidedIdsByCaller.GetOrAdd(callerId, id =>
+            ProviderChoices.GetUndecidedIds(graph.GetProgram(graph.FindComponent(id)!))
+        );
+
+    /// <summary>Removes the edges that only a variable suggests, where a client now shows which routes require the server.</summary>
+    private void RemoveVariableEdges(List<Dependency> clientEdges)
+    {
+        var calls = clientEdges
+            .Where(d =>
+                d.Strength == DependencyStrength.Hard
+                && d.Phase != UsagePhases.Startup
+                && ConfidenceCalculator.GetChainConfidence(d.Evidence) > Confidence.Low
+            )
+            .Select(d => (d.From, d.Targets[0]))
+            .ToHashSet();
+        if (calls.Count > 0)
+        {
+            graph.ReplaceDependencies(d =>
+                d
+                    is {
+                        CodeDependencyIds: [],
+                        Weakness: null,
+                        Phase: UsagePhases.Request,
+                        Evidence: [{ Layer: EvidenceLayer.Config }, ..],
+                        Targets: [var only]
+                    }
+                && calls.Contains((d.From, only))
+                    ? null
+                    : d
+            );
         }
     }
 
-    private Component? FindServer(UnlinkedEndpoint endpoint, CodeDependency client)
+    /// <summary>Returns a client, followed by the clients of other products that a setting may select instead.</summary>
+    private List<CodeDependency> GetProviders(string callerId, CodeDependency client)
     {
-        if (Server.FindByName(client.Technology) is not { } protocol)
+        var undecidedIds = GetUndecidedIds(callerId);
+        var others = _clientsByCaller[callerId]
+            .Where(other =>
+                undecidedIds.Contains(other.Id)
+                && other.Technology != client.Technology
+                && Server.FindByName(other.Technology)?.Kind == Server.FindByName(client.Technology)!.Kind
+            );
+        return undecidedIds.Contains(client.Id) ? [client, .. others] : [client];
+    }
+
+    /// <summary>Returns the server of the only alternative of a client that is already linked; null if there is none.</summary>
+    private Component? FindServerOfOtherProvider(string callerId, CodeDependency client)
+    {
+        var undecidedIds = GetUndecidedIds(callerId);
+        if (!undecidedIds.Contains(client.Id))
         {
             return null;
         }
 
-        if (protocol.IsGeneralPurpose)
-        {
-            return FindService(endpoint, client);
-        }
+        var servers = graph
+            .GetDependencies(callerId)
+            .Where(d => d.CodeDependencyIds.Any(undecidedIds.Contains))
+            .SelectMany(d => d.Targets)
+            .Distinct()
+            .Select(id => graph.FindComponent(id)!)
+            .Where(server => ProviderChoices.GetStoreKind(server) == ComponentClassifier.GetExpectedKind(client.Technology));
+        return servers.ToList() is [var only] && !IsSameProduct(only, Server.FindByName(client.Technology)!) ? only : null;
+    }
 
-        if (protocol.Kind == ServerKind.Service)
+    private void AddEdgesToCandidates(UnlinkedEndpoint endpoint, Link link)
+    {
+        var reason = $"the address of {endpoint.Describe()} is not in the scanned files";
+        foreach (var store in link.Candidates)
         {
-            return MayBeDeclared(protocol) ? null : GetOrAddUndeclaredServer(endpoint, client);
+            var edge = CreateEdge(endpoint.From, link.Client, store);
+            var unknown = new UnknownFact(UnknownFact.StrengthSubject, reason, edge.Evidence[0].At);
+            graph.AddDependency(edge with { Strength = DependencyStrength.Unknown, Unknowns = [unknown] });
         }
-
-        var candidates = FindPossibleStores(protocol).FindAll(store => !BelongsToOtherProduct(store));
-        if (candidates.Count == 0)
-        {
-            return GetOrAddUndeclaredServer(endpoint, client);
-        }
-
-        var calledIds = graph.GetDependencies(endpoint.From).SelectMany(d => d.Targets);
-        var called = candidates.IntersectBy(linker.GetClustersOrSelves(calledIds), store => store.Id).ToList();
-        var sameProduct = candidates.FindAll(store => IsSameProduct(store, protocol));
-        var likeliest = called.Count > 0 ? called : sameProduct;
-        return likeliest is [var only] ? only : null;
     }
 
     /// <summary>
@@ -83,7 +183,7 @@ internal sealed class MissingAddressLinker(TargetGraph graph, AddressLinker link
         }
 
         var hasOtherService = graph.Components.Any(c => c.Id != endpoint.From && MayServeRequests(c));
-        return hasOtherService ? FindServiceNamedByKey(endpoint.From, key) : GetOrAddUndeclaredServer(endpoint, client);
+        return hasOtherService ? FindServiceNamedByKey(endpoint.From, key) : _undeclared.GetOrAdd(endpoint, [client]);
     }
 
     /// <summary>Returns true if a component may be the server of a protocol such as SMTP, which no C# program serves.</summary>
@@ -101,22 +201,6 @@ internal sealed class MissingAddressLinker(TargetGraph graph, AddressLinker link
             || program.Entries.Any(e => e.Kind == EntryKind.Route)
         );
 
-    private void AddEdgesToPossibleStores(UnlinkedEndpoint endpoint, CodeDependency client)
-    {
-        if (endpoint.IsSoft || Server.FindByName(client.Technology) is not { Kind: not ServerKind.Service } protocol)
-        {
-            return;
-        }
-
-        var reason = $"the address of {endpoint.Describe()} is not in the scanned files";
-        foreach (var store in FindPossibleStores(protocol).Where(store => IsSameProduct(store, protocol)))
-        {
-            var edge = CreateEdge(endpoint.From, client, store);
-            var unknown = new UnknownFact(UnknownFact.StrengthSubject, reason, edge.Evidence[0].At);
-            graph.AddDependency(edge with { Strength = DependencyStrength.Unknown, Unknowns = [unknown] });
-        }
-    }
-
     private static bool IsSameProduct(Component store, Server client) =>
         ProductImages.GetProtocolProduct(store.Technology) == client.Product;
 
@@ -133,25 +217,6 @@ internal sealed class MissingAddressLinker(TargetGraph graph, AddressLinker link
             var server = ProductImages.GetProtocolProduct(store.Technology) is { } product ? Server.FindByProduct(product) : null;
             return server?.AcceptsClientsOf(client) ?? store.Kind == ComponentClassifier.GetExpectedKind(client.Name);
         }
-    }
-
-    private Component GetOrAddUndeclaredServer(UnlinkedEndpoint endpoint, CodeDependency client)
-    {
-        var id = NodeId.FormatUndeclared(client.Technology, client.Address.Key ?? client.Name);
-        if (graph.FindComponent(id) is { } existing)
-        {
-            return existing;
-        }
-
-        var kind = ComponentClassifier.GetExpectedKind(client.Technology)!.Value;
-        var product = ComponentClassifier.ClassifyByClientLibrary(client.Technology)?.Technology;
-        var label = Server.FindByName(client.Technology) == Server.OpenId ? "identity provider" : client.Name;
-        var name = (endpoint with { Text = label, Key = client.Address.Key }).Describe();
-        var evidence = CodeEdges.GetCodeEvidence(client).FirstOrDefault() ?? graph.FindComponent(endpoint.From)!.Evidence[^1];
-        var reason = $"its address is not in the scanned files: {endpoint.Reason}";
-        var server = ComponentFactory.CreateExternalHost(new(name), kind, product, reason, evidence) with { Id = id };
-        graph.AddComponent(server);
-        return server;
     }
 
     /// <summary>
@@ -179,7 +244,7 @@ internal sealed class MissingAddressLinker(TargetGraph graph, AddressLinker link
     {
         var strength = client.AlternativeTo.IsEmpty ? CodeEdges.GetStrength(client) : DependencyStrength.Soft;
         var evidence = CodeEdges.GetCodeEvidence(client);
-        if (!server.IsUndeclared)
+        if (!server.IsUndeclared || !server.Instances.IsUnknown)
         {
             var assumption = $"'{server.Name}' is assumed to be the server of '{client.Address.Key ?? client.Name}'";
             evidence = evidence.Add(server.Evidence[^1] with { Text = assumption, How = EvidenceCertainty.Inferred });
@@ -190,6 +255,7 @@ internal sealed class MissingAddressLinker(TargetGraph graph, AddressLinker link
             From = callerId,
             Targets = [server.Id],
             CodeDependencyIds = [client.Id],
+            IsAssumed = true,
             Strength = strength,
             Access = client.Access,
             Phase = client.Phase,
@@ -198,5 +264,12 @@ internal sealed class MissingAddressLinker(TargetGraph graph, AddressLinker link
             Evidence = evidence,
             Unknowns = strength == DependencyStrength.Unknown ? client.Unknowns : [],
         };
+    }
+
+    /// <summary>Represents a client and its server, which is null if it is unknown.</summary>
+    private sealed record Link(CodeDependency Client, Component? Server)
+    {
+        /// <summary>The declared stores that may be the server, if no single one is known to be.</summary>
+        public List<Component> Candidates { get; init; } = [];
     }
 }

@@ -21,9 +21,6 @@ internal sealed class EntryPointFinder(
     /// <summary>The criticality tier of a node port that only duplicates a public entry point.</summary>
     private const int InternalNodePortTier = 2;
 
-    /// <summary>The lowest criticality tier, for tools that only operators use.</summary>
-    private const int OperatorTier = 3;
-
     private readonly ILookup<string, HostNameDeclaration> _names = graph.Declaration.Names.ToLookup(
         n => n.Id,
         StringComparer.Ordinal
@@ -164,7 +161,7 @@ internal sealed class EntryPointFinder(
             Name = component.Name,
             Kind = kind,
             ComponentId = component.Id,
-            Tier = isForOperators ? OperatorTier : defaultTier,
+            Tier = isForOperators ? EntryPoint.SideTier : defaultTier,
             IsTierGuessed = isForOperators && !isKnownTool,
             Evidence = [evidence],
         };
@@ -198,6 +195,7 @@ internal sealed class EntryPointFinder(
             var isConsumer =
                 IsConsumer(component)
                 || workload.Cloud?.IsWorker == true
+                || (workload.Role == WorkloadRole.Service && IsConsoleWorker(component))
                 || graph.GetProgram(component)?.Entries.Any(e => e.Kind == EntryKind.Consumer) == true;
             if (workload.Role == WorkloadRole.ScheduledJob || isConsumer)
             {
@@ -222,7 +220,9 @@ internal sealed class EntryPointFinder(
         );
         foreach (var component in undeployedConsumers)
         {
-            found.TryAdd(component.Id, CreateEntryPoint(component.Id, component, EntryPointKind.Consumer, component.Evidence[0]));
+            var hasRoutes = graph.GetProgram(component)?.Entries.Any(e => e.Kind == EntryKind.Route) == true;
+            var kind = hasRoutes ? EntryPointKind.Root : EntryPointKind.Consumer;
+            found.TryAdd(component.Id, CreateEntryPoint(component.Id, component, kind, component.Evidence[0]));
         }
     }
 
@@ -231,6 +231,9 @@ internal sealed class EntryPointFinder(
             projects.TryGetValue(p, out var project)
             && (project.Kind == ProjectKind.Worker || IsBackgroundOnly(graph.GetProgram(component) ?? project))
         );
+
+    private bool IsConsoleWorker(Component component) =>
+        graph.GetProgram(component)?.Kind == ProjectKind.Console && GetDirectDependencies(component).Any(IsStore);
 
     /// <summary>Returns true if a project processes messages or runs jobs, and serves no requests except health checks.</summary>
     private static bool IsBackgroundOnly(CodeProject project) =>

@@ -14,9 +14,6 @@ namespace Spof.Linking;
 /// </param>
 internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, EntryPointSetting> routeSettings)
 {
-    /// <summary>A program with more groups is analyzed as a whole, which bounds the size of the graph.</summary>
-    private const int MaxGroups = 200;
-
     /// <summary>The suffix of a program's id that identifies the component for all its routes together.</summary>
     public const string AnyRouteSuffix = "#any route";
 
@@ -134,7 +131,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         var routes = project.Entries.Where(IsRequestHandler).ToArray();
         var routeEdges = GetEdgesUsedByEntries(program, routes, UsagePhases.Request);
         var candidateGroups = CreateGroups(program, routes, routeEdges);
-        var canSplit = candidateGroups.Length <= MaxGroups && routes.Any(r => r.Kind != EntryKind.Other);
+        var canSplit = routes.Any(r => r.Kind != EntryKind.Other);
         var groups = canSplit ? candidateGroups : [];
         var backgroundEntries = _backgroundEntriesByProgram.GetValueOrDefault(program.Id, []);
         var backgroundGroups = CreateGroups(
@@ -164,17 +161,6 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
             // Record the routes on the program itself. This is skipped for a gateway whose endpoints are a separate component:
             // their dependencies have moved there, so the routes would appear to depend on nothing.
             graph.ReplaceComponent(graph.FindComponent(program.Id)! with { Routes = [.. routes.Select(ProgramRoute.FromEntry)] });
-        }
-
-        if (backgroundGroups.Length > MaxGroups)
-        {
-            var mergedGroup = new RouteGroup(
-                backgroundEntries[0].Name,
-                [.. backgroundEntries.Select(ProgramRoute.FromEntry)],
-                [.. backgroundGroups.SelectMany(g => g.Dependencies).DistinctBy(GetEdgeKeyWithStrength)],
-                UserSetting: null
-            );
-            backgroundGroups = [mergedGroup];
         }
 
         foreach (var group in backgroundGroups)
@@ -236,26 +222,8 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         return edgesToPrograms is [var edge] ? graph.FindComponent(edge.Targets[0]) : null;
     }
 
-    /// <summary>
-    /// Groups routes by their dependencies. Separates callers of different remote routes if the group limit allows.
-    /// </summary>
+    /// <summary>Groups routes by the components that they call, whichever clients they use for that.</summary>
     private RouteGroup[] CreateGroups(Component program, ProgramEntry[] routes, Dependency[] edges)
-    {
-        var fineGrainedGroups = CreateGroups(program, routes, edges, GetEdgeKeyWithStrength);
-        if (fineGrainedGroups.Length <= MaxGroups || graph.ExternalConnections is null)
-        {
-            return fineGrainedGroups;
-        }
-
-        return CreateGroups(program, routes, edges, dependency => GetEdgeKeyWithStrength(dependency with { Route = null }));
-    }
-
-    private RouteGroup[] CreateGroups(
-        Component program,
-        ProgramEntry[] routes,
-        Dependency[] edges,
-        Func<Dependency, string> getKey
-    )
     {
         // Most routes have the same dependencies as another route. A group shows the evidence of its first route.
         var dependenciesBySignature = new Dictionary<(EntryPointSetting?, string), (Dependency[] Needs, string Key)>();
@@ -295,10 +263,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         (Dependency[] Needs, string Key) GetRouteDependencies(ProgramEntry route)
         {
             Dependency[] dependencies = [.. edges.SelectMany(e => NarrowEdgeToRoute(e, route))];
-            return (
-                dependencies,
-                string.Join(',', dependencies.Select(d => $"{getKey(d)}\0{d.Client?.TotalSeconds}{d.Client?.FailsOnTimeout}"))
-            );
+            return (dependencies, string.Join(',', dependencies.Select(GetEffectKey).Distinct().Order(StringComparer.Ordinal)));
         }
     }
 
@@ -369,10 +334,12 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         return ids;
     }
 
-    private static string GetEdgeKeyWithStrength(Dependency dependency) => (int)dependency.Strength + GetEdgeKey(dependency);
+    /// <summary>Returns a key that is equal for edges whose failure has the same effect on a route.</summary>
+    private static string GetEffectKey(Dependency edge) =>
+        $"{edge.Strength} {edge.Access} {edge.Reaches} {edge.Needed} {string.Join('|', edge.Targets)} {edge.Route}"
+        + $" {edge.Client?.Retries} {edge.Client?.TotalSeconds} {edge.Client?.FailsOnTimeout}";
 
-    private static string GetEdgeKey(Dependency dependency) =>
-        string.Join('|', dependency.CodeDependencyIds) + ">" + string.Join('|', dependency.Targets) + dependency.Route;
+    private static string GetEdgeKey(Dependency edge) => $"{string.Join('|', edge.CodeDependencyIds)} {GetEffectKey(edge)}";
 
     /// <summary>
     /// Returns a program's edge as it applies to one route: no edge if the route does not use it, or several if the route calls

@@ -261,7 +261,7 @@ public sealed class PartialSystem
             container: null,
             _environment
         );
-        var entryDependencyResolver = new EntryDependencyResolver(project);
+        var entryDependencyResolver = new EntryDependencyResolver(project, closure.SelectMany(p => p.Dependencies));
         var calls =
             from dependency in closure.SelectMany(p => p.Dependencies).SelectMany(entryDependencyResolver.Resolve)
             let address = DaprEdges.IsDaprCall(dependency) ? new() : configuration.SelectConfiguredAddress(dependency.Address)

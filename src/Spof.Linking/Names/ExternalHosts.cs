@@ -80,7 +80,7 @@ internal static class ExternalHosts
             ComponentFactory.CreateExternalHost(
                 address,
                 kind,
-                clientProduct ?? classification.Category,
+                clientProduct ?? classification.Category ?? ComponentClassifier.ClassifyByProtocol(technology),
                 unknownReason,
                 evidence
             ) with

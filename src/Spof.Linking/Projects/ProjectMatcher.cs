@@ -151,10 +151,8 @@ internal sealed class ProjectMatcher
                 (t, w) => (Target: t, Workload: w)
             )
             .ToList();
-        var running = deployments
-            .SelectMany(t => t.Workloads)
-            .SelectMany(w => w.Containers.Select(c => Match(w, c)?.Project.Path))
-            .ToHashSet();
+        var running = GetProjectPaths(deployments);
+        var runningInCloud = GetProjectPaths(deployments.Where(t => t is { IsCloud: true, IsVariant: false }));
         var remaining = _projects.Programs.Where(p => IsExpected(p) && !running.Contains(p.Path)).ToList();
         var matcher = new VacantWorkloadMatcher(
             remaining,
@@ -172,7 +170,8 @@ internal sealed class ProjectMatcher
                 target.IsCloud
                 && WorkloadTraits.IsService(workload)
                 && target.Workloads.Where(w => !w.Containers.IsEmpty).Take(2).Count() == 1;
-            var mayRunOnlyProgram = isOnlyHost && (container.Image is null || !running.Contains(onlyWebProgram?.Path));
+            var mayRunOnlyProgram =
+                isOnlyHost && !(container.Image is null ? runningInCloud : running).Contains(onlyWebProgram?.Path);
             if ((matcher.FindProgram(workload, container) ?? (mayRunOnlyProgram ? onlyWebProgram : null)) is { } project)
             {
                 var how = isOnlyHost && container.Image is null ? EvidenceCertainty.Resolved : EvidenceCertainty.Inferred;
@@ -180,4 +179,7 @@ internal sealed class ProjectMatcher
             }
         }
     }
+
+    private HashSet<string?> GetProjectPaths(IEnumerable<TargetDeclaration> targets) =>
+        [.. targets.SelectMany(t => t.Workloads).SelectMany(w => w.Containers.Select(c => Match(w, c)?.Project.Path))];
 }

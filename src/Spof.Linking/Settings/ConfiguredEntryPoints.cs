@@ -43,6 +43,7 @@ internal static class ConfiguredEntryPoints
                         IsNamedByUser = true,
                         Tier = setting.Tier ?? result[i].Tier,
                         IsTierGuessed = result[i].IsTierGuessed && setting.Tier is null,
+                        IsSideWorkload = result[i].IsSideWorkload && setting.Tier is null,
                         Owner = setting.Owner ?? result[i].Owner,
                         Target = setting.Target ?? result[i].Target,
                         ReadTarget = setting.ReadTarget ?? result[i].ReadTarget,

@@ -71,6 +71,7 @@ internal sealed class DeploymentCandidate
         };
         _rank = (Purpose, !HasCustomServices, IsLocal, formatRank, distance, variant.Length > 0);
 
+        IsTaggedForEnvironment = target.TaggedEnvironment is { } tag && IsRequestedEnvironment(tag);
         _isTaggedForOtherEnvironment =
             distance >= 0
             && target.TaggedEnvironment is { } tagged
@@ -108,10 +109,15 @@ internal sealed class DeploymentCandidate
     /// <summary>True if a folder or the variant is named after the analyzed environment.</summary>
     public bool IsNamedAfterEnvironment => _rank.EnvironmentDistance < 0;
 
+    /// <summary>True if its cloud resources are tagged with the analyzed environment.</summary>
+    public bool IsTaggedForEnvironment { get; }
+
     /// <summary>True if a folder or the variant is named after another environment, such as "test".</summary>
     public bool IsNamedAfterOtherEnvironment => _rank.EnvironmentDistance > 0;
 
     public bool IsLocal => Target.Kind.RunsLocally;
+
+    public int SingleInstanceProgramCount => _instances.Count(program => program.MinInstances == 1);
 
     /// <summary>False if the target runs only known third-party images, such as stores, proxies and dashboards.</summary>
     public bool HasCustomServices => _serviceNames.Count > 0;

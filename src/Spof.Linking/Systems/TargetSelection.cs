@@ -58,8 +58,25 @@ internal sealed class TargetSelection
                     f.Purpose <= _analyzedPurpose || f is { Purpose: FolderPurpose.Example, HasProductionProjects: true }
                 ),
             ]);
+        if (requestedTarget is null && !options.IsFragment)
+        {
+            analyzed = PrimaryDeployments.Select(
+                analyzed,
+                [.. matcher.DeployableProjects.Where(matcher.IsExpected)],
+                manifests.Gaps
+            );
+        }
+
         AnalyzedDeployments = [.. analyzed];
         SkippedTargets = [.. deployments.Except(analyzed).Select(f => f.Target)];
+
+        if (analyzed.Any(f => !f.Projects.IsEmpty))
+        {
+            var unrelated = deployments
+                .Except(analyzed)
+                .Where(f => f is { Target.Kind.IsSingleHost: true, Projects.IsEmpty: true });
+            DeveloperTargetIds.UnionWith(unrelated.Select(f => f.Target.Id));
+        }
 
         var deployed = analyzed.SelectMany(f => f.Projects).Select(p => p.Path).ToHashSet(StringComparer.Ordinal);
         var programs = matcher

@@ -52,6 +52,9 @@ public sealed record Advice
     /// <summary>The caveat to consider before the change.</summary>
     public required string Caution { get; init; }
 
+    /// <summary>True if state must first be moved out of a process.</summary>
+    public bool MovesState { get; init; }
+
     /// <summary>
     /// The ids of the entry points that go down today when <see cref="NodeId"/> fails, but stay up once the change is made.
     /// The most critical one is first.

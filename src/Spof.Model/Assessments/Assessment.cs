@@ -27,10 +27,6 @@ public sealed record Assessment
     /// <summary>The changes compared with the baseline; null without a baseline.</summary>
     public SystemChanges? Changes { get; init; }
 
-    /// <summary>The first change that <c>spof advise</c> lists, with its target; null if there is no advice.</summary>
-    public (string TargetId, Advice Advice)? FirstAdvice =>
-        Targets.FirstOrDefault(t => !t.Advice.IsEmpty) is { } target ? (target.TargetId, target.Advice[0]) : null;
-
     /// <summary>
     /// The smallest share of the system, in percent, that the scan must have resolved (see <see cref="SystemModel.Coverage"/>).
     /// Below it, the result is inconclusive. 0 turns this check off.
@@ -256,7 +252,7 @@ public sealed record Finding
     /// <summary>The operations that fail, sorted.</summary>
     public ImmutableArray<OperationMode> Modes { get; init; } = [];
 
-    /// <summary>The IDs of the components of a startup cycle; empty for other findings.</summary>
+    /// <summary>The IDs of the components of a startup cycle, or of the single containers on a Compose host; otherwise empty.</summary>
     public ImmutableArray<string> Nodes { get; init; } = [];
 
     /// <summary>The ids of the entry points that are down, sorted.</summary>
@@ -396,8 +392,10 @@ public sealed record Finding
                 return Chain.FirstOrDefault();
             }
 
+            // The evidence about a dependency starts at its caller.
+            var isDependency = Witness.Length > 1 && new NodeId(NodeId) is { IsCloudResource: true } or { IsUndeclared: true };
             var manifestEvidence =
-                Class is FailureClass.Instance
+                Class is FailureClass.Instance || isDependency
                     ? Chain.LastOrDefault(e => e.Layer == EvidenceLayer.Manifest)
                     : Chain.FirstOrDefault(e => e.Layer == EvidenceLayer.Manifest);
             return manifestEvidence ?? Chain.LastOrDefault(e => e.Layer == EvidenceLayer.Config) ?? Chain.FirstOrDefault();

@@ -108,6 +108,9 @@ public sealed record BaselineComponent
     /// <summary>The number of <see cref="Component.RequiredObjects"/> that are declared.</summary>
     public required int DeclaredObjects { get; init; }
 
+    /// <summary>The number of its <see cref="Dependencies"/> that it requires, but whose address is not in the scanned files.</summary>
+    public int AssumedDependencies { get; init; }
+
     /// <summary>The descriptions of the <see cref="Component.RequiredObjects"/> that are missing.</summary>
     public ImmutableArray<string> MissingObjects { get; init; } = [];
 
@@ -139,8 +142,8 @@ public sealed record BaselineFinding(
     string Fingerprint
 )
 {
-    /// <summary>For a finding about a probe, the number of dependencies whose failure fails the probe; otherwise null.</summary>
-    public int? CheckedDependencies { get; init; }
+    /// <summary>The number of dependencies that fail a probe, or of single containers on a Compose host; otherwise null.</summary>
+    public int? DependencyCount { get; init; }
 }
 
 /// <summary>

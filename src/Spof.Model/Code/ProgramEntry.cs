@@ -105,6 +105,10 @@ public sealed record ProgramEntryDependency(
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsLibraryUse { get; init; }
+
+    /// <summary>True if the work requires either this store or another of its kind, and a setting or the startup code selects one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsAlternative { get; init; }
 }
 
 /// <summary>A condition on the value of a setting.</summary>

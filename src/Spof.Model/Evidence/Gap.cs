@@ -155,6 +155,9 @@ public sealed record Assumption(string Id, string Text)
     /// <summary>The ID of the assumption that a program without a workload is a tool, because of its name.</summary>
     public const string GuessedToolId = "tool-from-name";
 
-    /// <summary>Returns true if the assumption rests on a name alone, so that a report must show it when the gate passes.</summary>
-    public bool IsGuessFromName() => Id is GuessedTierId or GuessedToolId;
+    /// <summary>The ID of the assumption that lists the workloads that are taken to be outside the primary function.</summary>
+    public const string SideWorkloadId = "side-workload";
+
+    /// <summary>Returns true if the assumption lowers findings to notes, so that a report must show it when the gate passes.</summary>
+    public bool CanClearFindings() => Id is GuessedTierId or GuessedToolId or SideWorkloadId;
 }

@@ -30,10 +30,19 @@ public static class NonProductFolders
         "__snapshots__",
         "e2e",
     ];
-    private static readonly string[] TopLevelTestFolderNames = ["test", "benchmark", "benchmarks", "perf"];
+    private static readonly string[] TopLevelTestFolderNames = ["test", "benchmark", "benchmarks", "perf", "fuzz"];
     private static readonly string[] TestFolderSuffixes = [".Test", "Tests", "-tests", ".Specs", ".Benchmarks"];
     private static readonly string[] DocumentationFolderNames = ["docs", "doc", "documentation"];
-    private static readonly string[] ExampleFolderNames = ["samples", "sample", "examples", "example", "demos", "playground"];
+    private static readonly string[] ExampleFolderNames =
+    [
+        "samples",
+        "sample",
+        "examples",
+        "example",
+        "demos",
+        "playground",
+        "workshop",
+    ];
     private static readonly string[] TopLevelToolFolderNames = ["tools", "build", "eng", "scripts", "hack", ".github"];
 
     /// <summary>Returns the reason why a file is always excluded from the system, or null if it may belong to it.</summary>
@@ -73,6 +82,11 @@ public static class NonProductFolders
         if (IsNameIn(DocumentationFolderNames))
         {
             return (FolderPurpose.Example, "it is in a documentation folder");
+        }
+
+        if (name == "ServiceDependencies")
+        {
+            return (FolderPurpose.Test, "Visual Studio generates it for a publish profile, and does not deploy it");
         }
 
         if (name == ".devcontainer")

@@ -100,6 +100,7 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
             Write(dependency.IsFireAndForget);
             Write(dependency.IsForwarded);
             Write(dependency.IsLibraryUse);
+            Write(dependency.IsAlternative);
             Write(dependency.IsFallback);
             Write(dependency.FailsOnTimeout);
         }
@@ -204,6 +205,7 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
                 IsFireAndForget = ReadBoolean(),
                 IsForwarded = ReadBoolean(),
                 IsLibraryUse = ReadBoolean(),
+                IsAlternative = ReadBoolean(),
                 IsFallback = ReadBoolean(),
                 FailsOnTimeout = ReadBoolean(),
             };

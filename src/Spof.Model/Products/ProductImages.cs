@@ -16,6 +16,9 @@ internal static class ProductImages
     public const string MetricsServer = "metrics server";
     public const string TelemetryCollector = "telemetry collector";
     public const string TestMailServer = "test mail server";
+
+    /// <summary>The technology of a server that is known only as the issuer of a program's tokens.</summary>
+    public const string TokenIssuer = "OpenID Connect";
     public const string TraceServer = "trace server";
 
     private static readonly ProductImage[] Products = EmbeddedTable.Read(

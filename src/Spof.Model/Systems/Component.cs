@@ -149,6 +149,9 @@ public sealed record Component
     /// <summary>For a named pod, a queue or a topic: the id of the workload or cluster that hosts it; otherwise null.</summary>
     public string? HostedBy { get; init; }
 
+    /// <summary>If it represents whichever of several stores an unknown address means: their IDs; otherwise null.</summary>
+    public ImmutableArray<string>? CandidateIds { get; init; }
+
     /// <summary>How to add a second instance in the format that declares it; null if the general advice applies.</summary>
     public Remedy? InstanceFix { get; init; }
 
@@ -193,6 +196,9 @@ public sealed record Component
 
     /// <summary>The code that works only with a single instance. Each item is reported when several instances run.</summary>
     public ImmutableArray<ScaleOutBlocker> ScaleOutBlockers { get; init; } = [];
+
+    /// <summary>Returns true if all instances are known to share a zone that the manifests do not name.</summary>
+    public bool IsInOneZone() => Placements.Any(p => p.Kind == FailureDomainKind.Zone && p.Together.Min >= Instances.Min);
 
     /// <summary>In a merged system, the name of the repository that declares it; null for an external host.</summary>
     public string? Repository { get; init; }

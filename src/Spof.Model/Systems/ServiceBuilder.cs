@@ -4,7 +4,6 @@ namespace Spof.Model;
 internal sealed class ServiceBuilder
 {
     private const int InternalTier = 2;
-    private const int ToolTier = 3;
 
     private readonly DeploymentTarget _target;
     private readonly Dictionary<string, Component> _components;
@@ -44,7 +43,7 @@ internal sealed class ServiceBuilder
         return
         [
             .. services
-                .OrderBy(s => s.Tier == ToolTier)
+                .OrderBy(s => s.Tier == EntryPoint.SideTier)
                 .ThenBy(s => s.Role)
                 .ThenBy(s => s.Tier)
                 .ThenByDescending(s => s.Routes.Length)

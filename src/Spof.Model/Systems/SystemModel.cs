@@ -170,6 +170,10 @@ public sealed record DeploymentTarget
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsUnpublished { get; init; }
 
+    /// <summary>True if the target shows what the programs require, but not how production runs them.</summary>
+    [JsonIgnore]
+    public bool IsDevelopmentSetup => IsUnpublished || UnreadProductionFormat is not null;
+
     public ImmutableArray<Component> Components { get; init; } = [];
 
     public ImmutableArray<Dependency> Dependencies { get; init; } = [];
@@ -241,6 +245,14 @@ public sealed record Dependency
     [JsonIgnore]
     public bool IsForOwnEndpointsOnly { get; init; }
 
+    /// <summary>True if the caller only sends telemetry. Used only to build the graph.</summary>
+    [JsonIgnore]
+    public bool IsTelemetry { get; init; }
+
+    /// <summary>True if the address is not in the scanned files, and the target is only assumed to be its server.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsAssumed { get; init; }
+
     /// <summary>
     /// True if the user configured whether the dependency is hard or soft, which applies where the code does not show it. Used
     /// only to build the graph.
@@ -304,6 +316,9 @@ public enum EntryPointKind
 /// <summary>A route, consumer or job that must stay available.</summary>
 public sealed record EntryPoint
 {
+    /// <summary>The tier of what is outside the primary function, such as tools for operators.</summary>
+    public const int SideTier = 3;
+
     /// <summary>The logical ID of the exposing object, followed by <c>#path</c> if the object has several routes.</summary>
     public required string Id { get; init; }
 
@@ -338,6 +353,10 @@ public sealed record EntryPoint
     /// <summary>True if only a name suggests that the entry point does not serve users.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsTierGuessed { get; init; }
+
+    /// <summary>True if the structure of the system shows that the entry point is outside the primary function.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsSideWorkload { get; init; }
 
     /// <summary>
     /// For a consumer whose program serves no requests: the name of the broker that keeps its messages while it is down; null

@@ -30,6 +30,10 @@ public sealed record UnlinkedEndpoint(
     /// <summary>The configuration key from which the client reads the address; null when there is none.</summary>
     public string? Key { get; init; }
 
+    /// <summary>True if no host is known, so that <see cref="Text"/> names the client or the class that creates it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsNamedAfterClient { get; init; }
+
     /// <summary>
     /// The groups of routes that use the address; null when the code does not show them, so that any route may.
     /// </summary>
@@ -50,16 +54,49 @@ public sealed record UnlinkedEndpoint(
     public ImmutableArray<EndpointUse> GetUses() =>
         UsedBy ?? [new(From, IsSoft ? DependencyStrength.Soft : DependencyStrength.Unknown, UsagePhases.Request)];
 
-    /// <summary>Names the dependency by what it is, such as "SQL Server (ConnectionStrings:Orders)".</summary>
+    /// <summary>Names the dependency by its product and the source of its address, such as "SQL Server (ConnectionStrings:Orders)".</summary>
     public string Describe()
     {
-        if (Technology is null || Server.FindByName(Technology) is not { IsGeneralPurpose: false } server)
+        if (Technology is null || Server.FindByName(Technology) is not { } server)
         {
             return Key is null || Key == Text ? Text : $"{Text} ({Key})";
         }
 
-        var product = server.Product ?? JsonNamingPolicy.KebabCaseLower.ConvertName(server.Name).Replace('-', ' ');
-        return Key is null && Text == server.Name ? product : $"{product} ({Key ?? Text})";
+        if (server.IsGeneralPurpose && !IsNamedAfterClient && Key is null)
+        {
+            return Text;
+        }
+
+        var source = Key ?? (IsNamedAfterClient ? FindClientLabel(server) : Text);
+        return source is null ? GetProductName(server) : $"{GetProductName(server)} ({source})";
+    }
+
+    private static string GetProductName(Server server) =>
+        server switch
+        {
+            { Product: { } product } => product,
+            _ when server == Server.OpenId => "identity provider",
+            _ when server == Server.Http || server == Server.Grpc => "API",
+            { IsGeneralPurpose: true } => $"{server.Name.ToUpperInvariant()} server",
+            _ => JsonNamingPolicy.KebabCaseLower.ConvertName(server.Name).Replace('-', ' '),
+        };
+
+    /// <summary>
+    /// Returns the name under which a client is registered, or else its location. Returns null for the client of a product, because
+    /// all of those count as one dependency.
+    /// </summary>
+    private string? FindClientLabel(Server server)
+    {
+        if (!server.IsGeneralPurpose || server == Server.OpenId || Evidence is not [var creation, ..])
+        {
+            return null;
+        }
+
+        var isTypeOrConstant =
+            Text is [>= 'A' and <= 'Z', ..] && Text != server.Name && creation.Text.Contains(Text, StringComparison.Ordinal);
+        var isRegisteredName =
+            isTypeOrConstant || (Text.Length > 0 && creation.Text.Contains($"\"{Text}\"", StringComparison.Ordinal));
+        return isRegisteredName ? Text : $"{Path.GetFileName(creation.At.Path)}:{creation.At.Line}";
     }
 }
 

@@ -46,9 +46,11 @@ internal static class ChangeText
             { Kind: FindingChangeKind.Worse, AlsoStops.IsEmpty: false }
             or { Before.IsAccepted: true, Kind: FindingChangeKind.Accepted } =>
                 $"It now also takes down {Phrases.FormatList(change.AlsoStops, 4)}.",
-            { Kind: FindingChangeKind.Worse, Before.CheckedDependencies: { } count }
+            { Kind: FindingChangeKind.Worse, Before: { RuleId: RuleIds.DependentProbe, DependencyCount: { } count } }
                 when change.Now.Level == change.Before.Level =>
                 $"{change.Now.Message} The probe checked only {Phrases.FormatCount(count, "dependency", "dependencies")} before.",
+            { Kind: FindingChangeKind.Worse, Before.DependencyCount: { } count } when change.Now.Level == change.Before.Level =>
+                $"{change.Now.Message} The host had only {Phrases.FormatCount(count, "such container", "such containers")} before.",
             { Kind: FindingChangeKind.Worse } when change.Now.Level == change.Before!.Level =>
                 $"{change.Now.Message} It ran {change.Before.Instances} instances before.",
             { Kind: FindingChangeKind.Accepted, Now.Acceptance: { } acceptance } =>
@@ -151,7 +153,7 @@ internal static class ChangeText
             yield return $"If the change to '{changeFinding.NodeName}' is intended, repeat this scan with '-o spof.json', and run: {DisplayText.FormatAcceptCommand(changeFinding, assessment.System)}";
         }
 
-        foreach (var guess in assessment.System.Assumptions.Where(assumption => assumption.IsGuessFromName()))
+        foreach (var guess in assessment.System.Assumptions.Where(assumption => assumption.CanClearFindings()))
         {
             yield return guess.Text;
         }

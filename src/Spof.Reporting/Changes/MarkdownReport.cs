@@ -25,6 +25,9 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
     private const int MaxSummaryLength = 300_000;
 
     private const int MaxGraphEdges = 40;
+    private const int MaxFailureModes = 10;
+
+    private readonly ScanHeadline _headline = new(assessment);
 
     private readonly FindingChange[] _reportedChanges =
     [
@@ -73,6 +76,7 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
             + $"{gate}coverage {DisplayText.FormatCoverage(assessment.System.Coverage.Share)} · spof {run.ToolVersion}\n";
         const string TruncationNotice = "The rest does not fit here. See the full report.\n\n";
         var isTruncated = false;
+        AppendWhileFits(FormatFailureModes(), maxLength / 4);
         AppendWhileFits(FormatFindingRows(), maxLength / 2);
         AppendWhileFits(FormatDowntimeRows(), maxLength * 2 / 3);
         AppendWhileFits(FormatChangeGraphs(), maxLength);
@@ -109,17 +113,39 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
             return ChangeText.FormatCounts(assessment, changes);
         }
 
-        var headline = new ScanHeadline(assessment);
-        if (headline.Findings.IsEmpty)
+        if (_headline.Findings.IsEmpty)
         {
             var accepted = assessment.AnalyzedFindings.Count(f => f.IsAccepted);
-            var result = headline.IsAllClear ? "no errors or warnings" : "none confirmed";
+            var result = _headline.IsAllClear ? "no errors or warnings" : "none confirmed";
             return accepted == 0
                 ? result
                 : $"{Phrases.FormatCount(accepted, "accepted risk", "accepted risks")}, no open errors or warnings";
         }
 
-        return headline.FormatSeverityCounts();
+        return _headline.FormatSeverityCounts();
+    }
+
+    /// <summary>Returns the failure mode table. After a comparison, it has only the rows that are new or worse.</summary>
+    private IEnumerable<string> FormatFailureModes()
+    {
+        var table = _headline.FailureModes;
+        var rows = assessment.Changes is null
+            ? table.SelectRows(MaxFailureModes)
+            : [.. table.Rows.Where(row => row is { IsConfirmed: true, Finding.IsInBaseline: false }).Take(MaxFailureModes)];
+        if (rows.Count == 0)
+        {
+            yield break;
+        }
+
+        yield return $"Serves users: {Escape(Phrases.FormatList(table.ServedBy))}\n\n";
+        yield return FormatTable(FailureModeTable.Headings, rows.Select(FormatCells));
+        if (assessment.Changes is null && table.DescribeOmittedRows(rows) is { } omitted)
+        {
+            yield return $"\n{omitted}\n";
+        }
+
+        static string[] FormatCells(FailureModeRow row) =>
+            [$"{row.Symbol} {Escape(row.Name)}", Escape(row.Loss.Text), row.Redundancy, Escape(row.Fix)];
     }
 
     private IEnumerable<string> FormatFindingRows() =>

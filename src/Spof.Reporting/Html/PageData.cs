@@ -13,6 +13,8 @@ internal sealed record PageTargetOverview(
     string Headline,
     string Lead,
     PageFigure[] Figures,
+    string ServedBy,
+    PageFailureMode[] FailureModes,
     PageService[] Services,
     int ServiceCount,
     PageUrgentFinding[] Urgent,
@@ -41,6 +43,18 @@ internal sealed record PageComponent(
 );
 
 internal sealed record PageDomain(string Id, string Name, string Kind, string? Parent, string? Level);
+
+/// <summary>Holds a <see cref="FailureModeRow"/>. The share is from 0 to 1, and <c>At</c> is the location of its finding.</summary>
+internal sealed record PageFailureMode(
+    string? Node,
+    string Name,
+    string Status,
+    string Loss,
+    double Share,
+    string Redundancy,
+    string Fix,
+    string? At
+);
 
 /// <summary>A row of the table of services. The tone is a CSS class.</summary>
 internal sealed record PageService(string Id, string Name, string Size, string[] Summary, string Tone);

@@ -85,10 +85,15 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
         var findings = GetFindings(target);
         var severitiesByNodeId = findings
             .Where(ScanHeadline.IsSpof)
+            .SelectMany(f => f.Nodes.Prepend(f.NodeId), (f, id) => (NodeId: id, f.Level))
             .DistinctBy(f => f.NodeId)
             .ToDictionary(f => f.NodeId, f => DisplayText.Describe<FindingLevel>(f.Level));
         var summaries = GetSummaries(target);
-        var urgent = findings.Where(f => f is { IsAccepted: false, Level: >= FindingLevel.Warning }).Take(MaxUrgentFindings);
+        var failureModes = _headline.FailureModes.Rows.Where(row => row.TargetId == target.Id).ToList();
+        var urgent = findings
+            .ExceptBy(failureModes.Select(row => row.Finding?.Fingerprint), f => f.Fingerprint)
+            .Where(f => f is { IsAccepted: false, Level: >= FindingLevel.Warning })
+            .Take(MaxUrgentFindings);
         var services = summaries.Services.Take(MaxServiceSummaries).Select(summaries.Summarize).Select(DescribeService);
         var components = map.Components.Select(component =>
             CreatePageComponent(component, severitiesByNodeId.GetValueOrDefault(component.Id))
@@ -111,6 +116,8 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
                 new("Accepted risks", $"{assessment.AnalyzedFindings.Count(f => f.IsAccepted)}", "accepted"),
                 new("Coverage", DisplayText.FormatCoverage(assessment.System.Coverage.Share), "coverage"),
             ],
+            Phrases.FormatList(_headline.FailureModes.ServedBy),
+            [.. failureModes.Take(MaxServiceSummaries).Select(DescribeFailureMode)],
             [.. services],
             summaries.Services.Length,
             [.. urgent.Select(DescribeUrgentFinding)],
@@ -139,7 +146,7 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
 
     private string DescribeLead()
     {
-        if (TopRecommendation.Find(assessment) is { } fix)
+        if (TopRecommendation.Find(_headline.FailureModes) is { } fix)
         {
             return $"Fix first: {fix}";
         }
@@ -152,6 +159,18 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
             _ => "See the Findings and Coverage tabs for what is unknown.",
         };
     }
+
+    private static PageFailureMode DescribeFailureMode(FailureModeRow row) =>
+        new(
+            row.NodeId,
+            row.Name,
+            DisplayText.Describe(row.Status),
+            row.Loss.Text,
+            Math.Round(row.Loss.Share, 3),
+            row.Redundancy,
+            row.Fix,
+            row.Finding?.PrimaryEvidence?.At.ToString()
+        );
 
     private static PageService DescribeService(ServiceSummary summary)
     {

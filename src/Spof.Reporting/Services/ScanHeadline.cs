@@ -12,7 +12,7 @@ internal sealed class ScanHeadline
         _assessment = assessment;
         Findings = [.. assessment.UnacceptedFindings.Where(f => f.Level >= FindingLevel.Warning)];
         SpofCount = Findings.Count(IsSpof);
-        PossibleSpofCount = assessment.UnacceptedFindings.Count(IsPossibleSpof);
+        FailureModes = new FailureModeTable(assessment);
     }
 
     /// <summary>The errors and warnings that are not accepted, the most urgent first.</summary>
@@ -21,13 +21,13 @@ internal sealed class ScanHeadline
     /// <summary>The number of <see cref="Findings"/> that report a single point of failure.</summary>
     public int SpofCount { get; }
 
-    /// <summary>The number of components that are single points of failure if an unknown value is unfavorable or assumptions hold.</summary>
-    public int PossibleSpofCount { get; }
+    public FailureModeTable FailureModes { get; }
 
     /// <summary>True if the deployment was analyzed with full coverage and has no certain or possible SPOF.</summary>
     public bool IsAllClear =>
         _assessment.Basis == AssessmentBasis.Deployment
-        && SpofCount + PossibleSpofCount == 0
+        && SpofCount + FailureModes.QuestionCount == 0
+        && !_assessment.UnacceptedFindings.Any(IsPossibleSpof)
         && !Findings.Any(f => f.RuleId == RuleIds.SlowRecovery)
         && !_assessment.UnacceptedFindings.Any(IsPossibleDomainFailure)
         && !(_assessment.System.Coverage.Share < 1);
@@ -63,7 +63,7 @@ internal sealed class ScanHeadline
     }
 
     /// <summary>
-    /// Returns the result in lower case and without a period, such as "12 single points of failure, 1 possible".
+    /// Returns the result in lower case and without a period, such as "12 single points of failure, 1 open question".
     /// </summary>
     public override string ToString()
     {
@@ -88,9 +88,9 @@ internal sealed class ScanHeadline
             parts.Add(IsAllClear ? "no single point of failure" : "no confirmed single point of failure");
         }
 
-        if (PossibleSpofCount > 0 && _assessment.Basis == AssessmentBasis.Deployment)
+        if (FailureModes.QuestionCount > 0)
         {
-            parts.Add($"{PossibleSpofCount} possible");
+            parts.Add(Phrases.FormatCount(FailureModes.QuestionCount, "open question", "open questions"));
         }
 
         if (Findings.Length > SpofCount)

@@ -42,7 +42,7 @@ internal sealed class ServiceSummarizer
     public static string DescribeSize(Service service)
     {
         var jobs = service.Routes.Count(route => route.Kind?.IsBackground() == true);
-        var routes = service.Routes.Count(route => route.Kind?.IsBackground() == false);
+        var routes = service.Routes.Count(route => route.Kind?.IsBackground() == false && route.Kind != EntryKind.Other);
         return (service.Role, routes, jobs) switch
         {
             (ServiceRole.Gateway, _, _) => "gateway",

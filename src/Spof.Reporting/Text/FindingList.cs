@@ -122,10 +122,10 @@ internal sealed class FindingList
     {
         string[] names =
         [
-            .. rest.GroupBy(f => SafeText.MakeSafe(f.NodeName), StringComparer.Ordinal)
+            .. rest.GroupBy(f => SafeText.MakeSafe(GetSubject(f)), StringComparer.Ordinal)
                 .Select(g => g.Count() == 1 ? g.Key : $"{g.Key} ({g.Count()})"),
         ];
-        var head = $"  {rest.Length} more";
+        var head = "  " + Phrases.FormatCount(rest.Length, "more finding", "more findings");
         var line = Phrases.FormatToFit(_screen.Width, Math.Min(names.Length, _screen.Width / 4), maxNames =>
             $"{head}: {Phrases.FormatList(names, maxNames)}"
         );
@@ -139,12 +139,19 @@ internal sealed class FindingList
             && _findings.Any(f =>
                 f.IsAboutFailure && f.TargetId == finding.TargetId && f.NodeName == finding.NodeName && f.NodeId != finding.NodeId
             );
-        var name = SafeText.MakeSafe(hasNamesake ? finding.NodeId : finding.NodeName);
+        var name = SafeText.MakeSafe(hasNamesake ? finding.NodeId : GetSubject(finding));
         var isAmbiguous =
             finding.TargetId is not null
             && _targetsByName[finding.NodeName].Any(other => other is not null && other != finding.TargetId);
         return isAmbiguous ? $"{name} in {_targets.GetShortName(finding.TargetId!)}" : name;
     }
+
+    /// <summary>Returns the name of the node, or of the project if the node is only the class that contains the code, such as Startup.</summary>
+    private static string GetSubject(Finding finding) =>
+        finding.Properties.TryGetValue("project", out var project)
+        && !finding.Message.Contains(finding.NodeName, StringComparison.Ordinal)
+            ? new NodeId(project).Name
+            : finding.NodeName;
 
     private string DescribeKind(Finding finding)
     {

@@ -1,37 +1,41 @@
 namespace Spof.Reporting;
 
 /// <summary>Formats the first lines of a scan report: the result, the analyzed inputs and the gaps.</summary>
-internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, FollowUpCommands commands)
+internal sealed class ScanHeader(
+    Assessment assessment,
+    TerminalStyle screen,
+    FollowUpCommands commands,
+    int maxGapLines = int.MaxValue
+)
 {
     private const int MaxNamesShown = 4;
 
     private readonly SystemModel _system = assessment.System;
     private readonly DeploymentTarget[] _analyzed = [.. assessment.System.AnalyzedTargets];
 
-    /// <summary>Returns the headline and the line that names the analyzed inputs.</summary>
-    /// <param name="serviceCount">The number of services in the analyzed targets.</param>
-    public List<string> FormatTitle(int serviceCount)
+    /// <summary>Returns the headline, what was taken as the primary function, and the analyzed inputs.</summary>
+    public List<string> FormatTitle(ScanHeadline headline)
     {
-        var headline = new ScanHeadline(assessment);
         var severityCounts = headline.Findings.IsEmpty ? "" : $" ({headline.FormatSeverityCounts()})";
-        var lines = WrappedText
-            .Wrap("", $"{_system.Name}: {headline}{severityCounts}", screen.Width)
-            .ConvertAll(screen.FormatBold);
+        var lines = Wrap($"{_system.Name}: {headline}{severityCounts}").ConvertAll(screen.FormatBold);
+        if (headline.FailureModes.ServedBy is [_, ..] services)
+        {
+            lines.AddRange(Wrap(FormatListToFit(services, list => $"Serves users: {list}")));
+        }
 
         var coverage = _system.Coverage.Share is { } share ? $", coverage {DisplayText.FormatCoverage(share)}" : "";
-        var size = Phrases.FormatCount(serviceCount, "service", "services") + coverage;
         var details =
             _system.Coverage.Share < 1 || DescribeGaps().Length > 0 ? $"Details: {commands.FormatDoctorCommand()}" : null;
-        var sources = GetSources();
-        var joined = Phrases.FormatToFit(screen.Width, 3, maxSources =>
-            Describe(maxSources) + (details is null ? "" : $". {details}")
-        );
-        string?[] sentences =
-            joined.Length <= screen.Width ? [joined] : [Phrases.FormatToFit(screen.Width, 3, Describe), details];
-        lines.AddRange(sentences.OfType<string>().SelectMany(sentence => WrappedText.Wrap("", sentence, screen.Width)));
+        string[] sentences =
+        [
+            FormatListToFit(GetSources(), list => $"Analyzed: {list}{coverage}"),
+            .. details is null ? [] : new[] { details },
+        ];
+        var joined = string.Join(". ", sentences);
+        lines.AddRange(joined.Length <= screen.Width ? Wrap(joined) : sentences.SelectMany(Wrap));
         return lines;
 
-        string Describe(int maxSources) => $"Analyzed: {Phrases.FormatList(sources, maxSources)}, {size}";
+        List<string> Wrap(string text) => WrappedText.Wrap("", text, screen.Width);
     }
 
     /// <summary>Returns one sentence for each thing that the scan could not read or resolve, the most important first.</summary>
@@ -92,12 +96,18 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, Fo
         string[] files =
         [
             .. target
-                .Components.SelectMany(c => c.Evidence)
+                .Components.Where(c => !c.IsExternal)
+                .SelectMany(c => c.Evidence)
                 .Where(e => e.Layer == EvidenceLayer.Manifest)
                 .Select(e => e.At.Path)
                 .Distinct(),
         ];
         var manifestPath = files is [var only] ? only : GetCommonFolder(files);
+        if (manifestPath.Length == 0 && files.Length > 0)
+        {
+            manifestPath = files.CountBy(file => file.Split('/')[0]).MaxBy(folder => folder.Value).Key;
+        }
+
         var source = manifestPath switch
         {
             "" => target.Kind.ToString(),
@@ -151,11 +161,18 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, Fo
             ]
         );
 
-    private static IEnumerable<string> DescribeFirstGap(string label, Gap[] gaps) =>
-        gaps.Take(1)
-            .Select(first =>
-                $"{label}{first.At}: {first.Reason.TrimEnd('.')}" + (gaps.Length > 1 ? $" (and {gaps.Length - 1} more)" : "")
-            );
+    /// <summary>Describes the first of some gaps. If its reason does not fit, it is left to <c>spof doctor</c>.</summary>
+    private IEnumerable<string> DescribeFirstGap(string label, Gap[] gaps)
+    {
+        if (gaps is [var first, .. var others])
+        {
+            var rest = others.Length > 0 ? $" (and {others.Length} more)" : "";
+            string[] reasons = [first.Reason, Phrases.GetFirstSentence(first.Reason)];
+            var texts = reasons.Select(reason => $"{label}{first.At}: {reason.TrimEnd('.')}{rest}");
+            yield return texts.FirstOrDefault(text => WrappedText.Wrap("", text, screen.Width).Count <= maxGapLines)
+                ?? $"{label}{first.At}{rest}";
+        }
+    }
 
     private IEnumerable<string> DescribeUnreadDeployments()
     {
@@ -217,7 +234,14 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, Fo
 
     private IEnumerable<string> DescribeUnresolvedAddresses()
     {
-        string[] addresses = [.. _analyzed.SelectMany(t => t.Unlinked).Where(u => !u.IsProject).Select(u => u.Text).Distinct()];
+        string[] addresses =
+        [
+            .. _analyzed
+                .SelectMany(t => t.Unlinked)
+                .Where(u => !u.IsProject)
+                .Select(u => u.IsNamedAfterClient ? u.Describe() : u.Text)
+                .Distinct(),
+        ];
         if (addresses.Length > 0)
         {
             yield return FormatListToFit(addresses, list =>

@@ -1,7 +1,7 @@
 namespace Spof.Reporting;
 
 /// <summary>
-/// Writes a scan summary that fits on one screen: the headline, the services, the most urgent findings, the top recommendation
+/// Writes a scan summary that fits on one screen: the headline, the failure modes, the other findings, the top recommendation
 /// and the follow-up commands. Items that do not fit are counted instead of truncated.
 /// </summary>
 /// <param name="output">The writer to write to.</param>
@@ -13,37 +13,43 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
     /// <summary>The maximum number of rows. The quality gate's line follows them, for a total of 25.</summary>
     private const int MaxRows = 24;
 
-    private const int MaxGapLines = 3;
-    private const int MaxHeaderLines = 4;
-    private const int MinServiceLines = 5;
+    private const int MaxRemarkLines = 2;
+    private const int MinTableRows = 6;
+    private const int LinesOfOneFinding = 4;
 
     public void Write()
     {
-        var services = new ServiceTable(assessment, screen, commands);
-        Finding[] findings = [.. new ScanHeadline(assessment).Findings.OrderBy(f => f.IsInBaseline)];
-        var header = FormatHeader(services.Count);
-        var footer = FormatFooter(findings);
+        var headline = new ScanHeadline(assessment);
+        var table = new FailureModeList(headline.FailureModes, screen);
+        var inTable = headline.FailureModes.Rows.Select(row => row.Finding?.Fingerprint);
+        Finding[] others = [.. headline.Findings.ExceptBy(inTable, f => f.Fingerprint).OrderBy(f => f.IsInBaseline)];
+        var header = FormatHeader(headline);
+        var footer = FormatFooter(headline);
 
-        // Reserve a minimal service table, give the findings the remaining rows, then let the services use any unused rows.
-        var availableRows = MaxRows - screen.CountRows(header) - screen.CountRows(footer) - 1;
-        var rowsReservedForServices =
-            services.Count == 0 ? 0 : Math.Min(services.Count, Math.Min(MinServiceLines, availableRows / 3)) + 1;
-        var findingLines = new FindingList(assessment, findings, screen).Format(
-            Math.Max(1, availableRows - rowsReservedForServices - 1)
+        // The first rows of the table come first, then one other finding, then further rows. An error is always shown.
+        var availableRows = MaxRows - screen.CountRows([.. header, "", "", .. footer]);
+        var spareRows = availableRows - screen.CountRows(table.FormatRows(MinTableRows));
+        var reservedRows = others switch
+        {
+            [] => 0,
+            _ when spareRows > LinesOfOneFinding || others[0].Level == FindingLevel.Error => LinesOfOneFinding + 1,
+            _ => 1,
+        };
+        var body = table.Format(availableRows - reservedRows);
+        var otherLines = new FindingList(assessment, others, screen).Format(
+            Math.Max(1, availableRows - screen.CountRows(body) - 1)
         );
-        availableRows -= findingLines.Count == 0 ? 0 : screen.CountRows(findingLines) + 1;
-        var serviceLines = services.Format(Math.Max(1, availableRows - 1));
+        body.AddRange(body.Count > 0 && otherLines.Count > 1 ? ["", .. otherLines] : otherLines);
 
-        List<string>[] blocks = [header, serviceLines, findingLines, footer];
+        List<string>[] blocks = [header, body, footer];
         var blockTexts = blocks.Where(block => block.Count > 0).Select(block => string.Join(output.NewLine, block));
         output.WriteLine(string.Join(output.NewLine + output.NewLine, blockTexts));
     }
 
-    private List<string> FormatHeader(int serviceCount)
+    private List<string> FormatHeader(ScanHeadline headline)
     {
-        var header = new ScanHeader(assessment, screen, commands);
-        var lines = header.FormatTitle(serviceCount);
-        var titleLines = lines.Count;
+        var header = new ScanHeader(assessment, screen, commands, MaxRemarkLines);
+        var lines = header.FormatTitle(headline);
 
         // Remarks about ignored settings in spof.yml come before the gaps, because the result differs from what the user intended.
         var remarks = assessment.System.Remarks.Select(DescribeRemark).ToArray();
@@ -55,15 +61,8 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
         }
 
         var gaps = header.DescribeGaps();
-        var hidden = gaps.Length - AddSentencesThatFit(lines, gaps);
-        if (hidden > 0)
-        {
-            lines.Add($"spof doctor lists {Phrases.FormatCount(hidden, "more gap", "more gaps")}");
-        }
-
-        // The first sentence names the other targets. The second compares a variant and is dropped if the header is full.
-        var alternatives = header.DescribeAlternatives().Select(Wrap).ToArray();
-        lines.InsertRange(titleLines, alternatives.Take(lines.Count < MaxHeaderLines ? 2 : 1).SelectMany(wrapped => wrapped));
+        var alternatives = header.DescribeAlternatives().ToArray();
+        AddSentencesThatFit(lines, [.. gaps.Take(1), .. alternatives.Take(1), .. gaps.Skip(1), .. alternatives.Skip(1)]);
         return lines;
     }
 
@@ -73,10 +72,10 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
         return $"{marker}{remark.At}: {remark.Text}";
     }
 
-    /// <summary>Adds at least one sentence, and more up to <see cref="MaxGapLines"/> lines. Returns the number added.</summary>
+    /// <summary>Adds at least one sentence, and more up to <see cref="MaxRemarkLines"/> lines. Returns the number added.</summary>
     private int AddSentencesThatFit(List<string> lines, string[] sentences)
     {
-        var limit = lines.Count + MaxGapLines;
+        var limit = lines.Count + MaxRemarkLines;
         var count = 0;
         foreach (var sentence in sentences)
         {
@@ -92,15 +91,16 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
         return count;
     }
 
-    private List<string> FormatFooter(Finding[] findings)
+    private List<string> FormatFooter(ScanHeadline headline)
     {
+        var findings = headline.Findings;
         var lines = new List<string>();
         if (assessment.Changes is { } changes)
         {
             lines.AddRange(Wrap($"Compared with the baseline: {ChangeText.FormatCounts(assessment, changes)}"));
         }
 
-        var fix = TopRecommendation.Find(assessment);
+        var fix = TopRecommendation.Find(headline.FailureModes);
         if (fix is not null)
         {
             lines.AddRange(WrappedText.Wrap("Fix first: ", fix.ToString(), screen.Width));
@@ -119,7 +119,7 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
         // A guess must be visible where it may be the only reason that the gate passes.
         if (findings.All(f => f.Level < FindingLevel.Error))
         {
-            var guesses = assessment.System.Assumptions.Where(assumption => assumption.IsGuessFromName());
+            var guesses = assessment.System.Assumptions.Where(assumption => assumption.CanClearFindings());
             lines.AddRange(guesses.SelectMany(guess => Wrap(SafeText.MakeSafe(guess.Text, 400))));
         }
 
@@ -128,9 +128,7 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
             lines.AddRange(WrappedText.Wrap("To learn more: ", request + ".", screen.Width));
         }
 
-        var topFinding = findings.FirstOrDefault(f => f.NodeId == fix?.Advice.NodeId)
-            ?? findings.FirstOrDefault(f => f.Class <= FailureClass.ThirdParty)
-            ?? findings.FirstOrDefault();
+        var topFinding = fix?.Finding ?? findings.FirstOrDefault();
         string[] nextCommands = [.. GetNextCommands(topFinding)];
         if (nextCommands.Length > 0)
         {

@@ -3,7 +3,7 @@ namespace Spof.Reporting;
 /// <summary>Writes the target-level tables that follow the findings, and then the top recommendation.</summary>
 internal sealed class SystemTables(TextWriter output, Assessment assessment, TextDetail detail, FollowUpCommands commands)
 {
-    public void Write()
+    public void Write(TopRecommendation? fix)
     {
         var isDetailed = detail >= TextDetail.Detailed;
         new AvailabilityTable(output, assessment, detail, commands).Write();
@@ -27,7 +27,7 @@ internal sealed class SystemTables(TextWriter output, Assessment assessment, Tex
 
         new RetryAndTimeoutTable(output, assessment).Write(includeHealthy: isDetailed);
         new CutSetCountTable(output, assessment).Write();
-        WriteTopRecommendation();
+        WriteTopRecommendation(fix);
         WriteSkippedAnalyses();
     }
 
@@ -45,9 +45,9 @@ internal sealed class SystemTables(TextWriter output, Assessment assessment, Tex
         }
     }
 
-    private void WriteTopRecommendation()
+    private void WriteTopRecommendation(TopRecommendation? fix)
     {
-        if (TopRecommendation.Find(assessment) is { } fix)
+        if (fix is not null)
         {
             output.WriteWithHangingIndent("Fix first: ", fix.ToString(), WrappedText.Width);
             output.WriteLine($"All fixes: {SafeText.MakeSafe(commands.FormatAdviseCommand(), 2000)}");

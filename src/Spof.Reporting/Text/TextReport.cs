@@ -33,7 +33,8 @@ public sealed class TextReport(
         }
 
         var isDetailed = detail >= TextDetail.Detailed;
-        WriteSummary();
+        var headline = new ScanHeadline(assessment);
+        WriteSummary(headline);
         var findingWriter = new FindingTextWriter(output, assessment, _commands);
         var minimumSeverity = isDetailed ? FindingLevel.Note : FindingLevel.Warning;
         foreach (var finding in unaccepted.Where(f => f.Level >= minimumSeverity))
@@ -50,7 +51,7 @@ public sealed class TextReport(
             WriteNotes(unaccepted);
         }
 
-        new SystemTables(output, assessment, detail, _commands).Write();
+        new SystemTables(output, assessment, detail, _commands).Write(TopRecommendation.Find(headline.FailureModes));
         WriteRemarks();
         WriteDevelopmentTargets();
         WriteCoverage();
@@ -61,17 +62,26 @@ public sealed class TextReport(
         }
     }
 
-    private void WriteSummary()
+    private void WriteSummary(ScanHeadline headline)
     {
         var header = new ScanHeader(assessment, _screen, _commands);
         var services = new ServiceTable(assessment, _screen, _commands);
-        header.FormatTitle(services.Count).ForEach(output.WriteLine);
+        header.FormatTitle(headline).ForEach(output.WriteLine);
         foreach (var sentence in header.DescribeAlternatives().Concat(header.DescribeGaps()))
         {
             output.WriteWithHangingIndent("", sentence, _screen.Width);
         }
 
         output.WriteLine();
+        var failureModes = new FailureModeList(headline.FailureModes, _screen).FormatRows(
+            detail >= TextDetail.Detailed ? int.MaxValue : MaxServiceLines
+        );
+        if (failureModes.Count > 0)
+        {
+            failureModes.ForEach(output.WriteLine);
+            output.WriteLine();
+        }
+
         if (services.Count > 0)
         {
             services.Format(detail >= TextDetail.Detailed ? int.MaxValue : MaxServiceLines).ForEach(output.WriteLine);

@@ -291,14 +291,14 @@ public sealed class DomainFindingTests
                 .AddComponent("web", instances, placements: CreatePlacement(FailureDomainKind.Host, ("h1", instances)))
                 .AddEntryPoint("web")
                 .Analyze()
-                .Findings.Single()
+                .Findings.Single(f => f.Level >= FindingLevel.Warning)
                 .Fix;
         Assert.Contains("anti-affinity", FixIn(TargetKind.Kubernetes));
         Assert.DoesNotContain("anti-affinity", FixIn(TargetKind.Compose));
         Assert.Contains("several hosts", FixIn(TargetKind.Compose));
         Assert.Contains("on different hosts", FixIn(TargetKind.Kubernetes, 1));
         Assert.DoesNotContain("on different hosts", FixIn(TargetKind.Compose, 1));
-        Assert.Contains("Compose uses one host", FixIn(TargetKind.Compose, 1));
+        Assert.Contains("several hosts", FixIn(TargetKind.Compose, 1));
     }
 
     [Fact]

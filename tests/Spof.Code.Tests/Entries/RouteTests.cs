@@ -64,7 +64,7 @@ public sealed class RouteTests
             GET /name:
             GET /{settings["Path"]}: Ships
             start-up:
-            class Board: Ships, Weather
+            class Board: Ships (Unknown), Weather (Unknown)
             """,
             await SampleWebApp.DescribeDependenciesAsync(
                 "",
@@ -308,7 +308,7 @@ public sealed class RouteTests
             GET /Docks/Row: Ships
             GET /Docks/Rules: Weather
             start-up:
-            class _Tide: tides
+            class _Tide: tides (Unknown)
             """,
             await SampleWebApp.DescribeDependenciesAsync(
                 "",

@@ -27,18 +27,20 @@ public sealed class FirstScreenTests
         };
 
     [Fact]
-    public void The_first_screen_shows_the_result_services_findings_and_next_commands_in_order() =>
+    public void The_first_screen_shows_the_result_the_failure_modes_and_next_commands_in_order() =>
         Assert.Equal(
             """
             shop: 1 single point of failure (1 error)
-            Analyzed: Kubernetes, 2 services, coverage 100%
+            Serves users: catalogue, checkout
+            Analyzed: Kubernetes, coverage 100%
 
-              catalogue  service  no single point of failure
-              checkout   service  requires orders-db
+              If this fails           Users lose        Redundancy   Fix
+            ✖ orders-db (PostgreSQL)  all of checkout   1 instance   spof explain 01234567
+                deploy/orders-db.yaml:12
+            ✓ catalogue               all of catalogue  3 instances
+            ✓ checkout                all of checkout   3 instances
 
-            ✖ orders-db  PostgreSQL, 1 instance  deploy/orders-db.yaml:12
-                Takes down checkout. Fix: run a standby with automatic failover.
-
+            Fix first: orders-db (PostgreSQL). Run a standby with automatic failover.
             Next: spof explain orders-db · spof fail orders-db · spof scan -o report.html
 
             """,
@@ -52,7 +54,7 @@ public sealed class FirstScreenTests
 
         var screen = Write(WithoutUnknowns(Sample.CreateAssessment(finding)));
 
-        Assert.StartsWith("shop: no confirmed single point of failure, 1 possible\n", screen, StringComparison.Ordinal);
+        Assert.StartsWith("shop: no confirmed single point of failure, 1 open question\n", screen, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -72,8 +74,8 @@ public sealed class FirstScreenTests
             StringComparison.Ordinal
         );
         Assert.DoesNotContain("no single point of failure", text, StringComparison.Ordinal);
-        Assert.Contains("catalogue  service  unknown: production deployment\n", text, StringComparison.Ordinal);
-        Assert.Contains("checkout   service  requires orders-db", text, StringComparison.Ordinal);
+        Assert.DoesNotContain('✓', text);
+        Assert.Matches("orders-db .* all of checkout", text);
     }
 
     [Fact]
@@ -81,7 +83,7 @@ public sealed class FirstScreenTests
     {
         var call = new UnlinkedEndpoint("prices", "no such host", Sample.CreateWorkload("catalogue").Id, [], []);
         var text = Write(WithChangedTarget(WithoutUnknowns(Sample.CreateAssessment()), t => t with { Unlinked = [call] }));
-        Assert.Matches(@"catalogue  service  .*prices", text);
+        Assert.Matches(@"\? prices +maybe all of catalogue", text);
         Assert.DoesNotContain("no single point of failure", text, StringComparison.Ordinal);
     }
 
@@ -106,9 +108,9 @@ public sealed class FirstScreenTests
     }
 
     [Theory]
-    [InlineData(new[] { OperationMode.Read, OperationMode.Write }, "Takes down checkout.")]
-    [InlineData(new[] { OperationMode.Write }, "Blocks the writes of checkout.")]
-    [InlineData(new[] { OperationMode.Start }, "Blocks the startup of checkout.")]
+    [InlineData(new[] { OperationMode.Read, OperationMode.Write }, "  all of checkout")]
+    [InlineData(new[] { OperationMode.Write }, "writes of all of checkout")]
+    [InlineData(new[] { OperationMode.Start }, "restart of checkout")]
     public void The_impact_names_the_operations_that_fail(OperationMode[] modes, string impact) =>
         Assert.Contains(
             impact,
@@ -134,21 +136,20 @@ public sealed class FirstScreenTests
         ];
         var text = Write(WithoutUnknowns(Sample.CreateAssessment(findings)), new TerminalStyle(width, HasColor: false));
         Assert.All(text.Split('\n'), line => Assert.True(line.Length <= width, line));
-        Assert.Contains(
-            "  deploy/orders-db.yaml:12\n    Takes down checkout. Fix: add a standby",
-            text,
-            StringComparison.Ordinal
-        );
+        Assert.Contains("  deploy/orders-db.yaml:12\n", text, StringComparison.Ordinal);
         Assert.DoesNotContain('…', text);
     }
 
     [Fact]
     public void The_last_of_many_findings_share_a_line_to_fit_on_one_screen()
     {
-        Finding[] findings = [.. Enumerable.Range(1, 60).Select(i => Sample.CreateFinding(name: $"db-{i}"))];
+        Finding[] findings =
+        [
+            .. Enumerable.Range(1, 60).Select(i => Sample.CreateFinding(name: $"db-{i}") with { NodeId = $"db-{i}" }),
+        ];
         var text = Write(WithoutUnknowns(Sample.CreateAssessment(findings)));
         Assert.True(text.Split('\n').Length <= 25, text);
-        Assert.Contains(" more: db-", text, StringComparison.Ordinal);
+        Assert.Matches(@"\d+ more: \d+ errors", text);
     }
 
     [Fact]
@@ -172,9 +173,9 @@ public sealed class FirstScreenTests
 
         var lines = Write(assessment).TrimEnd().Split('\n');
 
-        var shown = lines.Count(line => line.Contains("  service  ", StringComparison.Ordinal));
+        var shown = lines.Count(line => line.StartsWith('✓'));
         Assert.Equal(24, lines.Length);
-        Assert.Contains($"  {42 - shown} more services: spof routes", lines);
+        Assert.Contains($"  {42 - shown} more: {42 - shown} safe", lines);
         Assert.Contains(lines, line => line.StartsWith("✖ orders-db", StringComparison.Ordinal));
     }
 

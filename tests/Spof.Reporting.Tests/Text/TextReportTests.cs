@@ -18,9 +18,16 @@ public sealed class TextReportTests
         Assert.Equal(
             """
             shop: 1 single point of failure (1 error)
-            Analyzed: Kubernetes, 2 services, coverage 83%. Details: spof doctor
+            Serves users: catalogue, checkout
+            Analyzed: Kubernetes, coverage 83%. Details: spof doctor
             Invalid input: deploy/broken.yaml:3: The document is broken
             1 unresolved address: ordrs-db
+
+              If this fails           Users lose        Redundancy   Fix
+            ✖ orders-db (PostgreSQL)  all of checkout   1 instance   spof explain 01234567
+                deploy/orders-db.yaml:12
+            ✓ catalogue               all of catalogue  3 instances
+            ✓ checkout                all of checkout   3 instances
 
               catalogue  service  no single point of failure
               checkout   service  requires orders-db
@@ -33,6 +40,9 @@ public sealed class TextReportTests
                    fix       Run a standby with automatic failover.
                    accept    spof risk accept 01234567 --owner WHO --reason WHY --until DATE
                              spof explain 01234567
+
+            Fix first: orders-db (PostgreSQL). Run a standby with automatic failover.
+            All fixes: spof advise
 
             Coverage 83%: 1 endpoint unresolved, 0 values unknown, 1 input not read
 
@@ -100,43 +110,6 @@ public sealed class TextReportTests
                    fix       Run a standby with automatic failover.
                    saves     about 40 hours a year for checkout (standby:orders-db); also resolves
                              k8s:shop/StatefulSet/queue
-
-            """,
-            Write(assessment),
-            StringComparison.Ordinal
-        );
-    }
-
-    [Fact]
-    public void The_report_ends_with_the_first_recommended_change_and_what_it_fixes()
-    {
-        const string Checkout = "k8s:shop/Ingress/web#/checkout";
-        var advice = new Advice
-        {
-            Id = "standby:orders-db",
-            Kind = FixKind.Standby,
-            NodeId = "k8s:shop/StatefulSet/orders-db",
-            Text = "Add a standby.",
-            Caution = "Not on the same host.",
-            Keeps = [Checkout],
-            Services = Sample.CreateFinding().Services,
-            Effect = new ChangeEffect
-            {
-                Removes = ["k8s:shop/StatefulSet/orders-db"],
-                Gains = [new AvailabilityGain(Checkout, OperationMode.Write, 99.5, 99.95, IsStated: true)],
-                Worth = 1,
-                Cost = 3,
-            },
-        };
-        var second = advice with { Id = "replica:web", Text = "Run two.", Effect = advice.Effect with { Worth = 1000 } };
-        var assessment = Sample.CreateAssessment() with
-        {
-            Targets = [new TargetAssessment { TargetId = "k8s", Advice = [advice, second] }],
-        };
-        Assert.Contains(
-            """
-            Fix first: orders-db. With a standby, checkout survives its failure.
-            All fixes: spof advise
 
             """,
             Write(assessment),

@@ -41,7 +41,7 @@ public sealed class DoubtTests : IDisposable
     public async Task A_component_without_known_callers_may_be_required_by_any_service()
     {
         Deploy("");
-        Assert.Contains("  web  service  unknown: callers of ledger\n", (await _shop.ScanAsync()).Out, StringComparison.Ordinal);
+        Assert.Contains("No caller found for ledger\n", (await _shop.ScanAsync()).Out, StringComparison.Ordinal);
         var (code, text, _) = await ShopFixture.RunAsync("fail", "ledger", "--expect", "survive", "--path", _shop.Folder);
         Assert.Equal(4, code);
         Assert.Contains("  unknown  web  the callers of ledger are unknown\n", text, StringComparison.Ordinal);
@@ -62,6 +62,6 @@ public sealed class DoubtTests : IDisposable
         Deploy($", env: [{{ name: {key}, value: \"{value}\" }}]");
         var (_, text, _) = await _shop.ScanAsync();
         Assert.Contains($"1 unresolved address: {host}\n", text, StringComparison.Ordinal);
-        Assert.Contains($"  web  service  unknown: may need {host}\n", text, StringComparison.Ordinal);
+        Assert.Matches($@"\n\? {host} +maybe everything +not in files", text);
     }
 }

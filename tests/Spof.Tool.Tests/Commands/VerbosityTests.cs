@@ -11,8 +11,8 @@ public sealed class VerbosityTests : IDisposable
     {
         var (_, text, _) = await _shop.ScanAsync();
         Assert.Equal(text, (await _shop.ScanAsync("-v", "minimal")).Out);
-        Assert.Contains("  web  service  requires orders-db\n", text, StringComparison.Ordinal);
-        Assert.Contains("✖ web        1 instance ", text, StringComparison.Ordinal);
+        Assert.Contains("Serves users: web\n", text, StringComparison.Ordinal);
+        Assert.Matches("✖ web +everything +1 instance ", text);
         Assert.DoesNotContain("accept  ", text, StringComparison.Ordinal);
         Assert.Contains("accept  ", (await _shop.ScanAsync("-v", "normal")).Out, StringComparison.Ordinal);
     }

@@ -1,7 +1,9 @@
+using System.IO.Compression;
 using System.Text;
 using Spof.Analysis;
 using Spof.Analysis.Tests.Oracle;
 using Spof.Model;
+using Spof.Model.Json;
 using Spof.Tool.Tests.Joins;
 using Spof.Tool.Tests.Samples;
 
@@ -20,11 +22,15 @@ internal static class LawSubjects
     {
         get
         {
+            var results = Environment.GetEnvironmentVariable("SPOF_ECOSYSTEM_RESULTS") is { } folder
+                ? Directory.GetFiles(folder, "*.spof.json.gz")
+                : [];
             var trees = Repository.Corpus is { } corpus ? Directory.GetDirectories(corpus).Select(d => Path.GetFileName(d)!) : [];
             return
             [
                 .. Samples.Select(name => ("sample", name)),
                 .. trees.Order(StringComparer.Ordinal).Select(name => ("corpus", name)),
+                .. results.Order(StringComparer.Ordinal).Select(path => ("ecosystem", path)),
                 .. Enumerable.Range(0, 6).Select(seed => ("graphs", $"{seed}")),
                 .. Enumerable.Range(0, 6).Select(seed => ("programs", $"{seed}")),
             ];
@@ -36,6 +42,7 @@ internal static class LawSubjects
         {
             "sample" => [await Scanned.ScanSampleAsync(name)],
             "corpus" => [await Scanned.ScanCorpusAsync(name)],
+            "ecosystem" => [ReadResult(name)],
             "programs" => [await ScanProgramsAsync(int.Parse(name))],
             _ => [.. Enumerable.Range(int.Parse(name) * GraphsPerSubject, GraphsPerSubject).Select(CreateGraph)],
         };
@@ -61,6 +68,12 @@ internal static class LawSubjects
             Targets = [RandomSystems.Create(seed)],
         };
         return SystemAnalyzer.Analyze(system, AnalysisOptions.Default, CancellationToken.None);
+    }
+
+    private static Assessment ReadResult(string path)
+    {
+        using var json = new GZipStream(File.OpenRead(path), CompressionMode.Decompress);
+        return SpofJson.Read(json);
     }
 
     private static Task<Assessment> ScanProgramsAsync(int seed)

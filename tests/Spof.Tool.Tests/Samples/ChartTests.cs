@@ -78,7 +78,7 @@ public sealed class ChartTests : IDisposable
     public async Task The_summary_shows_how_a_variant_differs() =>
         Assert.Matches(
             @"Also found: k8s@staging .*\ncatalogue-db has a replica count of 1 in staging and 3 in the analyzed target; 1 more workload\s+differs",
-            await ScanAsync()
+            await ScanAsync("-v", "normal")
         );
 
     [Theory]

@@ -57,9 +57,10 @@ public sealed class PatroniTests
         var findings = await GetFindingsAsync(id);
 
         var proxy = Assert.Single(findings, f => f.RuleId == "SPOF7001");
-        Assert.Equal((id + "/haproxy", FindingLevel.Error, OutageCertainty.Certain), (proxy.NodeId, proxy.Level, proxy.Verdict));
+        Assert.Equal((id + "/haproxy", FindingLevel.Note, OutageCertainty.Certain), (proxy.NodeId, proxy.Level, proxy.Verdict));
         Assert.Equal(port, proxy.Chain[0].At.ToString());
         Assert.Equal("domain:host/" + id["compose:".Length..], Assert.Single(findings, f => f.RuleId == "SPOF7003").NodeId);
+        Assert.Equal([proxy.NodeId], Assert.Single(findings, f => f.Level == FindingLevel.Error).Nodes);
         Assert.Equal(2, findings.Length);
     }
 

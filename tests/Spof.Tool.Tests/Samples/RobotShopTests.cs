@@ -34,7 +34,7 @@ public sealed class RobotShopTests
             Assert.Equal((UsagePhases.Startup, DependencyStrength.Unknown), (d.Phase, d.Strength))
         );
         var findings = assessment.Findings.Where(f => f.TargetId == target.Id).ToArray();
-        Assert.Equal("compose:robot-shop/web", Assert.Single(findings, f => f.Verdict == OutageCertainty.Certain).NodeId);
+        Assert.Equal(["compose:robot-shop/web"], Assert.Single(findings, f => f.Level > FindingLevel.Note).Nodes);
         Assert.All(findings.Where(f => f.Verdict != OutageCertainty.Certain), f =>
             Assert.Equal((FindingLevel.Note, OperationMode.Start), (f.Level, Assert.Single(f.Modes)))
         );

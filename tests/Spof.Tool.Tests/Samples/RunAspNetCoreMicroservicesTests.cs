@@ -108,18 +108,15 @@ public sealed class RunAspNetCoreMicroservicesTests
     }
 
     [Fact]
-    public async Task Every_component_is_a_single_point_of_failure_and_inferred_findings_are_not_errors()
+    public async Task The_host_is_one_finding_that_lists_every_container_and_the_stores_first()
     {
         var (target, findings) = await ScanAsync();
 
-        Assert.All(findings, f => Assert.Equal(("SPOF7001", OutageCertainty.Certain), (f.RuleId, f.Verdict)));
-        Assert.Equal(
-            target.Components.Where(c => c.CanFail).Select(c => c.Id),
-            findings.Select(f => f.NodeId).Order(StringComparer.Ordinal)
-        );
+        var host = Assert.Single(findings, f => f.Level > FindingLevel.Note);
+        Assert.Equal(target.Components.Where(c => c.CanFail).Select(c => c.Id), host.Nodes.Order(StringComparer.Ordinal));
         Assert.Equal(
             ["basketdb", "catalogdb", "distributedcache", "messagebroker", "orderdb"],
-            findings.Where(f => f.Level == FindingLevel.Warning).Select(f => f.NodeName).Order(StringComparer.Ordinal)
+            findings.Where(f => host.Nodes[..5].Contains(f.NodeId)).Select(f => f.NodeName).Order(StringComparer.Ordinal)
         );
         var discount = Assert.Single(findings, f => f.NodeName == "discount.grpc");
         Assert.Equal(

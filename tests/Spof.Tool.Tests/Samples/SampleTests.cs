@@ -47,7 +47,7 @@ public sealed class SampleTests
     {
         var (_, screen, _) = await Commands.ShopFixture.RunAsync("scan", Repository.GetSamplePath("ResilientShop"));
 
-        Assert.Matches(@"\n  storefront +6 routes +no single point of failure within region eu-west-1\r?\n", screen);
+        Assert.Matches(@"\nServes users: storefront \(6 routes\)", screen);
         Assert.DoesNotContain("/carts", screen, StringComparison.Ordinal);
     }
 

@@ -41,7 +41,7 @@ public sealed class SystemChoiceTests : IDisposable
 
     [Theory]
     [InlineData("Development", "ferry", "k8s")]
-    [InlineData("Production", "ferry", "k8s tf:cloud")]
+    [InlineData("Production", "ferry", "tf:cloud")]
     [InlineData("Development", "something-unknown", "k8s tf:cloud")]
     public async Task The_cluster_that_runs_the_programs_is_preferred_to_a_cloud_deployment_tagged_for_development(
         string tag,
@@ -82,7 +82,7 @@ public sealed class SystemChoiceTests : IDisposable
     [InlineData("production/compose.yaml", "compose:production")]
     [InlineData("local/compose.yaml", "compose:run")]
     [InlineData("tests/compose.yaml", "compose:run")]
-    [InlineData("south/compose.yaml", "compose:run compose:south")]
+    [InlineData("south/compose.yaml", "compose:run")]
     public async Task The_deployment_closer_to_production_is_analyzed(string second, string judged)
     {
         WriteProject("src/Ferry");
@@ -253,7 +253,10 @@ public sealed class SystemChoiceTests : IDisposable
                 $"services: {{ ferry: {{ image: ferry, ports: ['80:80'], environment: [DOTNET_ENVIRONMENT={environment}] }} }}"
             );
         Assert.Equal(code, (await Commands.ShopFixture.RunAsync("scan", _folder.Root)).Code);
-        Assert.Equal(code == 1 ? FindingLevel.Error : FindingLevel.Note, await GetSeverityAsync("ferry"));
+        Assert.Equal(
+            code == 1 ? FindingLevel.Error : FindingLevel.Note,
+            (await Scanned.ScanFolderAsync(_folder.Root)).AnalyzedFindings.Max(f => f.Level)
+        );
         Assert.Equal(1, (await Commands.ShopFixture.RunAsync("scan", _folder.Root, "--target", "compose:run")).Code);
     }
 
@@ -396,9 +399,9 @@ public sealed class SystemChoiceTests : IDisposable
 
     [Theory]
     [InlineData("infra", 1, "k8s")]
-    [InlineData("infra", 2, "arm:infra k8s")]
-    [InlineData("production", 1, "arm:production k8s")]
-    public async Task A_cloud_deployment_with_the_same_programs_and_replicas_as_a_cluster_is_not_analyzed_again(
+    [InlineData("infra", 2, "k8s")]
+    [InlineData("production", 1, "arm:production")]
+    public async Task Of_two_deployments_of_a_program_the_one_for_production_or_else_the_weaker_is_analyzed(
         string folder,
         int replicas,
         string judged

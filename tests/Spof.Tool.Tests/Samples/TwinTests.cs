@@ -233,10 +233,13 @@ public sealed class TwinTests
             TestContext.Current.CancellationToken
         );
         var names = Assert.Single(assessment.System.Targets).EntryPoints.ToDictionary(e => e.Id, e => e.Name);
+        var idsOnHost = assessment.Findings.SelectMany(f => f.Nodes).ToHashSet();
         return
         [
             .. assessment
-                .Findings.Where(f => f is { RuleId: "SPOF7001" or "SPOF7006", Level: FindingLevel.Warning or FindingLevel.Error })
+                .Findings.Where(f =>
+                    f.RuleId is "SPOF7001" or "SPOF7006" && (f.Level > FindingLevel.Note || idsOnHost.Contains(f.NodeId))
+                )
                 .SelectMany(f => f.Stops, (f, stopped) => $"{f.NodeName} > {names[stopped].Split(' ')[^1]}")
                 .Distinct()
                 .Order(),

@@ -27,6 +27,8 @@ internal static class HostedServiceEntryPoints
             host.AddRemoteCall(new(ClientConnection.FromDependency(dependency), startup.Location));
         }
 
+        RunOptionsValidators(host);
+
         var hostedServiceType = graph.Types.GetByName(ServiceIntrinsics.HostedServiceTypeName);
         foreach (var (registration, value) in graph.Services.CreateServiceForEachRegistration(hostedServiceType, key: null, host))
         {
@@ -51,6 +53,25 @@ internal static class HostedServiceEntryPoints
             {
                 Condition = first.Condition.Or(next.Condition),
             };
+    }
+
+    /// <summary>Evaluates the validators that <c>ValidateOnStart</c> makes the host run before it starts.</summary>
+    private static void RunOptionsValidators(CallScope host)
+    {
+        string[] methodNames = ["ValidateOnStart", "AddOptionsWithValidateOnStart"];
+        if (!methodNames.SelectMany(host.Graph.Program.GetInvocations).Any())
+        {
+            return;
+        }
+
+        var services = host.Graph.Services;
+        foreach (var type in services.GetServiceTypes("IValidateOptions"))
+        {
+            foreach (var (registration, validator) in services.CreateServiceForEachRegistration(type, key: null, host))
+            {
+                HandlerInvoker.CallWithInjection(validator, host.WithCondition(registration.Call.Condition), "Validate");
+            }
+        }
     }
 
     private static ProgramEntryPoint CreateEntryPoint(Instance service, ClosedType type, CallScope host)

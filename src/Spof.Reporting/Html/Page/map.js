@@ -1,7 +1,7 @@
 // Draws the dependency map and the placement map. The browser lays out the boxes, so they never overlap. Both maps limit the
 // number of items to stay readable.
 
-const MOST_IN_FLOW = 30, MOST_LINKS = 45, MOST_COLUMNS = 6, MOST_NEIGHBOURS = 9, MOST_IN_DOMAINS = 60, MOST_DOMAINS = 6;
+const MOST_IN_OVERVIEW = 8, MOST_IN_FLOW = 30, MOST_LINKS = 45, MOST_COLUMNS = 6, MOST_NEIGHBOURS = 9, MOST_IN_DOMAINS = 60, MOST_DOMAINS = 6;
 const STRENGTHS = ['start', 'soft', 'unknown', 'hard'];
 
 /**
@@ -72,18 +72,22 @@ function canDrawWholeGraph(target) {
   return layOutColumns(target.parts, target.parts.flatMap(part => part.needs)).columns.length <= MOST_COLUMNS;
 }
 
+function createFlow(parts, edges, createCard, getEdgeClass) {
+  const { columns, ways } = layOutColumns(parts, edges), canvas = createSvgElement('svg', { class: 'ways', 'aria-hidden': true });
+  const flow = h('div.flow', canvas, columns.map(slots => h('div.column', slots.map(slot => slot.element = slot.isLane ? h('div.lane') : createCard(slot.part)))));
+  new ResizeObserver(() => drawEdges(canvas, ways, getEdgeClass)).observe(flow);
+  return h('div.scroll', flow);
+}
+
 /** Creates the dependency map. For a large system, it shows only the neighbors of the focused component. */
 function createDependencyMap(target, focus, createCard, getEdgeClass) {
   const isWhole = canDrawWholeGraph(target);
   const edges = isWhole ? target.parts.flatMap(part => part.needs) : [...focus.users.slice(0, MOST_NEIGHBOURS), ...focus.needs.slice(0, MOST_NEIGHBOURS)];
   const loose = isWhole ? target.parts.filter(part => part.needs.length + part.users.length === 0) : [];
   const parts = isWhole ? target.parts.filter(part => !loose.includes(part)) : [...new Set([focus, ...edges.flatMap(edge => [edge.from, edge.to])])];
-  const { columns, ways } = layOutColumns(parts, edges), canvas = createSvgElement('svg', { class: 'ways', 'aria-hidden': true });
-  const flow = h('div.flow', canvas, columns.map(slots => h('div.column', slots.map(slot => slot.element = slot.isLane ? h('div.lane') : createCard(slot.part)))));
-  new ResizeObserver(() => drawEdges(canvas, ways, getEdgeClass)).observe(flow);
   return [
     !isWhole && h('p.faint', `Around ${focus.name}: ${edges.length} of its ${focus.users.length + focus.needs.length} links. Select a component to see its links.`),
-    parts.length > 0 && [h('div.scroll', flow), h('p.legend', h('span.hard', 'hard dependency'), h('span.soft', 'soft dependency'), h('span.unknown', 'unknown'))],
+    parts.length > 0 && [createFlow(parts, edges, createCard, getEdgeClass), h('p.legend', h('span.hard', 'hard dependency'), h('span.soft', 'soft dependency'), h('span.unknown', 'unknown'))],
     loose.length > 0 && h('div.domain.loose', h('p.title', 'No known dependencies or callers'), h('div.cards', loose.map(part => createCard(part)))),
   ];
 }

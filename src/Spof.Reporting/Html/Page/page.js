@@ -1,6 +1,6 @@
 // The page is rendered from the URL fragment, which stores the tab, the selection and the simulated failures.
 
-const TABS = { services: 'Services', map: 'Map', findings: 'Findings', fixes: 'Fixes', domains: 'Failure domains', load: 'Load', budget: 'Downtime', accepted: 'Accepted', coverage: 'Coverage', method: 'Method' };
+const TABS = { services: 'Overview', map: 'Map', findings: 'Findings', fixes: 'Fixes', domains: 'Failure domains', load: 'Load', budget: 'Downtime', accepted: 'Accepted', coverage: 'Coverage', method: 'Method' };
 const STATES = [['up', 'up'], ['less', 'degraded'], ['open', 'unknown'], ['warning', 'may be down'], ['error', 'down']];
 
 /** The states of a route after a failure, from best to worst, as in `spof fail`. */
@@ -68,7 +68,7 @@ function createCard(part, share) {
   const [tone, word] = (isDomainLost(share?.domainId) ? ['gone', 'failed'] : getComponentStatus(part)) ?? (!outcome && part.level ? [part.level, 'SPOF'] : []);
   return createButton(`part ${part.id} ${share?.domainId}`, [
     createIcon(part.kind), h('b', addWordBreaks(part.name)), h('small', part.what, share?.instances < part.instances && `, ${share.instances} here`), tone && createBadge(tone, word),
-  ], () => navigate({ part: part.id }), { ...getSelectionAttributes(part), class: `card ${tone ?? ''} ${outcome && tone ? 'hit' : ''}` });
+  ], () => navigate({ part: part.id, ...getActiveTab() === 'services' && { tab: 'map' } }), { ...getSelectionAttributes(part), class: `card ${tone ?? ''} ${outcome && tone ? 'hit' : ''}` });
 }
 
 const createDomainHeading = domain => createButton(`part ${domain.id}`, [h('small', domain.kind), h('b', addWordBreaks(domain.name)), isDomainLost(domain.id) ? createBadge('gone', 'failed') : !outcome && domain.level && createBadge(domain.level, 'SPOF')],
@@ -154,8 +154,38 @@ const createUrgentRow = finding => h('li',
   h('div.row.controls', target.nodes.has(finding.node) && createButton(undefined, 'Simulate failure', () => simulateFailure(finding.node), { class: 'link' }),
     createButton(undefined, 'Show the evidence', () => navigate({ tab: 'findings', about: finding.node }), { class: 'link' })));
 
-const createServicesTab = () => h(target.urgent.length ? 'div.overview' : 'div', createServiceTable(20),
-  target.urgent.length > 0 && h('section.sheet', h('h2', 'Errors and warnings, the most urgent first'), createPagedList('ol.urgent', target.urgent, createUrgentRow, 8)));
+const STATUS_TONES = { question: 'open', accepted: 'note', safe: 'up' };
+
+function createFailureModeRow(mode) {
+  const tone = STATUS_TONES[mode.status] ?? mode.status, name = addWordBreaks(mode.name);
+  return h('tr',
+    h('td', createBadge(tone, mode.status), h('p', target.nodes.has(mode.node) ? createButton(undefined, name, () => simulateFailure(mode.node), { class: 'link', title: 'Simulate failure' }) : name)),
+    h('td', { 'data-label': 'Users lose' }, mode.loss, h(`progress.share.${tone}`, { value: mode.share, 'aria-label': 'Share of the primary function' })),
+    h('td', { 'data-label': 'Redundancy' }, mode.redundancy),
+    h('td', { 'data-label': 'Fix' }, mode.fix,
+      mode.at && h('p', createButton(undefined, addWordBreaks(mode.at.split('/').at(-1)), () => navigate({ tab: 'findings', about: mode.node }), { class: 'link', title: mode.at }))));
+}
+
+function createFailureModeTable(size) {
+  const body = h('tbody'), more = appendPaged(body, target.failureModes, createFailureModeRow, size);
+  return h('section.sheet.modes', h('h2', 'Failure modes, the greatest loss first'), h('p.faint', `Serves users: ${target.servedBy}`),
+    h('table', h('thead', h('tr', ['If this fails', 'Users lose', 'Redundancy', 'Fix'].map(name => h('th', { scope: 'col' }, name)))), body), more);
+}
+
+/** Creates the map of the first services and of the components in the first failure modes, without their soft dependencies. */
+function createPrimaryMap() {
+  attachEdges(target);
+  const getParts = id => target.nodes.get(id)?.needs ? [target.nodes.get(id)] : target.parts.filter(part => part.shares.some(share => share.domainId === id));
+  const ids = [...target.services.slice(0, 2).map(service => service.id), ...target.failureModes.slice(0, MOST_IN_OVERVIEW).map(mode => mode.node)];
+  const parts = [...new Set(ids.flatMap(getParts))].slice(0, MOST_IN_OVERVIEW);
+  const edges = parts.flatMap(part => part.needs).filter(edge => edge.strength !== 'soft' && parts.includes(edge.to));
+  return h('section.sheet.primary-map', h('h2', 'Primary function'), createFlow(parts, edges, createCard, () => ''));
+}
+
+const createServicesTab = () => h('div.stack',
+  target.failureModes.length > 0 && h('div.overview.even', createFailureModeTable(8), createPrimaryMap()),
+  h(target.urgent.length ? 'div.overview' : 'div', createServiceTable(20),
+    target.urgent.length > 0 && h('section.sheet', h('h2', 'Other errors and warnings'), createPagedList('ol.urgent', target.urgent, createUrgentRow, 8))));
 
 const formatFixTitle = one => `${target.nodes.get(one.node)?.name ?? one.id}: ${one.text}`;
 
@@ -286,7 +316,7 @@ function render() {
 addEventListener('popstate', render);
 addEventListener('afterprint', render);
 addEventListener('beforeprint', () => getById('content').replaceChildren(h('div.stack',
-  createServiceTable(Infinity),
+  createFailureModeTable(Infinity), createServiceTable(Infinity),
   h('section.sheet', h('h2', 'Placement'), createMap('domains', getAffectedComponents())), outcome && createImpactPanel(getAffectedComponents()),
   h('section.sheet', h('h2', 'Errors and warnings'), target.findings.filter(f => f.level !== 'note').map(f => createFindingRow(f, true))),
   ['load', 'budget', 'accepted', 'coverage'].map(tab => createTables(tab, Infinity)))));

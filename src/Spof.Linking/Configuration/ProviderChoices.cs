@@ -1,0 +1,137 @@
+namespace Spof.Linking;
+
+/// <summary>
+/// Handles stores of which a program uses exactly one, such as the database providers that a setting selects. If it is unknown
+/// which one, they are linked to one component, which is then required.
+/// </summary>
+internal sealed class ProviderChoices(IEnumerable<CodeDependency> dependencies, EffectiveConfiguration configuration)
+{
+    private readonly Dictionary<string, ComponentKind?> _kindsById = dependencies
+        .DistinctBy(d => d.Id)
+        .ToDictionary(d => d.Id, d => ComponentClassifier.GetExpectedKind(d.Technology));
+
+    /// <summary>Returns the IDs of the clients among which the configuration of a program does not decide.</summary>
+    public static HashSet<string> GetUndecidedIds(CodeProject? program) =>
+        [.. (program?.Entries ?? []).SelectMany(entry => entry.Needs).Where(IsUndecided).Select(use => use.Dependency)];
+
+    /// <summary>Makes a server a hard dependency of each route or job whose alternatives all lead to it.</summary>
+    public static void RequireCommonServers(TargetGraph graph)
+    {
+        var required = new HashSet<Dependency>(ReferenceEqualityComparer.Instance);
+        foreach (var component in graph.Components)
+        {
+            if (graph.GetProgram(component) is not { } program || GetUndecidedIds(program).Count == 0)
+            {
+                continue;
+            }
+
+            var unlinkedIds = graph
+                .GetUnlinkedClients()
+                .Where(c => c.Key.From == component.Id)
+                .Select(c => c.Client.Id)
+                .ToHashSet();
+            var edges = graph
+                .GetDependencies(component.Id)
+                .Where(d => d.CodeDependencyIds.Length == 1)
+                .ToLookup(d => d.CodeDependencyIds[0]);
+            graph.SetProgram(component.Id, program with { Entries = [.. program.Entries.Select(RequireCommonServer)] });
+
+            ProgramEntry RequireCommonServer(ProgramEntry entry)
+            {
+                var ids = entry.Needs.Where(IsUndecided).Select(use => use.Dependency).ToHashSet();
+                if (entry.Kind is EntryKind.Startup or EntryKind.Health || ids.Overlaps(unlinkedIds))
+                {
+                    return entry;
+                }
+
+                var common = ids.SelectMany(id => edges[id])
+                    .GroupBy(edge => GetStoreKind(graph.FindComponent(edge.Targets[0])!))
+                    .Where(choice => choice.Count() > 1 && choice.All(edge => edge.Targets.SequenceEqual(choice.First().Targets)))
+                    .SelectMany(choice => choice)
+                    .ToList();
+                required.UnionWith(common);
+                return entry with
+                {
+                    Needs =
+                    [
+                        .. entry.Needs.Select(use =>
+                            IsCommon(use) ? use with { Level = DependencyStrength.Hard, Reason = null } : use
+                        ),
+                    ],
+                };
+
+                bool IsCommon(ProgramEntryDependency use) =>
+                    IsUndecided(use) && common.Exists(edge => edge.CodeDependencyIds[0] == use.Dependency);
+            }
+        }
+
+        if (required.Count > 0)
+        {
+            graph.ReplaceDependencies(d =>
+                required.Contains(d) ? d with { Strength = DependencyStrength.Hard, Unknowns = [] } : d
+            );
+        }
+    }
+
+    public static ComponentKind GetStoreKind(Component server) => server.BackingStore ?? server.Kind;
+
+    /// <summary>Keeps <see cref="ProgramEntryDependency.IsAlternative"/> only where one of the alternatives is certainly used.</summary>
+    public ProgramEntry Apply(ProgramEntry entry)
+    {
+        if (!entry.Needs.Any(use => use.IsAlternative))
+        {
+            return entry;
+        }
+
+        var choices = entry.Needs.Where(use => use.IsAlternative).ToLookup(GetKind);
+        return entry with
+        {
+            Needs = [.. entry.Needs.Select(use => use.IsAlternative ? Apply(use, [.. choices[GetKind(use)]]) : use)],
+        };
+    }
+
+    private static bool IsUndecided(ProgramEntryDependency use) =>
+        use is { IsAlternative: true, Level: DependencyStrength.Unknown };
+
+    private static IEnumerable<SettingCondition> GetTerms(ProgramEntryDependency use)
+    {
+        for (var term = use.When; term is not null; term = term.And)
+        {
+            yield return term;
+        }
+    }
+
+    private static bool HasTerm(ProgramEntryDependency use, SettingCondition term) =>
+        GetTerms(use)
+            .Any(other => other.Key == term.Key && other.IsOneOf == term.IsOneOf && other.Values.SequenceEqual(term.Values));
+
+    private ComponentKind? GetKind(ProgramEntryDependency use) => _kindsById.GetValueOrDefault(use.Dependency);
+
+    private ProgramEntryDependency Apply(ProgramEntryDependency use, List<ProgramEntryDependency> choice)
+    {
+        // A condition that all alternatives share turns the whole feature on or off.
+        var sharedTerms = GetTerms(use).Where(term => choice.TrueForAll(other => HasTerm(other, term)));
+        if (sharedTerms.Any(term => ConfiguredPrograms.EvaluateCondition(term, configuration) != true))
+        {
+            return use with { IsAlternative = false };
+        }
+
+        // A settings file that selects none of the database servers, but SQLite for example, is as local as localhost.
+        if (GetKind(use) == ComponentKind.Database && configuration.MayBeOverridden && choice.TrueForAll(IsExcludedByDefault))
+        {
+            return use with { When = null, Level = DependencyStrength.Unknown, Reason = "the deployment selects the provider" };
+        }
+
+        return use;
+    }
+
+    private bool IsExcludedByDefault(ProgramEntryDependency use)
+    {
+        var falseTerms = GetTerms(use).Where(term => ConfiguredPrograms.EvaluateCondition(term, configuration) == false).ToList();
+        return falseTerms.Count > 0 && falseTerms.TrueForAll(HasOnlyDefault);
+
+        bool HasOnlyDefault(SettingCondition term) =>
+            term.Key != EffectiveConfiguration.EnvironmentKey
+            && (configuration.Find(term.Key) is not { } setting || !configuration.IsSetByDeployment(setting));
+    }
+}

@@ -1,0 +1,107 @@
+using Spof.Libraries;
+
+namespace Spof.Linking;
+
+/// <summary>
+/// Creates the components for servers whose address is outside the scanned files. A server is identified by its product and by the
+/// key that supplies its address, not by the classes that call it.
+/// </summary>
+/// <param name="graph">The graph to add them to.</param>
+/// <param name="clients">All clients without an address.</param>
+internal sealed class UndeclaredServers(TargetGraph graph, IEnumerable<CodeDependency> clients)
+{
+    private const string DefaultName = "default";
+
+    private readonly ILookup<string, string> _keysByTechnology = clients
+        .Where(client => client.Address.Key is not null)
+        .ToLookup(client => client.Technology, client => client.Address.Key!);
+
+    /// <summary>Returns the server of one client, or of providers that are alternatives of each other.</summary>
+    public Component GetOrAdd(UnlinkedEndpoint endpoint, List<CodeDependency> providers)
+    {
+        var client = providers[0];
+        var technologies = providers.Select(provider => provider.Technology).Distinct().Order(StringComparer.Ordinal).ToList();
+        var key = providers.Select(FindKey).Distinct().ToList() is [var only] ? only : null;
+        var id = NodeId.FormatUndeclared(string.Join('+', technologies), key ?? DefaultName);
+        if (graph.FindComponent(id) is { } existing)
+        {
+            return existing;
+        }
+
+        var name = (endpoint with { Key = key, IsNamedAfterClient = true }).Describe();
+        var product = ComponentClassifier.ClassifyByClientLibrary(client.Technology)?.Technology
+            ?? ComponentClassifier.ClassifyByProtocol(client.Technology);
+        if (technologies.Count > 1)
+        {
+            product = Phrases.FormatChoice([.. technologies.Select(technology => Server.FindByName(technology)!.Product!)]);
+            name = key is null ? product : $"{product} ({key})";
+        }
+
+        var kind = ComponentClassifier.GetExpectedKind(client.Technology)!.Value;
+        var evidence = CodeEdges.GetCodeEvidence(client).FirstOrDefault() ?? graph.FindComponent(endpoint.From)!.Evidence[^1];
+        var reason = $"its address is not in the scanned files: {endpoint.Reason}";
+        return Add(ComponentFactory.CreateExternalHost(new(name), kind, product, reason, evidence) with { Id = id });
+    }
+
+    /// <summary>
+    /// Returns a component that represents whichever of several stores a client uses, and that has the facts they all share.
+    /// Returns null if they differ in their redundancy.
+    /// </summary>
+    public Component? GetOrAddForCandidates(CodeDependency client, List<Component> candidates)
+    {
+        if (
+            candidates.Count < 2
+            || candidates
+                .DistinctBy(c =>
+                    (c.CanFail, c.Instances.Min, c.Required.Min, c.RequiredToWrite?.Min, c.Replication, c.Failover.Kind)
+                )
+                .Count() > 1
+            || !candidates[0].CanFail
+        )
+        {
+            return null;
+        }
+
+        var first = candidates[0];
+        if (
+            candidates.Exists(other =>
+                !other.Placements.Select(DescribePlacement).SequenceEqual(first.Placements.Select(DescribePlacement))
+            )
+        )
+        {
+            return null;
+        }
+
+        var names = candidates.Select(c => c.Name).Order(StringComparer.Ordinal).ToArray();
+        var id = NodeId.FormatUndeclared(client.Technology, string.Join('+', names));
+        var choice = names.Length > 2 ? $"1 of {names.Length}" : Phrases.FormatChoice(names);
+        return graph.FindComponent(id)
+            ?? Add(
+                first with
+                {
+                    Id = id,
+                    Name = $"{first.Technology} ({choice})",
+                    CandidateIds = [.. candidates.Select(c => c.Id)],
+                    Aliases = [],
+                    Checks = [],
+                    Defects = null,
+                    DrainBlockedBy = null,
+                    UpdateAt = null,
+                    Capacity = null,
+                }
+            );
+
+        static string DescribePlacement(Placement placement) =>
+            $"{placement.Kind} {placement.Together} {string.Join(' ', placement.Shares)}";
+    }
+
+    /// <summary>Returns the key of a client. If it could not be traced, the client is assumed to use the usual key of its product.</summary>
+    private string? FindKey(CodeDependency client) =>
+        client.Address.Key ?? _keysByTechnology[client.Technology].GroupBy(key => key).MaxBy(uses => uses.Count())?.Key;
+
+    private Component Add(Component server)
+    {
+        graph.AddComponent(server);
+        return server;
+    }
+}

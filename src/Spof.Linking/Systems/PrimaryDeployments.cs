@@ -1,0 +1,52 @@
+namespace Spof.Linking;
+
+/// <summary>Selects one deployment for each program. Other editions and the deployments of unrelated tools are only listed.</summary>
+internal static class PrimaryDeployments
+{
+    /// <param name="candidates">The deployments that are closest to production.</param>
+    /// <param name="programs">The programs that are expected to run in production.</param>
+    /// <param name="gaps">The gaps, which include the deployment files that were not read.</param>
+    public static DeploymentCandidate[] Select(DeploymentCandidate[] candidates, CodeProject[] programs, ImmutableArray<Gap> gaps)
+    {
+        var selected = new List<DeploymentCandidate>();
+        var deployedPaths = new HashSet<string>(StringComparer.Ordinal);
+        var bestFirst = candidates
+            .OrderByDescending(IsInUse)
+            .ThenByDescending(c => c.IsNamedAfterEnvironment || c.IsTaggedForEnvironment)
+            .ThenBy(c => c.IsNamedAfterOtherEnvironment)
+            .ThenByDescending(c => c.Projects.Length)
+            // Of equal editions, the least redundant is analyzed, so that adding an edition cannot clear a finding.
+            .ThenByDescending(c => c.SingleInstanceProgramCount)
+            .ThenBy(c => c.Target.Id, StringComparer.Ordinal);
+        foreach (var candidate in bestFirst.Where(c => c.Projects.Any(p => IsInUse(c) || !deployedPaths.Contains(p.Path))))
+        {
+            selected.Add(candidate);
+            deployedPaths.UnionWith(candidate.Projects.Select(p => p.Path));
+        }
+
+        var areAllDeployed = selected.Count > 0 && programs.All(p => deployedPaths.Contains(p.Path));
+        return Array.FindAll(candidates, c => c.Projects.IsEmpty ? MayBelongToSystem(c) : selected.Contains(c));
+
+        // A cluster or a cloud deployment without a program may run the front end or the stores of the system.
+        bool MayBelongToSystem(DeploymentCandidate candidate)
+        {
+            if (!candidate.IsLocal || candidate.Target.IsStartedByPipeline)
+            {
+                return true;
+            }
+
+            if (programs.Length == 0)
+            {
+                return IsExposed(candidate) || !candidates.Any(IsExposed);
+            }
+
+            return !areAllDeployed && IsExposed(candidate) && !gaps.Any(gap => gap.Deploys is not null);
+        }
+    }
+
+    private static bool IsExposed(DeploymentCandidate candidate) => !candidate.Target.Exposures.IsEmpty;
+
+    /// <summary>Returns true if a pipeline or <c>azure.yaml</c> deploys it, so that it is more than an edition.</summary>
+    private static bool IsInUse(DeploymentCandidate candidate) =>
+        candidate.Target.IsStartedByPipeline || candidate.Target.Workloads.Any(w => w.Cloud?.AzdServiceName is not null);
+}

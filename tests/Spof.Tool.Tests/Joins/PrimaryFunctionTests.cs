@@ -1,0 +1,337 @@
+using Spof.Analysis.Changes;
+using Spof.Model;
+using Spof.Reporting;
+
+namespace Spof.Tool.Tests.Joins;
+
+/// <summary>Tests the model behind the failure mode table, from source files to the first screen.</summary>
+public sealed class PrimaryFunctionTests
+{
+    private const string Providers = """
+        switch (builder.Configuration["Store:Kind"])
+        {
+            case "pg": builder.Services.AddDbContext<Db>(o => o.UseNpgsql(builder.Configuration["Store:Address"])); break;
+            case "ms": builder.Services.AddDbContext<Db>(o => o.UseSqlServer(builder.Configuration["Store:Address"])); break;
+        }
+        """;
+
+    private const string Postgres = """builder.Services.AddDbContext<Db>(o => o.UseNpgsql(builder.Configuration["Main"]));""";
+    private const string Secrets = "envFrom: [{ secretRef: { name: desk } }]";
+
+    [Fact]
+    public async Task Providers_that_a_secret_selects_are_one_required_database() =>
+        Assert.Matches(
+            @"\? PostgreSQL or SQL Server \(Store:Address\) +GET /loans ",
+            await GetScreenAsync(CreateDesk(Providers).Deploy("desk", 2, Secrets))
+        );
+
+    [Fact]
+    public async Task A_provider_that_the_deployment_selects_is_the_only_one()
+    {
+        var screen = await GetScreenAsync(
+            CreateDesk(Providers).Deploy("desk", 2, SmallSystem.FormatVariable("Store__Kind", "ms"))
+        );
+
+        Assert.Matches(@"\? SQL Server \(Store:Address\) +GET /loans ", screen);
+        Assert.DoesNotMatch(@"\? PostgreSQL", screen);
+    }
+
+    [Fact]
+    public async Task Providers_of_a_feature_that_may_be_off_are_not_required()
+    {
+        var system = CreateDesk($$"""if (builder.Configuration["Loans"] == "on") { {{Providers}} }""").Deploy("desk", 2, Secrets);
+
+        Assert.Contains("maybe GET /loans", await GetScreenAsync(system), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_only_deployed_provider_is_required()
+    {
+        var system = CreateDesk(Providers).Deploy("desk", 2, Secrets).Deploy("db", 1, image: "postgres:17");
+
+        Assert.Equal("db", Assert.Single(await system.GetSinglePointsAsync()).NodeName);
+    }
+
+    [Theory]
+    [InlineData("Console.ReadLine()", 1)]
+    [InlineData("builder.Configuration[\"Archive\"]", 2)]
+    public async Task Clients_of_one_product_are_one_server_unless_they_read_different_keys(string address, int serverCount)
+    {
+        var system = CreateDesk(Postgres, $"""app.MapGet("/old", () => new Npgsql.NpgsqlConnection({address}).OpenAsync());""");
+
+        Assert.Equal(serverCount, (await system.ScanAsync()).System.Targets[0].Components.Count(c => c.IsUndeclared));
+    }
+
+    [Theory]
+    [InlineData(1, 1)]
+    [InlineData(3, 0)]
+    public async Task Only_a_weakness_of_every_candidate_is_certain(int otherReplicas, int findingCount)
+    {
+        var system = CreateDesk(Postgres)
+            .Deploy("desk", 2)
+            .Deploy("a", 1, image: "postgres:17")
+            .Deploy("b", otherReplicas, image: "postgres:17");
+
+        Assert.Equal(findingCount, (await system.GetSinglePointsAsync()).Length);
+    }
+
+    [Fact]
+    public async Task Routes_stay_exact_with_hundreds_of_different_dependency_sets()
+    {
+        var routes =
+            from route in Enumerable.Range(0, 256)
+            let calls = Enumerable.Range(0, 8).Where(bit => (route >> bit) % 2 == 1).Select(bit => $"await Call{bit}();")
+            select $$"""app.MapGet("/r{{route / 16}}/r{{route % 16}}", async () => { {{string.Concat(calls)}} });""";
+        var methods = Enumerable
+            .Range(0, 8)
+            .Select(bit => $"""static Task Call{bit}() => new HttpClient().GetStringAsync("https://api.vendor{bit}.com/");""");
+        var system = new SmallSystem().AddProgram("desk", "", string.Join('\n', routes.Concat(methods))).Deploy("desk", 2);
+
+        Assert.Matches(@"api.vendor0.com +128 of 256 routes", await GetScreenAsync(system));
+    }
+
+    [Fact]
+    public async Task A_client_that_no_route_reaches_is_not_required()
+    {
+        var system = CreateDesk(
+            Postgres,
+            types: """class Old { public void Run() => new Microsoft.Data.SqlClient.SqlConnection("Server=old").Open(); }"""
+        );
+
+        Assert.Empty(await system.Deploy("desk", 2).Deploy("old", 1).GetSinglePointsAsync());
+    }
+
+    [Fact]
+    public async Task A_stream_of_an_unknown_type_is_no_file_server()
+    {
+        var system = CreateDesk(
+            Postgres,
+            """app.MapPost("/log", (Missing body) => new StreamReader(body.Stream).ReadToEnd());"""
+        );
+
+        Assert.DoesNotContain("file server", await GetScreenAsync(system), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(".ValidateOnStart()", EntryKind.Startup, DependencyStrength.Hard)]
+    [InlineData("", EntryKind.Other, DependencyStrength.Unknown)]
+    public async Task An_options_validator_is_no_route(string validation, EntryKind caller, DependencyStrength strength)
+    {
+        var system = CreateDesk(
+            $"{Postgres} builder.Services.AddSingleton<IValidateOptions<Loan>, Rules>().AddOptions<Loan>(){validation};",
+            types: """
+            class Rules(Db db) : IValidateOptions<Loan>
+            {
+                public ValidateOptionsResult Validate(string? name, Loan loan) => ValidateOptionsResult.Fail($"{db.Loans.Count()}");
+            }
+            """
+        );
+
+        var assessment = await system.ScanAsync();
+
+        Assert.Equal(strength, assessment.System.Projects[0].Entries.Single(e => e.Kind == caller).Needs.Single().Level);
+        Assert.Contains("desk (2 routes)", GetScreen(assessment), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_GraphQL_query_type_is_a_route()
+    {
+        var system = CreateDesk(
+            Postgres + "builder.Services.AddGraphQLServer().AddQueryType<Query>();",
+            types: "class Query { public int Count(Db db) => db.Loans.Count(); }"
+        );
+
+        Assert.Matches(@"PostgreSQL \(Main\) +2 of 3 routes", await GetScreenAsync(system));
+    }
+
+    [Fact]
+    public async Task A_view_with_a_syntax_error_does_not_replace_Main()
+    {
+        var system = CreateDesk("")
+            .AddFile(
+                "desk/Program.cs",
+                """class Start { static void Main() { var app = WebApplication.Create(); app.MapGet("/", () => 1); app.Run(); } }"""
+            )
+            .AddFile("desk/Pages/Bad.cshtml", "@functions {\n#if NEVER\n{{\n#endif\n}}\nConsole.WriteLine();\n}");
+
+        Assert.Contains("desk (1 route)", await GetScreenAsync(system), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Removing_the_address_of_a_store_is_a_new_unknown()
+    {
+        var system = CreateDesk(Postgres).Deploy("db", 1, image: "postgres:17");
+        var before = await system.Deploy("desk", 2, SmallSystem.FormatVariable("Main", "Host=db;Port=80")).ScanAsync();
+        var after = await system.Deploy("desk", 2).ScanAsync();
+
+        Assert.Contains(BaselineComparison.Compare(after, BaselineBuilder.Build(before)).Findings, f => f.RuleId == "SPOF7071");
+        Assert.DoesNotContain(BaselineComparison.Compare(after, BaselineBuilder.Build(after)).Findings, f =>
+            f.RuleId == "SPOF7071"
+        );
+    }
+
+    [Fact]
+    public async Task An_address_for_other_environments_does_not_replace_that_of_production()
+    {
+        const string Setup = """
+            builder.Services.AddAuthentication().AddJwtBearer(o =>
+            {
+                if (builder.Environment.IsProduction()) { o.Authority = "https://id.vendor.com"; }
+                else { o.Authority = "https://test.vendor.com"; }
+            });
+            """;
+        var system = new SmallSystem().AddProgram(
+            "desk",
+            Setup,
+            """app.MapGet("/", () => 1).RequireAuthorization();""",
+            packages: "Microsoft.AspNetCore.Authentication.JwtBearer"
+        );
+
+        Assert.Matches(@"\? id.vendor.com +sign-in", await GetScreenAsync(system));
+    }
+
+    [Fact]
+    public async Task The_providers_of_one_context_get_one_warning_about_retries()
+    {
+        var assessment = await CreateDesk(Providers).Deploy("desk", 2, Secrets).ScanAsync();
+
+        Assert.Single(assessment.Findings, f => f is { RuleId: "SPOF2003", Level: FindingLevel.Warning });
+    }
+
+    [Theory]
+    [InlineData("acme/side", "OTEL_EXPORTER_OTLP_ENDPOINT", FindingLevel.Note)]
+    [InlineData("vendor/side", null, FindingLevel.Note)]
+    [InlineData("acme/side", null, FindingLevel.Error)]
+    [InlineData("vendor/side", "Search__Url", FindingLevel.Error)]
+    public async Task A_public_workload_is_a_note_only_if_the_primary_function_does_not_need_it(
+        string image,
+        string? variable,
+        FindingLevel level
+    )
+    {
+        var system = CreateDesk(Postgres)
+            .Deploy("desk", 2, variable is null ? "" : SmallSystem.FormatVariable(variable, "http://side"))
+            .Deploy("side", 1, image: image)
+            .AddObject("v1", "Service", "door", "spec: { type: LoadBalancer, selector: { app: side }, ports: [{ port: 80 }] }");
+
+        var assessment = await system.ScanAsync();
+
+        Assert.Equal(level, assessment.Findings.Single(f => f is { RuleId: "SPOF7001", NodeName: "side" }).Level);
+        Assert.Equal(
+            level == FindingLevel.Note,
+            GetScreen(assessment).Contains("Assumed not to serve users", StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
+    public async Task A_Compose_host_is_one_row_and_the_file_of_a_side_tool_is_only_listed()
+    {
+        var system = CreateDesk(Postgres)
+            .AddFile("compose.yaml", "services: { desk: { image: acme/desk, ports: ['80:80'] }, db: { image: postgres } }")
+            .AddFile("phone/compose.yaml", "services: { packer: { image: acme/packer } }");
+
+        var screen = await GetScreenAsync(system);
+
+        Assert.Contains(": 1 single point of failure", screen, StringComparison.Ordinal);
+        Assert.Matches("✖ host of db, desk +everything +one host", screen);
+        Assert.Contains("Also found: compose:phone", screen, StringComparison.Ordinal);
+        Assert.DoesNotContain("two instances", screen, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_question_ranks_by_its_loss_and_the_first_row_with_a_fix_is_recommended()
+    {
+        const string Routes = """
+            app.MapGet("/count", (Db db) => db.Loans.CountAsync());
+            app.MapPost("/pay", () => new HttpClient().PostAsync("https://api.stripe.com/v1/charges", null));
+            """;
+
+        var screen = await GetScreenAsync(CreateDesk(Postgres, Routes).Deploy("desk", 2));
+
+        Assert.Matches(
+            @"Fix\n\? PostgreSQL \(Main\) +2 of 4 routes +not in files.*\n✖ api.stripe.com +POST /pay +no fallback.*\n +desk/Program.cs:\d",
+            screen
+        );
+        Assert.Contains("Fix first: api.stripe.com", screen, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("not .Values.password", false)]
+    [InlineData("eq .Values.mode \"old\"", true)]
+    public async Task A_chart_is_invalid_only_if_it_fails_for_a_value_that_is_set(string condition, bool isInvalid)
+    {
+        var system = new SmallSystem()
+            .AddFile("chart/Chart.yaml", "apiVersion: v2\nname: desk\nversion: 1.0.0")
+            .AddFile("chart/values.yaml", "password: ''\nmode: old")
+            .AddFile("chart/templates/check.yaml", "{{ if " + condition + " }}{{ fail \"No\" }}{{ end }}");
+
+        Assert.Equal(isInvalid, (await system.ScanAsync()).System.Gaps.Any(gap => gap.IsError));
+    }
+
+    [Fact]
+    public async Task A_template_that_tests_another_does_not_supply_its_values()
+    {
+        const string Template = """
+            param count int
+            resource app 'Microsoft.App/containerApps@2024-03-01' = {
+              name: 'desk'
+              properties: { template: { containers: [{ name: 'main', image: 'desk' }], scale: { minReplicas: count } } }
+            }
+            """;
+        var system = new SmallSystem()
+            .AddFile("infra/main.bicep", Template)
+            .AddFile("infra/main.parameters.json", """{ "parameters": { "count": { "value": 1 } } }""")
+            .AddFile("infra/main.test.bicep", "module test 'main.bicep' = {\n name: 'test'\n params: { count: 3 }\n}");
+
+        Assert.Equal("desk", Assert.Single(await system.GetSinglePointsAsync()).NodeName);
+    }
+
+    [Fact]
+    public async Task A_Helm_command_in_any_input_of_an_action_sets_values()
+    {
+        const string Deployment = """
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: desk }
+            spec:
+              replicas: {{ .Values.replicas }}
+              template: { spec: { containers: [{ name: main, image: desk }] } }
+            """;
+        const string Workflow = """
+            on: push
+            jobs:
+              prod:
+                environment: prod
+                steps: [{ uses: acme/run@v1, with: { lines: helm upgrade --install desk chart --set replicas=3 } }]
+            """;
+        var system = new SmallSystem()
+            .AddFile("chart/Chart.yaml", "apiVersion: v2\nname: desk\nversion: 1.0.0")
+            .AddFile("chart/values.yaml", "replicas: 1")
+            .AddFile("chart/templates/desk.yaml", Deployment)
+            .AddFile(".github/workflows/release.yml", Workflow);
+
+        Assert.Equal(3, (await system.ScanAsync()).System.AnalyzedTargets.Single().Components.Single().Instances.Min);
+    }
+
+    private static SmallSystem CreateDesk(string setup, string routes = "", string types = "") =>
+        new SmallSystem()
+            .AddProgram(
+                "desk",
+                setup,
+                """app.MapGet("/", () => "open"); app.MapGet("/loans", (Db db) => db.Loans.ToListAsync());""" + routes,
+                "class Loan; class Db(DbContextOptions<Db> options) : DbContext(options) { public DbSet<Loan> Loans => Set<Loan>(); }"
+                    + types,
+                "Npgsql.EntityFrameworkCore.PostgreSQL",
+                "Microsoft.EntityFrameworkCore.SqlServer"
+            )
+            .AddUsings("desk", "Microsoft.EntityFrameworkCore", "Microsoft.Extensions.Options");
+
+    private static async Task<string> GetScreenAsync(SmallSystem system) => GetScreen(await system.ScanAsync());
+
+    private static string GetScreen(Assessment assessment)
+    {
+        using var text = new StringWriter { NewLine = "\n" };
+        new TextReport(text, assessment, TextDetail.Minimal).Write();
+        return text.ToString();
+    }
+}
