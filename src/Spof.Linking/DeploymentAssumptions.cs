@@ -91,6 +91,16 @@ internal static class DeploymentAssumptions
             );
         }
 
+        if (targets.SelectMany(t => t.Dependencies).Any(d => d.IsAssumed && !new NodeId(d.Targets[0]).IsUndeclared))
+        {
+            assumptions.Add(
+                new Assumption(
+                    "declared-server-is-used",
+                    "A client whose address is not in the files uses the declared server that fits it."
+                )
+            );
+        }
+
         var sideWorkloads = targets
             .Where(t => t.Role == TargetRole.Analyzed)
             .SelectMany(t => t.EntryPoints)

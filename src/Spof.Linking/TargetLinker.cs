@@ -220,7 +220,7 @@ internal sealed class TargetLinker(
             new MissingAddressLinker(graph, linker).LinkClients();
         }
 
-        ProviderChoices.RequireCommonServers(graph);
+        ProviderEdges.AddProviderEdges(graph);
     }
 
     private TargetGraph CreateGraph(TargetDeclaration declaration)

@@ -17,7 +17,9 @@ internal sealed class RecoveryDowntime(TargetIndex index, AvailabilityDefaults d
     public EntryPointAvailability AddTo(EntryPointAvailability estimate, EntryPoint entryPoint)
     {
         var component = index.IndexOf(entryPoint.ComponentId);
-        return index.SlowRecoveries.Where(recovery => recovery.DownComponents.Contains(component)).Aggregate(estimate, Add);
+        return index
+            .SlowRecoveries.Where(recovery => recovery.PossiblyDownComponents.Contains(component))
+            .Aggregate(estimate, Add);
     }
 
     private EntryPointAvailability Add(EntryPointAvailability estimate, SlowRecovery recovery)

@@ -27,7 +27,7 @@ internal sealed class ServingDependencies
     public IEnumerable<Dependency> GetIncoming(int component) => _byTarget[component];
 
     /// <summary>Returns the components that fail while the calls of a dependency fail; none for incidental background work.</summary>
-    public HashSet<int> FindRequiringComponents(Dependency failing)
+    public HashSet<int> FindRequiringComponents(Dependency failing, DependencyStrength minStrength = DependencyStrength.Hard)
     {
         var found = new HashSet<int>();
         var isServing = ComponentCallGraph.IsOnRequestPath(failing, _index.BackgroundRoles[_index.IndexOf(failing.From)]);
@@ -35,7 +35,7 @@ internal sealed class ServingDependencies
         while (pending.TryPop(out var dependency))
         {
             var caller = _index.IndexOf(dependency.From);
-            if (IsRequired(dependency) && found.Add(caller))
+            if (dependency.Strength >= minStrength && dependency.Needed >= dependency.Targets.Length && found.Add(caller))
             {
                 foreach (var incoming in _byTarget[caller])
                 {

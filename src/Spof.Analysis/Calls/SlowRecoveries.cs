@@ -8,12 +8,14 @@ namespace Spof.Analysis.Calls;
 /// <param name="Delay">The behavior of the client.</param>
 /// <param name="Dependency">The first call that uses the client.</param>
 /// <param name="DownComponents">The indexes of the components that fail until the client recovers.</param>
+/// <param name="PossiblyDownComponents">Those, and the components that may fail because a strength is unknown.</param>
 internal sealed record SlowRecovery(
     string CallerId,
     Component Server,
     RecoveryDelay Delay,
     Dependency Dependency,
-    IReadOnlySet<int> DownComponents
+    IReadOnlySet<int> DownComponents,
+    IReadOnlySet<int> PossiblyDownComponents
 );
 
 /// <summary>Finds the recovery delays of clients whose triggers can occur at the servers that they are deployed with.</summary>
@@ -37,7 +39,10 @@ internal static class SlowRecoveries
         {
             var (dependency, delay, server) = uses[0];
             var down = uses.SelectMany(use => index.ServingDependencies.FindRequiringComponents(use.Dependency));
-            return new(callerId, server, delay, dependency, down.ToHashSet());
+            var possiblyDown = uses.SelectMany(use =>
+                index.ServingDependencies.FindRequiringComponents(use.Dependency, DependencyStrength.Unknown)
+            );
+            return new(callerId, server, delay, dependency, down.ToHashSet(), possiblyDown.ToHashSet());
         }
     }
 

@@ -308,6 +308,15 @@ public sealed class BaselineComparison
             matches = _baselineEntryPointsByName[now.Name].Where(e => e.TargetId == target);
         }
 
+        // An entry point that has gained no route is compared only with itself, not with the other work of its program.
+        var same = matches
+            .Where(e => e.Id == now.Id && e.Routes.IsEmpty == now.Routes.IsEmpty && !now.Routes.Except(e.Routes).Any())
+            .ToList();
+        if (same.Count > 0)
+        {
+            return same;
+        }
+
         return matches.Where(e => e.Routes.IsEmpty || now.Routes.IsEmpty || e.Routes.Intersect(now.Routes).Any());
     }
 

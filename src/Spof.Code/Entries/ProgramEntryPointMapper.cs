@@ -70,6 +70,8 @@ internal static class ProgramEntryPointMapper
             [
                 .. results
                     .Select(result => ToModel(result, evidencePool))
+                    .GroupBy(entry => (entry.Kind, entry.Name))
+                    .SelectMany(namesakes => namesakes.Select(NumberIfRedacted))
                     .OrderBy(entry => entry.Kind)
                     .ThenBy(entry => entry.Name, StringComparer.Ordinal),
             ],
@@ -144,6 +146,15 @@ internal static class ProgramEntryPointMapper
         dependency.Address is { } address
             ? AddressMapper.ToCodeAddress(address, dependency.Server.ConnectionStringFormat)
             : declaredById[dependency.Id].Address;
+
+    /// <summary>Keeps routes apart that differ only in a redacted segment.</summary>
+    private static ProgramEntry NumberIfRedacted(ProgramEntry entry, int index) =>
+        index > 0 && entry.Name.Contains(Redaction.Mask, StringComparison.Ordinal)
+            ? entry with
+            {
+                Name = $"{entry.Name}{ProgramEntry.NumberPrefix}{index + 1}",
+            }
+            : entry;
 
     private static MessageUse ToModel(MessageFact message, bool declaresQueues) =>
         new(

@@ -14,65 +14,6 @@ internal sealed class ProviderChoices(IEnumerable<CodeDependency> dependencies, 
     public static HashSet<string> GetUndecidedIds(CodeProject? program) =>
         [.. (program?.Entries ?? []).SelectMany(entry => entry.Needs).Where(IsUndecided).Select(use => use.Dependency)];
 
-    /// <summary>Makes a server a hard dependency of each route or job whose alternatives all lead to it.</summary>
-    public static void RequireCommonServers(TargetGraph graph)
-    {
-        var required = new HashSet<Dependency>(ReferenceEqualityComparer.Instance);
-        foreach (var component in graph.Components)
-        {
-            if (graph.GetProgram(component) is not { } program || GetUndecidedIds(program).Count == 0)
-            {
-                continue;
-            }
-
-            var unlinkedIds = graph
-                .GetUnlinkedClients()
-                .Where(c => c.Key.From == component.Id)
-                .Select(c => c.Client.Id)
-                .ToHashSet();
-            var edges = graph
-                .GetDependencies(component.Id)
-                .Where(d => d.CodeDependencyIds.Length == 1)
-                .ToLookup(d => d.CodeDependencyIds[0]);
-            graph.SetProgram(component.Id, program with { Entries = [.. program.Entries.Select(RequireCommonServer)] });
-
-            ProgramEntry RequireCommonServer(ProgramEntry entry)
-            {
-                var ids = entry.Needs.Where(IsUndecided).Select(use => use.Dependency).ToHashSet();
-                if (entry.Kind is EntryKind.Startup or EntryKind.Health || ids.Overlaps(unlinkedIds))
-                {
-                    return entry;
-                }
-
-                var common = ids.SelectMany(id => edges[id])
-                    .GroupBy(edge => GetStoreKind(graph.FindComponent(edge.Targets[0])!))
-                    .Where(choice => choice.Count() > 1 && choice.All(edge => edge.Targets.SequenceEqual(choice.First().Targets)))
-                    .SelectMany(choice => choice)
-                    .ToList();
-                required.UnionWith(common);
-                return entry with
-                {
-                    Needs =
-                    [
-                        .. entry.Needs.Select(use =>
-                            IsCommon(use) ? use with { Level = DependencyStrength.Hard, Reason = null } : use
-                        ),
-                    ],
-                };
-
-                bool IsCommon(ProgramEntryDependency use) =>
-                    IsUndecided(use) && common.Exists(edge => edge.CodeDependencyIds[0] == use.Dependency);
-            }
-        }
-
-        if (required.Count > 0)
-        {
-            graph.ReplaceDependencies(d =>
-                required.Contains(d) ? d with { Strength = DependencyStrength.Hard, Unknowns = [] } : d
-            );
-        }
-    }
-
     public static ComponentKind GetStoreKind(Component server) => server.BackingStore ?? server.Kind;
 
     /// <summary>Keeps <see cref="ProgramEntryDependency.IsAlternative"/> only where one of the alternatives is certainly used.</summary>
@@ -90,7 +31,7 @@ internal sealed class ProviderChoices(IEnumerable<CodeDependency> dependencies, 
         };
     }
 
-    private static bool IsUndecided(ProgramEntryDependency use) =>
+    public static bool IsUndecided(ProgramEntryDependency use) =>
         use is { IsAlternative: true, Level: DependencyStrength.Unknown };
 
     private static IEnumerable<SettingCondition> GetTerms(ProgramEntryDependency use)

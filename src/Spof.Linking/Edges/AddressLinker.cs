@@ -95,6 +95,7 @@ internal sealed class AddressLinker(
         var componentIds = ImmutableArray.CreateBuilder<string>(endpoints.Length);
         var providedAccess = (AccessModes)0;
         var isMatchedByName = false;
+        var isCalledExplicitly = caller.Client is { Technology: TechnologyIds.Http, Strength: DependencyStrength.Hard };
         var isSoft = endpoints.Length > 0;
         foreach (var endpoint in endpoints)
         {
@@ -123,7 +124,7 @@ internal sealed class AddressLinker(
                 isSoft &=
                     isInCallersCluster
                     || ExternalHosts.IsTelemetry(endpoint.Host)
-                    || ComponentClassifier.IsTelemetrySink(graph.FindComponent(id)!);
+                    || (ComponentClassifier.IsTelemetrySink(graph.FindComponent(id)!) && !isCalledExplicitly);
                 if (matchKind != HostMatchKind.OtherRepository)
                 {
                     graph.CountEndpoint(resolved: matchKind != HostMatchKind.UnknownHost);

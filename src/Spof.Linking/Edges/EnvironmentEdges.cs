@@ -178,7 +178,7 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
                 Strength = strength,
                 Phase = phase,
                 Reaches = linked.ProvidedAccess,
-                IsTelemetry = ConfigurationKey.IsTelemetryKey(ConfigurationKey.Normalize(variable.Key)),
+                IsTelemetry = variable.Key.StartsWith("OTEL_EXPORTER_", StringComparison.Ordinal),
                 Evidence = chain,
                 Unknowns = strength switch
                 {

@@ -84,7 +84,7 @@ internal sealed class MissingAddressLinker(TargetGraph graph, AddressLinker link
 
         return endpoint.IsSoft
             ? new(client, Server: null)
-            : new(client, _undeclared.GetOrAddForCandidates(client, sameProduct)) { Candidates = sameProduct };
+            : new(client, CandidateStores.GetOrAdd(graph, sameProduct)) { Candidates = sameProduct };
     }
 
     private HashSet<string> GetUndecidedIds(string callerId) =>
@@ -244,7 +244,7 @@ internal sealed class MissingAddressLinker(TargetGraph graph, AddressLinker link
     {
         var strength = client.AlternativeTo.IsEmpty ? CodeEdges.GetStrength(client) : DependencyStrength.Soft;
         var evidence = CodeEdges.GetCodeEvidence(client);
-        if (!server.IsUndeclared || !server.Instances.IsUnknown)
+        if (!server.IsUndeclared || server.CandidateIds is not null)
         {
             var assumption = $"'{server.Name}' is assumed to be the server of '{client.Address.Key ?? client.Name}'";
             evidence = evidence.Add(server.Evidence[^1] with { Text = assumption, How = EvidenceCertainty.Inferred });

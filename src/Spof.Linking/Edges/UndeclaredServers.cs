@@ -40,68 +40,12 @@ internal sealed class UndeclaredServers(TargetGraph graph, IEnumerable<CodeDepen
         var kind = ComponentClassifier.GetExpectedKind(client.Technology)!.Value;
         var evidence = CodeEdges.GetCodeEvidence(client).FirstOrDefault() ?? graph.FindComponent(endpoint.From)!.Evidence[^1];
         var reason = $"its address is not in the scanned files: {endpoint.Reason}";
-        return Add(ComponentFactory.CreateExternalHost(new(name), kind, product, reason, evidence) with { Id = id });
-    }
-
-    /// <summary>
-    /// Returns a component that represents whichever of several stores a client uses, and that has the facts they all share.
-    /// Returns null if they differ in their redundancy.
-    /// </summary>
-    public Component? GetOrAddForCandidates(CodeDependency client, List<Component> candidates)
-    {
-        if (
-            candidates.Count < 2
-            || candidates
-                .DistinctBy(c =>
-                    (c.CanFail, c.Instances.Min, c.Required.Min, c.RequiredToWrite?.Min, c.Replication, c.Failover.Kind)
-                )
-                .Count() > 1
-            || !candidates[0].CanFail
-        )
-        {
-            return null;
-        }
-
-        var first = candidates[0];
-        if (
-            candidates.Exists(other =>
-                !other.Placements.Select(DescribePlacement).SequenceEqual(first.Placements.Select(DescribePlacement))
-            )
-        )
-        {
-            return null;
-        }
-
-        var names = candidates.Select(c => c.Name).Order(StringComparer.Ordinal).ToArray();
-        var id = NodeId.FormatUndeclared(client.Technology, string.Join('+', names));
-        var choice = names.Length > 2 ? $"1 of {names.Length}" : Phrases.FormatChoice(names);
-        return graph.FindComponent(id)
-            ?? Add(
-                first with
-                {
-                    Id = id,
-                    Name = $"{first.Technology} ({choice})",
-                    CandidateIds = [.. candidates.Select(c => c.Id)],
-                    Aliases = [],
-                    Checks = [],
-                    Defects = null,
-                    DrainBlockedBy = null,
-                    UpdateAt = null,
-                    Capacity = null,
-                }
-            );
-
-        static string DescribePlacement(Placement placement) =>
-            $"{placement.Kind} {placement.Together} {string.Join(' ', placement.Shares)}";
+        var server = ComponentFactory.CreateExternalHost(new(name), kind, product, reason, evidence) with { Id = id };
+        graph.AddComponent(server);
+        return server;
     }
 
     /// <summary>Returns the key of a client. If it could not be traced, the client is assumed to use the usual key of its product.</summary>
     private string? FindKey(CodeDependency client) =>
         client.Address.Key ?? _keysByTechnology[client.Technology].GroupBy(key => key).MaxBy(uses => uses.Count())?.Key;
-
-    private Component Add(Component server)
-    {
-        graph.AddComponent(server);
-        return server;
-    }
 }

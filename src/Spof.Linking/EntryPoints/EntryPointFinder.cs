@@ -57,12 +57,18 @@ internal sealed class EntryPointFinder(
         var reachableIds = new ComponentReachability(graph).GetReachableIds(found.Values.Select(e => e.ComponentId));
         AddBackgroundEntryPoints(reachableIds, found);
 
-        return [.. found.Values];
+        // Where nothing else runs, a dashboard with a public ingress is the product.
+        var hasOnlyTools = projects.Count == 0 && found.Values.All(e => e.Tier == EntryPoint.SideTier);
+        return [.. found.Values.Select(e => hasOnlyTools && IsPublicDashboard(e) ? e with { Tier = UserFacingTier } : e)];
     }
 
     private bool IsWebProgram(Component component) =>
         graph.GetProgram(component) is { Kind: ProjectKind.Web } program
         && program.Entries.Any(BufferedConsumers.IsRequestHandler);
+
+    private bool IsPublicDashboard(EntryPoint entryPoint) =>
+        entryPoint.Kind == EntryPointKind.Ingress
+        && IsServedOnlyBy(graph.FindComponent(entryPoint.ComponentId)!, c => c.Technology == ProductImages.Dashboard);
 
     private IEnumerable<EntryPoint> GetEntryPointsForExposure(ExposureDeclaration exposure)
     {
@@ -195,7 +201,7 @@ internal sealed class EntryPointFinder(
             var isConsumer =
                 IsConsumer(component)
                 || workload.Cloud?.IsWorker == true
-                || (workload.Role == WorkloadRole.Service && IsConsoleWorker(component))
+                || (workload.Role == WorkloadRole.Service && WorksOnStores(workload, component, reached))
                 || graph.GetProgram(component)?.Entries.Any(e => e.Kind == EntryKind.Consumer) == true;
             if (workload.Role == WorkloadRole.ScheduledJob || isConsumer)
             {
@@ -232,8 +238,22 @@ internal sealed class EntryPointFinder(
             && (project.Kind == ProjectKind.Worker || IsBackgroundOnly(graph.GetProgram(component) ?? project))
         );
 
-    private bool IsConsoleWorker(Component component) =>
-        graph.GetProgram(component)?.Kind == ProjectKind.Console && GetDirectDependencies(component).Any(IsStore);
+    /// <summary>Returns true for a console program that uses a store, or a workload without an address that requires a store of the system.</summary>
+    private bool WorksOnStores(WorkloadDeclaration workload, Component component, HashSet<string> reached)
+    {
+        if (graph.GetProgram(component) is { } program)
+        {
+            return program.Kind == ProjectKind.Console && GetDirectDependencies(component).Any(IsStore);
+        }
+
+        var requiredIds = graph
+            .GetOwnDependencies(component.Id)
+            .Where(d => d.Strength == DependencyStrength.Hard)
+            .SelectMany(d => d.Targets);
+        return component is { Kind: ComponentKind.Workload, Technology: null }
+            && requiredIds.Any(id => reached.Contains(id) && IsStore(graph.FindComponent(id)!))
+            && !graph.Declaration.Names.Any(name => name.WorkloadIds.Contains(workload.Id));
+    }
 
     /// <summary>Returns true if a project processes messages or runs jobs, and serves no requests except health checks.</summary>
     private static bool IsBackgroundOnly(CodeProject project) =>

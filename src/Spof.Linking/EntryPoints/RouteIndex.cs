@@ -74,7 +74,7 @@ internal sealed class RouteIndex<T>
 
     private static (string Method, string[] Path) ParseRoute(string route)
     {
-        var parts = route.Split(' ', 2);
+        var parts = route.Split(ProgramEntry.NumberPrefix)[0].Split(' ', 2);
         return (parts[0], parts.Length == 1 ? [] : parts[1].Split('/', StringSplitOptions.RemoveEmptyEntries));
     }
 

@@ -54,14 +54,17 @@ internal sealed class SideWorkloads(TargetGraph graph)
             .Dependencies.Where(d => d.Phase != UsagePhases.Startup && graph.FindComponent(d.From) is { CanFail: true })
             .SelectMany(d => d.Targets, (call, id) => (Call: call, graph.FindComponent(id)?.Id))
             .ToLookup(pair => pair.Id, pair => pair.Call);
+        var rootIds = entryPoints.Where(e => e.Kind == EntryPointKind.Root).Select(e => e.ComponentId).ToHashSet();
         var servers = entryPoints.SelectMany(GetServers).Distinct();
         return [.. servers.Where(id => !primaryIds.Contains(id) && (ReceivesOnlyTelemetry(id) || IsUnrelatedProduct(id)))];
 
         bool ReceivesOnlyTelemetry(string id) => callsByTarget[id].Any() && callsByTarget[id].All(call => call.IsTelemetry);
 
-        // A front end of the same team may call the programs only from the browser, which no file shows.
+        // A front end of the same team may call the programs only from the browser, which no file shows. Where no way in is
+        // declared, a workload without callers may be that way, as a tunnel is.
         bool IsUnrelatedProduct(string id) =>
             programIds.Count > 0
+            && !rootIds.Contains(id)
             && graph.FindComponent(id)!.Kind == ComponentKind.Workload
             && _containersById[id].Any()
             && _containersById[id].All(IsPublicImageOfOtherPublisher)
@@ -75,7 +78,7 @@ internal sealed class SideWorkloads(TargetGraph graph)
     }
 
     /// <summary>Returns the workloads that handle the requests of an entry point, without the proxies in front of them.</summary>
-    private List<string> GetServers(EntryPoint entryPoint)
+    public List<string> GetServers(EntryPoint entryPoint)
     {
         var path = ComponentReachability.GetTransitiveClosure([entryPoint.ComponentId], id =>
             graph.FindComponent(id)?.Kind == ComponentKind.Route ? GetTargets(id) : []

@@ -53,6 +53,11 @@ internal static class ConfiguredEntryPoints
                 }
             }
 
+            if (setting is { Path: null, Tier: EntryPoint.SideTier } && selection.Component is { } demoted)
+            {
+                matched |= DemoteRoutesTo(graph, demoted, result);
+            }
+
             if (!matched && setting.Path is null && selection.Component is { } named)
             {
                 matched = true;
@@ -155,6 +160,25 @@ internal static class ConfiguredEntryPoints
     }
 
     private static string GetPath(EntryPoint entry) => ChildId.ParseOutermost(entry.Id).Name ?? "";
+
+    /// <summary>Takes the ingress and proxy routes to a workload out of the primary function. Returns false if there are none.</summary>
+    private static bool DemoteRoutesTo(TargetGraph graph, Component workload, List<EntryPoint> entryPoints)
+    {
+        var sideWorkloads = new SideWorkloads(graph);
+        var routes = entryPoints
+            .Index()
+            .Where(e => sideWorkloads.GetServers(e.Item) is [var only] && only == workload.Id)
+            .ToList();
+        routes.ForEach(route =>
+            entryPoints[route.Index] = route.Item with
+            {
+                Tier = EntryPoint.SideTier,
+                IsTierGuessed = false,
+                IsSideWorkload = false,
+            }
+        );
+        return routes.Count > 0;
+    }
 
     /// <summary>
     /// Merges the entry points of one component, such as two ports, unless the user configured them differently.

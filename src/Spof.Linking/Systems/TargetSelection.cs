@@ -51,11 +51,15 @@ internal sealed class TargetSelection
             .DefaultIfEmpty()
             .Min();
 
+        var hasUnreadDeployment = manifests.Gaps.Any(g =>
+            g.Deploys is not null && NonProductFolders.GetPurpose(g.At.Path) == FolderPurpose.Product
+        );
         var analyzed = requestedTarget is not null
             ? [.. deployments.Where(f => f.Target.Id == requestedTarget || f.Target.Name == requestedTarget)]
             : SelectClosestToProduction([
                 .. candidates.Where(f =>
-                    f.Purpose <= _analyzedPurpose || f is { Purpose: FolderPurpose.Example, HasProductionProjects: true }
+                    f.Purpose <= _analyzedPurpose
+                    || (f is { Purpose: FolderPurpose.Example, HasProductionProjects: true } && !hasUnreadDeployment)
                 ),
             ]);
         if (requestedTarget is null && !options.IsFragment)

@@ -52,6 +52,9 @@ public sealed record ProgramEntry(
     /// Empty if it exists regardless of settings.
     /// </summary>
     public ImmutableArray<SettingCondition> When { get; init; } = [];
+
+    /// <summary>The text between a redacted name and the number that makes it unique.</summary>
+    public const string NumberPrefix = " no. ";
 }
 
 /// <summary>A dependency that a route, consumer or job reaches.</summary>

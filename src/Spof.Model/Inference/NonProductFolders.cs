@@ -33,16 +33,7 @@ public static class NonProductFolders
     private static readonly string[] TopLevelTestFolderNames = ["test", "benchmark", "benchmarks", "perf", "fuzz"];
     private static readonly string[] TestFolderSuffixes = [".Test", "Tests", "-tests", ".Specs", ".Benchmarks"];
     private static readonly string[] DocumentationFolderNames = ["docs", "doc", "documentation"];
-    private static readonly string[] ExampleFolderNames =
-    [
-        "samples",
-        "sample",
-        "examples",
-        "example",
-        "demos",
-        "playground",
-        "workshop",
-    ];
+    private static readonly string[] ExampleFolderNames = ["samples", "sample", "examples", "example", "demos", "playground"];
     private static readonly string[] TopLevelToolFolderNames = ["tools", "build", "eng", "scripts", "hack", ".github"];
 
     /// <summary>Returns the reason why a file is always excluded from the system, or null if it may belong to it.</summary>
@@ -94,7 +85,7 @@ public static class NonProductFolders
             return (FolderPurpose.Tool, "a development container is not a deployment");
         }
 
-        if (IsNameIn(ExampleFolderNames) && (depth < 2 || char.IsLower(name[0])))
+        if ((IsNameIn(ExampleFolderNames) && (depth < 2 || char.IsLower(name[0]))) || (depth == 0 && name == "workshop"))
         {
             return (FolderPurpose.Example, null);
         }

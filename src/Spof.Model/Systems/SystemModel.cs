@@ -245,7 +245,7 @@ public sealed record Dependency
     [JsonIgnore]
     public bool IsForOwnEndpointsOnly { get; init; }
 
-    /// <summary>True if the caller only sends telemetry. Used only to build the graph.</summary>
+    /// <summary>True if a variable of an OpenTelemetry exporter names the target. Used only to build the graph.</summary>
     [JsonIgnore]
     public bool IsTelemetry { get; init; }
 

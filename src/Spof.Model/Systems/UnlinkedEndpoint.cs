@@ -62,7 +62,7 @@ public sealed record UnlinkedEndpoint(
             return Key is null || Key == Text ? Text : $"{Text} ({Key})";
         }
 
-        if (server.IsGeneralPurpose && !IsNamedAfterClient && Key is null)
+        if (server.IsGeneralPurpose && server != Server.OpenId && !IsNamedAfterClient && Key is null)
         {
             return Text;
         }

@@ -1,5 +1,6 @@
 using Spof.Analysis;
 using Spof.Libraries;
+using Spof.Text;
 
 namespace Spof.Reporting;
 
@@ -152,7 +153,11 @@ internal sealed class FailureModeBuilder
 
         if (component is null && finding is null)
         {
-            return CreateQuestion(ShortenKey(id), loss);
+            var isLocal = _unresolvedByName[id]
+                .All(u =>
+                    u.Key is null && HostClassifier.Classify(u.Text, HostClassifierOptions.Empty).Class == HostClass.Loopback
+                );
+            return isLocal ? null : CreateQuestion(ShortenKey(id), loss);
         }
 
         // A development setup shows what the programs require, but not how production runs it.
@@ -259,7 +264,7 @@ internal sealed class FailureModeBuilder
         }
 
         var loss = _losses.Calculate(uses, IsUnlikelyDatabase(id) ? null : FindKind(id));
-        return finding is { Modes: [OperationMode.Write, ..] } ? loss with { Text = "writes of " + loss.Text } : loss;
+        return finding is { Modes: [OperationMode.Write, ..] } ? loss with { Text = loss.Text + " (writes)" } : loss;
     }
 
     private ComponentKind? FindKind(string id)

@@ -26,6 +26,7 @@ internal sealed class ScanHeadline
     /// <summary>True if the deployment was analyzed with full coverage and has no certain or possible SPOF.</summary>
     public bool IsAllClear =>
         _assessment.Basis == AssessmentBasis.Deployment
+        && !FailureModes.ServedBy.IsEmpty
         && SpofCount + FailureModes.QuestionCount == 0
         && !_assessment.UnacceptedFindings.Any(IsPossibleSpof)
         && !Findings.Any(f => f.RuleId == RuleIds.SlowRecovery)

@@ -31,7 +31,9 @@ internal sealed class ScanHeader(
             FormatListToFit(GetSources(), list => $"Analyzed: {list}{coverage}"),
             .. details is null ? [] : new[] { details },
         ];
-        var joined = string.Join(". ", sentences);
+        var joined = FormatListToFit(GetSources(), list =>
+            string.Join(". ", [$"Analyzed: {list}{coverage}", .. sentences.Skip(1)])
+        );
         lines.AddRange(joined.Length <= screen.Width ? Wrap(joined) : sentences.SelectMany(Wrap));
         return lines;
 

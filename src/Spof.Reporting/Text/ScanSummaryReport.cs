@@ -14,7 +14,7 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
     private const int MaxRows = 24;
 
     private const int MaxRemarkLines = 2;
-    private const int MinTableRows = 6;
+    private const int MinTableRows = 5;
     private const int LinesOfOneFinding = 4;
 
     public void Write()
@@ -25,6 +25,15 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
         Finding[] others = [.. headline.Findings.ExceptBy(inTable, f => f.Fingerprint).OrderBy(f => f.IsInBaseline)];
         var header = FormatHeader(headline);
         var footer = FormatFooter(headline);
+
+        if (MissingInput.FindRequest(assessment) is { } request)
+        {
+            // The request gives way to the first rows of the table. 'spof doctor' has it too.
+            var lines = WrappedText.Wrap("To learn more: ", request + ".", screen.Width);
+            var fits =
+                screen.CountRows([.. header, "", .. table.FormatRows(MinTableRows), "", "", .. lines, .. footer]) <= MaxRows;
+            footer.InsertRange(Math.Max(0, footer.Count - 1), fits ? lines : []);
+        }
 
         // The first rows of the table come first, then one other finding, then further rows. An error is always shown.
         var availableRows = MaxRows - screen.CountRows([.. header, "", "", .. footer]);
@@ -121,11 +130,6 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
         {
             var guesses = assessment.System.Assumptions.Where(assumption => assumption.CanClearFindings());
             lines.AddRange(guesses.SelectMany(guess => Wrap(SafeText.MakeSafe(guess.Text, 400))));
-        }
-
-        if (MissingInput.FindRequest(assessment) is { } request)
-        {
-            lines.AddRange(WrappedText.Wrap("To learn more: ", request + ".", screen.Width));
         }
 
         var topFinding = fix?.Finding ?? findings.FirstOrDefault();

@@ -109,7 +109,7 @@ public sealed class FirstScreenTests
 
     [Theory]
     [InlineData(new[] { OperationMode.Read, OperationMode.Write }, "  all of checkout")]
-    [InlineData(new[] { OperationMode.Write }, "writes of all of checkout")]
+    [InlineData(new[] { OperationMode.Write }, "all of checkout (writes)")]
     [InlineData(new[] { OperationMode.Start }, "restart of checkout")]
     public void The_impact_names_the_operations_that_fail(OperationMode[] modes, string impact) =>
         Assert.Contains(

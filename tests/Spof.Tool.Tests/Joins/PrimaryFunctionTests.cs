@@ -52,6 +52,67 @@ public sealed class PrimaryFunctionTests
         Assert.Equal("db", Assert.Single(await system.GetSinglePointsAsync()).NodeName);
     }
 
+    [Fact]
+    public async Task One_of_two_deployed_providers_is_required()
+    {
+        var system = CreateDesk(Providers)
+            .Deploy("desk", 2, Secrets)
+            .Deploy("pg", 1, image: "postgres:17")
+            .Deploy("ms", 1, image: "mssql/server");
+
+        Assert.EndsWith("(ms or pg)", Assert.Single(await system.GetSinglePointsAsync()).NodeName, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_monitoring_server_that_a_route_queries_is_required()
+    {
+        var system = CreateDesk(
+            Postgres,
+            """app.MapGet("/usage", () => new HttpClient().GetStringAsync("http://meters/api"));"""
+        );
+
+        Assert.Single(await system.Deploy("desk", 2).Deploy("meters", 1, image: "prom/prometheus").GetSinglePointsAsync());
+    }
+
+    [Theory]
+    [InlineData("", 1)]
+    [InlineData("entryPoints: [{ name: board, match: { node: 'k8s:default/Deployment/board' }, tier: 3 }]", 0)]
+    public async Task The_only_public_workload_is_primary_unless_its_owner_says_otherwise(string settings, int exitCode)
+    {
+        using var folder = new SmallSystem()
+            .Deploy("board", 1, image: "grafana/grafana")
+            .AddObject(
+                "networking.k8s.io/v1",
+                "Ingress",
+                "door",
+                "spec: { defaultBackend: { service: { name: board, port: { number: 80 } } } }"
+            )
+            .AddFile("spof.yml", settings)
+            .WriteTo(new TemporaryFolder(), "");
+
+        Assert.Equal(exitCode, (await Commands.ShopFixture.RunAsync("scan", folder.Root)).Code);
+    }
+
+    [Fact]
+    public async Task A_program_whose_job_alone_requires_a_server_does_not_differ_from_its_own_baseline()
+    {
+        const string Job =
+            """class Sender : Quartz.IJob { public Task Execute(Quartz.IJobExecutionContext context) => new HttpClient().GetStringAsync("https://api.vendor.com/"); }""";
+        var system = new SmallSystem()
+            .AddProgram(
+                "desk",
+                "builder.Services.AddQuartz(q => q.AddJob<Sender>());",
+                """app.MapGet("/", () => new HttpClient().GetStringAsync("https://api.other.com/"));""",
+                Job,
+                "Quartz.Extensions.Hosting"
+            )
+            .AddUsings("desk", "Quartz");
+        var assessment = await system.ScanAsync();
+
+        Assert.Equal(2, assessment.System.Targets[0].EntryPoints.Length);
+        Assert.Empty(BaselineComparison.Compare(assessment, BaselineBuilder.Build(assessment)).Changes!.Findings);
+    }
+
     [Theory]
     [InlineData("Console.ReadLine()", 1)]
     [InlineData("builder.Configuration[\"Archive\"]", 2)]
@@ -81,7 +142,7 @@ public sealed class PrimaryFunctionTests
         var routes =
             from route in Enumerable.Range(0, 256)
             let calls = Enumerable.Range(0, 8).Where(bit => (route >> bit) % 2 == 1).Select(bit => $"await Call{bit}();")
-            select $$"""app.MapGet("/r{{route / 16}}/r{{route % 16}}", async () => { {{string.Concat(calls)}} });""";
+            select $$"""app.MapGet("/r{{route}}", async () => { {{string.Concat(calls)}} });""";
         var methods = Enumerable
             .Range(0, 8)
             .Select(bit => $"""static Task Call{bit}() => new HttpClient().GetStringAsync("https://api.vendor{bit}.com/");""");
@@ -201,6 +262,7 @@ public sealed class PrimaryFunctionTests
     [Theory]
     [InlineData("acme/side", "OTEL_EXPORTER_OTLP_ENDPOINT", FindingLevel.Note)]
     [InlineData("vendor/side", null, FindingLevel.Note)]
+    [InlineData("acme/side", "TelemetryApi__Url", FindingLevel.Error)]
     [InlineData("acme/side", null, FindingLevel.Error)]
     [InlineData("vendor/side", "Search__Url", FindingLevel.Error)]
     public async Task A_public_workload_is_a_note_only_if_the_primary_function_does_not_need_it(
