@@ -72,12 +72,22 @@ internal sealed class CodeAnalysisRun
         var programs = _projects
             .Values.Where(r => r.File.Kind is ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console)
             .ToList();
-        Parallel.ForEach(programs, _parallelOptions, project =>
-            RunProjectPhase(project.File, "following the entry points of a project", token =>
-            {
-                project.EntryPointAnalysis = AnalyzeEntryPoints(project, order, programs.Count, token);
-                project.RemoveUnusedClientFindings();
-            })
+        var completedCount = 0;
+        ForEachLargestFirst(
+            programs,
+            program => order.GetTransitiveReferences(program.File).Append(program.File).Sum(file => file.Sources.Length),
+            project => RunProjectPhase(project.File, "following the entry points of a project", token =>
+                {
+                    project.EntryPointAnalysis = AnalyzeEntryPoints(project, order, programs.Count, token);
+                    project.RemoveUnusedClientFindings();
+                    if (project.EntryPointAnalysis.Statistics is { } statistics)
+                    {
+                        var path = _root.GetRelativePath(project.File.Path);
+                        _progress?.Report(
+                            new(Interlocked.Increment(ref completedCount), programs.Count, path) { CallGraph = statistics }
+                        );
+                    }
+                })
         );
         _options.Compilations.RemoveUnusedSince(scan);
 
@@ -121,6 +131,31 @@ internal sealed class CodeAnalysisRun
         var discovery = new ProjectDiscovery(_root, _isExcluded);
         var discovered = await discovery.FindAsync(_root.GetTargetPath(_options.TargetPath), _parallelOptions.CancellationToken);
         return await LoadAsync(discovery, discovered);
+    }
+
+    /// <summary>Runs the rules that need no facts on one file, in each project that compiles it without a syntax error.</summary>
+    public async Task<List<ProjectSummary>> AnalyzeFileAsync(string path)
+    {
+        var scan = _options.Compilations.StartScan();
+        var order = await LoadAsync();
+        // While the user types, no full scan completes, so the replaced compilations must be released here.
+        _options.Compilations.RemoveReplacedSources(scan);
+        MarkServerProjects(order);
+        var libraryConsumers = new LibraryConsumerIndex(order, _projects);
+        List<ProjectSummary> summaries = [];
+        foreach (var project in _projects.Values.Where(p => p is { ShouldExtractFacts: true, Compilation: not null }))
+        {
+            if (
+                project.Sources.HandwrittenTrees.FirstOrDefault(tree => tree.FilePath == path) is { } file
+                && !project.Sources.Gaps.Any(gap => gap.At.Path == path)
+            )
+            {
+                var analyzer = project.CreateAnalyzer(_options, libraryConsumers.GetConsumers(project));
+                RunProjectPhase(project.File, "analyzing a file", token => summaries.Add(analyzer.AnalyzeFile(file, token)));
+            }
+        }
+
+        return summaries;
     }
 
     /// <summary>Runs the rules only on the projects that contain a file, and returns one of their findings; or null.</summary>
@@ -239,25 +274,29 @@ internal sealed class CodeAnalysisRun
         var sources = new ProjectSourceParser(_root, _budget, _options.Compilations);
         var analyzerConfigs = new AnalyzerConfigFiles(_root, _isExcluded);
         var catalogs = new ProjectCatalogLoader(_root, _isExcluded);
-        Parallel.ForEach(projects, _parallelOptions, project => RunProjectPhase(project, "loading a project", token =>
-            {
-                var state = _projects[project.Path];
-                state.References = resolver.Resolve(project, order.GetTransitiveReferences(project));
-                state.Sources = sources.Parse(project, token);
-                state.AnalyzerConfig = analyzerConfigs.ReadForProject(project);
-                state.Catalogs = catalogs.ReadForProject(project, state.References.Packages);
-                state.VariablePrefixes = EnvironmentVariablePrefixes.Find(state.Sources.HandwrittenTrees, token);
-                state.UsesQuartzClustering = state.Sources.HandwrittenTrees.Any(tree =>
-                    IdentifierSearch.FindIdentifiers("UseClustering", tree, token).Any()
-                );
-                state.Configuration = AppSettingsFileReader.Read(
-                    _root,
-                    project.Directory,
-                    project.AssemblyName,
-                    _isExcluded,
-                    AddedJsonFilePatterns.FindInSources(state.Sources.HandwrittenTrees, token)
-                );
-            }));
+        ForEachLargestFirst(
+            projects,
+            project => project.Sources.Length,
+            project => RunProjectPhase(project, "loading a project", token =>
+                {
+                    var state = _projects[project.Path];
+                    state.References = resolver.Resolve(project, order.GetTransitiveReferences(project));
+                    state.Sources = sources.Parse(project, token);
+                    state.AnalyzerConfig = analyzerConfigs.ReadForProject(project);
+                    state.Catalogs = catalogs.ReadForProject(project, state.References.Packages);
+                    state.VariablePrefixes = EnvironmentVariablePrefixes.Find(state.Sources.HandwrittenTrees, token);
+                    state.UsesQuartzClustering = state.Sources.HandwrittenTrees.Any(tree =>
+                        IdentifierSearch.FindIdentifiers("UseClustering", tree, token).Any()
+                    );
+                    state.Configuration = AppSettingsFileReader.Read(
+                        _root,
+                        project.Directory,
+                        project.AssemblyName,
+                        _isExcluded,
+                        AddedJsonFilePatterns.FindInSources(state.Sources.HandwrittenTrees, token)
+                    );
+                })
+        );
     }
 
     /// <summary>Creates the compilations, referenced projects first. Binding happens later, on demand.</summary>
@@ -289,12 +328,15 @@ internal sealed class CodeAnalysisRun
     {
         var libraryConsumers = new LibraryConsumerIndex(order, _projects);
         var progress = new ProjectProgressTracker(_progress, _projects.Count);
-        Parallel.ForEach(_projects.Values, _parallelOptions, project =>
-            progress.Run(_root.GetRelativePath(project.File.Path), () =>
-                RunProjectPhase(project.File, "analyzing the code of a project", token =>
-                    project.ExtractFactsAndFindings(_options, libraryConsumers.GetConsumers(project), token)
+        ForEachLargestFirst(
+            _projects.Values,
+            project => project.File.Sources.Length,
+            project =>
+                progress.Run(_root.GetRelativePath(project.File.Path), () =>
+                    RunProjectPhase(project.File, "analyzing the code of a project", token =>
+                        project.ExtractFactsAndFindings(_options, libraryConsumers.GetConsumers(project), token)
+                    )
                 )
-            )
         );
     }
 
@@ -358,6 +400,14 @@ internal sealed class CodeAnalysisRun
         select new Gap(
             _root.CreatePosition(project.File.Path),
             $"Calls through '{package.Id}' are not analyzed, so the dependencies on {library.Vendor!.Host} are unknown. Declare them under 'links' in spof.yml."
+        );
+
+    /// <summary>Processes items in parallel. The largest start first, so that none of them runs alone at the end.</summary>
+    private void ForEachLargestFirst<T>(IEnumerable<T> items, Func<T, int> getSize, Action<T> process) =>
+        Parallel.ForEach(
+            Partitioner.Create(items.OrderByDescending(getSize), EnumerablePartitionerOptions.NoBuffering),
+            _parallelOptions,
+            process
         );
 
     /// <summary>Runs one phase for a project and reports any failure as a gap, so that the other projects continue.</summary>

@@ -32,7 +32,9 @@ public sealed class CodeReader
 
         // Restore first, because the restored packages are inputs of the analysis and of the cache key.
         var restoreGaps = options.ShouldRestorePackages ? await PackageRestore.RunAsync(root, options, cancellationToken) : [];
-        var model = await ReadAsync(root, options, progress, cancellationToken);
+        var model = await new CodeModelCache(root, options, cancellationToken).GetOrAnalyzeAsync(() =>
+            ReadAsync(root, options, progress, cancellationToken)
+        );
         return restoreGaps.IsEmpty
             ? model
             : model with
@@ -48,12 +50,6 @@ public sealed class CodeReader
         CancellationToken cancellationToken
     )
     {
-        var cache = CodeModelCache.CreateIfEnabled(root, options, cancellationToken);
-        if (cache?.Find() is { } cachedModel)
-        {
-            return cachedModel;
-        }
-
         var discovery = new ProjectDiscovery(root, new PathGlobSet(options.Exclude).CreateFullPathPredicate(root));
         var discovered = await discovery.FindAsync(root.GetTargetPath(options.TargetPath), cancellationToken);
         if (
@@ -65,17 +61,7 @@ public sealed class CodeReader
             return CreateEmptyModel(root, discovery);
         }
 
-        var model = await ReadProjectsAsync(
-            new CodeAnalysisRun(root, options, progress, cancellationToken),
-            discovery,
-            discovered
-        );
-        if (!model.Gaps.Any(gap => gap.IsInternalError || gap.IsOverLimit))
-        {
-            cache?.Store(model);
-        }
-
-        return model;
+        return await ReadProjectsAsync(new CodeAnalysisRun(root, options, progress, cancellationToken), discovery, discovered);
     }
 
     /// <summary>Creates the model of a folder without C# projects. It avoids the cost of loading the compiler.</summary>

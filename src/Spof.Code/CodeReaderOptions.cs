@@ -79,4 +79,8 @@ public sealed record CodeReaderOptions
 /// <param name="Total">The total number of projects.</param>
 /// <param name="Project">The relative path of the project that just completed.</param>
 /// <param name="Slowest">The relative path of the longest-running project in progress; null if there is none.</param>
-public readonly record struct CodeProgress(int Done, int Total, string Project, string? Slowest = null);
+public readonly record struct CodeProgress(int Done, int Total, string Project, string? Slowest = null)
+{
+    /// <summary>If the report counts programs instead of projects, the work for the one that just completed; otherwise null.</summary>
+    public CallGraphStatistics? CallGraph { get; init; }
+}

@@ -150,10 +150,13 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
             return;
         }
 
-        var analyzer = new ProjectAnalyzer(this, options, [.. consumers.Select(c => c.Compilation).OfType<Compilation>()]);
+        var analyzer = CreateAnalyzer(options, consumers);
         _summary = options.Compilations.GetOrAdd(analyzer.GetInputs(), () => analyzer.Analyze(cancellationToken));
         (Facts, Findings, DeferredFindings) = (_summary.Facts, _summary.Findings, _summary.DeferredFindings);
     }
+
+    public ProjectAnalyzer CreateAnalyzer(CodeReaderOptions options, IEnumerable<ProjectAnalysisState> consumers) =>
+        new(this, options, [.. consumers.Select(c => c.Compilation).OfType<Compilation>()]);
 
     /// <summary>Maps the facts to dependencies. Call it after the uses of clients in other projects are known.</summary>
     public void MapDependencies() => Dependencies = FactMapper.MapDependencies(Facts, File);

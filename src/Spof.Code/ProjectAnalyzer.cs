@@ -32,21 +32,41 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
 
     public ProjectSummary Analyze(CancellationToken cancellationToken)
     {
+        var context = CreateContext();
+        var facts = FactExtractor.Extract(context, project.Sources.HandwrittenTrees, cancellationToken);
+        var configurationPaths = project.Configuration.Texts.Select(t => t.Path);
+        var findings = CatalogRuleRunner.AnalyzeCompilation(
+            context,
+            facts,
+            project.Sources.HandwrittenTrees,
+            configurationPaths,
+            cancellationToken
+        );
+        return MapFindings(findings, context, cancellationToken) with
+        {
+            Facts = facts,
+            Models = context.Options.Models,
+            InternalDomains = context.Options.Hosts.OwnDomains,
+            State = FactMapper.MapStateHolders(facts, project.File),
+        };
+    }
+
+    /// <summary>Runs only the rules that need no facts, on one file.</summary>
+    public ProjectSummary AnalyzeFile(SyntaxTree tree, CancellationToken cancellationToken)
+    {
+        var context = CreateContext();
+        return MapFindings(CatalogRuleRunner.AnalyzeFiles(context, [tree], [], cancellationToken), context, cancellationToken);
+    }
+
+    private FactContext CreateContext()
+    {
         var options = ReadFactOptions();
         var configuration = ConfigurationView.FromFiles(project.Configuration.Texts, options.IgnoredEnvironments);
-        var context = new FactContext(_compilation, configuration, options, consumers)
+        return new(_compilation, configuration, options, consumers)
         {
             ReferencedPackageIds = project.References.ReferencedPackageIds,
             RequestedMajorVersions = project.References.RequestedMajorVersions,
             NonGeneratedTrees = project.Sources.HandwrittenTrees.ToHashSet(),
-        };
-        var facts = FactExtractor.Extract(context, project.Sources.HandwrittenTrees, cancellationToken);
-        return RunRules(context, facts, cancellationToken) with
-        {
-            Facts = facts,
-            Models = options.Models,
-            InternalDomains = options.Hosts.OwnDomains,
-            State = FactMapper.MapStateHolders(facts, project.File),
         };
     }
 
@@ -71,14 +91,13 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
         return options with { IgnoredEnvironments = [.. ignored] };
     }
 
-    private ProjectSummary RunRules(FactContext context, CompilationFacts facts, CancellationToken cancellationToken)
+    private ProjectSummary MapFindings(
+        IEnumerable<RuleFinding> findings,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        var configurationPaths = project.Configuration.Texts.Select(t => t.Path);
-        var reported = CatalogRuleRunner
-            .AnalyzeCompilation(context, facts, project.Sources.HandwrittenTrees, configurationPaths, cancellationToken)
-            .Select(f => f.RelocateInto(_compilation))
-            .OfType<RuleFinding>()
-            .ToArray();
+        var reported = findings.Select(f => f.RelocateInto(_compilation)).OfType<RuleFinding>().ToArray();
         var afterSuppression = reported.Select(f => CompilerSuppressions.Apply(f, _compilation)).ToArray();
         var mapped = afterSuppression
             .OfType<RuleFinding>()

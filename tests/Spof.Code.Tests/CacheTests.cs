@@ -56,6 +56,45 @@ public sealed class CacheTests
 
     private static string GetHost(CodeModel model) => model.Projects[0].Dependencies[0].Address.Endpoints[0].Host;
 
+    [Theory]
+    [InlineData("Tests/ShopTests.cs", true)]
+    [InlineData("Shop/Translations/de.json", true)]
+    [InlineData("deploy/shop.yaml", true)]
+    [InlineData("Tests/Linked.cs", false)]
+    [InlineData("Shop/build.xml", false)]
+    [InlineData("Shop/appsettings.json", false)]
+    public async Task Only_an_edit_of_a_file_that_was_read_invalidates_the_cache(string path, bool isHit)
+    {
+        const string Items = """<Import Project="build.xml" /><ItemGroup><Compile Include="../Tests/Linked.cs" /></ItemGroup>""";
+        using var repository = CreateShop()
+            .AddFile("Shop/Shop.csproj", Project.Replace("</Project>", Items + "</Project>", StringComparison.Ordinal))
+            .AddFile("Shop/build.xml", "<Project />")
+            .AddFile("Shop/Translations/de.json", "{}")
+            .AddFile("deploy/shop.yaml", "{}")
+            .AddFile("Tests/Tests.csproj", """<Project Sdk="MSTest.Sdk/3.8.0" />""")
+            .AddFile("Tests/ShopTests.cs", "class ShopTests;")
+            .AddFile("Tests/Linked.cs", "class Linked;");
+        await ReadAsync(repository);
+        MarkCachedResult(repository);
+
+        File.AppendAllText(repository[path], "\n");
+
+        Assert.Equal(isHit, GetHost(await ReadAsync(repository)) == "marked.example");
+    }
+
+    [Fact]
+    public async Task The_result_for_an_earlier_version_is_found_again()
+    {
+        using var repository = CreateShop();
+        await ReadAsync(repository);
+        MarkCachedResult(repository);
+        await ReadAsync(repository.AddFile("Shop/Program.cs", CreateProgram("api.github.com")));
+
+        var model = await ReadAsync(repository.AddFile("Shop/Program.cs", CreateProgram("api.stripe.com")));
+
+        Assert.Equal("marked.example", GetHost(model));
+    }
+
     [Fact]
     public async Task A_second_scan_of_the_same_inputs_returns_an_equal_cached_result()
     {

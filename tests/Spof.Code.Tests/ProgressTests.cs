@@ -9,6 +9,21 @@ public sealed class ProgressTests
         public void Report(CodeProgress value) => Add(value);
     }
 
+    [Theory]
+    [InlineData("static int F(int n) => 1;", 2)]
+    [InlineData("static int F(int n) => n;", 4)]
+    public async Task Calls_share_a_context_unless_the_callee_reads_their_argument(string method, int contexts)
+    {
+        using var repository = new Repository()
+            .AddFile("A/A.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web" />""")
+            .AddFile("A/Program.cs", $"F(1); F(2); F(3); {method}");
+        var steps = new ProgressRecorder();
+
+        await new CodeReader().ReadAsync(new() { RootPath = repository.Root }, steps, TestContext.Current.CancellationToken);
+
+        Assert.Equal((2, contexts), (steps[^1].CallGraph!.Bodies, steps[^1].CallGraph!.Contexts));
+    }
+
     [Fact]
     public void Progress_names_the_longest_running_project()
     {

@@ -16,6 +16,7 @@ public sealed class CompilationCache
     private readonly ConcurrentDictionary<Key, Entry>? _entries;
     private readonly CompilationCache? _parent;
     private int _currentScan;
+    private volatile Tuple<string, CachedCodeModel>? _lastModel;
 
     /// <summary>Initializes an empty cache.</summary>
     public CompilationCache()
@@ -50,6 +51,12 @@ public sealed class CompilationCache
         return (T)entry.Value;
     }
 
+    /// <summary>Returns the result of the last analysis if it has the given key; otherwise, null.</summary>
+    internal CachedCodeModel? FindLastModel(string key) =>
+        _lastModel is (var lastKey, var model) && lastKey == key ? model : null;
+
+    internal void SetLastModel(string key, CachedCodeModel model) => _lastModel = IsEnabled ? new(key, model) : null;
+
     /// <summary>Starts a scan, and returns the number to pass to <see cref="RemoveUnusedSince"/> when it is complete.</summary>
     internal int StartScan() => Interlocked.Increment(ref _currentScan);
 
@@ -59,6 +66,22 @@ public sealed class CompilationCache
         foreach (var unused in _entries?.Where(pair => pair.Value.LastScan < scan) ?? [])
         {
             _entries!.TryRemove(unused);
+        }
+    }
+
+    /// <summary>Removes the trees and compilations that a scan has not loaded, and the values that were computed from them.</summary>
+    internal void RemoveReplacedSources(int scan)
+    {
+        var entries = _entries?.ToArray() ?? [];
+        var replaced = entries
+            .Where(pair => pair.Value.LastScan < scan && pair.Value.Value is SyntaxTree or Compilation)
+            .Select(pair => pair.Value.Value)
+            .ToHashSet<object?>(ReferenceEqualityComparer.Instance);
+        foreach (
+            var stale in entries.Where(pair => replaced.Contains(pair.Value.Value) || pair.Key.Inputs.Any(replaced.Contains))
+        )
+        {
+            _entries!.TryRemove(stale);
         }
     }
 

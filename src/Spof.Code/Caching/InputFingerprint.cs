@@ -21,26 +21,6 @@ internal static class InputFingerprint
         "node_modules",
     };
 
-    /// <summary>The extensions of files whose content is hashed. For other files, only the name is hashed.</summary>
-    private static readonly HashSet<string> CodeInputExtensions = new(StringComparer.OrdinalIgnoreCase)
-    {
-        ".cs",
-        ".razor",
-        ".cshtml",
-        ".csproj",
-        ".shproj",
-        ".projitems",
-        ".props",
-        ".targets",
-        ".sln",
-        ".slnx",
-        ".slnf",
-        ".json",
-        ".config",
-        ".editorconfig",
-        ".globalconfig",
-    };
-
     /// <summary>The size in bytes of the largest file that any reader accepts.</summary>
     private const long MaxTextFileBytes = 10 * 1024 * 1024;
 
@@ -73,14 +53,14 @@ internal static class InputFingerprint
     /// <param name="root">The repository.</param>
     /// <param name="options">The options of the analysis.</param>
     /// <param name="packageFolders">The folders that contain restored packages.</param>
-    /// <param name="includeAllFiles">True to include all files, because any file can be a manifest or a settings file.</param>
+    /// <param name="includeContents">False to include only the names of files, for a caller that checks their contents.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
     /// <returns>The hash in hexadecimal, or null if a folder cannot be read.</returns>
     public static string? Compute(
         ScanRoot root,
         CodeReaderOptions options,
         IReadOnlyList<string> packageFolders,
-        bool includeAllFiles,
+        bool includeContents,
         CancellationToken cancellationToken
     )
     {
@@ -114,7 +94,7 @@ internal static class InputFingerprint
                 AppendInstalledVersions(hash, folder);
             }
 
-            AppendRepositoryFiles(hash, root, options.CacheFolder, includeAllFiles, cancellationToken);
+            AppendRepositoryFiles(hash, root, options.CacheFolder, includeContents, cancellationToken);
             return Convert.ToHexStringLower(hash.GetHashAndReset());
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
@@ -147,21 +127,21 @@ internal static class InputFingerprint
         IncrementalHash hash,
         ScanRoot root,
         string? cacheFolder,
-        bool includeAllFiles,
+        bool includeContents,
         CancellationToken cancellationToken
     )
     {
         var files = EnumerateFiles(new DirectoryInfo(root.Path), cacheFolder).ToArray();
-        var hashesByPath = new ConcurrentDictionary<string, byte[]>(StringComparer.Ordinal);
+        var hashesByPath = new ConcurrentDictionary<string, string>(StringComparer.Ordinal);
 
         // Symbolic links that lead outside the root are skipped, because the analysis does not follow them either.
         var filesToHash = files
-            .Where(f => includeAllFiles ? IsReadAsText(f) : CodeInputExtensions.Contains(f.Extension))
+            .Where(f => includeContents && IsReadAsText(f))
             .Where(f => f.LinkTarget is null || root.Contains(f.FullName));
         Parallel.ForEach(
             filesToHash,
             new ParallelOptions { CancellationToken = cancellationToken, MaxDegreeOfParallelism = Environment.ProcessorCount },
-            file => hashesByPath[file.FullName] = HashFile(file.FullName)
+            file => hashesByPath[file.FullName] = FileReadLog.HashFile(file.FullName)
         );
         foreach (var file in files)
         {
@@ -169,10 +149,9 @@ internal static class InputFingerprint
             Append(hash, file.LinkTarget ?? "");
             if (hashesByPath.TryGetValue(file.FullName, out var contentHash))
             {
-                Append(hash, contentHash.Length);
-                hash.AppendData(contentHash);
+                Append(hash, contentHash);
             }
-            else if (includeAllFiles || file.Extension.Equals(".dll", StringComparison.OrdinalIgnoreCase))
+            else if (includeContents || file.Extension.Equals(".dll", StringComparison.OrdinalIgnoreCase))
             {
                 Append(hash, file.Length);
                 Append(hash, file.LastWriteTimeUtc.Ticks);
@@ -182,22 +161,6 @@ internal static class InputFingerprint
 
     private static bool IsReadAsText(FileInfo file) =>
         !BinaryExtensions.Contains(file.Extension) && file.Length <= MaxTextFileBytes;
-
-    /// <summary>
-    /// Returns the hash of a file, or an empty array if it cannot be opened. The analysis cannot use it either.
-    /// </summary>
-    private static byte[] HashFile(string path)
-    {
-        try
-        {
-            using var stream = RegularFile.OpenRead(path);
-            return SHA256.HashData(stream);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
-        {
-            return [];
-        }
-    }
 
     /// <summary>
     /// Enumerates all files in a deterministic order, except those whose paths are too long to open. Links to folders are not

@@ -33,6 +33,7 @@ internal static class SolutionReader
     {
         try
         {
+            FileReadLog.Record(path);
             if (new FileInfo(path).Length > MaxSolutionBytes)
             {
                 throw new InvalidDataException("it is larger than 16 MB");

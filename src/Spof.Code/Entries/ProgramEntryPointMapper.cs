@@ -77,6 +77,7 @@ internal static class ProgramEntryPointMapper
             ],
             WebServer = new WebServerReader(graph, results).Read(),
             UsesQuorumQueues = MessageFactFinder.HasQuorumQueueRequest(graph),
+            Statistics = new(graph.ReachedBodies.Count(), graph.ContextCount, graph.StepCount, graph.FailurePassCount),
             IsHostless = HostlessPrograms.IsHostless(graph, results),
             Messages =
             [

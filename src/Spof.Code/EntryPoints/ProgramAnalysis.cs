@@ -70,7 +70,7 @@ internal static class ProgramAnalysis
             .Select(entry => EntryDependencyCollector.Collect(entry, flow))
             .OfType<EntryPointAnalysisResult>()
             .ToList();
-        var timeoutFlow = new ExceptionFlow(graph, OutageExceptions.CreateForTimeout);
+        var timeoutFlow = new ExceptionFlow(graph, OutageExceptions.CreateForTimeout) { IgnoresUnresolvedCalls = true };
         return results.ConvertAll(result => MarkUnhandledTimeouts(result, timeoutFlow));
     }
 

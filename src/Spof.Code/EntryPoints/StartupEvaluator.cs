@@ -133,7 +133,7 @@ internal sealed class StartupEvaluator : IIntrinsic
                 };
                 var receiver = module.Owner.IsConcrete
                     ? graph.Services.Activate(module.Owner, scope)
-                    : graph.Types.GetPlaceholder(module.Owner, isExact: false);
+                    : module.Owner.GetPlaceholder(isExact: false);
                 var origin = new EvaluatedCall(CallKind.Method, module.Method.Name, body.Syntax);
                 scope.CallMethod(receiver, module, (_, type) => CreateArgument(type, origin, scope));
             }

@@ -156,12 +156,19 @@ internal sealed class ClientIntrinsics : IIntrinsic
         type.Supertypes.Any(supertype => !supertype.IsSource && !supertype.IsInterface && !supertype.IsSystem);
 
     /// <summary>Returns the first client among the values; null if there is none.</summary>
-    public static Instance? FindClient(IEnumerable<Value> values) =>
-        values
-            .SelectMany(value => value.GetAlternatives())
-            .Select(option => option.Value)
-            .OfType<Instance>()
-            .FirstOrDefault(instance => instance.Connection is not null);
+    public static Instance? FindClient(IEnumerable<Value> values)
+    {
+        foreach (var value in values)
+        {
+            var candidate = value is Union union ? FindClient(union.Alternatives.Select(option => option.Value)) : value;
+            if (candidate is Instance { Connection: not null } client)
+            {
+                return client;
+            }
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Returns the connection that a static method uses, as in <c>BackgroundJob.Enqueue</c>; null if it has none.
@@ -410,7 +417,10 @@ internal sealed class ClientIntrinsics : IIntrinsic
         && call.DeclaringType?.Name != "IMongoCollection";
 
     /// <summary>Returns the models that describe the members of a client.</summary>
-    private static IEnumerable<Library> GetLibraries(ClientConnection connection, LibraryModels models)
+    private static Library[] GetLibraries(ClientConnection connection, LibraryModels models) =>
+        connection.Libraries ??= [.. FindLibraries(connection, models)];
+
+    private static IEnumerable<Library> FindLibraries(ClientConnection connection, LibraryModels models)
     {
         var clientLibrary = connection.Candidates.Select(candidate => candidate.Library).OfType<Library>().FirstOrDefault();
         return models.Libraries.Where(library =>

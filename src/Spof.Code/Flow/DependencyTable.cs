@@ -88,7 +88,7 @@ internal sealed class DependencyTable
     /// <summary>Returns the connection for a call that a library model lists as remote, if that library is in source.</summary>
     public ClientConnection? FindModeledSourceConnection(EvaluatedCall call)
     {
-        if (call is not { Kind: CallKind.Method, ReceiverType: { IsSource: true } type })
+        if (call is not { Kind: CallKind.Method, ReceiverType: { IsSource: true } type } || !_byType.Contains(type.Name))
         {
             return null;
         }

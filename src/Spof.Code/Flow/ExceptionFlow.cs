@@ -21,12 +21,15 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
     public const string OutboxReason = "an outbox keeps the messages until the broker is available";
 
     private readonly Dictionary<CallNode, NodeSummary> _summaries = [];
-    private readonly Dictionary<(FlowPoint, CallNode, RemoteDependency?, Value), IReadOnlyList<FailureOutcome>> _outcomes = [];
+    private readonly Dictionary<FailedCall, List<FailurePass>> _passes = [];
     private readonly Dictionary<RemoteDependency, ThrownException?> _exceptions = [];
     private int _depth;
 
     /// <summary>Counts the changes to all summaries.</summary>
     private int _version;
+
+    /// <summary>True to propagate only the failures of known dependencies.</summary>
+    public bool IgnoresUnresolvedCalls { get; init; }
 
     /// <summary>Returns the outcome of the node for an outage of each dependency that it reaches.</summary>
     public IReadOnlyDictionary<Outage, OutageDetails> GetOutages(CallNode node)
@@ -62,13 +65,35 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
             ];
         }
 
-        var key = (point, node, dependency, effect);
-        if (_outcomes.TryGetValue(key, out var cached))
+        var passes = _passes.GetOrAddNew(new(node, point, effect));
+        if (passes.Find(pass => pass.Dependencies.Contains(dependency)) is { } cached)
         {
-            return cached;
+            return cached.Outcomes;
         }
 
-        var scenario = new FailureScenario(point, effect, edges => FindEffect(edges, dependency));
+        var equivalent = Array.Find([.. passes], pass =>
+            pass.LaterCalls?.TrueForAll(call => FindEffect(call.Edges, dependency) == call.Effect) == true
+        );
+        if (equivalent is null)
+        {
+            equivalent = RunFailurePass(node, point, effect, dependency);
+            passes.Add(equivalent);
+        }
+
+        equivalent.Dependencies.Add(dependency);
+        return equivalent.Outcomes;
+    }
+
+    private FailurePass RunFailurePass(CallNode node, FlowPoint point, Value effect, RemoteDependency? dependency)
+    {
+        List<LaterCall> laterCalls = [];
+        var scenario = new FailureScenario(point, effect, edges =>
+        {
+            var call = new LaterCall(edges, FindEffect(edges, dependency));
+            laterCalls.Add(call);
+            return call.Effect;
+        });
+        graph.FailurePassCount++;
         _depth++;
         var isComplete = _depth < InterpreterLimits.MaxCallDepth && new BodyInterpreter(graph, node, scenario).TryEvaluate();
         _depth--;
@@ -79,7 +104,8 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
         }
 
         ErrorExitAttribution.AttributeExits(node.Context!.Body.Graph, scenario);
-        return _outcomes[key] = [.. FailureExits.ClassifyExits(node, scenario).Where(outcome => !outcome.Condition.IsFalse)];
+        var outcomes = FailureExits.ClassifyExits(node, scenario).Where(outcome => !outcome.Condition.IsFalse);
+        return new([.. outcomes], isComplete && !scenario.IsAbandoned ? laterCalls : null);
     }
 
     /// <summary>Returns true if no handler can see a failure, so that no failure pass is needed.</summary>
@@ -104,7 +130,7 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
             .Edges.Where(edge =>
                 !edge.Condition.IsTrue && edge.Point is { } point && scenario.ReachedBlocks.Contains(point.Block)
             )
-            .SelectMany(edge => GetOutagesAt(edge, since: 0))
+            .SelectMany(edge => GetOutagesAt(edge, since: -1))
             .Any(call =>
                 call.Details.Reason == FallbackCallReason
                 && call.Outage.Dependency is { } other
@@ -164,26 +190,41 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
         var summary = _summaries[node];
         var since = summary.LastUpdateVersion;
         summary.LastUpdateVersion = _version;
-        foreach (var edge in node.Edges.FindAll(edge => GetLastChange(edge) > since))
+        for (var index = 0; index < node.Edges.Count; index++)
         {
-            foreach (var (outage, details) in GetOutagesAt(edge, since).ToList())
+            var edge = node.Edges[index];
+            if (GetLastChange(edge) <= since)
             {
-                foreach (var outcome in GetOutageOutcomes(node, edge, outage))
+                continue;
+            }
+
+            foreach (var (outage, details) in GetOutagesAt(edge, since))
+            {
+                if (IsPassedOnUnchanged(node, edge, outage))
                 {
-                    AddOutage(node, outage, details, outcome);
+                    AddOutage(node, summary, outage, details, new(outage.Effect, Condition.True));
+                    continue;
+                }
+
+                foreach (var outcome in GetOutcomesAfterFailure(node, edge.Point!, outage.Effect, outage.Dependency))
+                {
+                    AddOutage(node, summary, outage, details, outcome);
                 }
             }
         }
     }
 
-    private IReadOnlyList<FailureOutcome> GetOutageOutcomes(CallNode node, CallEdge edge, Outage outage)
+    private static bool IsPassedOnUnchanged(CallNode node, CallEdge edge, Outage outage)
     {
         if (edge.Point is null || outage.MaxStrength < CallDependencyStrength.Unknown || outage.Effect is MarkerValue)
         {
-            return [new(outage.Effect, Condition.True)];
+            return true;
         }
 
-        return GetOutcomesAfterFailure(node, edge.Point, outage.Effect, outage.Dependency);
+        var isExitEffect = node.Context!.Body.DefersExceptions
+            ? outage.Effect is FaultedResult { Exception.IsCausedByOutage: true }
+            : outage.Effect is ThrownException { IsCausedByOutage: true };
+        return isExitEffect && IsPropagatedUnhandled(node, edge.Point, outage.Effect);
     }
 
     /// <summary>
@@ -192,14 +233,14 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
     private int GetLastChange(CallEdge edge) =>
         edge.Callee is { } callee && _summaries.TryGetValue(callee, out var summary) ? summary.LastChangeVersion : 0;
 
-    private void AddOutage(CallNode node, Outage outage, OutageDetails details, FailureOutcome outcome)
+    private void AddOutage(CallNode node, NodeSummary summary, Outage outage, OutageDetails details, FailureOutcome outcome)
     {
         var condition = details.Condition.And(outcome.Condition);
         if (node.Context?.StartupCondition is not null)
         {
             // Assume that the host starts, because a branch that does not start it is a command-line subcommand. The conditions
             // of the other branches in startup code depend on its input and are dropped.
-            condition = condition.Assume(graph.HostCondition).Eliminate(static variable => variable.Kind == VariableKind.Branch);
+            condition = condition.Assume(graph.HostCondition).Eliminate(VariableKind.Branch);
         }
 
         if (outcome.UnknownReason is { } reason && outage.MaxStrength > CallDependencyStrength.Unknown)
@@ -208,7 +249,8 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
             details = details with { Reason = reason };
         }
 
-        outage = outage with { Effect = outage.MaxStrength < CallDependencyStrength.Unknown ? Outage.Handled : outcome.Effect };
+        var effect = outage.MaxStrength < CallDependencyStrength.Unknown ? Outage.Handled : outcome.Effect;
+        outage = ReferenceEquals(effect, outage.Effect) ? outage : outage with { Effect = effect };
         if (outage.Effect == Outage.Handled && outage.MaxStrength > CallDependencyStrength.Soft)
         {
             outage = outage with { MaxStrength = CallDependencyStrength.Soft };
@@ -219,7 +261,7 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
         var isRelevant = outage.Dependency is not null || outage.Effect is not MarkerValue;
         if (isRelevant && !condition.IsFalse)
         {
-            MergeOutage(_summaries[node], outage, details, condition);
+            MergeOutage(summary, outage, details, condition);
         }
     }
 
@@ -227,7 +269,12 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
     private void MergeOutage(NodeSummary summary, Outage outage, OutageDetails details, Condition condition)
     {
         var outages = summary.Outages;
-        if (outages.TryGetValue(outage, out var existing) && existing.LocalCondition.IsTrue)
+        if (outages.TryGetValue(outage, out var existing) && IsShorterEvidence(details, condition, existing))
+        {
+            outages[outage] = existing = existing with { Path = details.Path };
+        }
+
+        if (existing is { LocalCondition.IsTrue: true } || condition.Equals(existing?.LocalCondition))
         {
             return;
         }
@@ -257,18 +304,26 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
         outages[outage] = evidence with { Condition = merged, LocalCondition = localCondition, Version = version };
     }
 
+    private static bool IsShorterEvidence(OutageDetails details, Condition condition, OutageDetails existing) =>
+        details.Path!.Length < existing.Path!.Length
+        && details.Reason == existing.Reason
+        && condition.MergeChoices().Equals(existing.Condition);
+
     /// <summary>Returns the outages that arrive at the call of an edge, before the caller handles them.</summary>
     /// <param name="edge">The edge.</param>
     /// <param name="since">Leaves out the outages of a callee that have not changed after this version.</param>
-    private IEnumerable<(Outage Outage, OutageDetails Details)> GetOutagesAt(CallEdge edge, int since)
+    /// <param name="server">Leaves out the outages of other servers; null to include all.</param>
+    private List<(Outage Outage, OutageDetails Details)> GetOutagesAt(CallEdge edge, int since, RemoteDependency? server = null)
     {
-        // The conditions under which the call is made when nothing has failed, and only after another call has failed.
-        var ordinary = edge.Condition.Substitute(static variable => variable.Kind == VariableKind.Failure ? false : null);
-        var fallback = edge
-            .Condition.Substitute(static variable => variable.Kind == VariableKind.Failure ? true : null)
-            .And(ordinary.Not());
-        foreach (var (incoming, details) in GetIncomingOutages(edge, since))
+        var (ordinary, fallback) = SplitByEarlierFailure(edge.Condition);
+        List<(Outage, OutageDetails)> outages = [];
+        foreach (var (incoming, details) in GetIncomingOutages(edge))
         {
+            if (details.Version <= since || server?.IsSameServerAs(incoming.Dependency) == false)
+            {
+                continue;
+            }
+
             var effect = GetEffectOnCaller(incoming.Effect, edge);
             var outage = ReferenceEquals(effect, incoming.Effect) ? incoming : incoming with { Effect = effect };
             var path = details with { Path = new(edge.Location, details.Path) };
@@ -283,37 +338,50 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
 
             if (!ordinary.IsFalse)
             {
-                yield return (outage, path with { Condition = ordinary.And(path.Condition) });
+                outages.Add((outage, ordinary.IsTrue ? path : path with { Condition = ordinary.And(path.Condition) }));
             }
 
             if (!fallback.IsFalse && outage is { MaxStrength: > CallDependencyStrength.Start, Dependency: not null })
             {
                 var softOutage = outage with { MaxStrength = CallDependencyStrength.Soft };
                 var fallbackPath = path with { Condition = fallback.And(path.Condition), Reason = FallbackCallReason };
-                yield return (softOutage, fallbackPath);
+                outages.Add((softOutage, fallbackPath));
             }
         }
+
+        return outages;
     }
 
-    private IEnumerable<(Outage, OutageDetails)> GetIncomingOutages(CallEdge edge, int since)
+    /// <summary>Returns the conditions under which a call is made when nothing has failed, and only after another call has failed.</summary>
+    private static (Condition Ordinary, Condition Fallback) SplitByEarlierFailure(Condition condition)
     {
-        if (edge.Callee is { } callee)
+        if (!condition.DependsOn(VariableKind.Failure))
         {
-            return GetOutages(callee).Where(pair => pair.Value.Version > since).Select(pair => (pair.Key, pair.Value));
+            return (condition, Condition.False);
         }
 
+        var ordinary = condition.Substitute(static variable => variable.Kind == VariableKind.Failure ? false : null);
+        var afterFailure = condition.Substitute(static variable => variable.Kind == VariableKind.Failure ? true : null);
+        return (ordinary, afterFailure.And(ordinary.Not()));
+    }
+
+    private IEnumerable<KeyValuePair<Outage, OutageDetails>> GetIncomingOutages(CallEdge edge) =>
+        edge.Callee is { } callee ? GetOutages(callee) : GetOutagesOfCall(edge);
+
+    private IEnumerable<KeyValuePair<Outage, OutageDetails>> GetOutagesOfCall(CallEdge edge)
+    {
         if (edge.RemoteCall is not { } remote)
         {
             // The call is unresolved, so it may fail because of an unknown dependency.
             var failure = new ThrownException(ValueList<ClosedType>.Empty, IsOutage: true);
             var unknownOutage = new Outage(Dependency: null, Route: null, failure, CallDependencyStrength.Unknown);
-            return [(unknownOutage, new OutageDetails(Condition.True, Path: null, edge.Reason))];
+            return IgnoresUnresolvedCalls ? [] : [new(unknownOutage, new OutageDetails(Condition.True, Path: null, edge.Reason))];
         }
 
         return from target in graph.Dependencies.GetTargets(remote)
             let exception = _exceptions.GetOrAdd(target.Dependency, dependency => createException(dependency, graph))
             where exception is not null
-            select (
+            select KeyValuePair.Create(
                 new Outage(target.Dependency, remote.Route, remote.FailureResult ?? exception, CallDependencyStrength.Hard)
                 {
                     Operation = remote.Operation,
@@ -395,10 +463,7 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
             return null;
         }
 
-        var outages = edges
-            .SelectMany(edge => GetOutagesAt(edge, since: 0))
-            .Where(found => dependency.IsSameServerAs(found.Outage.Dependency))
-            .ToList();
+        var outages = edges.SelectMany(edge => GetOutagesAt(edge, since: -1, dependency)).ToList();
         var certain = outages
             .Where(found =>
                 found
@@ -412,6 +477,19 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
             .FirstOrDefault();
         var mayFail = outages.Exists(found => found.Outage is { MaxStrength: CallDependencyStrength.Unknown, IsFailure: true });
         return certain ?? (mayFail ? new PossibleFailure() : null);
+    }
+
+    private sealed record FailedCall(CallNode Node, FlowPoint Point, Value Effect);
+
+    /// <summary>A call after the failed one, with the effect that the outage has on it; null if it succeeds.</summary>
+    private sealed record LaterCall(List<CallEdge> Edges, Value? Effect);
+
+    /// <summary>The result of a failure pass. It holds for every dependency whose outage has the same effects on the later calls.</summary>
+    /// <param name="Outcomes">How the body ends.</param>
+    /// <param name="LaterCalls">Null if the result depends on the dependency in another way.</param>
+    private sealed record FailurePass(FailureOutcome[] Outcomes, List<LaterCall>? LaterCalls)
+    {
+        public HashSet<RemoteDependency?> Dependencies { get; } = [];
     }
 
     /// <summary>The outages of one node.</summary>

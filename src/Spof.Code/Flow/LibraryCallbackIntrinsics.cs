@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Spof.Libraries;
 using SpofAnalyzers.Flow;
 
 namespace Spof.Code.Flow;
@@ -59,12 +60,7 @@ internal sealed class LibraryCallbackIntrinsics(CallGraph graph) : IIntrinsic
                     && HasCallInInitializer(declaration.GetSyntax())
                 let body = graph.Program.GetBody(member)
                 where body is not null
-                select new CallingContext(
-                    body,
-                    graph.Types.GetPlaceholder(type, isExact: true),
-                    owner.Bindings,
-                    ValueList<Value>.Empty
-                );
+                select new CallingContext(body, type.GetPlaceholder(isExact: true), owner.Bindings, ValueList<Value>.Empty);
             foreach (var initializer in initializers)
             {
                 graph.EnterBody(initializer, inner);
@@ -152,6 +148,12 @@ internal sealed class LibraryCallbackIntrinsics(CallGraph graph) : IIntrinsic
     /// <remarks>Message handlers and service providers have models of their own.</remarks>
     private HashSet<IMethodSymbol> FindCallbacks(ClosedType type, ClosedType? contract)
     {
+        var declaredNames = type
+            .Supertypes.Where(owner => owner.IsSource)
+            .SelectMany(owner => owner.Symbol.GetMembers())
+            .Where(member => member is IMethodSymbol { IsImplicitlyDeclared: false })
+            .Select(member => MemberGroup.RemoveQualifier(member.Name))
+            .ToHashSet();
         var callbacks =
             from supertype in type.Supertypes
             where supertype.IsSystem || supertype.Definition == contract?.Definition
@@ -164,7 +166,7 @@ internal sealed class LibraryCallbackIntrinsics(CallGraph graph) : IIntrinsic
                         or nameof(IServiceProvider)
                     )
             from method in supertype.Symbol.GetMembers().OfType<IMethodSymbol>()
-            where MemberLookup.IsOverridable(method) && method.Name != "Finalize"
+            where declaredNames.Contains(method.Name) && MemberLookup.IsOverridable(method) && method.Name != "Finalize"
             where supertype == contract || method.Name is not ("Dispose" or "DisposeAsync")
             select graph.Members.FindTarget(type, method, supertype)?.Method;
         return new(callbacks.OfType<IMethodSymbol>(), SymbolEqualityComparer.Default);
@@ -175,7 +177,7 @@ internal sealed class LibraryCallbackIntrinsics(CallGraph graph) : IIntrinsic
         foreach (var method in MemberLookup.GetMethods(type).Where(candidate => isCalled(candidate.Method)))
         {
             // The library also receives the result, such as an enumerator.
-            var result = scope.CallMethod(graph.Types.GetPlaceholder(type, isExact: false), method);
+            var result = scope.CallMethod(type.GetPlaceholder(isExact: false), method);
             AddCallbacks((result as Instance)?.Type, contract: null, scope);
         }
     }

@@ -142,14 +142,14 @@ internal sealed class MediatorIntrinsics : IIntrinsic
 
         if (type.IsConcrete)
         {
-            var exactMessage = message is Instance { IsExact: true } ? message : scope.Types.GetPlaceholder(type, isExact: true);
+            var exactMessage = message is Instance { IsExact: true } ? message : type.GetPlaceholder(isExact: true);
             return DispatchMessageOfExactType(exactMessage, mediator, scope);
         }
 
         foreach (var subclass in scope.Types.GetImplementations(type))
         {
             DispatchMessageOfExactType(
-                scope.Types.GetPlaceholder(subclass, isExact: true),
+                subclass.GetPlaceholder(isExact: true),
                 mediator,
                 scope.WithMaxStrength(CallDependencyStrength.Unknown, UnknownMessageReason)
             );

@@ -68,7 +68,7 @@ internal sealed class ServiceResolver(CallGraph graph)
         }
 
         return CreateConfigurationOrClient(type, null)
-            ?? (IsImplementedInSource(type) ? graph.Types.GetPlaceholder(type, isExact: false) : Value.Unknown);
+            ?? (IsImplementedInSource(type) ? type.GetPlaceholder(isExact: false) : Value.Unknown);
     }
 
     /// <summary>Returns true for a type of the System namespaces that is not a client of a remote dependency.</summary>

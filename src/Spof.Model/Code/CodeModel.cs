@@ -97,6 +97,10 @@ public sealed record CodeProject
     /// </summary>
     public ImmutableArray<ProgramEntry> Entries { get; init; } = [];
 
+    /// <summary>In a JSON result, the steps that <see cref="ProgramEntryDependency.Via"/> refers to; otherwise null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<Evidence>? CallSites { get; init; }
+
     /// <summary>The queues, topics and message types that a program and its libraries use. Empty for a library.</summary>
     public ImmutableArray<MessageUse> Messages { get; init; } = [];
 

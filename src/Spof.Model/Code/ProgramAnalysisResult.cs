@@ -36,4 +36,7 @@ public sealed record ProgramAnalysisResult
     public ImmutableArray<ConditionalDependency> ConditionalDependencies { get; init; } = [];
 
     public ImmutableArray<Gap> Gaps { get; init; } = [];
+
+    /// <summary>The work that the analysis took; null if it did not run.</summary>
+    public CallGraphStatistics? Statistics { get; init; }
 }

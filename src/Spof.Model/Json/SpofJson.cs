@@ -158,7 +158,7 @@ public static class SpofJson
             Variants = system.Variants,
             ProductionCandidates = system.ProductionCandidates,
             Assumptions = system.Assumptions,
-            Projects = system.Projects,
+            Projects = [.. system.Projects.Select(CallPathTable.Pack)],
             CodeFindings = system.CodeFindings,
             Targets =
             [
@@ -215,7 +215,7 @@ public static class SpofJson
                 Variants = document.Variants,
                 ProductionCandidates = document.ProductionCandidates,
                 Assumptions = document.Assumptions,
-                Projects = document.Projects,
+                Projects = [.. document.Projects.Select(CallPathTable.Unpack)],
                 CodeFindings = document.CodeFindings,
                 Targets = [.. document.Targets.Select(ToDeploymentTarget)],
             },

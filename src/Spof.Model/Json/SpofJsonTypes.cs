@@ -8,7 +8,7 @@ namespace Spof.Model.Json;
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata)]
 [JsonSerializable(typeof(SpofDocument))]
 [JsonSerializable(typeof(BaselineDocument))]
-[JsonSerializable(typeof(CodeModel))]
+[JsonSerializable(typeof(CachedCodeModel))]
 [JsonSerializable(typeof(ProgramAnalysisResult))]
 [JsonSerializable(typeof(FragmentHeader))]
 [JsonSerializable(typeof(FragmentBody))]

@@ -90,7 +90,7 @@ internal sealed class BaselineLoader(
                 copy.WriteAllFiles();
             }
 
-            // The key of the cache covers every text file, including those that the scan does not require.
+            // Checking a cached model can read files that this scan does not require.
             var assessment = await ScanPipeline.RunAsync(
                 copy.IsPartial ? request with { CacheFolder = null } : request,
                 null,

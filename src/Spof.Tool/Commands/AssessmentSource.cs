@@ -142,7 +142,7 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
             return (ReadResult(from), null);
         }
 
-        using var progress = new ProgressLine(stderr, enabled: !Scan.IsSilent(parsed));
+        using var progress = new ProgressLine(stderr, enabled: !Scan.IsSilent(parsed)).Start();
         var request = CreateScanRequest(parsed);
         var assessment = await Scanning.ScanPipeline.RunAsync(request, progress, cancellationToken);
         return (assessment, Path.GetFileName(request.ProjectFile));

@@ -100,7 +100,7 @@ internal sealed partial class FixCommand
         CancellationToken cancellationToken
     )
     {
-        using var progress = new ProgressLine(stderr, enabled: !_scan.IsSilent(parsed));
+        using var progress = new ProgressLine(stderr, enabled: !_scan.IsSilent(parsed)).Start();
         var scan = await ScanPipeline.RunEditableAsync(request, request.CreateBudget(), progress, cancellationToken);
         var system = scan.Assessment.System;
         var projectName = Path.GetFileName(request.ProjectFile);

@@ -45,7 +45,7 @@ internal static class FragmentCommand
                     .Options.Where(o => o.Name != options.RootOption.Name)
                     .SelectMany(o => new[] { o.Name, o.Value ?? "" });
                 StoredFragment fragment;
-                using (var progress = new ProgressLine(stderr, enabled: !options.IsSilent(parsed)))
+                using (var progress = new ProgressLine(stderr, enabled: !options.IsSilent(parsed)).Start())
                 {
                     fragment = await TimeoutRunner.RunAsync(
                         parsed.GetValue(options.TimeoutOption),

@@ -40,7 +40,7 @@ internal static class InitCommand
             var settings = SettingsFile.Locate(parsed.GetValue(options.ConfigOption), request.Folder, request.Root)
                 ?? Path.Join(request.Folder, "spof.yml");
             var draft = new SettingsDraft(request, settings, parsed.GetValue(force));
-            using var progress = new ProgressLine(stderr, enabled: !options.IsSilent(parsed));
+            using var progress = new ProgressLine(stderr, enabled: !options.IsSilent(parsed)).Start();
             var assessment = await draft.ScanAsync(progress, cancellationToken);
             progress.Clear();
             var gate = QualityGate.Evaluate(assessment, FindingLevel.Error, strict: false);

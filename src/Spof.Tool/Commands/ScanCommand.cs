@@ -95,7 +95,11 @@ internal static class ScanCommand
                     return exitCode;
                 }
 
-                using var progress = new ProgressLine(stderr, enabled: !isSilent, everyStep: detail == TextDetail.Diagnostic);
+                using var progress = new ProgressLine(
+                    stderr,
+                    enabled: !isSilent,
+                    everyStep: detail == TextDetail.Diagnostic
+                ).Start();
                 var scanDuration = TimeSpan.Zero;
                 var isComplete = false;
                 ScanBudget? budget = null;

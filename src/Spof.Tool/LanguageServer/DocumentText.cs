@@ -16,6 +16,13 @@ internal sealed class DocumentText(string text)
         return new(new(line, content.Length - content.TrimStart().Length), new(line, content.Length));
     }
 
+    /// <summary>Returns the number that a line of an earlier text has now, assuming one edited region.</summary>
+    public int MapLine(int line, DocumentText earlier)
+    {
+        var firstChanged = _lines.AsSpan().CommonPrefixLength(earlier._lines);
+        return line < firstChanged ? line : Math.Max(firstChanged, line + _lines.Length - earlier._lines.Length);
+    }
+
     /// <summary>Returns the name at a position, such as "orders-db", or an empty string.</summary>
     public string GetWord(Position position)
     {

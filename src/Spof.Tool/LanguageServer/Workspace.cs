@@ -13,6 +13,7 @@ internal sealed class Workspace : IDisposable
     private readonly CompilationCache _compilations = new();
     private volatile OpenDocuments _documents = OpenDocuments.None;
     private volatile WorkspaceResult? _result;
+    private volatile string? _lastEditedPath;
     private ScanStatus _status = new(ScanStatus.Scanning, 0, 0, 0);
 
     /// <summary>Initializes a workspace. Call <see cref="Start"/> to run the first scan.</summary>
@@ -53,6 +54,7 @@ internal sealed class Workspace : IDisposable
     public void Edit(string path, string text)
     {
         _documents = _documents.Set(path, text, isEdited: true);
+        _lastEditedPath = path;
         _scheduler.Restart();
     }
 
@@ -105,10 +107,27 @@ internal sealed class Workspace : IDisposable
 
     private async Task<WorkspaceResult> ScanAsync(OpenDocuments documents, CancellationToken cancellationToken)
     {
+        await PublishPreviewAsync(documents, cancellationToken);
+
         // The cache on disk would grow with every edit, and a hit at startup would leave the compilations to the first edit.
         var request = _createRequest() with { CacheFolder = null, Compilations = _compilations };
         var scan = await LimitedScan.RunAsync(request, CurrentProcess.MonitoredInstance, cancellationToken);
         return new WorkspaceResult(request, scan, documents);
+    }
+
+    private async Task PublishPreviewAsync(OpenDocuments documents, CancellationToken cancellationToken)
+    {
+        if (
+            _result is { } earlier
+            && _lastEditedPath is { } path
+            && Path.GetExtension(path) == ".cs"
+            && documents.Read(path) != earlier.Documents.Read(path)
+            && await EditPreview.CreateAsync(earlier, path, documents, cancellationToken) is { } diagnostics
+        )
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            await _client.PublishAsync(diagnostics);
+        }
     }
 
     private async Task ShowAsync(WorkspaceResult result, OpenDocuments documents)

@@ -18,6 +18,7 @@ internal sealed class WorkspaceResult
     public WorkspaceResult(ScanRequest request, EditableScan scan, OpenDocuments documents)
     {
         (Request, Assessment, Documents) = (request, scan.Assessment, documents);
+        Code = scan.Code;
         QuickFixes = new(this, new(new Rescanner(request), scan));
         _root = new ScanRoot(request.Root, request.Folder);
         var locations = new EditorLocations(_root, documents);
@@ -29,6 +30,8 @@ internal sealed class WorkspaceResult
     public ScanRequest Request { get; }
 
     public Assessment Assessment { get; }
+
+    public CodeModel Code { get; }
 
     /// <summary>The documents that the scan read.</summary>
     public OpenDocuments Documents { get; }

@@ -23,6 +23,7 @@ internal sealed class ProgressLine(
     private const string EraseLine = "\r\u001b[K";
 
     private static readonly TimeSpan InitialDelay = TimeSpan.FromSeconds(0.5);
+    private static readonly TimeSpan RefreshInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RedirectedOutputInterval = TimeSpan.FromSeconds(10);
 
     private readonly Lock _lock = new();
@@ -32,17 +33,34 @@ internal sealed class ProgressLine(
     private readonly long _start = (clock ?? TimeProvider.System).GetTimestamp();
     private TimeSpan _lastRedirectedWriteTime;
     private bool _isLineVisible;
+    private string _text = "Reading the files";
+    private ITimer? _timer;
 
     private TimeSpan Elapsed => _clock.GetElapsedTime(_start);
+
+    /// <summary>Updates the line on a terminal every second until <see cref="Clear"/> is called. Returns this instance.</summary>
+    public ProgressLine Start()
+    {
+        if (enabled && _isTerminal && !everyStep)
+        {
+            _timer = _clock.CreateTimer(_ => Refresh(), state: null, RefreshInterval, RefreshInterval);
+        }
+
+        return this;
+    }
 
     public void Report(CodeProgress value)
     {
         lock (_lock)
         {
+            _text = FormatProgress(value);
             if (everyStep)
             {
+                var counts = value.CallGraph is { } graph
+                    ? $": {graph.Bodies} bodies, {graph.Contexts} contexts, {graph.Steps} steps, {graph.FailurePasses} failure passes"
+                    : "";
                 stderr.WriteLine(
-                    $"{Elapsed.TotalSeconds, 6:0.0} s  C# {value.Done} of {value.Total}  {SafeText.MakeSafe(value.Project)}"
+                    $"{Elapsed.TotalSeconds, 6:0.0} s  C# {value.Done} of {value.Total}  {SafeText.MakeSafe(value.Project)}{counts}"
                 );
                 return;
             }
@@ -54,14 +72,11 @@ internal sealed class ProgressLine(
 
             if (_isTerminal)
             {
-                var text = FormatProgress(value);
-                var visibleText = text.Length < MinTerminalWidth ? text : text[..(MinTerminalWidth - 2)] + "…";
-                stderr.Write(EraseLine + visibleText);
-                _isLineVisible = true;
+                WriteTerminalLine();
             }
             else if (Elapsed - _lastRedirectedWriteTime >= RedirectedOutputInterval)
             {
-                stderr.WriteLine(FormatProgress(value));
+                stderr.WriteLine(_text);
                 _lastRedirectedWriteTime = Elapsed;
             }
         }
@@ -71,6 +86,8 @@ internal sealed class ProgressLine(
     {
         lock (_lock)
         {
+            _timer?.Dispose();
+            _timer = null;
             if (_isLineVisible)
             {
                 stderr.Write(EraseLine);
@@ -83,7 +100,37 @@ internal sealed class ProgressLine(
 
     private static string FormatProgress(CodeProgress value)
     {
+        if (value.CallGraph is not null)
+        {
+            return value.Done < value.Total
+                ? $"Building call graphs: {value.Done} of {value.Total} programs"
+                : "Analyzing the system";
+        }
+
+        if (value.Done == value.Total)
+        {
+            return "Building call graphs";
+        }
+
         var waitingSuffix = value.Slowest is { } slowest ? $", waiting for {SafeText.MakeSafe(slowest)}" : "";
         return $"Reading C#: {value.Done} of {value.Total} projects{waitingSuffix}";
+    }
+
+    private void Refresh()
+    {
+        lock (_lock)
+        {
+            if (_timer is not null)
+            {
+                WriteTerminalLine();
+            }
+        }
+    }
+
+    private void WriteTerminalLine()
+    {
+        var text = $"{Elapsed.TotalSeconds:0} s  {_text}";
+        stderr.Write(EraseLine + (text.Length < MinTerminalWidth ? text : text[..(MinTerminalWidth - 2)] + "…"));
+        _isLineVisible = true;
     }
 }

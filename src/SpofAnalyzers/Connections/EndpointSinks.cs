@@ -94,7 +94,9 @@ internal static class EndpointSinks
         var names = SyntaxNameIndex.Get(tree, cancellationToken);
         var calls = models.MethodNames.SelectMany(names.GetCalls);
         var namedCreations = models.TypeNames.SelectMany(names.GetObjectCreations);
-        var targetTypedCreations = names.GetObjectCreations(name: "");
+        var targetTypedCreations = names
+            .GetObjectCreations(name: "")
+            .Where(creation => creation.ArgumentList?.Arguments.Count > 0);
         var assignments = models.PropertyNames.SelectMany(names.GetAssignments);
         return calls.Concat<ExpressionSyntax>(namedCreations).Concat(targetTypedCreations).Concat(assignments);
     }

@@ -58,9 +58,9 @@ internal sealed class AbstractHeap(CallGraph graph)
 
         var stored = instance.FindMember(GetMemberKey(member)) ?? Value.Unassigned;
         var value = stored.Map(option => option == Value.Unassigned ? ReadInitialValue(instance, member, owner, scope) : option);
-        var holdsSettingOrClient = value
-            .GetAlternatives()
-            .Any(option => option.Value is Setting or Instance { Connection: not null });
+        var holdsSettingOrClient = value is Union union
+            ? union.Alternatives.Any(option => IsSettingOrClient(option.Value))
+            : IsSettingOrClient(value);
         if (value.IsUnknown || holdsSettingOrClient)
         {
             return value;
@@ -143,6 +143,8 @@ internal sealed class AbstractHeap(CallGraph graph)
     /// </summary>
     private static string GetMemberKey(ISymbol member) =>
         member is IPropertySymbol ? member.Name : $"{member.ContainingType.Name}.{member.Name}";
+
+    private static bool IsSettingOrClient(Value value) => value is Setting or Instance { Connection: not null };
 
     private static Value OverrideWithSetting(Value initial, Setting setting) =>
         initial switch

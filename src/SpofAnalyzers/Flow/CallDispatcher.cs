@@ -7,6 +7,8 @@ internal sealed class CallDispatcher(CallGraph graph)
 {
     public const string UnknownClassReason = "the implementing class could not be determined";
 
+    private readonly Dictionary<DispatchKey, DispatchTarget> _targets = [];
+    private readonly Dictionary<DispatchKey, SubclassGroup[]> _subclassGroups = [];
     private (EvaluatedCall? Call, CallNode? Callee, Value? Output) _lastCall;
 
     /// <summary>The delegates that were stored in members and collections.</summary>
@@ -50,10 +52,10 @@ internal sealed class CallDispatcher(CallGraph graph)
             return DispatchStatic(call, scope);
         }
 
-        var receiver = call.Receiver.Map(option => InferReceiver(option, call, scope));
-        return scope.EvaluateForEachAlternative(receiver, (option, inner) =>
-            DispatchOnReceiver(option == call.Receiver ? call : call with { Receiver = option }, inner)
-        );
+        var receiver = call.Receiver is Union ? call.Receiver : InferReceiver(call.Receiver, call, scope);
+        return receiver is Union
+            ? DispatchOnAlternatives(call, receiver, scope)
+            : DispatchOnReceiver(WithReceiver(call, receiver), scope);
     }
 
     /// <summary>Invokes a delegate. Omitted arguments are unknown.</summary>
@@ -101,6 +103,21 @@ internal sealed class CallDispatcher(CallGraph graph)
 
     /// <summary>Supplies the value of the <c>out</c> parameter of a library call.</summary>
     public void SetOutValue(EvaluatedCall call, Value value) => _lastCall = (call, null, value);
+
+    private static EvaluatedCall WithReceiver(EvaluatedCall call, Value receiver) =>
+        receiver == call.Receiver ? call : call with { Receiver = receiver };
+
+    private Value DispatchOnAlternatives(EvaluatedCall call, Value receiver, CallScope scope)
+    {
+        if (call.Receiver is Union)
+        {
+            receiver = receiver.Map(option => InferReceiver(option, call, scope));
+        }
+
+        return scope.EvaluateForEachAlternative(receiver, (option, inner) =>
+            DispatchOnReceiver(WithReceiver(call, option), inner)
+        );
+    }
 
     /// <summary>
     /// Replaces an unknown receiver with what its static type implies: a service, a client or any object of the type.
@@ -206,37 +223,83 @@ internal sealed class CallDispatcher(CallGraph graph)
     /// <summary>Dispatches the call to the override in every subclass (class hierarchy analysis).</summary>
     private Value DispatchOnSubclasses(EvaluatedCall call, Instance instance, ClosedType type, CallScope scope)
     {
-        var groups = graph
-            .Types.GetImplementations(type)
-            .GroupBy(subclass => FindTargets(call, subclass).FirstOrDefault()?.Method, SymbolEqualityComparer.Default)
-            .ToList();
-        if (groups.Count == 0 || (groups.Count == 1 && type.IsConcrete))
+        var groups = call.Method is null
+            ? GroupSubclasses(call, type)
+            : _subclassGroups.GetOrAdd(new(type, call), _ => GroupSubclasses(call, type));
+        if (groups.Length == 0 || (groups.Length == 1 && type.IsConcrete))
         {
             return type.IsSource ? DispatchOnClass(call, instance, type, scope) : LibraryCalls.Evaluate(call, scope);
         }
 
-        var choices = Condition.CreateChoice($"{type.Id}:{call.Name}", groups.Count, UnknownClassReason);
-        var results = new List<GuardedValue>();
-        foreach (var (group, choice) in groups.Zip(choices, (group, choice) => (group.ToList(), choice)))
+        var results = new List<GuardedValue>(groups.Length);
+        foreach (var (subclass, receiver, choice) in groups)
         {
-            var owner = group.Count == 1 ? group[0] : FindTargets(call, group[0]).FirstOrDefault()?.Owner;
-            var receiver = graph.Types.GetPlaceholder(owner is { IsSource: true } ? owner : group[0], isExact: group.Count == 1);
-            var result = DispatchOnClass(call with { Receiver = receiver }, receiver, group[0], scope.WithCondition(choice));
+            var result = DispatchOnClass(call with { Receiver = receiver }, receiver, subclass, scope.WithCondition(choice));
             results.Add(new(result, choice));
         }
 
         return Union.Create(results);
     }
 
+    private SubclassGroup[] GroupSubclasses(EvaluatedCall call, ClosedType type)
+    {
+        var groups = graph
+            .Types.GetImplementations(type)
+            .GroupBy(subclass => FindTargets(call, subclass).FirstOrDefault()?.Method, SymbolEqualityComparer.Default)
+            .ToList();
+        return groups.Count == 0
+            ? []
+            : [.. groups.Zip(Condition.CreateChoice($"{type.Id}:{call.Name}", groups.Count, UnknownClassReason), CreateGroup)];
+
+        SubclassGroup CreateGroup(IEnumerable<ClosedType> subclasses, Condition choice)
+        {
+            var first = subclasses.First();
+            var isExact = subclasses.Count() == 1;
+            var owner = isExact ? first : FindTargets(call, first).FirstOrDefault()?.Owner;
+            return new(first, (owner is { IsSource: true } ? owner : first).GetPlaceholder(isExact), choice);
+        }
+    }
+
     private Value DispatchOnClass(EvaluatedCall call, Instance instance, ClosedType type, CallScope scope)
     {
-        var targets = FindTargets(call, type).ToList();
-        if (targets is [var target, ..] && graph.Program.GetBody(target.Method) is not null)
+        var target = GetTarget(call, type);
+        if (target.HasBody)
         {
-            return EnterCallee(call, target, scope);
+            return EnterCallee(call, target.Method!, scope);
         }
 
-        var member = targets.FirstOrDefault()?.Method.AssociatedSymbol ?? call.Member;
+        if (target.MemberOwner is { } owner)
+        {
+            return AccessMember(call, instance, target.Member!, owner, scope);
+        }
+
+        // The object does not have the member. Either it cannot be the receiver (a cast in the code rules it out), or the
+        // member belongs to a base class from a library.
+        var isExcluded = call.DeclaringType is { IsSource: true } && target.Method is null && instance.Connection is null;
+        return isExcluded ? Value.Unknown : LibraryCalls.Evaluate(call, scope);
+    }
+
+    private DispatchTarget GetTarget(EvaluatedCall call, ClosedType type)
+    {
+        // The target of an unbound call depends on its arguments, and a query for a single method binds only some bodies.
+        if (!call.IsBound || graph.Program.MayBind is not null)
+        {
+            return ResolveTarget(call, type);
+        }
+
+        var key = new DispatchKey(type, call);
+        return _targets.TryGetValue(key, out var target) ? target : _targets[key] = ResolveTarget(call, type);
+    }
+
+    private DispatchTarget ResolveTarget(EvaluatedCall call, ClosedType type)
+    {
+        var target = FindTargets(call, type).FirstOrDefault();
+        if (target is not null && graph.Program.GetBody(target.Method) is not null)
+        {
+            return new(target, HasBody: true);
+        }
+
+        var member = target?.Method.AssociatedSymbol ?? call.Member;
         if (!call.IsBound && call.Kind != CallKind.Method)
         {
             member = MemberLookup.FindValueMember(type, call.Name);
@@ -246,15 +309,7 @@ internal sealed class CallDispatcher(CallGraph graph)
         var owner = declaringType is { IsSource: true, IsInterface: false }
             ? type.Supertypes.FirstOrDefault(declaringType.HasSameDefinitionAs)
             : null;
-        if (owner is not null)
-        {
-            return AccessMember(call, instance, member!, owner, scope);
-        }
-
-        // The object does not have the member. Either it cannot be the receiver (a cast in the code rules it out), or the
-        // member belongs to a base class from a library.
-        var isExcluded = call.DeclaringType is { IsSource: true } && targets.Count == 0 && instance.Connection is null;
-        return isExcluded ? Value.Unknown : LibraryCalls.Evaluate(call, scope);
+        return new(target, HasBody: false, member, owner);
     }
 
     private IEnumerable<ClosedMethod> FindTargets(EvaluatedCall call, ClosedType type)
@@ -301,7 +356,9 @@ internal sealed class CallDispatcher(CallGraph graph)
     {
         if (function is Closure closure)
         {
-            var types = TypeBinding.Bind(closure.Types, closure.Method.TypeParameters, call.TypeArguments);
+            var types = call.TypeArguments.IsEmpty
+                ? closure.Types
+                : TypeBinding.Bind(closure.Types, closure.Method.TypeParameters, call.TypeArguments);
             var context = new CallingContext(closure.Body, closure.This, types, BindArguments(call, closure.Method))
             {
                 Captures = closure.Captures,
@@ -381,7 +438,10 @@ internal sealed class CallDispatcher(CallGraph graph)
             call.TypeArguments.IsEmpty && method.Arity > 0
                 ? Overloads.InferTypeArguments(method, call, graph.Types)
                 : call.TypeArguments;
-        var types = TypeBinding.Bind(target.Owner.Bindings, method.TypeParameters, typeArguments);
+        var types =
+            method.Arity == 0
+                ? target.Owner.Bindings
+                : TypeBinding.Bind(target.Owner.Bindings, method.TypeParameters, typeArguments);
         var receiver = method.IsStatic ? Value.Unknown : call.Receiver ?? Value.Unknown;
 
         return EnterCallee(call, new CallingContext(body, receiver, types, arguments), scope);
@@ -397,35 +457,70 @@ internal sealed class CallDispatcher(CallGraph graph)
     /// <summary>Returns the values of the parameters of a method, in their order.</summary>
     public static ValueList<Value> BindArguments(EvaluatedCall call, IMethodSymbol method)
     {
-        var offset = method.IsExtensionMethod ? 1 : 0;
-        return new(
-            method.Parameters.Select(parameter =>
-                parameter.Ordinal < offset ? call.Receiver ?? Value.Unknown : FindArgument(parameter)
-            )
-        );
-
-        Value FindArgument(IParameterSymbol parameter)
+        var parameters = method.Parameters;
+        if (parameters.IsEmpty)
         {
-            // The name is tried first, because a named argument of an unbound call can be at the wrong position. The position is
-            // the fallback, because an override can rename a parameter.
-            var canMatchByName = call.Method?.MethodKind != MethodKind.DelegateInvoke;
-            var argument = call.Arguments.FirstOrDefault(candidate => canMatchByName && candidate.Name == parameter.Name);
-            argument ??= call.Arguments.FirstOrDefault(candidate => candidate.Position == parameter.Ordinal - offset);
-            if (argument is not null)
+            return ValueList<Value>.Empty;
+        }
+
+        var offset = method.IsExtensionMethod ? 1 : 0;
+        var values = new Value[parameters.Length];
+        for (var index = 0; index < values.Length; index++)
+        {
+            values[index] =
+                index < offset
+                    ? call.Receiver ?? Value.Unknown
+                    : FindArgument(call, parameters[index].Name, index - offset) ?? GetDefaultValue(call, index);
+        }
+
+        return new(values);
+    }
+
+    private static Value? FindArgument(EvaluatedCall call, string name, int position)
+    {
+        // The name takes precedence, because a named argument of an unbound call can be at the wrong position. The position is
+        // the fallback, because an override can rename a parameter.
+        Value? byPosition = null;
+        foreach (var argument in call.Arguments)
+        {
+            if (argument.Name == name && call.Method?.MethodKind != MethodKind.DelegateInvoke)
             {
                 return argument.Value;
             }
 
-            var declared = call.Method?.Parameters.ElementAtOrDefault(parameter.Ordinal);
-            if (declared is not { HasExplicitDefaultValue: true })
-            {
-                return Value.Unknown;
-            }
-
-            var isDefaultOfValueType = declared.ExplicitDefaultValue is null && declared.Type.IsValueType;
-            return isDefaultOfValueType
-                ? Value.Unknown
-                : ValueOperators.CreateConstant(declared.ExplicitDefaultValue, declared.Type);
+            byPosition ??= argument.Position == position ? argument.Value : null;
         }
+
+        return byPosition;
     }
+
+    private static Value GetDefaultValue(EvaluatedCall call, int ordinal)
+    {
+        var declared = call.Method?.Parameters.ElementAtOrDefault(ordinal);
+        if (declared is not { HasExplicitDefaultValue: true })
+        {
+            return Value.Unknown;
+        }
+
+        var isDefaultOfValueType = declared.ExplicitDefaultValue is null && declared.Type.IsValueType;
+        return isDefaultOfValueType ? Value.Unknown : ValueOperators.CreateConstant(declared.ExplicitDefaultValue, declared.Type);
+    }
+
+    /// <summary>Everything that selects the target of a bound call.</summary>
+    private readonly record struct DispatchKey(ClosedType Class, ISymbol Member, ClosedType? DeclaringType, bool IsVirtual)
+    {
+        public DispatchKey(ClosedType type, EvaluatedCall call)
+            : this(type, (call.Method ?? call.Member)!.OriginalDefinition, call.DeclaringType, call.IsVirtual) { }
+    }
+
+    /// <summary>The method that a call runs, or else the field or auto-property that it accesses.</summary>
+    private sealed record DispatchTarget(
+        ClosedMethod? Method,
+        bool HasBody,
+        ISymbol? Member = null,
+        ClosedType? MemberOwner = null
+    );
+
+    /// <summary>The subclasses that share an override, represented by the first of them.</summary>
+    private sealed record SubclassGroup(ClosedType Class, Instance Receiver, Condition Choice);
 }

@@ -92,6 +92,21 @@ internal sealed class CallGraph
     /// <summary>The blocks of those bodies that can run in some context.</summary>
     public HashSet<BasicBlock> ReachedBlocks { get; } = [];
 
+    /// <summary>The calls and member accesses with unknown operands. All contexts with equal type arguments share them.</summary>
+    public Dictionary<CallSite, EvaluatedCall> CallTemplates { get; } = [];
+
+    /// <summary>The cached results of <see cref="OutageExceptions.CanCatchOutage"/>, by exception type.</summary>
+    public Dictionary<ClosedType, bool> OutageHandlerTypes { get; } = [];
+
+    /// <summary>The number of calling contexts that have been evaluated.</summary>
+    public int ContextCount => _nodes.Count;
+
+    /// <summary>The number of steps that have been charged to the budget.</summary>
+    public long StepCount => _steps;
+
+    /// <summary>The number of failure passes that have run.</summary>
+    public int FailurePassCount { get; set; }
+
     /// <summary>The number of bodies that are being evaluated.</summary>
     public int Depth => _depth;
 
@@ -112,10 +127,14 @@ internal sealed class CallGraph
     {
         var usage = _usages.GetOrAddNew(context.Body);
         var caller = scope.Node.Context;
+        var startupCondition = scope.IsStartup ? scope.FullCondition : null;
+        var isFilter = scope.IsFilter || (caller is { IsFilter: true, This: Instance self } && self.Equals(context.This));
         context = context with
         {
-            StartupCondition = scope.IsStartup ? scope.FullCondition : null,
-            IsFilter = scope.IsFilter || (caller is { IsFilter: true, This: Instance self } && self.Equals(context.This)),
+            StartupCondition = startupCondition,
+            IsFilter = isFilter,
+            This = isFilter ? context.This : ContextWidening.RemoveUnusedReceiver(context.Body, context.This),
+            Arguments = ContextWidening.RemoveUnusedArguments(context),
         };
         if (!_nodes.TryGetValue(context, out var node))
         {
@@ -190,12 +209,13 @@ internal sealed class CallGraph
     private void Evaluate(CallScope scope, BodyUsage usage)
     {
         Program.CancellationToken.ThrowIfCancellationRequested();
-        if (Types.Close(scope.Node.Context!.Body.Method?.ContainingType.OriginalDefinition, bindings: null) is { } type)
+        var body = scope.Node.Context!.Body;
+        if (Types.Close(body.Method?.ContainingType.OriginalDefinition, bindings: null) is { } type)
         {
             ReachedTypes.Add(type.Definition);
         }
 
-        if (scope.Node.Context.Body.HasSyntaxErrors)
+        if (body.HasSyntaxErrors)
         {
             scope.AddUnresolvedCall("the code has a syntax error");
         }

@@ -19,6 +19,13 @@ internal sealed record CallingContext(MethodBody Body, Value This, TypeBinding? 
 
     /// <summary>Returns the largest <see cref="Closure.Depth"/> among the inputs.</summary>
     public int GetClosureDepth() => Closure.GetDepth(Arguments.Concat(Captures.Select(capture => capture.Item2)));
+
+    public override int GetHashCode()
+    {
+        var target = Hash.Combine(Body.GetHashCode(), Hash.Combine(This.GetHashCode(), Types?.GetHashCode() ?? 0));
+        var inputs = Hash.Combine(Arguments.GetHashCode(), Captures.GetHashCode());
+        return Hash.Combine(Hash.Combine(target, inputs), StartupCondition?.GetHashCode() ?? 0);
+    }
 }
 
 /// <summary>A position in a body from which the analysis can continue after a call has failed.</summary>
@@ -48,6 +55,9 @@ internal sealed record CallEdge(SyntaxNode Location, Condition Condition)
     public CallMode Mode { get; init; }
 }
 
+/// <summary>Identifies an object within the node that creates it.</summary>
+internal sealed record AllocationSite(SyntaxNode Syntax, ClosedType? Type, string MemberName, int Iteration);
+
 /// <summary>Specifies how the outcome of a callee reaches its caller.</summary>
 internal enum CallMode
 {
@@ -69,7 +79,7 @@ internal enum CallMode
 /// </summary>
 internal sealed class CallNode(int id, CallingContext? context)
 {
-    private Dictionary<(SyntaxNode, string, int), Instance>? _allocations;
+    private Dictionary<AllocationSite, Instance>? _allocations;
 
     public int Id { get; } = id;
 
@@ -91,7 +101,7 @@ internal sealed class CallNode(int id, CallingContext? context)
     public bool HasSuccessCall { get; set; }
 
     /// <summary>The objects that the body has created, by expression, member name and loop iteration.</summary>
-    public Dictionary<(SyntaxNode, string, int), Instance> Allocations => _allocations ??= [];
+    public Dictionary<AllocationSite, Instance> Allocations => _allocations ??= [];
 
     /// <summary>
     /// Ends the evaluation. A block that was evaluated several times added duplicate edges; the last has the final state and is
@@ -102,12 +112,24 @@ internal sealed class CallNode(int id, CallingContext? context)
         IsEvaluated = true;
         if (Edges.Count > 1)
         {
-            var distinct = Edges
-                .GroupBy(edge => (edge with { Point = null }, edge.Point?.Operation))
-                .Select(group => group.Last())
-                .ToList();
+            var distinct = Edges.GroupBy(edge => edge, SameCallComparer.Instance).Select(group => group.Last()).ToList();
             Edges.Clear();
             Edges.AddRange(distinct);
         }
+
+        Edges.TrimExcess();
+        // Only a failure pass evaluates a body again, and it starts at an edge.
+        _allocations = Edges.Count == 0 ? null : _allocations;
+    }
+
+    /// <summary>Compares edges without the states at their calls.</summary>
+    private sealed class SameCallComparer : IEqualityComparer<CallEdge>
+    {
+        public static SameCallComparer Instance { get; } = new();
+
+        public bool Equals(CallEdge x, CallEdge y) => x.Point?.Operation == y.Point?.Operation && x with { Point = y.Point } == y;
+
+        public int GetHashCode(CallEdge edge) =>
+            Hash.Combine(edge.Location.GetHashCode(), Hash.Combine(edge.Callee?.Id ?? 0, edge.Condition.GetHashCode()));
     }
 }

@@ -115,7 +115,7 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
 
     /// <summary>Returns the object that a call creates. Evaluating the call again yields the same object.</summary>
     public Instance Allocate(EvaluatedCall call, ClosedType? type, bool isExact) =>
-        Node.Allocations.GetOrAdd((call.Syntax, type?.Id + call.Name, Iteration), _ => new(type)
+        Node.Allocations.GetOrAdd(new(call.Syntax, type, call.Name, Iteration), _ => new(type)
             {
                 IsExact = isExact,
                 IsSingleton = Graph.IsCreatingSingleton,
@@ -124,16 +124,17 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
                 CreationCondition = IsStartup ? FullCondition : Graph.ServiceCondition,
             });
 
-    public void AddEdge(CallNode callee) => Add(CreateEdge() with { Callee = callee });
+    public void AddEdge(CallNode callee) => Add(CreateEdge(callee));
 
     public void AddRemoteCall(RemoteCall call) => Add(CreateEdge() with { RemoteCall = call });
 
     /// <summary>Records that a call could not be followed, so that its dependencies are unknown.</summary>
     public void AddUnresolvedCall(string reason) => Add(CreateEdge() with { Reason = reason });
 
-    private CallEdge CreateEdge() =>
+    private CallEdge CreateEdge(CallNode? callee = null) =>
         new(Location, Condition)
         {
+            Callee = callee,
             Point = Point,
             Mode = Mode,
             MaxStrength = MaxStrength,

@@ -17,6 +17,9 @@ internal enum CallKind
     Subscription,
 }
 
+/// <summary>Identifies a call or member access, with the type arguments of the code that contains it.</summary>
+internal readonly record struct CallSite(IOperation Operation, TypeBinding? Types);
+
 /// <summary>Represents an evaluated argument of a call.</summary>
 /// <param name="Value">The abstract value of the argument.</param>
 /// <param name="Position">The position of the parameter, not counting the receiver of an extension method.</param>
@@ -86,7 +89,7 @@ internal sealed record EvaluatedCall(CallKind Kind, string Name, SyntaxNode Synt
     public IEnumerable<Value> ArgumentValues => Arguments.IsEmpty ? [] : Array.ConvertAll(Arguments, argument => argument.Value);
 
     /// <summary>The first delegate among the arguments; null if there is none.</summary>
-    public Value? Callback => ArgumentValues.FirstOrDefault(IsFunction);
+    public Value? Callback => Array.Find(Arguments, static argument => IsFunction(argument.Value))?.Value;
 
     /// <summary>The library call that the receiver comes from; null if there is none.</summary>
     public EvaluatedCall? PreviousInChain => (Receiver as Instance)?.Origin;
@@ -101,8 +104,7 @@ internal sealed record EvaluatedCall(CallKind Kind, string Name, SyntaxNode Synt
         };
 
     /// <summary>Returns the argument at a position; <see cref="Value.Unknown"/> if there is none.</summary>
-    public Value this[int position] =>
-        Arguments.FirstOrDefault(argument => argument.Position == position)?.Value ?? Value.Unknown;
+    public Value this[int position] => Array.Find(Arguments, argument => argument.Position == position)?.Value ?? Value.Unknown;
 
     public static bool IsFunction(Value value) =>
         value is Function || (value is Union union && union.Alternatives.Any(o => o.Value is Function));

@@ -32,7 +32,7 @@ internal class FrameworkModel(CallGraph graph)
             return Setting.Root;
         }
 
-        return type.IsSource ? Graph.Types.GetPlaceholder(type, isExact: false) : Value.Unknown;
+        return type.IsSource ? type.GetPlaceholder(isExact: false) : Value.Unknown;
     }
 
     /// <summary>Returns true if <see cref="InferValue"/> knows more about a library type than its name.</summary>

@@ -39,7 +39,10 @@ internal static class InterpreterLimits
     /// <summary>The depth to which nested objects are searched for a client, a setting or an error.</summary>
     public const int MaxObjectDepth = 3;
 
-    /// <summary>The number of alternatives that a value can have before its constants are widened.</summary>
+    /// <summary>The number of values in nested objects that such a search visits, nearest first.</summary>
+    public const int MaxSearchedValues = 64;
+
+    /// <summary>The number of alternatives that a value can have before its constants and plain objects are widened.</summary>
     public const int MaxUnionSize = 32;
 
     /// <summary>The number of conditional assignments to a member in startup code before its value becomes unknown.</summary>

@@ -20,6 +20,11 @@ internal sealed class StoredDelegates(CallGraph graph)
     /// <summary>Records the functions among the alternatives of a stored value.</summary>
     public void Add(string name, Value value)
     {
+        if (!EvaluatedCall.IsFunction(value))
+        {
+            return;
+        }
+
         foreach (var function in value.GetAlternatives().Select(option => option.Value).OfType<Function>())
         {
             _functions.GetOrAddNew(name).Add(function);
@@ -91,7 +96,7 @@ internal sealed class StoredDelegates(CallGraph graph)
                 candidate.Method is { IsStatic: false, DeclaredAccessibility: Accessibility.Public or Accessibility.Internal };
             if (!matchesArguments || (isCallable && Overloads.FindApplicable([candidate.Method], call, graph.Types).Any()))
             {
-                scope.WithCallbackMode().CallMethod(graph.Types.GetPlaceholder(candidate.Owner, isExact: false), candidate);
+                scope.WithCallbackMode().CallMethod(candidate.Owner.GetPlaceholder(isExact: false), candidate);
             }
         }
     }

@@ -16,8 +16,7 @@ internal static class ResilienceNames
         "circuit",
     ];
 
-    public static bool SuggestsResilience(string name) =>
-        Array.Exists(ResilienceWordStems, w => name.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
+    public static bool SuggestsResilience(string name) => Array.Exists(ResilienceWordStems, name.ToLowerInvariant().Contains);
 
     /// <summary>Returns true for names such as <c>AddServiceDefaults</c> and <c>AddContosoServiceDefaults</c>.</summary>
     public static bool IsServiceDefaults(string name) => name.IndexOf("ServiceDefaults", StringComparison.Ordinal) >= 0;

@@ -27,6 +27,7 @@ internal sealed class MemoryCacheEntries
             from tree in compilation.SyntaxTrees
             where MayBeUsedIn(tree, cancellationToken)
             from syntax in MethodNames.SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls)
+            where syntax.ArgumentList.Arguments.Count > 0
             let call = SourceOperations.Get(context).GetOperation(syntax, cancellationToken) as IInvocationOperation
             where call is not null && IsCacheMethod(call.TargetMethod) && call.Arguments.FindArgument("key") is not null
             group MemoryAccess.CreateForCall(call) by call.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>();

@@ -7,6 +7,13 @@ namespace Spof.Tool.Tests.LanguageServer;
 public sealed class DocumentTests
 {
     [Theory]
+    [InlineData("a\nnew\nb\nc", 0, 0)]
+    [InlineData("a\nnew\nb\nc", 2, 3)]
+    [InlineData("a\nc", 2, 1)]
+    public void A_line_moves_with_the_text(string edited, int line, int expected) =>
+        Assert.Equal(expected, new DocumentText(edited).MapLine(line, new("a\nb\nc")));
+
+    [Theory]
     [InlineData("values.yaml")]
     [InlineData("C# 100%41/größe?.yaml")]
     public void A_path_survives_the_conversion_to_a_URI(string name)

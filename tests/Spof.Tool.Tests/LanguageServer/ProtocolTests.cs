@@ -15,6 +15,28 @@ public sealed class ProtocolTests : IDisposable
     public void Dispose() => _shop.Dispose();
 
     [Fact]
+    public async Task The_rules_of_an_edited_file_are_shown_before_the_findings_that_need_the_call_graph()
+    {
+        const string Source = "desk/Program.cs";
+        const string Route =
+            """app.MapGet("/", () => new HttpClient { BaseAddress = new Uri("http://10.1.2.3") }.GetStringAsync("https://api.stripe.com"));""";
+        using var folder = new SmallSystem()
+            .AddProgram("desk", "", "// route")
+            .Deploy("desk", 2)
+            .WriteTo(new TemporaryFolder(), "");
+        await using var editor = await TestEditor.StartAsync(folder[""]);
+        await editor.OpenAsync(Source);
+
+        await editor.TypeAsync(Source, File.ReadAllText(folder[Source]).Replace("// route", Route));
+        await editor.WaitForDiagnosticsAsync(Source);
+
+        Assert.NotEmpty(editor.GetDiagnostics(Source, "10.1.2.3"));
+        Assert.DoesNotContain(editor.GetDiagnostics(Source), diagnostic => (string?)diagnostic["code"] == "SPOF7001");
+        await editor.WaitForScanAsync();
+        Assert.Contains(editor.GetDiagnostics(Source), diagnostic => (string?)diagnostic["code"] == "SPOF7001");
+    }
+
+    [Fact]
     public async Task An_unsaved_replica_count_in_a_values_file_gets_a_diagnostic_that_names_the_routes()
     {
         const string Values = "values.yaml";

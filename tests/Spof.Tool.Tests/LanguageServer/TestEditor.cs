@@ -123,6 +123,9 @@ internal sealed class TestEditor : IAsyncDisposable
     public Task WaitForScanAsync() =>
         ReadUntilAsync(message => (string?)message["method"] == "spof/status" && (string?)Status["state"] != "scanning");
 
+    public Task WaitForDiagnosticsAsync(string file) =>
+        ReadUntilAsync(message => (string?)message["params"]?["uri"] == GetUri(file));
+
     public async ValueTask DisposeAsync()
     {
         await _toServer.DisposeAsync();

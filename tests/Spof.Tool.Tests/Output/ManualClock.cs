@@ -4,10 +4,22 @@ namespace Spof.Tool.Tests.Output;
 internal sealed class ManualClock : TimeProvider
 {
     private long _seconds;
+    private Action? _onTick;
 
     public override long TimestampFrequency => 1;
 
     public override long GetTimestamp() => _seconds;
 
-    public void Advance(int seconds) => _seconds += seconds;
+    public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+    {
+        _onTick = () => callback(state);
+        return base.CreateTimer(callback, state, Timeout.InfiniteTimeSpan, period);
+    }
+
+    /// <summary>Moves the clock, and fires the last created timer once.</summary>
+    public void Advance(int seconds)
+    {
+        _seconds += seconds;
+        _onTick?.Invoke();
+    }
 }

@@ -22,16 +22,30 @@ public sealed class ProgressLineTests
     }
 
     [Fact]
+    public void A_terminal_shows_the_elapsed_time_without_reports_until_the_line_is_cleared()
+    {
+        var clock = new ManualClock();
+        using var output = new StringWriter();
+        using var line = new ProgressLine(output, enabled: true, everyStep: false, isTerminal: true, clock).Start();
+
+        clock.Advance(2);
+        line.Clear();
+        clock.Advance(1);
+
+        Assert.Equal("\r\u001b[K2 s  Reading the files\r\u001b[K", output.ToString());
+    }
+
+    [Fact]
     public void A_terminal_shows_the_completed_count_and_the_slowest_project_on_one_line() =>
         Assert.Equal(
-            "\r\u001b[KReading C#: 3 of 12 projects, waiting for Orders/Orders.csproj",
+            "\r\u001b[K1 s  Reading C#: 3 of 12 projects, waiting for Orders/Orders.csproj",
             RenderProgress(true, true, (1, Step))
         );
 
     [Fact]
     public void No_pending_project_is_shown_after_the_last_one_completes() =>
         Assert.Equal(
-            "\r\u001b[KReading C#: 12 of 12 projects",
+            "\r\u001b[K1 s  Building call graphs",
             RenderProgress(true, true, (1, new CodeProgress(12, 12, "A.csproj")))
         );
 

@@ -51,7 +51,7 @@ internal sealed class MvcModelBinding(CallGraph graph)
         RunAttributes(model.GetAttributes(), scope);
         if (model.FindLibraryType("IValidatableObject") is not null)
         {
-            HandlerInvoker.CallWithInjection(graph.Types.GetPlaceholder(model, isExact: true), scope, "Validate");
+            HandlerInvoker.CallWithInjection(model.GetPlaceholder(isExact: true), scope, "Validate");
         }
 
         foreach (var owner in model.Supertypes.Where(supertype => supertype is { IsSource: true, IsInterface: false }))

@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Runtime.CompilerServices;
 
 namespace SpofAnalyzers.Code;
@@ -11,12 +12,16 @@ internal sealed class FileWordFilter
 {
     private const uint FnvOffsetBasis = 2166136261;
     private const uint FnvPrime = 16777619;
+    private const int BloomFilterSize = 2048;
 
     private static readonly ConditionalWeakTable<SyntaxTree, FileWordFilter> Cache = new();
     private static readonly ConditionalWeakTable<Compilation, FileWordFilter[]> FiltersByCompilation = new();
 
     private readonly SyntaxTree _tree;
     private readonly uint[] _sortedHashes;
+
+    /// <summary>Rules out most absent words without a binary search.</summary>
+    private readonly BitArray _bloomFilter = new(BloomFilterSize);
 
     private FileWordFilter(SyntaxTree tree, string text)
     {
@@ -46,6 +51,11 @@ internal sealed class FileWordFilter
 
         _sortedHashes = [.. hashes];
         Array.Sort(_sortedHashes);
+        foreach (var hash in _sortedHashes)
+        {
+            _bloomFilter[(int)(hash % BloomFilterSize)] = true;
+        }
+
         RegistrationPositions = registrations;
     }
 
@@ -83,7 +93,8 @@ internal sealed class FileWordFilter
         return files;
     }
 
-    private bool Contains(uint hash) => Array.BinarySearch(_sortedHashes, hash) >= 0;
+    private bool Contains(uint hash) =>
+        _bloomFilter[(int)(hash % BloomFilterSize)] && Array.BinarySearch(_sortedHashes, hash) >= 0;
 
     private static uint ComputeHash(string word)
     {

@@ -39,6 +39,9 @@ internal sealed class ClientConnection(IReadOnlyList<RemoteDependency> candidate
     /// <summary>The address that code sets on the client, or null if it is unknown.</summary>
     public Value? Address { get; set; }
 
+    /// <summary>The models that describe the members of its clients; null until they are first needed.</summary>
+    public Library[]? Libraries { get; set; }
+
     /// <summary>The calls that add message handlers to an HTTP client.</summary>
     public IReadOnlyList<EvaluatedCall> MessageHandlerCalls { get; init; } = [];
 

@@ -6,6 +6,15 @@ namespace SpofAnalyzers.Flow;
 /// <param name="CreatedAt">The location where the client is created or registered.</param>
 internal sealed record RemoteDependency(string Id, Server Server, Location CreatedAt)
 {
+    private readonly int _hash = Id.GetHashCode();
+
+    /// <summary>The identifier, unique within the scan.</summary>
+    public string Id
+    {
+        get;
+        init => (field, _hash) = (value, value.GetHashCode());
+    } = Id;
+
     /// <summary>The simple names of the types whose members call the server.</summary>
     public IReadOnlyCollection<string> TypeNames { get; init; } = [];
 
@@ -58,5 +67,5 @@ internal sealed record RemoteDependency(string Id, Server Server, Location Creat
 
     public bool Equals(RemoteDependency? other) => other?.Id == Id;
 
-    public override int GetHashCode() => Id.GetHashCode();
+    public override int GetHashCode() => _hash;
 }

@@ -92,7 +92,7 @@ internal static class FailureExits
 /// <summary>Represents how a method body ends after one of its calls has failed.</summary>
 /// <param name="Effect">The effect on the caller. See <see cref="Outage.Effect"/>.</param>
 /// <param name="Condition">The settings under which the body ends this way.</param>
-internal sealed record FailureOutcome(Value Effect, Condition Condition)
+internal readonly record struct FailureOutcome(Value Effect, Condition Condition)
 {
     /// <summary>The reason that the effect is uncertain, or null if it is certain.</summary>
     public string? UnknownReason { get; init; }

@@ -107,7 +107,7 @@ internal sealed class LocalExceptionFlow
             // The normal pass (in which nothing fails) is only needed for the state before the call, so it does not enter
             // callees.
             var owner = _graph.Types.Close(call.GetEnclosingSymbol()?.ContainingType, null);
-            var thisValue = owner is null ? Value.Unknown : _graph.Types.GetPlaceholder(owner, isExact: true);
+            var thisValue = owner is null ? Value.Unknown : owner.GetPlaceholder(isExact: true);
             var callingContext = new CallingContext(body, thisValue, null, ValueList<Value>.Empty);
             _node = new(0, callingContext);
             FlowPoint? found = null;

@@ -23,6 +23,13 @@ internal sealed record Outage(RemoteDependency? Dependency, string? Route, Value
     public StoreOperation Operation { get; init; } = StoreOperation.Write;
 
     public bool IsFailure => ResultIntrinsics.IsError(Effect);
+
+    /// <summary>Leaves out exceptions, which are expensive to hash and rarely the only difference.</summary>
+    public override int GetHashCode() =>
+        Hash.Combine(
+            Dependency?.GetHashCode() ?? 0,
+            (Route?.GetHashCode() ?? 0) + (int)MaxStrength + ((Effect as Instance)?.GetHashCode() ?? 0)
+        );
 }
 
 /// <summary>Represents a linked list of source locations that ends in a remote call. Paths can share their tails.</summary>
@@ -30,6 +37,8 @@ internal sealed class CallPath(SyntaxNode first, CallPath? rest)
 {
     private readonly SyntaxNode _first = first;
     private readonly CallPath? _rest = rest;
+
+    public int Length { get; } = 1 + (rest?.Length ?? 0);
 
     public IEnumerable<SyntaxNode> Locations
     {

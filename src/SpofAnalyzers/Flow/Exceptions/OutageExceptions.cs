@@ -110,8 +110,10 @@ internal static class OutageExceptions
         IsCatchAll(type)
         || IsNetworkException(type!)
         || type!.Name is "BrokenCircuitException" or "TimeoutRejectedException" or "ApiRequestException"
-        || graph.Framework.Models.Libraries.Any(library =>
-            library.Exceptions.Any(name => graph.Types.GetByName(name).IsSubtypeOf(type))
+        || graph.OutageHandlerTypes.GetOrAdd(type, _ =>
+            graph.Framework.Models.Libraries.Any(library =>
+                library.Exceptions.Any(name => graph.Types.GetByName(name).IsSubtypeOf(type))
+            )
         );
 
     public static Value ReadProperty(ThrownException thrown, string name) =>

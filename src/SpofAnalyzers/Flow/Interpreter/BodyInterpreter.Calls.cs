@@ -119,15 +119,17 @@ internal sealed partial class BodyInterpreter
         method is { MethodKind: MethodKind.Constructor, Parameters: [var original] }
         && SymbolEqualityComparer.Default.Equals(original.Type, method.ContainingType);
 
-    private EvaluatedCall CreateCall(IOperation operation, IMethodSymbol method, IOperation? instance)
+    private EvaluatedCall CreateCall(IOperation operation, IMethodSymbol method, IOperation? instance) =>
+        EvaluateOperands(DescribeCall(operation, method, instance), instance is null ? null : Evaluate(instance));
+
+    /// <summary>Returns a call without its operands.</summary>
+    private EvaluatedCall DescribeCall(IOperation operation, IMethodSymbol method, IOperation? instance)
     {
         var declaringType = CloseType(method.ContainingType);
-        var receiver = instance is null ? null : Evaluate(instance);
         return new(CallKind.Method, method.Name, operation.Syntax)
         {
             Method = method,
             DeclaringType = declaringType,
-            Receiver = receiver,
             ReceiverType = instance is null ? declaringType : GetStaticType(instance),
             IsVirtual = instance?.Syntax is not BaseExpressionSyntax && method.MethodKind != MethodKind.Constructor,
             TypeArguments = CloseTypes(method.TypeArguments),
@@ -146,40 +148,76 @@ internal sealed partial class BodyInterpreter
             Operation = operation,
         };
 
-    private EvaluatedArgument[] EvaluateArguments(ImmutableArray<IArgumentOperation> arguments, int offset = 0)
-    {
-        if (arguments.IsEmpty)
-        {
-            return [];
-        }
-
-        var evaluated = new List<EvaluatedArgument>(arguments.Length);
-        foreach (var argument in arguments)
-        {
-            if (
-                argument is { ArgumentKind: not ArgumentKind.DefaultValue, Parameter: { } parameter }
-                && parameter.Ordinal >= offset
-            )
+    private EvaluatedArgument[] DescribeArguments(ImmutableArray<IArgumentOperation> arguments, int offset = 0) =>
+        [
+            .. from argument in arguments
+            where argument.ArgumentKind != ArgumentKind.DefaultValue && argument.Parameter?.Ordinal >= offset
+            select new EvaluatedArgument(Value.Unknown, argument.Parameter!.Ordinal - offset)
             {
-                evaluated.Add(CreateArgument(argument.Value, parameter.Ordinal - offset, parameter.Name));
-            }
+                Name = argument.Parameter.Name,
+                Type = GetStaticType(argument.Value),
+                Operation = argument.Value,
+            },
+        ];
+
+    /// <summary>Returns the description of a call, which is created once for all contexts.</summary>
+    private EvaluatedCall GetTemplate(IOperation operation)
+    {
+        var site = new CallSite(operation, _context.Types);
+        if (!_graph.CallTemplates.TryGetValue(site, out var template))
+        {
+            _graph.CallTemplates[site] = template = operation switch
+            {
+                IInvocationOperation invocation => DescribeInvocation(invocation),
+                IObjectCreationOperation creation => CreateConstruction(
+                    creation,
+                    creation.Constructor,
+                    DescribeArguments(creation.Arguments)
+                ),
+                _ => DescribeRead((IMemberReferenceOperation)operation),
+            };
         }
 
-        return [.. evaluated];
+        return template;
+    }
+
+    private EvaluatedCall EvaluateOperands(EvaluatedCall template, Value? receiver) =>
+        template with
+        {
+            Receiver = receiver,
+            Arguments = EvaluateArguments(template.Arguments),
+        };
+
+    private EvaluatedArgument[] EvaluateArguments(EvaluatedArgument[] described)
+    {
+        var arguments = described.IsEmpty ? [] : new EvaluatedArgument[described.Length];
+        for (var index = 0; index < arguments.Length; index++)
+        {
+            var value = Evaluate(described[index].Operation);
+            arguments[index] = value.IsUnknown ? described[index] : described[index] with { Value = value };
+        }
+
+        return arguments;
+    }
+
+    private static IOperation? GetExtensionReceiver(IInvocationOperation invocation) =>
+        invocation.TargetMethod.IsExtensionMethod
+            ? invocation.Arguments.FirstOrDefault(a => a.Parameter?.Ordinal == 0)?.Value
+            : null;
+
+    private EvaluatedCall DescribeInvocation(IInvocationOperation invocation)
+    {
+        var extensionReceiver = GetExtensionReceiver(invocation);
+        var call = DescribeCall(invocation, invocation.TargetMethod, invocation.Instance ?? extensionReceiver);
+        var arguments = DescribeArguments(invocation.Arguments, extensionReceiver is null ? 0 : 1);
+        return call with { Arguments = arguments, ReceiverType = CloseType(invocation.ConstrainedToType) ?? call.ReceiverType };
     }
 
     private Value EvaluateInvocation(IInvocationOperation invocation)
     {
         var method = invocation.TargetMethod;
-        var extensionReceiver = method.IsExtensionMethod
-            ? invocation.Arguments.FirstOrDefault(a => a.Parameter?.Ordinal == 0)?.Value
-            : null;
-        var call = CreateCall(invocation, method, invocation.Instance ?? extensionReceiver);
-        call = call with
-        {
-            Arguments = EvaluateArguments(invocation.Arguments, extensionReceiver is null ? 0 : 1),
-            ReceiverType = CloseType(invocation.ConstrainedToType) ?? call.ReceiverType,
-        };
+        var instance = invocation.Instance ?? GetExtensionReceiver(invocation);
+        var call = EvaluateOperands(GetTemplate(invocation), instance is null ? null : Evaluate(instance));
         if (method.MethodKind == MethodKind.LocalFunction && _body.GetLocalFunction(method) is { } function)
         {
             call = call with { Receiver = CreateClosure(function), Name = nameof(Action.Invoke) };
@@ -222,10 +260,7 @@ internal sealed partial class BodyInterpreter
 
     private Value EvaluateCreation(IObjectCreationOperation creation)
     {
-        var created = Dispatch(
-            creation,
-            CreateConstruction(creation, creation.Constructor, EvaluateArguments(creation.Arguments))
-        );
+        var created = Dispatch(creation, EvaluateOperands(GetTemplate(creation), receiver: null));
         RecordInitializedCollection(creation.Syntax, created);
         return created;
     }
@@ -233,20 +268,21 @@ internal sealed partial class BodyInterpreter
     /// <summary>Describes the read of a member as a call, so that it is dispatched like any other call.</summary>
     /// <param name="reference">A field, property or event.</param>
     /// <param name="input">The value that a property pattern tests. If it is not null, it is used as the receiver.</param>
-    private EvaluatedCall CreateReadCall(IMemberReferenceOperation reference, Value? input = null)
+    private EvaluatedCall CreateReadCall(IMemberReferenceOperation reference, Value? input = null) =>
+        EvaluateOperands(GetTemplate(reference), reference.Instance is null ? null : input ?? Evaluate(reference.Instance));
+
+    private EvaluatedCall DescribeRead(IMemberReferenceOperation reference)
     {
         var member = (reference.Member as IFieldSymbol)?.CorrespondingTupleField ?? reference.Member;
         var declaringType = CloseType(member.ContainingType);
-        var receiver = reference.Instance is null ? null : input ?? Evaluate(reference.Instance);
         return new(CallKind.Get, member.Name, reference.Syntax)
         {
             Member = member,
             Method = (member as IPropertySymbol)?.GetMethod,
             DeclaringType = declaringType,
-            Receiver = receiver,
             ReceiverType = GetStaticType(reference.Instance) ?? CloseType(reference.ConstrainedToType) ?? declaringType,
             IsVirtual = reference.Instance?.Syntax is not BaseExpressionSyntax,
-            Arguments = reference is IPropertyReferenceOperation property ? EvaluateArguments(property.Arguments) : [],
+            Arguments = reference is IPropertyReferenceOperation property ? DescribeArguments(property.Arguments) : [],
             ResultType = CloseType(reference.Type),
         };
     }
@@ -284,10 +320,11 @@ internal sealed partial class BodyInterpreter
 
     private Closure CreateClosure(MethodBody function)
     {
-        var captures = _body
-            .Captured.Variables.Where(_state.Variables.ContainsKey)
-            .Select(variable => (variable, _state[variable]));
-        return new(function, _context.This, _context.Types, new(captures));
+        var captures = function
+            .UsedCaptures.Select(variable => (variable, value: _state[variable]))
+            .Where(capture => !capture.value.IsUnknown);
+        var receiver = _context.IsFilter ? _context.This : ContextWidening.RemoveUnusedReceiver(function, _context.This);
+        return new(function, receiver, _context.Types, new(captures));
     }
 
     private Value CreateDelegate(IMethodReferenceOperation reference) =>

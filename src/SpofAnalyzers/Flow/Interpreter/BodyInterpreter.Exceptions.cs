@@ -284,10 +284,12 @@ internal sealed partial class BodyInterpreter
             return null;
         }
 
-        var faulted = call
-            .ArgumentValues.Prepend(call.Receiver)
-            .Select(FindFaultedResult)
-            .FirstOrDefault(found => found is not null);
+        var faulted = FindFaultedResult(call.Receiver);
+        foreach (var argument in call.Arguments)
+        {
+            faulted ??= FindFaultedResult(argument.Value);
+        }
+
         if (faulted is null)
         {
             return null;

@@ -113,7 +113,7 @@ internal sealed partial class BodyInterpreter
             .WithMaxStrength(CallDependencyStrength.Unknown, "the compiler may add this call");
         foreach (var candidate in MemberLookup.GetMethods(type).Where(candidate => isCandidate(candidate.Method)))
         {
-            scope.CallMethod(_graph.Types.GetPlaceholder(type, isExact: false), candidate);
+            scope.CallMethod(type.GetPlaceholder(isExact: false), candidate);
         }
     }
 
@@ -180,7 +180,7 @@ internal sealed partial class BodyInterpreter
             new(CallKind.Method, nameof(Action.Invoke), invocation.Syntax)
             {
                 Receiver = Evaluate(invocation.Target),
-                Arguments = EvaluateArguments(invocation.Arguments),
+                Arguments = EvaluateArguments(DescribeArguments(invocation.Arguments)),
             }
         );
 

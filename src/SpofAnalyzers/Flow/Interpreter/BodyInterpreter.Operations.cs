@@ -157,7 +157,7 @@ internal sealed partial class BodyInterpreter
     private Value ReadParameter(IParameterReferenceOperation reference)
     {
         var parameter = reference.Parameter;
-        if (_state.Variables.TryGetValue(parameter, out var value))
+        if (_state[parameter] is { IsUnknown: false } value)
         {
             return value;
         }

@@ -242,29 +242,20 @@ internal sealed partial class BodyInterpreter
     /// <summary>Drops the variables that go out of scope, so that joins do not merge them.</summary>
     private static FlowState LeaveRegions(ControlFlowBranch branch, FlowState state)
     {
-        if (state.Variables.IsEmpty || branch.LeavingRegions.IsEmpty)
-        {
-            return state;
-        }
-
-        var variables = state.Variables.ToBuilder();
         foreach (var region in branch.LeavingRegions)
         {
             foreach (var capture in region.CaptureIds)
             {
-                variables.Remove(capture);
+                state = state.Set(capture, Value.Unknown);
             }
 
             foreach (var local in region.Locals)
             {
-                variables.Remove(local);
+                state = state.Set(local, Value.Unknown);
             }
         }
 
-        return state with
-        {
-            Variables = variables.ToImmutable(),
-        };
+        return state;
     }
 
     private FlowState RunFinallyBlocks(ControlFlowBranch branch, FlowState state)

@@ -31,12 +31,35 @@ internal static class ContextWidening
             return context;
         }
 
-        return WidenInputs(context, value => WidenData(value, contextCount, scope.Types));
+        return WidenInputs(context, value => WidenData(value, contextCount));
+    }
+
+    /// <summary>Returns an unknown value in place of a receiver that cannot affect a body, so that more calls share a context.</summary>
+    /// <remarks>A service is kept, because its role and the condition of its registration apply to all of its code.</remarks>
+    public static Value RemoveUnusedReceiver(MethodBody body, Value receiver) =>
+        !body.UsesReceiver && receiver is Instance { IsWorker: false, IsPinned: false, CreationCondition.IsTrue: true }
+            ? Value.Unknown
+            : receiver;
+
+    /// <summary>Returns the arguments of a context, with unknown values for those that its body never reads.</summary>
+    public static ValueList<Value> RemoveUnusedArguments(CallingContext context)
+    {
+        Value[]? arguments = null;
+        foreach (var ordinal in context.Body.UnusedParameters)
+        {
+            if (ordinal < context.Arguments.Count && !context.Arguments[ordinal].IsUnknown)
+            {
+                arguments ??= [.. context.Arguments];
+                arguments[ordinal] = Value.Unknown;
+            }
+        }
+
+        return arguments is null ? context.Arguments : new(arguments);
     }
 
     /// <summary>Returns a condition of startup code, with its undecided branches merged if it is large.</summary>
     public static Condition WidenIfLarge(Condition condition) =>
-        condition.Size > InterpreterLimits.MaxStartupConditionSize ? MergeBranches(condition) : condition;
+        condition.Size > InterpreterLimits.MaxStartupConditionSize ? condition.MergeBranches() : condition;
 
     /// <summary>Widens a delegate's captured values to their types, so that each lambda has finitely many closures.</summary>
     public static Function ReduceCapturesToTypes(Function function, CallScope scope)
@@ -51,30 +74,77 @@ internal static class ContextWidening
         return new Closure(closure.Body, receiver, closure.Types, captures);
     }
 
+    /// <summary>Returns the placeholder for an object of a source class that holds only plain data; otherwise, the value itself.</summary>
+    public static Value WidenPlainObject(Value value) =>
+        value is Instance { IsPlaceholder: false, Type: { IsSource: true } type } instance
+        && !CanAffectRemoteCalls(value, contextCount: 0)
+            ? type.GetPlaceholder(instance.IsExact)
+            : value;
+
     /// <summary>Returns true if a value is, or contains, something that can decide which remote calls are made.</summary>
     /// <param name="value">The value.</param>
-    /// <param name="depth">The depth to which nested objects are searched.</param>
     /// <param name="contextCount">The number of contexts that the callee has. With more of them, fewer objects are kept.</param>
-    /// <param name="searched">The objects that were searched, with the depth. Many paths can lead to the same object.</param>
-    private static bool CanAffectRemoteCalls(Value value, int depth, int contextCount, HashSet<(Instance, int)> searched) =>
+    private static bool CanAffectRemoteCalls(Value value, int contextCount)
+    {
+        List<(Instance Object, int Depth)>? objects = null;
+        var nestedValueCount = 0;
+        var isFound = Visit(value, depth: 0);
+        for (var index = 0; !isFound && index < objects?.Count; index++)
+        {
+            var (instance, depth) = objects[index];
+            foreach (var content in instance.Contents)
+            {
+                if (isFound || nestedValueCount > InterpreterLimits.MaxSearchedValues)
+                {
+                    return isFound;
+                }
+
+                isFound = Visit(content, depth + 1);
+            }
+        }
+
+        return isFound;
+
+        bool Visit(Value current, int depth)
+        {
+            nestedValueCount += depth > 1 ? 1 : 0;
+            if (current is Union union)
+            {
+                foreach (var option in union.Alternatives)
+                {
+                    if (Visit(option.Value, depth))
+                    {
+                        return true;
+                    }
+                }
+            }
+            else if (
+                current is Instance { IsPinned: false, HasContents: true } nested
+                && depth < InterpreterLimits.MaxObjectDepth
+            )
+            {
+                (objects ??= []).Add((nested, depth));
+            }
+
+            return AffectsRemoteCalls(current, contextCount);
+        }
+    }
+
+    private static bool AffectsRemoteCalls(Value value, int contextCount) =>
         value switch
         {
-            Function or Setting or TypeValue or ThrownException or FaultedResult => true,
-            ErrorValue error => error.IsCausedByOutage,
-            TextValue text => text.Parts.Any(part => part is Setting),
-            Union union => union.Alternatives.Any(option => CanAffectRemoteCalls(option.Value, depth, contextCount, searched)),
             Instance { Connection: not null } or Instance { Section: not null } or Instance { ReportsFailure: true } => true,
             Instance { IsFailureResult: true }
                 when contextCount < InterpreterLimits.MaxContextsWithServices || ResultIntrinsics.IsError(value) => true,
-            Instance { IsPinned: true } => contextCount < InterpreterLimits.MaxContextsWithServices,
-            Instance instance => depth > 0
-                && searched.Add((instance, depth))
-                && instance.Contents.Any(content => CanAffectRemoteCalls(content, depth - 1, contextCount, searched)),
+            Instance instance => instance.IsPinned && contextCount < InterpreterLimits.MaxContextsWithServices,
+            Function or Setting or TypeValue or ThrownException or FaultedResult => true,
+            ErrorValue error => error.IsCausedByOutage,
+            TextValue text => text.Parts.Any(part => part is Setting),
             _ => false,
         };
 
     private static ValueList<(ISymbol, Value)> WidenCaptures(ValueList<(ISymbol, Value)> captures, Func<Value, Value> widen) =>
-        new(captures.Select(capture => (capture.Item1, WidenOptions(capture.Item2, widen))));
+        captures.Map(capture => (capture.Item1, WidenOptions(capture.Item2, widen)));
 
     private static bool IsLibraryObject(Value value) => value is Instance { Origin: not null };
 
@@ -82,25 +152,21 @@ internal static class ContextWidening
         context with
         {
             This = WidenOptions(context.This, widen),
-            Arguments = new(context.Arguments.Select(argument => WidenOptions(argument, widen))),
+            Arguments = context.Arguments.Map(argument => WidenOptions(argument, widen)),
             Captures = WidenCaptures(context.Captures, widen),
-            StartupCondition = context.StartupCondition is { } condition ? MergeBranches(condition) : null,
+            StartupCondition = context.StartupCondition is { } condition ? condition.MergeBranches() : null,
         };
 
-    /// <summary>Replaces the undecided branches of a condition with one shared variable.</summary>
-    private static Condition MergeBranches(Condition condition) =>
-        condition.GetCertainSettings().Or(condition.GetPossibleSettings().And(Condition.TooComplex));
-
-    private static Value WidenData(Value value, int contextCount, TypeTable types) =>
+    private static Value WidenData(Value value, int contextCount) =>
         value switch
         {
-            Constant { Content: null or bool } or Instance { IsPinned: true } => value,
-            _ when CanAffectRemoteCalls(value, InterpreterLimits.MaxObjectDepth, contextCount, []) => value,
+            MarkerValue or Constant { Content: null or bool } or Instance { IsPinned: true } => value,
+            _ when CanAffectRemoteCalls(value, contextCount) => value,
             Constant { Content: string }
             or TextValue
             or EnumMember when contextCount < InterpreterLimits.MaxContextsWithStrings => value,
             Constant or TextValue or EnumMember => Value.Unknown,
-            Instance instance => GetPlaceholder(instance, types),
+            Instance instance => GetPlaceholder(instance),
             _ => value,
         };
 
@@ -111,7 +177,7 @@ internal static class ContextWidening
     private static Value WidenOptions(Value value, Func<Value, Value> widen) =>
         value is Union union
             ? Union.Create(
-                union.Alternatives.Select(option => new GuardedValue(widen(option.Value), MergeBranches(option.Condition)))
+                union.Alternatives.Map(option => new GuardedValue(widen(option.Value), option.Condition.MergeBranches()))
             )
             : widen(value);
 
@@ -130,11 +196,11 @@ internal static class ContextWidening
         return value switch
         {
             Instance { IsPinned: true } or Instance { Connection: not null } or MarkerValue => value,
-            Instance instance => GetPlaceholder(instance, scope.Types),
+            Instance instance => GetPlaceholder(instance),
             _ => Value.Unknown,
         };
     }
 
-    private static Value GetPlaceholder(Instance instance, TypeTable types) =>
-        instance.Type is { IsSource: true } type ? types.GetPlaceholder(type, instance.IsExact) : Value.Unknown;
+    private static Value GetPlaceholder(Instance instance) =>
+        instance.Type is { IsSource: true } type ? type.GetPlaceholder(instance.IsExact) : Value.Unknown;
 }

@@ -1,18 +1,31 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>The abstract state at a point of a body.</summary>
-/// <param name="Condition">The path condition.</param>
-/// <param name="Variables">The values of locals, parameters and flow captures. A variable that is not listed is unknown.</param>
-internal sealed record FlowState(Condition Condition, ImmutableDictionary<object, Value> Variables)
+/// <summary>The abstract state at a point of a body: the path condition and the values of locals, parameters and flow captures.</summary>
+internal sealed record FlowState(Condition Condition)
 {
-    public static FlowState Empty { get; } = new(Condition.True, ImmutableDictionary<object, Value>.Empty);
+    public static FlowState Empty { get; } = new(Condition.True);
 
-    public Value this[object variable] => Variables.TryGetValue(variable, out var value) ? value : Value.Unknown;
+    /// <summary>The known variables, sorted by hash code. Few are in scope at a time, so an array is faster than a tree.</summary>
+    private Variable[] Variables { get; init; } = [];
+
+    public Value this[object variable] =>
+        Find(variable, variable.GetHashCode()) is >= 0 and var index ? Variables[index].Value : Value.Unknown;
 
     public FlowState Set(object variable, Value value)
     {
-        var variables = value.IsUnknown ? Variables.Remove(variable) : Variables.SetItem(variable, value);
-        return variables == Variables ? this : this with { Variables = variables };
+        var hash = variable.GetHashCode();
+        var index = Find(variable, hash);
+        if (index < 0)
+        {
+            return value.IsUnknown ? this : Replace(~index, count: 0, new(hash, variable, value));
+        }
+
+        if (value.IsUnknown)
+        {
+            return Replace(index, count: 1, replacement: null);
+        }
+
+        return value.Equals(Variables[index].Value) ? this : Replace(index, count: 1, new(hash, variable, value));
     }
 
     public FlowState WithCondition(Condition condition) =>
@@ -49,15 +62,69 @@ internal sealed record FlowState(Condition Condition, ImmutableDictionary<object
         }
 
         var result = this;
-        foreach (var variable in Variables.Keys.Union(other.Variables.Keys))
+
+        foreach (var (hash, key, value) in Variables)
         {
-            var (first, second) = (this[variable], other[variable]);
-            if (!first.Equals(second) && merge(first, second) is var merged && !merged.Equals(first))
+            var index = other.Find(key, hash);
+            MergeVariable(key, value, index < 0 ? Value.Unknown : other.Variables[index].Value);
+        }
+
+        foreach (var (hash, key, value) in other.Variables)
+        {
+            if (Find(key, hash) < 0)
             {
-                result = result.Set(variable, merged);
+                MergeVariable(key, Value.Unknown, value);
             }
         }
 
         return result;
+
+        void MergeVariable(object key, Value first, Value second)
+        {
+            if (!ReferenceEquals(first, second) && !first.Equals(second))
+            {
+                result = result.Set(key, merge(first, second));
+            }
+        }
     }
+
+    /// <summary>Returns the index of a variable, or the bitwise complement of the index at which it belongs.</summary>
+    private int Find(object key, int hash)
+    {
+        var (low, high) = (0, Variables.Length);
+        while (low < high)
+        {
+            var middle = (low + high) / 2;
+            (low, high) = Variables[middle].Hash < hash ? (middle + 1, high) : (low, middle);
+        }
+
+        for (; low < Variables.Length && Variables[low].Hash == hash; low++)
+        {
+            if (Equals(Variables[low].Key, key))
+            {
+                return low;
+            }
+        }
+
+        return ~low;
+    }
+
+    private FlowState Replace(int index, int count, Variable? replacement)
+    {
+        var added = replacement is null ? 0 : 1;
+        var variables = new Variable[Variables.Length - count + added];
+        Array.Copy(Variables, variables, index);
+        Array.Copy(Variables, index + count, variables, index + added, Variables.Length - index - count);
+        if (replacement is not null)
+        {
+            variables[index] = replacement;
+        }
+
+        return this with
+        {
+            Variables = variables,
+        };
+    }
+
+    private sealed record Variable(int Hash, object Key, Value Value);
 }

@@ -1,10 +1,13 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 
 namespace SpofAnalyzers.Flow;
 
 /// <summary>Comparisons and type tests on abstract values.</summary>
 internal static class ValueOperators
 {
+    private static readonly ConditionalWeakTable<ITypeSymbol, ILookup<object?, Value>> EnumMembers = new();
+
     public static Value CreateConstant(object? content, ITypeSymbol? type)
     {
         if (content is null || type is not { TypeKind: TypeKind.Enum })
@@ -12,8 +15,7 @@ internal static class ValueOperators
             return content is bool boolean ? Value.FromBoolean(boolean) : new Constant(content);
         }
 
-        var member = type.GetMembers().OfType<IFieldSymbol>().FirstOrDefault(field => content.Equals(field.ConstantValue));
-        return member is null ? Value.Unknown : new EnumMember(member.Name) { Number = content as int? };
+        return EnumMembers.GetValue(type.OriginalDefinition, ReadEnumMembers)[content].FirstOrDefault() ?? Value.Unknown;
     }
 
     /// <summary>Formats a constant as a configuration value, with null as "". Returns null for any other value.</summary>
@@ -81,6 +83,14 @@ internal static class ValueOperators
     }
 
     private static SymbolicBoolean CreateConstantTest(bool? result) => SymbolicBoolean.From(Value.FromBoolean(result));
+
+    private static ILookup<object?, Value> ReadEnumMembers(ITypeSymbol type) =>
+        type.GetMembers()
+            .OfType<IFieldSymbol>()
+            .ToLookup(
+                field => field.ConstantValue,
+                Value (field) => new EnumMember(field.Name) { Number = field.ConstantValue as int? }
+            );
 
     /// <summary>
     /// Returns true if the literal may be a secret. Conditions appear in the output, so they must omit secrets.

@@ -87,7 +87,7 @@ internal static class LibraryCalls
     public static Value InvokeCallbacks(EvaluatedCall call, CallScope scope, params Value[] arguments)
     {
         var result = Value.Unknown;
-        foreach (var argument in call.Arguments.Where(argument => !IsExpressionTree(argument)))
+        foreach (var argument in call.Arguments.Where(argument => MayHoldDelegate(argument) && !IsExpressionTree(argument)))
         {
             var values = argument.Value is Instance { Elements: { } elements } ? elements.Select(e => e.Value) : [argument.Value];
             if (argument is { Value.IsUnknown: true, Type.Symbol.TypeKind: TypeKind.Delegate, Operation: { } expression })
@@ -152,6 +152,11 @@ internal static class LibraryCalls
             scope.Graph.Defer(() => inner.Invoke(callback, arguments));
         }
     }
+
+    private static bool MayHoldDelegate(EvaluatedArgument argument) =>
+        argument
+            is { Value: Function or Union or Instance { Elements: not null } }
+                or { Type.Symbol.TypeKind: TypeKind.Delegate };
 
     private static Value CreateCallbackArgument(EvaluatedCall origin, ClosedType? type, int index, CallScope scope)
     {
@@ -252,9 +257,9 @@ internal static class LibraryCalls
 
     private static Value EvaluateMethodCall(EvaluatedCall call, CallScope scope)
     {
-        foreach (var instance in call.ArgumentValues.OfType<Instance>())
+        foreach (var argument in call.Arguments)
         {
-            instance.HasEscaped |= call.DeclaringType is not { IsSystem: true };
+            (argument.Value as Instance)?.HasEscaped |= call.DeclaringType is not { IsSystem: true };
         }
 
         if (call.Method is { IsImplicitlyDeclared: true, Name: "<Clone>$" } && call.Receiver is Instance original)
@@ -302,7 +307,7 @@ internal static class LibraryCalls
     /// </summary>
     private static Instance? FindConvertedObject(EvaluatedCall call, CallScope scope) =>
         call is { IsBound: false, TypeArguments: [.., { IsSource: true } type], Callback: null }
-            ? scope.Types.GetPlaceholder(type, isExact: false)
+            ? type.GetPlaceholder(isExact: false)
             : null;
 
     /// <summary>Returns the argument of a guard method, which has the signature <c>T Method&lt;T&gt;(T value)</c>.</summary>

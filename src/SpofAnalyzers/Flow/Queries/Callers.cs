@@ -180,7 +180,15 @@ internal sealed class Callers
     /// <summary>Returns true if a name binds to one of the symbols, or has one as a candidate.</summary>
     public bool RefersTo(SimpleNameSyntax name, IReadOnlyList<ISymbol> targets, CancellationToken cancellationToken)
     {
-        var info = _context.GetSemanticModel(name.SyntaxTree).GetSymbolInfo(name, cancellationToken);
+        var call = SyntaxNameIndex.GetInvocation(name);
+        if (call is not null && targets.All(target => target is IMethodSymbol method && !AcceptsArguments(method, call)))
+        {
+            return false;
+        }
+
+        // For the name of a call, the compiler would also list and reduce all of its overloads.
+        SyntaxNode use = call is not null && targets is [IMethodSymbol, ..] ? call : name;
+        var info = _context.GetSemanticModel(name.SyntaxTree).GetSymbolInfo(use, cancellationToken);
         var symbols = info.Symbol is { } bound ? ImmutableArray.Create(bound) : info.CandidateSymbols;
         return symbols.Any(s =>
             targets.Contains(
@@ -188,6 +196,15 @@ internal sealed class Callers
                 CrossCompilationSymbolComparer.Instance
             )
         );
+    }
+
+    /// <summary>Returns false if the number of arguments rules out a method. An extension member has two call forms.</summary>
+    private static bool AcceptsArguments(IMethodSymbol method, InvocationExpressionSyntax call)
+    {
+        var count = call.ArgumentList.Arguments.Count;
+        return MemberLookup.AcceptsArgumentCount(method, count)
+            || method.ContainingType.Name.Length == 0
+            || (method.IsExtensionMethod && MemberLookup.AcceptsArgumentCount(method, count + 1));
     }
 
     /// <summary>Binds the calls of a name once for each file, however many methods share the name.</summary>

@@ -3,6 +3,8 @@ namespace SpofAnalyzers.Flow;
 /// <summary>Represents a linked list that maps the names of type parameters to their type arguments.</summary>
 internal sealed record TypeBinding(string Name, ClosedType Type, TypeBinding? Next)
 {
+    private readonly int _hash = Hash.Combine(Type.Id, Next?._hash ?? 0);
+
     /// <summary>Adds bindings to a list. Parameters without an argument stay unbound.</summary>
     public static TypeBinding? Bind(
         TypeBinding? outer,
@@ -16,6 +18,8 @@ internal sealed record TypeBinding(string Name, ClosedType Type, TypeBinding? Ne
     public ClosedType? Find(string name) => Name == name ? Type : Next?.Find(name);
 
     public int GetLargestSize() => Math.Max(Type.Size, Next?.GetLargestSize() ?? 0);
+
+    public override int GetHashCode() => _hash;
 }
 
 /// <summary>
@@ -26,7 +30,12 @@ internal sealed class ClosedType
 {
     private readonly TypeTable _table;
     private ClosedType[]? _supertypes;
+    private readonly TypeKind _kind;
     private TypeBinding? _bindings;
+    private bool? _isScalar;
+    private Instance? _placeholder;
+    private Instance? _exactPlaceholder;
+    private ImmutableArray<ISymbol>? _staticConstructors;
 
     /// <summary>Creates a type. Only <see cref="TypeTable"/> calls this constructor.</summary>
     public ClosedType(TypeTable table, int id, ITypeSymbol symbol, ClosedType? definition, ClosedType[] arguments)
@@ -37,7 +46,10 @@ internal sealed class ClosedType
         Definition = definition ?? this;
         Arguments = arguments;
         Size = 1 + arguments.Sum(argument => argument.Size);
+        Name = symbol.Name;
+        _kind = symbol.TypeKind;
         IsSource = definition?.IsSource ?? IsDeclaredInSource(symbol);
+        IsSystem = !IsSource && !IsMissing && (_kind == TypeKind.Array || IsInRootNamespace(nameof(System)));
     }
 
     public int Id { get; }
@@ -54,7 +66,7 @@ internal sealed class ClosedType
     /// <summary>The number of types that make up this type, including nested type arguments.</summary>
     public int Size { get; }
 
-    public string Name => Symbol.Name;
+    public string Name { get; }
 
     /// <summary>True if the type is declared in the analyzed source code, as opposed to a library.</summary>
     public bool IsSource { get; }
@@ -62,52 +74,49 @@ internal sealed class ClosedType
     /// <summary>
     /// True for a type that the compiler could not resolve, usually because its package is missing. Only its name is known.
     /// </summary>
-    public bool IsMissing => Symbol.TypeKind == TypeKind.Error;
+    public bool IsMissing => _kind == TypeKind.Error;
 
-    public bool IsTypeParameter => Symbol.TypeKind == TypeKind.TypeParameter;
+    public bool IsTypeParameter => _kind == TypeKind.TypeParameter;
 
-    public bool IsInterface => Symbol.TypeKind == TypeKind.Interface;
+    public bool IsInterface => _kind == TypeKind.Interface;
 
     /// <summary>True for a class or structure that can be instantiated.</summary>
     public bool IsConcrete => Symbol is { TypeKind: TypeKind.Class or TypeKind.Struct, IsAbstract: false, IsStatic: false };
 
     /// <summary>True for a type of the base class library.</summary>
-    public bool IsSystem => !IsSource && !IsMissing && (Symbol.TypeKind == TypeKind.Array || IsInRootNamespace(nameof(System)));
+    public bool IsSystem { get; }
 
     /// <summary>True for a type whose values contain no object that the analysis tracks, such as a string or a number.</summary>
-    public bool IsScalar
-    {
-        get
-        {
-            if (
-                Symbol.TypeKind == TypeKind.Enum
-                || Symbol.SpecialType is >= SpecialType.System_Void and <= SpecialType.System_String
-            )
-            {
-                return true;
-            }
-
-            if (!IsSystem)
-            {
-                return false;
-            }
-
-            return Name == nameof(Uri) || (Symbol.IsValueType && Arguments.All(argument => argument.IsScalar));
-        }
-    }
+    public bool IsScalar =>
+        _isScalar ??=
+            _kind == TypeKind.Enum
+            || Symbol.SpecialType is >= SpecialType.System_Void and <= SpecialType.System_String
+            || (IsSystem && (Name == nameof(Uri) || (Symbol.IsValueType && Arguments.All(argument => argument.IsScalar))));
 
     /// <summary>The mapping from the type parameters of this type to its type arguments.</summary>
-    public TypeBinding? Bindings => _bindings ??= TypeBinding.Bind(null, TypeTable.GetTypeParameters(Symbol), Arguments);
+    public TypeBinding? Bindings =>
+        Arguments.IsEmpty ? null : _bindings ??= TypeBinding.Bind(null, TypeTable.GetTypeParameters(Symbol), Arguments);
 
-    public ClosedType? BaseType => _table.Close(Symbol.BaseType, Bindings);
+    public ClosedType? BaseType => field ??= _table.Close(Symbol.BaseType, Bindings);
 
-    public ISymbol? StaticConstructor => Symbol.GetMembers(WellKnownMemberNames.StaticConstructorName).FirstOrDefault();
+    public ISymbol? StaticConstructor =>
+        (_staticConstructors ??= Symbol.GetMembers(WellKnownMemberNames.StaticConstructorName)).FirstOrDefault();
 
     /// <summary>The type itself, then its base classes, then its interfaces.</summary>
     public ClosedType[] Supertypes => _supertypes ??= FindSupertypes();
 
+    /// <summary>The cached results of <see cref="MemberLookup.FindByName"/>.</summary>
+    public Dictionary<string, IEnumerable<ClosedMethod>> MethodsByName => field ??= [];
+
+    /// <summary>Returns the shared placeholder that represents any object of the type.</summary>
+    public Instance GetPlaceholder(bool isExact)
+    {
+        ref var placeholder = ref isExact ? ref _exactPlaceholder : ref _placeholder;
+        return placeholder ??= new(this) { IsPlaceholder = true, IsExact = isExact };
+    }
+
     /// <summary>Returns the supertype that a library declares with the given simple name, or null if there is none.</summary>
-    public ClosedType? FindLibraryType(string name) => Supertypes.FirstOrDefault(type => !type.IsSource && type.Name == name);
+    public ClosedType? FindLibraryType(string name) => Array.Find(Supertypes, type => !type.IsSource && type.Name == name);
 
     /// <summary>
     /// Returns true if the type has the given full name, ignoring arity. A missing type is compared by simple name.

@@ -18,7 +18,9 @@ internal sealed class MemberLookup(TypeTable types)
 
     /// <summary>Returns the methods in source with the given name, most derived first. Overridden methods are left out.</summary>
     public static IEnumerable<ClosedMethod> FindByName(ClosedType type, string name) =>
-        GetMethods(type, owner => owner.Symbol.GetMembers(name).Concat(GetExplicitImplementations(owner, name)));
+        type.MethodsByName.GetOrAdd(name, _ =>
+            GetMethods(type, owner => owner.Symbol.GetMembers(name).Concat(GetExplicitImplementations(owner, name)))
+        );
 
     /// <summary>Returns the source methods that a class declares or inherits. Overridden methods are left out.</summary>
     public static IEnumerable<ClosedMethod> GetMethods(ClosedType type) => GetMethods(type, owner => owner.Symbol.GetMembers());
@@ -46,7 +48,7 @@ internal sealed class MemberLookup(TypeTable types)
     public ClosedMethod? FindOwner(ClosedType type, IMethodSymbol method)
     {
         var declaring = types.Close(method.ContainingType.OriginalDefinition, null);
-        var owner = type.Supertypes.FirstOrDefault(supertype => supertype.Definition == declaring?.Definition);
+        var owner = Array.Find(type.Supertypes, supertype => supertype.Definition == declaring?.Definition);
         return owner is null ? null : new(method.OriginalDefinition, owner);
     }
 
@@ -57,7 +59,9 @@ internal sealed class MemberLookup(TypeTable types)
         {
             var visible = getMembers(owner)
                 .OfType<IMethodSymbol>()
-                .Where(method => !found.Exists(derived => Overrides(derived.Method, method)));
+                .Where(method =>
+                    !found.Exists(derived => derived.Method.Name == method.Name && Overrides(derived.Method, method))
+                );
             found.AddRange([.. visible.Select(method => new ClosedMethod(method, owner))]);
         }
 
@@ -67,7 +71,13 @@ internal sealed class MemberLookup(TypeTable types)
     private static IEnumerable<ISymbol> GetExplicitImplementations(ClosedType owner, string name) =>
         owner.Symbol.Interfaces.IsEmpty && owner.BaseType?.IsMissing != true
             ? []
-            : owner.Symbol.GetMembers().Where(member => member.Name.EndsWith("." + name, StringComparison.Ordinal));
+            : owner
+                .Symbol.GetMembers()
+                .Where(member =>
+                    member.Name.Length > name.Length
+                    && member.Name[member.Name.Length - name.Length - 1] == '.'
+                    && member.Name.EndsWith(name, StringComparison.Ordinal)
+                );
 
     private static bool Overrides(IMethodSymbol method, IMethodSymbol other)
     {

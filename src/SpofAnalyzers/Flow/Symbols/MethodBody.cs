@@ -22,6 +22,22 @@ internal sealed class MethodBody
         Model = model;
         _parent = parent;
         Captured = parent?.Captured ?? new CapturedVariables(graph.OriginalOperation);
+        var inputs = new UsedInputs(graph.OriginalOperation);
+        UsesReceiver =
+            inputs.UsesReceiver
+            || method
+                is null
+                    or { MethodKind: MethodKind.Constructor or MethodKind.StaticConstructor }
+                    or { IsAsync: true, ReturnsVoid: true };
+        UsedCaptures = parent is null ? [] : [.. Captured.Variables.Where(inputs.Contains)];
+        UnusedParameters =
+        [
+            .. (method?.Parameters ?? ImmutableArray<IParameterSymbol>.Empty)
+                .Where(p => p.RefKind == RefKind.None && !inputs.Contains(p))
+                .Select(p => p.Ordinal),
+        ];
+        IsIterator = Captured.Iterators.Contains(Syntax);
+        DefersExceptions = method is { IsAsync: true, ReturnsVoid: false } || IsIterator;
         _canReturn = FindReturningBlocks(graph);
         _isConditional = FindConditionalBlocks(graph);
         _hasHandlers = [.. graph.Blocks.Select(block => BodyInterpreter.GetHandlers(block).Any())];
@@ -43,9 +59,18 @@ internal sealed class MethodBody
     public SyntaxNode Syntax => Graph.OriginalOperation.Syntax;
 
     /// <summary>True if exceptions surface through the returned task or sequence instead of being thrown by the call.</summary>
-    public bool DefersExceptions => Method is { IsAsync: true, ReturnsVoid: false } || IsIterator;
+    public bool DefersExceptions { get; }
 
-    public bool IsIterator => Captured.Iterators.Contains(Syntax);
+    public bool IsIterator { get; }
+
+    /// <summary>True if the result or the effects of the body can depend on <c>this</c>.</summary>
+    public bool UsesReceiver { get; }
+
+    /// <summary>The variables of enclosing functions that a lambda or local function can read.</summary>
+    public ISymbol[] UsedCaptures { get; }
+
+    /// <summary>The ordinals of the parameters that the body never reads.</summary>
+    public int[] UnusedParameters { get; }
 
     /// <summary>True if the code has syntax errors, in which case the graph can lack calls.</summary>
     public bool HasSyntaxErrors =>

@@ -13,6 +13,7 @@ internal sealed class SourceProgram
 
     private readonly Dictionary<ISymbol, MethodBody?> _bodies = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<string, AssignmentExpressionSyntax[]> _mutations = new(StringComparer.Ordinal);
+    private readonly Func<ISymbol, MethodBody?> _findBody;
     private ILookup<string, IMethodSymbol>? _extensionMethods;
 
     /// <summary>Initializes the program from its compilations.</summary>
@@ -20,6 +21,7 @@ internal sealed class SourceProgram
     /// <param name="cancellationToken">Cancels binding.</param>
     public SourceProgram(IReadOnlyList<Compilation> compilations, CancellationToken cancellationToken)
     {
+        _findBody = FindBody;
         Compilations = compilations;
         CancellationToken = cancellationToken;
     }
@@ -63,7 +65,7 @@ internal sealed class SourceProgram
 
     /// <summary>Returns the body of a method, or the initializer of a field or property; null if the source has none.</summary>
     public MethodBody? GetBody(ISymbol member) =>
-        MayBind?.Invoke() == false ? null : _bodies.GetOrAdd(member.OriginalDefinition, FindBody);
+        MayBind?.Invoke() == false ? null : _bodies.GetOrAdd(member.OriginalDefinition, _findBody);
 
     public SemanticModel GetModel(SyntaxTree tree) =>
         SemanticModels.Get(Compilations.First(compilation => compilation.ContainsSyntaxTree(tree)), tree);

@@ -10,10 +10,13 @@ internal sealed class TypeTable
     private readonly Dictionary<string, ClosedType> _byKey = new(StringComparer.Ordinal);
     private readonly Dictionary<ITypeSymbol, ClosedType?> _bySymbol = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<ClosedType, ClosedType[]> _implementations = [];
-    private readonly Dictionary<(ClosedType, bool), Instance> _placeholders = [];
+
     private readonly Dictionary<string, ILookup<string, ClosedType>> _byFirstArgument = new(StringComparer.Ordinal);
 
+    private readonly Dictionary<ITypeSymbol, ClosedType> _definitions = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<(ClosedType, ValueList<ClosedType>), ClosedType> _constructed = [];
     private ILookup<string, ClosedType>? _bySupertype;
+    private int _typeCount;
 
     public TypeTable(SourceProgram program)
     {
@@ -88,8 +91,8 @@ internal sealed class TypeTable
             return type.Definition;
         }
 
-        var key = $"{type.Definition.Id}<{string.Join(",", list.Select(argument => argument.Id))}>";
-        return _byKey.GetOrAdd(key, _ => new(this, _byKey.Count, type.Symbol, type.Definition, list));
+        var key = (type.Definition, new ValueList<ClosedType>(list));
+        return _constructed.GetOrAdd(key, _ => new(this, _typeCount++, type.Symbol, type.Definition, list));
     }
 
     /// <summary>Returns a type by its full metadata name, as a missing type if no project references it.</summary>
@@ -101,10 +104,6 @@ internal sealed class TypeTable
                 .FirstOrDefault(found => found is not null);
             return Close(type ?? _program.CreateMissingType(MemberGroup.RemoveQualifier(name)), null) ?? GetUnknownArgument();
         });
-
-    /// <summary>Returns the shared placeholder that represents any object of the type.</summary>
-    public Instance GetPlaceholder(ClosedType type, bool isExact) =>
-        _placeholders.GetOrAdd((type, isExact), _ => new(type) { IsPlaceholder = true, IsExact = isExact });
 
     /// <summary>Returns the concrete classes in source that have a supertype with the given simple name.</summary>
     public IEnumerable<ClosedType> GetSubclasses(string name)
@@ -213,6 +212,11 @@ internal sealed class TypeTable
             return null;
         }
 
+        if (openType.Arguments.IsEmpty)
+        {
+            return openType;
+        }
+
         var satisfiesConstraints = GetTypeParameters(openType.Symbol)
             .All(parameter =>
                 bindings?.Find(parameter.Name) is not { IsTypeParameter: false, IsMissing: false } argument
@@ -264,5 +268,7 @@ internal sealed class TypeTable
     private ClosedType GetUnknownArgument() => GetDefinition(_program.UnknownTypeParameter);
 
     private ClosedType GetDefinition(ITypeSymbol definition) =>
-        _byKey.GetOrAdd(GetKey(definition), _ => new(this, _byKey.Count, definition, null, []));
+        _definitions.GetOrAdd(definition, _ =>
+            _byKey.GetOrAdd(GetKey(definition), _ => new(this, _typeCount++, definition, null, []))
+        );
 }

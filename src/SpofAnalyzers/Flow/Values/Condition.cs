@@ -25,6 +25,9 @@ internal enum VariableKind
 /// <param name="Reason">The reason why the value is unknown, or null for a setting.</param>
 internal sealed record ConditionVariable(VariableKind Kind, string Key, string? Reason = null)
 {
+    /// <summary>The hash code of the key, ignoring case.</summary>
+    public int KeyHash { get; } = StringComparer.OrdinalIgnoreCase.GetHashCode(Key);
+
     public int CompareTo(ConditionVariable other) =>
         Kind == other.Kind ? string.Compare(Key, other.Key, StringComparison.OrdinalIgnoreCase) : Kind - other.Kind;
 }
@@ -47,7 +50,12 @@ internal sealed class Condition : IEquatable<Condition>
     private readonly Condition? _otherwise;
     private readonly int _size = 1;
     private readonly int _hash;
+
+    /// <summary>One bit for each <see cref="VariableKind"/> that the condition tests.</summary>
+    private readonly int _kinds;
+    private Condition? _possibleSettings;
     private Condition? _negation;
+    private Condition? _withMergedBranches;
     private Condition? _withMergedChoices;
 
     private Condition(bool value) => _hash = value ? 1 : 0;
@@ -58,10 +66,12 @@ internal sealed class Condition : IEquatable<Condition>
         _cases = cases;
         _otherwise = otherwise;
         _size += otherwise._size;
-        _hash = Hash.Combine(StringComparer.OrdinalIgnoreCase.GetHashCode(variable.Key), otherwise._hash);
+        _kinds = (1 << (int)variable.Kind) | otherwise._kinds;
+        _hash = Hash.Combine(variable.KeyHash, otherwise._hash);
         foreach (var (value, then) in cases)
         {
             _size += then._size;
+            _kinds |= then._kinds;
             _hash = Hash.Combine(_hash, Hash.Combine(value.GetHashCode(), then._hash));
         }
     }
@@ -121,17 +131,28 @@ internal sealed class Condition : IEquatable<Condition>
         );
     }
 
-    /// <summary>Removes the selected variables by existential quantification.</summary>
-    public Condition Eliminate(Func<ConditionVariable, bool> shouldEliminate)
+    /// <summary>Returns true if the condition tests a variable of the given kind.</summary>
+    public bool DependsOn(VariableKind kind) => (_kinds & (1 << (int)kind)) != 0;
+
+    /// <summary>Removes the variables of one kind by existential quantification.</summary>
+    public Condition Eliminate(VariableKind kind) => Eliminate(kinds: 1 << (int)kind);
+
+    private Condition Eliminate(int kinds)
     {
-        if (_variable is null)
+        if ((_kinds & kinds) == 0)
         {
             return this;
         }
 
-        var cases = Array.ConvertAll(_cases, @case => (@case.Value, Then: @case.Then.Eliminate(shouldEliminate)));
-        var otherwise = _otherwise!.Eliminate(shouldEliminate);
-        return shouldEliminate(_variable)
+        // A reduced diagram that tests a variable holds for some values.
+        return (_kinds & ~kinds) == 0 ? True : EliminateInBranches(kinds);
+    }
+
+    private Condition EliminateInBranches(int kinds)
+    {
+        var cases = Array.ConvertAll(_cases, @case => (@case.Value, Then: @case.Then.Eliminate(kinds)));
+        var otherwise = _otherwise!.Eliminate(kinds);
+        return (kinds & (1 << (int)_variable!.Kind)) != 0
             ? cases.Aggregate(otherwise, (any, @case) => any.Or(@case.Then))
             : CreateNode(_variable, cases, otherwise);
     }
@@ -139,25 +160,28 @@ internal sealed class Condition : IEquatable<Condition>
     /// <summary>
     /// Returns the condition on settings alone under which this one holds for some values of the other variables.
     /// </summary>
-    public Condition GetPossibleSettings() => Eliminate(static variable => variable.Kind != VariableKind.Setting);
+    public Condition GetPossibleSettings() => _possibleSettings ??= Eliminate(kinds: ~(1 << (int)VariableKind.Setting));
 
     /// <summary>
     /// Returns the condition on settings alone under which this one holds for all values of the other variables.
     /// </summary>
-    public Condition GetCertainSettings() => Not().GetPossibleSettings().Not();
+    public Condition GetCertainSettings() =>
+        _variable is { Kind: not VariableKind.Setting } ? False : Not().GetPossibleSettings().Not();
+
+    /// <summary>Replaces all variables other than settings with one shared variable.</summary>
+    public Condition MergeBranches() => _withMergedBranches ??= GetCertainSettings().Or(GetPossibleSettings().And(TooComplex));
 
     /// <summary>
     /// Replaces all <see cref="VariableKind.Choice"/> variables with a single one that has the reason of the first. This keeps
     /// conditions from growing as they are passed from callee to caller.
     /// </summary>
-    public Condition MergeChoices() => _withMergedChoices ??= FindChoice() is { } first ? MergeChoicesInto(first) : this;
+    public Condition MergeChoices() =>
+        _withMergedChoices ??= DependsOn(VariableKind.Choice) ? MergeChoicesInto(FindChoice()!) : this;
 
     private Condition MergeChoicesInto(ConditionVariable first)
     {
-        var certain = Not().Eliminate(IsChoice).Not();
-        return certain.Or(Eliminate(IsChoice).And(CreateEqualityTest(first with { Key = first.Reason! })));
-
-        static bool IsChoice(ConditionVariable variable) => variable.Kind == VariableKind.Choice;
+        var certain = Not().Eliminate(VariableKind.Choice).Not();
+        return certain.Or(Eliminate(VariableKind.Choice).And(CreateEqualityTest(new(first.Kind, first.Reason!, first.Reason))));
     }
 
     /// <summary>Substitutes Boolean variables. A variable for which <paramref name="evaluate"/> returns null remains.</summary>
@@ -254,12 +278,23 @@ internal sealed class Condition : IEquatable<Condition>
 
     private static Condition CreateNode(ConditionVariable variable, (string Value, Condition Then)[] cases, Condition otherwise)
     {
-        var distinct = cases is [var only] && !only.Then.Equals(otherwise) ? cases : RemoveCases(cases, otherwise);
-        return distinct.Length == 0 ? otherwise : new(variable, distinct, otherwise);
-    }
+        var count = 0;
+        foreach (var @case in cases)
+        {
+            if (!@case.Then.Equals(otherwise))
+            {
+                cases[count++] = @case;
+            }
+        }
 
-    private static (string Value, Condition Then)[] RemoveCases((string Value, Condition Then)[] cases, Condition then) =>
-        Array.FindAll(cases, @case => !@case.Then.Equals(then));
+        if (count == 0)
+        {
+            return otherwise;
+        }
+
+        Array.Resize(ref cases, count);
+        return new(variable, cases, otherwise);
+    }
 
     /// <summary>Computes the conjunction if <paramref name="absorbing"/> is false, and the disjunction if it is true.</summary>
     private static Condition Combine(Condition left, Condition right, Condition absorbing)
@@ -314,7 +349,12 @@ internal sealed class Condition : IEquatable<Condition>
     /// <summary>Combines each branch with a condition that tests only later variables.</summary>
     private Condition CombineBranches(Condition later, Condition absorbing)
     {
-        var cases = Array.ConvertAll(_cases, @case => (@case.Value, Combine(@case.Then, later, absorbing)));
+        var cases = new (string, Condition)[_cases.Length];
+        for (var index = 0; index < cases.Length; index++)
+        {
+            cases[index] = (_cases[index].Value, Combine(_cases[index].Then, later, absorbing));
+        }
+
         return CreateNode(_variable!, cases, Combine(_otherwise!, later, absorbing));
     }
 

@@ -79,8 +79,16 @@ internal sealed record Instance(ClosedType? Type) : Value
     /// <summary>For each member, the number of conditional assignments in startup code since the last certain one.</summary>
     public Dictionary<string, int> ConditionalAssignmentCounts => _conditionalAssignmentCounts ??= new(StringComparer.Ordinal);
 
-    public IEnumerable<Value> Contents =>
-        (_members?.Values ?? Enumerable.Empty<Value>()).Concat(Elements?.Select(element => element.Value) ?? []);
+    public bool HasContents => _members is not null || Elements is not null;
+
+    public IEnumerable<Value> Contents
+    {
+        get
+        {
+            var members = _members?.Values ?? Enumerable.Empty<Value>();
+            return Elements is null ? members : members.Concat(Elements.Select(element => element.Value));
+        }
+    }
 
     /// <summary>Creates a collection that is never changed.</summary>
     public static Instance CreateSequence(IEnumerable<Element> elements, bool hasUnknownElements = false) =>

@@ -39,14 +39,38 @@ internal abstract record Value
         this is Union union ? union.Alternatives : [new GuardedValue(this, Condition.True)];
 
     /// <summary>Applies a function to each alternative and keeps its condition.</summary>
-    public Value Map(Func<Value, Value> map) =>
-        this is Union union
-            ? Union.Create(union.Alternatives.Select(option => option with { Value = map(option.Value) }))
-            : map(this);
+    public Value Map(Func<Value, Value> map)
+    {
+        if (this is not Union { Alternatives: var alternatives })
+        {
+            return map(this);
+        }
+
+        GuardedValue[]? changed = null;
+        for (var index = 0; index < alternatives.Count; index++)
+        {
+            var option = alternatives[index];
+            var mapped = map(option.Value);
+            if (!ReferenceEquals(mapped, option.Value))
+            {
+                changed ??= [.. alternatives];
+                changed[index] = option with { Value = mapped };
+            }
+        }
+
+        return changed is null ? this : Union.Create(changed);
+    }
 }
 
 /// <summary>A value that equals only itself and has no content.</summary>
-internal sealed record MarkerValue(string Name) : Value;
+internal sealed record MarkerValue(string Name) : Value
+{
+    private readonly int _hash = Name.GetHashCode();
+
+    public bool Equals(MarkerValue? other) => ReferenceEquals(this, other);
+
+    public override int GetHashCode() => _hash;
+}
 
 /// <summary>A string, number, Boolean or null.</summary>
 internal sealed record Constant(object? Content) : Value;
@@ -148,28 +172,30 @@ internal sealed record Union(ValueList<GuardedValue> Alternatives) : Value
     /// <summary>Merges alternatives. The result is <see cref="Value.Unknown"/> if there are none.</summary>
     public static Value Create(IEnumerable<GuardedValue> options)
     {
+        var list = options as IReadOnlyList<GuardedValue> ?? options.ToList();
+        if (FindOnlyValue(list) is { } shared)
+        {
+            return shared;
+        }
+
         var merged = new List<GuardedValue>();
         Dictionary<Value, int>? positions = null;
-        foreach (var (value, condition) in options)
+        for (var index = 0; index < list.Count; index++)
         {
-            foreach (var inner in value.GetAlternatives())
+            var option = list[index];
+            if (option.Value is not Union union)
             {
-                var isFull = merged.Count >= InterpreterLimits.MaxUnionSize && IsPlainData(inner.Value);
-                if (merged.Count == InterpreterLimits.MaxUnionSize)
-                {
-                    // Objects are never widened here, so a search of the list could take quadratic time.
-                    positions ??= Enumerable.Range(0, merged.Count).ToDictionary(index => merged[index].Value);
-                }
+                Add(merged, ref positions, option);
+                continue;
+            }
 
-                Add(
-                    merged,
-                    positions,
-                    isFull ? new(Unknown, Condition.True) : inner with { Condition = inner.Condition.And(condition) }
-                );
+            foreach (var inner in union.Alternatives)
+            {
+                Add(merged, ref positions, inner with { Condition = inner.Condition.And(option.Condition) });
             }
         }
 
-        if (merged.Contains(new(Unknown, Condition.True)))
+        if (merged.Exists(static option => option.Value.IsUnknown && option.Condition.IsTrue))
         {
             merged.RemoveAll(static option => IsPlainData(option.Value));
         }
@@ -188,8 +214,41 @@ internal sealed record Union(ValueList<GuardedValue> Alternatives) : Value
     /// </summary>
     private static bool IsPlainData(Value value) => value is Constant or EnumMember or TextValue or SymbolicBoolean or TypeValue;
 
-    private static void Add(List<GuardedValue> options, Dictionary<Value, int>? positions, GuardedValue added)
+    /// <summary>Returns the value that all alternatives have, whose conditions then need not be combined; otherwise, null.</summary>
+    private static Value? FindOnlyValue(IReadOnlyList<GuardedValue> options)
     {
+        if (options is not [{ Value: not Union and var first, Condition.IsFalse: false }, ..])
+        {
+            return null;
+        }
+
+        for (var index = 1; index < options.Count; index++)
+        {
+            if (!first.Equals(options[index].Value))
+            {
+                return null;
+            }
+        }
+
+        return first;
+    }
+
+    private static void Add(List<GuardedValue> options, ref Dictionary<Value, int>? positions, GuardedValue added)
+    {
+        if (options.Count >= InterpreterLimits.MaxUnionSize)
+        {
+            // Some objects are never widened, so a search of the list could take quadratic time.
+            positions ??= options
+                .Select((option, index) => (option.Value, index))
+                .ToDictionary(item => item.Value, item => item.index);
+            added = IsPlainData(added.Value)
+                ? new(Unknown, Condition.True)
+                : added with
+                {
+                    Value = ContextWidening.WidenPlainObject(added.Value),
+                };
+        }
+
         var index = FindPosition(options, positions, added.Value);
         if (index >= 0)
         {

@@ -11,11 +11,15 @@ internal static class Hash
 }
 
 /// <summary>An immutable list that equals any list with equal items, for use as a member of a record.</summary>
-internal sealed class ValueList<T>(IEnumerable<T> items) : IReadOnlyList<T>, IEquatable<ValueList<T>>
+/// <param name="items">The items. The array is not copied, and must not change afterwards.</param>
+internal sealed class ValueList<T>(T[] items) : IReadOnlyList<T>, IEquatable<ValueList<T>>
     where T : notnull
 {
-    private readonly T[] _items = [.. items];
+    private readonly T[] _items = items;
     private int _hash;
+
+    public ValueList(IEnumerable<T> items)
+        : this(items.ToArray()) { }
 
     public static ValueList<T> Empty { get; } = new([]);
 
@@ -23,9 +27,23 @@ internal sealed class ValueList<T>(IEnumerable<T> items) : IReadOnlyList<T>, IEq
 
     public T this[int index] => _items[index];
 
-    public bool Equals(ValueList<T>? other) =>
-        ReferenceEquals(this, other)
-        || (other is not null && GetHashCode() == other.GetHashCode() && _items.SequenceEqual(other._items));
+    public ValueList<T> Map(Converter<T, T> map) => Count == 0 ? this : new(Array.ConvertAll(_items, map));
+
+    public bool Equals(ValueList<T>? other)
+    {
+        if (ReferenceEquals(this, other))
+        {
+            return true;
+        }
+
+        var areEqual = other?.Count == Count && GetHashCode() == other.GetHashCode();
+        for (var index = 0; areEqual && index < Count; index++)
+        {
+            areEqual = EqualityComparer<T>.Default.Equals(_items[index], other!._items[index]);
+        }
+
+        return areEqual;
+    }
 
     public override bool Equals(object? obj) => Equals(obj as ValueList<T>);
 
@@ -39,7 +57,9 @@ internal sealed class ValueList<T>(IEnumerable<T> items) : IReadOnlyList<T>, IEq
         return _hash;
     }
 
-    public IEnumerator<T> GetEnumerator() => ((IEnumerable<T>)_items).GetEnumerator();
+    public ReadOnlySpan<T>.Enumerator GetEnumerator() => new ReadOnlySpan<T>(_items).GetEnumerator();
+
+    IEnumerator<T> IEnumerable<T>.GetEnumerator() => ((IEnumerable<T>)_items).GetEnumerator();
 
     System.Collections.IEnumerator System.Collections.IEnumerable.GetEnumerator() => _items.GetEnumerator();
 }

@@ -28,6 +28,21 @@ internal static class CatalogRuleRunner
             yield return finding;
         }
 
+        foreach (var finding in AnalyzeFiles(context, trees, settingsPaths, cancellationToken))
+        {
+            yield return finding;
+        }
+    }
+
+    /// <summary>Returns the findings of the rules that need no facts about the whole compilation.</summary>
+    /// <inheritdoc cref="AnalyzeCompilation" path="/param"/>
+    public static IEnumerable<RuleFinding> AnalyzeFiles(
+        FactContext context,
+        IReadOnlyList<SyntaxTree> trees,
+        IEnumerable<string> settingsPaths,
+        CancellationToken cancellationToken
+    )
+    {
         var activeRules = RuleCatalog.All.Where(rule =>
             rule.AppliesTo(context)
             && (rule.IsEnabledForMultipleReplicas || IsEnabled(rule, context))

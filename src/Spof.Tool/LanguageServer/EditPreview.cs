@@ -1,0 +1,66 @@
+using Spof.Code;
+using Spof.Files;
+using Spof.Tool.Scanning;
+
+namespace Spof.Tool.LanguageServer;
+
+/// <summary>Computes the diagnostics to show between the edit of a C# file and the end of its scan.</summary>
+internal static class EditPreview
+{
+    /// <summary>Runs the rules on the edited file, and moves its other diagnostics with the text.</summary>
+    /// <param name="earlier">The result of the last complete scan.</param>
+    /// <param name="path">The full path of the edited file.</param>
+    /// <param name="documents">The current documents.</param>
+    /// <param name="cancellationToken">Cancels the analysis.</param>
+    /// <returns>The diagnostics of all files; null if the rules cannot run.</returns>
+    public static async Task<LocatedDiagnostic[]?> CreateAsync(
+        WorkspaceResult earlier,
+        string path,
+        OpenDocuments documents,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = earlier.Request;
+        var relativePath = new ScanRoot(request.Root, request.Folder).GetRelativePath(path);
+        var options = ScanPipeline.CreateCodeReaderOptions(request, new ScanBudget(request.LimitFactor));
+        if (
+            request.ShouldEvaluateWithSdk
+            || await SingleFileAnalysis.ReplaceFindingsAsync(earlier.Code, relativePath, options, cancellationToken)
+                is not { } code
+        )
+        {
+            return null;
+        }
+
+        var uri = DocumentUri.FromPath(path);
+        var before = new DocumentText(earlier.Documents.Read(path) ?? "");
+        var after = new DocumentText(documents.Read(path) ?? "");
+        LocatedDiagnostic[] kept =
+        [
+            .. earlier.Findings.Where(located => !IsReplaced(located)).Select(Move),
+            .. earlier.InputProblems,
+        ];
+        if (code is { Findings: [], DeferredFindings: [] })
+        {
+            return kept;
+        }
+
+        // The deployment and the accepted risks decide the severity of a finding.
+        var scan = await LimitedScan.RunAsync(request with { Code = code }, CurrentProcess.MonitoredInstance, cancellationToken);
+        return [.. kept, .. new WorkspaceResult(request, scan, documents).Findings.Where(IsReplaced)];
+
+        bool IsReplaced(LocatedDiagnostic located) =>
+            located.Uri == uri && SingleFileAnalysis.RuleIds.Contains(located.Finding!.RuleId);
+
+        LocatedDiagnostic Move(LocatedDiagnostic located)
+        {
+            if (located.Uri != uri)
+            {
+                return located;
+            }
+
+            var range = after.GetLineRange(after.MapLine(located.Diagnostic.Range.Start.Line, before));
+            return located with { Diagnostic = located.Diagnostic with { Range = range } };
+        }
+    }
+}
