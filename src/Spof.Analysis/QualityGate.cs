@@ -38,7 +38,10 @@ public static class QualityGate
             // If all deployment files are in an unsupported format, there is something to analyze but no result is possible.
             var hasOnlyUnreadDeploymentFiles =
                 requestedProject is null && assessment.System.Targets.IsEmpty && assessment.Basis == AssessmentBasis.Inconclusive;
-            if (!hasOnlyUnreadDeploymentFiles)
+            var isStoppedByChange = assessment.UnacceptedFindings.Any(f =>
+                f.RuleId == RuleIds.ChangeCausesOutage && f.Level >= failOn
+            );
+            if (!hasOnlyUnreadDeploymentFiles && !isStoppedByChange)
             {
                 return new GateResult(GateOutcome.NothingToAnalyze, reason);
             }

@@ -178,7 +178,7 @@ public sealed class BudgetTests
 
         process.ConsumeResources(seconds, megabytes);
 
-        var message = await process.Terminated.Task.WaitAsync(Cancellation);
+        var message = await process.Terminated.Task.WaitAsync(TimeSpan.FromMinutes(1), Cancellation);
         Assert.StartsWith($"The scan exceeded its limit of {limit} while linking.", message, StringComparison.Ordinal);
     }
 
@@ -203,7 +203,7 @@ public sealed class BudgetTests
 
         Assert.Contains(
             "while binding (A/A.csproj)",
-            await process.Terminated.Task.WaitAsync(Cancellation),
+            await process.Terminated.Task.WaitAsync(TimeSpan.FromMinutes(1), Cancellation),
             StringComparison.Ordinal
         );
     }

@@ -173,7 +173,10 @@ public sealed class BaselineComparison
                 [
                     .. CoverageGap.FindAll(_current).IntersectBy(_baseline.Gaps, gap => gap.Id).Select(gap => gap.Reason),
                 ],
-                UnreadEdits = [.. FindUnreadEdits().Except(newErrorGaps.Select(gap => gap.At.Path))],
+                UnreadEdits =
+                [
+                    .. FindUnreadEdits().Concat(FindDeletedInvalidManifests()).Except(newErrorGaps.Select(gap => gap.At.Path)),
+                ],
                 KnownBefore = GetBaselineCoverageIfReduced(),
             },
         };
@@ -192,6 +195,15 @@ public sealed class BaselineComparison
                 .ExceptBy(known, gap => gap.ContentHash)
                 .Select(gap => gap.At.Path)
             : [];
+
+    /// <summary>Returns the invalid deployment files of a base commit that were neither kept, moved nor repaired.</summary>
+    private IEnumerable<string> FindDeletedInvalidManifests() =>
+        (_baseline.Source?.System.Gaps ?? [])
+            .Where(gap => gap is { IsError: true, ContentHash: not null })
+            .ExceptBy(_current.System.Gaps.Select(gap => gap.ContentHash), gap => gap.ContentHash)
+            .Select(gap => gap.At.Path)
+            .Except(_current.System.Inputs.Select(input => input.Path))
+            .Except(_current.System.Gaps.Select(gap => gap.At.Path));
 
     private IEnumerable<DowntimeChange> GetSortedDowntimeChanges()
     {

@@ -482,7 +482,10 @@ internal sealed class ClientIntrinsics : IIntrinsic
             return StoreOperation.Lock;
         }
 
-        return connection.Candidates.Any(candidate => candidate.Library?.ReadMethods.Contains(name) == true)
+        var flags = call.ArgumentValues.OfType<EnumMember>().Select(flag => flag.Name);
+        return connection.Candidates.Any(candidate =>
+            candidate.Library is { } library && library.ReadMethods.Contains(name) && !flags.Any(library.PrimaryFlags.Contains)
+        )
             ? StoreOperation.Read
             : StoreOperation.Write;
     }

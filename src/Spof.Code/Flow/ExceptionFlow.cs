@@ -105,6 +105,13 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
 
         ErrorExitAttribution.AttributeExits(node.Context!.Body.Graph, scenario);
         var outcomes = FailureExits.ClassifyExits(node, scenario).Where(outcome => !outcome.Condition.IsFalse);
+        if (scenario.CanEndProcess)
+        {
+            outcomes = outcomes.Select(outcome =>
+                outcome.Effect is ErrorValue ? outcome with { Effect = Outage.Exited } : outcome
+            );
+        }
+
         return new([.. outcomes], isComplete && !scenario.IsAbandoned ? laterCalls : null);
     }
 
@@ -258,7 +265,7 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
         }
 
         // An unresolved call matters only while its failure can still fail the caller.
-        var isRelevant = outage.Dependency is not null || outage.Effect is not MarkerValue;
+        var isRelevant = outage.Dependency is not null || outage.Effect is not MarkerValue || outage.IsFailure;
         if (isRelevant && !condition.IsFalse)
         {
             MergeOutage(summary, outage, details, condition);
@@ -400,6 +407,11 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
 
         if (edge.Mode is CallMode.Background or CallMode.Thread)
         {
+            if (effect == Outage.Exited)
+            {
+                return Outage.Crashed;
+            }
+
             return ResultIntrinsics.IsError(effect) ? Outage.Abandoned : ToMarker(effect);
         }
 

@@ -20,7 +20,12 @@ internal sealed class StoreFailover(TargetGraph graph)
         var writes = edge with { Access = AccessModes.Write, Client = null };
         if (linked.Code.WaitsForMajority || linked.Setting?.Options.Contains(FailoverOptionParser.MajorityWrites) == true)
         {
-            return GetMajorityEdges(writes);
+            return GetAcknowledgmentEdges(writes, requiredCount: null);
+        }
+
+        if (linked.Setting?.Options.Select(FailoverOptionParser.ParseAcknowledgmentCount).Max() is > 1 and var count)
+        {
+            return GetAcknowledgmentEdges(writes, count);
         }
 
         if (!HasUnknownPromotion(linked, edge))
@@ -95,8 +100,10 @@ internal sealed class StoreFailover(TargetGraph graph)
         return server.IsRelational ? first.Kind != ComponentKind.LoadBalancer : server == Server.Redis && first.IsExternal;
     }
 
-    /// <summary>Returns an edge to each data member of a replica set that has no majority of them to spare.</summary>
-    private IEnumerable<Dependency> GetMajorityEdges(Dependency writes)
+    /// <summary>Returns an edge to each data member of a replica set that has none of them to spare.</summary>
+    /// <param name="writes">The edge of the writes.</param>
+    /// <param name="requiredCount">The number of members that must acknowledge a write; null for a majority.</param>
+    private IEnumerable<Dependency> GetAcknowledgmentEdges(Dependency writes, int? requiredCount)
     {
         var store = graph.FindComponent(writes.Targets[0])!;
         var memberId = store.CanFail ? store.HostedBy ?? store.Id : graph.GetDependencies(store.Id).FirstOrDefault()?.Targets[0];
@@ -104,13 +111,24 @@ internal sealed class StoreFailover(TargetGraph graph)
         var dataMembers = members.FindAll(w => !w.Replication!.IsArbiter);
         var dataCount = dataMembers.Sum(w => w.Instances.Min);
         var voteCount = members.Sum(w => w.Instances.Min + w.Replication!.ArbiterCount);
-        if (voteCount == dataCount || dataCount > (voteCount / 2) + 1 || members.Exists(w => w.Instances.Min is null))
+        var hasArbiter = voteCount > dataCount;
+        if (
+            (!hasArbiter && requiredCount is null)
+            || dataCount > (requiredCount ?? (voteCount / 2) + 1)
+            || members.Exists(w => w.Instances.Min is null)
+        )
         {
             return [];
         }
 
-        var reason = $"Majority writes to '{store.Name}' require every data member, because an arbiter holds no data.";
-        var weakness = new Weakness(WeaknessKind.RequiredStandby, reason, new("Replace the arbiter with a data member."));
+        var (cause, fix) = hasArbiter
+            ? ("an arbiter holds no data", "Replace the arbiter with a data member.")
+            : ($"they wait for {requiredCount} acknowledgments", "Set 'w=majority', with at least three data members.");
+        var weakness = new Weakness(
+            WeaknessKind.RequiredStandby,
+            $"Writes to '{store.Name}' require every data member, because {cause}.",
+            new(fix)
+        );
         return dataMembers.Select(member =>
             writes with
             {

@@ -24,7 +24,9 @@ internal sealed class GatewayApiReader(KubernetesObjectSet objects, GatewayDeplo
         var routes = new List<RouteDeclaration>();
         var ids = new HashSet<string>(StringComparer.Ordinal);
         var seenHostsAndPaths = new HashSet<(string?, string?)>();
-        var gateways = (route.Spec?["parentRefs"]?.Items ?? []).Where(p => (p["kind"]?.Text ?? "Gateway") == "Gateway").ToList();
+        var gateways = (route.Spec?["parentRefs"]?.Items ?? [])
+            .Where(p => p["kind"]?.Text is null or "Gateway" or "ListenerSet")
+            .ToList();
         var parentService = route.Spec?["parentRefs"]?.Items.FirstOrDefault(p => p["kind"]?.Text == "Service");
         var hosts = (route.Spec?["hostnames"]?.Items ?? []).Select(h => h.Text).OfType<string>().ToList();
         foreach (var rule in route.Spec?["rules"]?.Items ?? [])
@@ -196,12 +198,19 @@ internal sealed class GatewayApiReader(KubernetesObjectSet objects, GatewayDeplo
             return explicitPort;
         }
 
-        var listeners = FindGateway(route, parent)?.Spec?["listeners"]?.Items ?? [];
+        var listeners = FindParent(route, parent)?.Spec?["listeners"]?.Items ?? [];
         var section = parent["sectionName"]?.Text;
         var listener = section is null ? listeners.FirstOrDefault() : listeners.FirstOrDefault(l => l["name"]?.Text == section);
         return listener?["port"]?.IntegerValue;
     }
 
-    private KubernetesObject? FindGateway(KubernetesObject route, YamlNode parent) =>
-        objects.Find("Gateway", parent["namespace"]?.Text ?? route.Namespace, parent["name"]?.Text ?? "");
+    private KubernetesObject? FindGateway(KubernetesObject route, YamlNode parent)
+    {
+        var found = FindParent(route, parent);
+        return found?.Spec?["parentRef"] is { } gateway ? FindParent(found, gateway) : found;
+    }
+
+    /// <summary>Returns the Gateway or ListenerSet that an object refers to.</summary>
+    private KubernetesObject? FindParent(KubernetesObject child, YamlNode parent) =>
+        objects.Find(parent["kind"]?.Text ?? "Gateway", parent["namespace"]?.Text ?? child.Namespace, parent["name"]?.Text ?? "");
 }

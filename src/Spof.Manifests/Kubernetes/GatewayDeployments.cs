@@ -141,9 +141,14 @@ internal sealed class GatewayDeployments
             ("affinity", Find(controller.PodPath)["affinity"]),
             ("topologySpreadConstraints", Find(controller.PodPath)["topologySpreadConstraints"])
         );
+        // An autoscaler overrides the replica count even if it sets only a maximum.
+        var hasAutoscaler = !Find(
+            controller.ReplicaPaths[0].Replace("minReplicas", "maxReplicas", StringComparison.Ordinal)
+        ).IsNull;
+        var replicaPaths = hasAutoscaler ? controller.ReplicaPaths[..1] : controller.ReplicaPaths;
         var metadata = Value.CreateMap(("labels", Value.CreateMap((controller.NameLabel, gateway.Name))));
         var spec = Value.CreateMap(
-            ("replicas", Find(controller.ReplicaPaths).DefaultIfNull(defaultReplicas)),
+            ("replicas", Find(replicaPaths).DefaultIfNull(defaultReplicas)),
             ("template", Value.CreateMap(("metadata", metadata), ("spec", pod)))
         );
         var annotations = Value.CreateMap((KubernetesObject.InferredAnnotation, "true"));

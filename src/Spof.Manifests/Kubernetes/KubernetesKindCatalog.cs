@@ -23,6 +23,7 @@ internal static class KubernetesKindCatalog
         ["IngressClass"] = ["networking.k8s.io"],
         ["Gateway"] = ["gateway.networking.k8s.io", "networking.istio.io"],
         ["GatewayClass"] = ["gateway.networking.k8s.io"],
+        ["ListenerSet"] = ["gateway.networking.k8s.io"],
         ["EnvoyProxy"] = ["gateway.envoyproxy.io"],
         ["NginxProxy"] = ["gateway.nginx.org"],
         ["HTTPRoute"] = ["gateway.networking.k8s.io", "policy.linkerd.io"],

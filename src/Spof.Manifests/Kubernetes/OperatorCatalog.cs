@@ -22,15 +22,6 @@ internal sealed record OperatorResource
 
     /// <summary>The annotations that stop all instances, each with a string that its value must contain.</summary>
     public Dictionary<string, string> StopAnnotations { get; init; } = [];
-
-    /// <summary>Whether the resource is a connection pooler of CloudNativePG instead of a data store.</summary>
-    public bool IsCloudNativePgPooler { get; init; }
-
-    /// <summary>Returns the host that a connection pooler forwards to; null for a data store.</summary>
-    public string? GetBackend(YamlNode spec) =>
-        IsCloudNativePgPooler && spec.Find("cluster", "name")?.Text is { } cluster
-            ? $"{cluster}-{spec["type"]?.Text ?? "rw"}"
-            : null;
 }
 
 /// <summary>Specifies how an operator's custom resource configures pod anti-affinity.</summary>
@@ -74,7 +65,7 @@ internal sealed record OperatorComponent
     /// <summary>The path of a switch or section that also enables an optional component; null if there is none.</summary>
     public string? EnabledPath { get; init; }
 
-    /// <summary>For a pooler, the Service that it forwards to, in which {0} is the resource name; otherwise null.</summary>
+    /// <summary>For a pooler, the Service that it forwards to; otherwise null. <c>{0}</c> is the resource name, and <c>{path|default}</c> a value under <c>spec</c>.</summary>
     public string? BackendPattern { get; init; }
 
     public required ReplicationStyle Style { get; init; }

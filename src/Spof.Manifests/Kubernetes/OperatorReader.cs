@@ -29,11 +29,6 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
                 return;
             }
 
-            if (resource.Spec is { } spec && operatorResource.GetBackend(spec) is { } backend)
-            {
-                Routes.Add(CreateRoute(resource, backend, operatorResource.Components[0]));
-            }
-
             var components = operatorResource.Components.Where(p => IsComponentPresent(p, resource)).ToList();
 
             // The data store itself has no ID suffix. Every other component except a pooler coordinates it.
@@ -45,7 +40,7 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
             {
                 if (component.BackendPattern is { } pattern)
                 {
-                    Routes.Add(CreateRoute(resource, pattern.Replace("{0}", resource.Name, StringComparison.Ordinal), component));
+                    Routes.Add(CreateRoute(resource, ExpandPattern(pattern, resource), component));
                 }
 
                 var names = component.ServiceNamePatterns.Select(n =>
@@ -163,6 +158,20 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
         var count = arbiters?["enabled"]?.BooleanValue == true ? arbiters["size"]?.IntegerValue ?? 1 : arbiters?.IntegerValue;
         return Math.Clamp(count ?? 0, 0, MaxVotingMembers);
     }
+
+    private static string ExpandPattern(string pattern, KubernetesObject resource) =>
+        string.Concat(
+            pattern
+                .Split('{', '}')
+                .Select(part =>
+                    part.Split('|') switch
+                    {
+                        ["0"] => resource.Name,
+                        [var path, var fallback] => resource.Spec?.Find(path.Split('/'))?.Text ?? fallback,
+                        _ => part,
+                    }
+                )
+        );
 
     private (Count, Evidence) ReadInstanceCount(KubernetesObject resource, OperatorComponent component)
     {

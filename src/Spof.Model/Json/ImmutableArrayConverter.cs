@@ -17,6 +17,7 @@ internal sealed class ImmutableArrayConverter : JsonConverterFactory
     public override JsonConverter CreateConverter(Type typeToConvert, JsonSerializerOptions options) =>
         typeToConvert.GetGenericArguments()[0] switch
         {
+            var item when item == typeof(int) => new ArrayConverter<int>(),
             var item when item == typeof(OperationMode) => new ArrayConverter<OperationMode>(),
             var item when item == typeof(FailureClass) => new ArrayConverter<FailureClass>(),
             var item when item == typeof(ImmutableArray<string>) => new ArrayConverter<ImmutableArray<string>>(),

@@ -159,6 +159,10 @@ public sealed class RoutesReport
             .Programs.SelectMany(program => _calls[program])
             .Where(row => row.Dependency == EntryDependencyRow.UnresolvedDependency)
             .ToLookup(row => row.Entry, row => row.Reason);
+        var oneTimeCalls = service
+            .Programs.SelectMany(program => _calls[program])
+            .Where(row => row.Strength == "start")
+            .ToLookup(row => row.Entry);
         var routes = service.Service.Routes.Zip(service.Dependencies, (route, dependencies) =>
             (Route: route, Dependencies: dependencies)
         );
@@ -176,6 +180,11 @@ public sealed class RoutesReport
                     Phrases.FormatList(group.Select(r => r.Route.Name), maxNames)
                 );
             var lines = DescribeDependencies(group.First().Dependencies);
+            if (lines is [NoDependenciesText] && oneTimeCalls.Contains(name))
+            {
+                lines = DescribeCalls(oneTimeCalls[name]);
+            }
+
             if (unresolved[name].FirstOrDefault() is { } reason)
             {
                 lines = [.. lines.Where(line => line != NoDependenciesText), $"has an unresolved call: {reason}"];

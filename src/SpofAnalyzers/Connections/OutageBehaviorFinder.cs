@@ -23,7 +23,9 @@ internal sealed class OutageBehaviorFinder(Library library, FactContext context,
                 .ToList()
         )
         {
-            WaitsForMajority = FindUses(library.MajorityAcknowledgments).Any(),
+            WaitsForMajority =
+                FindUses(library.MajorityAcknowledgments).Any()
+                || (library.MajorityAcknowledgments.Length > 0 && HasLiteral("majority")),
         };
 
     private (RecoveryModel, Location?) AddUse(RecoveryModel recovery) =>

@@ -111,6 +111,7 @@ internal static class LibraryReader
             FireAndForgetFlags = ReadNames(fields, "fireAndForgetFlags"),
             ReadMethods = ReadNames(fields, "readMethods"),
             LockMethods = ReadNames(fields, "lockMethods"),
+            PrimaryFlags = ReadNames(fields, "primaryFlags"),
             MajorityAcknowledgments = ReadMembers(fields, "majorityAcknowledgments"),
             ConnectAtStartupMethods = ReadNames(fields, "connectAtStartupMethods"),
             Sdk = fields.GetObject("sdk", ReadSdk),

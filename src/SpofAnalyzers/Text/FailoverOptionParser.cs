@@ -64,6 +64,10 @@ internal static class FailoverOptionParser
         }
     }
 
+    /// <summary>Returns the number in a write concern such as <c>w=2</c>; null for any other option.</summary>
+    public static int? ParseAcknowledgmentCount(string option) =>
+        option.Split('=') is ["w", var value] && int.TryParse(value, out var count) ? count : null;
+
     /// <summary>
     /// Adds the option if it is a known failover option and its value is safe to show. An enabled Boolean option is added by name
     /// only.

@@ -62,6 +62,34 @@ public sealed class ChangeGateTests : IDisposable
 
     public void Dispose() => _shop.Dispose();
 
+    [Fact]
+    public async Task Stopping_the_only_workload_fails()
+    {
+        Directory.Delete(_shop.GetPath("deploy"), recursive: true);
+        _shop.Write("deploy/web.yaml", CreateDeployment("web"));
+        _shop.Write("deploy/web-service.yaml", CreateService("web"));
+        await ExternalPrograms.CommitAsync(_shop.Folder);
+        Replace("web.yaml", "replicas: 2", "replicas: 0");
+
+        Assert.Equal(1, (await _shop.ScanAsync("--since", "HEAD")).Code);
+    }
+
+    [Theory]
+    [InlineData(false, 4)]
+    [InlineData(true, 0)]
+    public async Task An_invalid_manifest_can_be_repaired_but_its_deletion_is_inconclusive(bool isRepaired, int exitCode)
+    {
+        _shop.Write("deploy/shop.yaml", CreateDeployment("shop").Replace("replicas: 2", "replicas: [2"));
+        await ExternalPrograms.CommitAsync(_shop.Folder);
+        File.Delete(_shop.GetPath("deploy/shop.yaml"));
+        if (isRepaired)
+        {
+            _shop.Write("deploy/shop.yaml", CreateDeployment("shop"));
+        }
+
+        Assert.Equal(exitCode, (await _shop.ScanAsync("--since", "HEAD")).Code);
+    }
+
     [Theory]
     [InlineData("web.yaml", "replicas: 2", "replicas: 0", "'web' has 0 replicas")]
     [InlineData(

@@ -34,6 +34,10 @@ public sealed class ProgramFixTests
     [Theory]
     [InlineData("", "tcpSocket: { port: 8080 }")]
     [InlineData("""app.MapHealthChecks("/self", new() { Predicate = _ => false });""", "httpGet: { path: /self, port: 8080 }")]
+    [InlineData(
+        """app.MapHealthChecks("/self", new() { Predicate = _ => false }).RequireHost("*:9090");""",
+        "tcpSocket: { port: 8080 }"
+    )]
     public async Task A_liveness_probe_stops_checking_the_database(string otherEndpoint, string probe)
     {
         var system = new SmallSystem()

@@ -1,3 +1,4 @@
+using Spof.Model;
 using Spof.Model.Json;
 
 namespace Spof.Tool.Tests.Joins;

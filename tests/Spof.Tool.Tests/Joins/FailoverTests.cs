@@ -12,8 +12,64 @@ public sealed class FailoverTests
     private const string GatewayApi = "gateway.networking.k8s.io/v1";
 
     [Theory]
+    [InlineData("acid.zalan.do/v1", "postgresql", "numberOfInstances: 1, enableConnectionPooler: true", "db-pooler")]
+    [InlineData(
+        "postgres-operator.crunchydata.com/v1beta1",
+        "PostgresCluster",
+        "instances: [{ replicas: 1 }], proxy: { pgBouncer: { replicas: 2 } }",
+        "db-pgbouncer"
+    )]
+    public async Task The_pooler_of_an_operator_requires_its_database(string version, string kind, string spec, string host)
+    {
+        var system = new SmallSystem()
+            .Deploy("desk", 2, SmallSystem.FormatVariable("DB", $"postgres://{host}/a"))
+            .AddObject(version, kind, "db", $"spec: {{ {spec} }}");
+
+        Assert.Equal("db", (await system.GetFindingAsync("SPOF7001"))?.NodeName);
+    }
+
+    [Fact]
+    public async Task A_redirect_of_the_response_to_an_error_page_is_not_a_fallback()
+    {
+        const string Route =
+            $$"""app.MapGet("/", async (HttpContext c) => { try { await {{Call}}; } catch { c.Response.Redirect("/Error"); } });""";
+
+        Assert.Single(await new SmallSystem().AddProgram("desk", "", Route).Deploy("desk", 2).GetSinglePointsAsync());
+    }
+
+    [Theory]
+    [InlineData("https://feeds.acme.io/news", 1)]
+    [InlineData("news.xml", 0)]
+    public async Task Loading_XML_from_a_URL_is_an_unknown_call(string address, int count)
+    {
+        var system = new SmallSystem().AddProgram(
+            "desk",
+            "",
+            $"""app.MapGet("/", () => System.Xml.Linq.XDocument.Load("{address}"));"""
+        );
+
+        Assert.Equal(count, (await system.ScanAsync()).System.Projects[0].Entries.Sum(entry => entry.Unknowns.Length));
+    }
+
+    [Fact]
+    public async Task A_route_reaches_its_Gateway_through_a_ListenerSet()
+    {
+        var system = CreateGateway("istio", "")
+            .AddObject(GatewayApi, "ListenerSet", "more", "spec: { parentRef: { name: door } }")
+            .AddObject(
+                GatewayApi,
+                "HTTPRoute",
+                "all",
+                "spec: { parentRefs: [{ kind: ListenerSet, name: more }], rules: [{ backendRefs: [{ name: web, port: 80 }] }] }"
+            );
+
+        Assert.Equal("door-istio", Assert.Single(await system.GetSinglePointsAsync()).NodeName);
+    }
+
+    [Theory]
     [InlineData(true, """StringSet("a", "b")""", "Nothing promotes a replica of 'left'")]
     [InlineData(true, """StringGet("a")""", null)]
+    [InlineData(true, """StringGet("a", CommandFlags.DemandMaster)""", "Nothing promotes")]
     [InlineData(false, """LockTake("a", "b", default)""", "grant its locks again")]
     [InlineData(false, """StringSet("a", "b")""", null)]
     public async Task A_second_Redis_server_helps_only_some_operations(bool isReplica, string call, string? message)
@@ -39,6 +95,9 @@ public sealed class FailoverTests
     [InlineData("members: 2, arbiters: 1", "w=1", null)]
     [InlineData("members: 4, arbiters: 1", "w=majority", null)]
     [InlineData("members: 3", "w=majority", null)]
+    [InlineData("members: 3", "w=2", null)]
+    [InlineData("members: 3", "w=3", "every data member")]
+    [InlineData("members: 2, arbiters: 1", "w=2", "an arbiter holds no data")]
     public async Task An_arbiter_votes_but_acknowledges_no_write(string members, string option, string? message)
     {
         var system = new SmallSystem()
@@ -110,6 +169,15 @@ public sealed class FailoverTests
     [InlineData($"var timer = new Timer(state => {{ _ = {Call}; }}, null, 0, 1);", false)]
     [InlineData($"new System.Timers.Timer().Elapsed += (_, _) => {Call}.Wait();", false)]
     [InlineData($"_ = Task.Run(async () => await {Call});", false)]
+    [InlineData(
+        $"var timer = new Timer(_ => {{ try {{ {Call}.Wait(); }} catch {{ Environment.Exit(1); }} }}, null, 0, 1);",
+        true
+    )]
+    [InlineData($"try {{ {Call}.Wait(); }} catch {{ Environment.Exit(1); }}", false)]
+    [InlineData(
+        $"var timer = new Timer(_ => {{ try {{ new List<int> {{ 1 }}.ForEach(async i => await {Call}); }} catch {{ }} }}, null, 0, 1);",
+        true
+    )]
     public async Task An_unhandled_exception_takes_down_every_route(string code, bool endsProcess)
     {
         var findings = await new SmallSystem().AddProgram("desk", code, Home).Deploy("desk", 2).GetSinglePointsAsync();

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Spof.Tool.Tests.Commands;
+using Spof.Tool.Tests.Joins;
 
 namespace Spof.Tool.Tests.LanguageServer;
 
@@ -19,7 +20,7 @@ public sealed class ProtocolTests : IDisposable
     {
         const string Source = "desk/Program.cs";
         const string Route =
-            """app.MapGet("/", () => new HttpClient { BaseAddress = new Uri("http://10.1.2.3") }.GetStringAsync("https://api.stripe.com"));""";
+            """app.MapGet("/", () => new HttpClient { Timeout = Timeout.InfiniteTimeSpan }.GetStringAsync("https://api.stripe.com"));""";
         using var folder = new SmallSystem()
             .AddProgram("desk", "", "// route")
             .Deploy("desk", 2)
@@ -30,7 +31,7 @@ public sealed class ProtocolTests : IDisposable
         await editor.TypeAsync(Source, File.ReadAllText(folder[Source]).Replace("// route", Route));
         await editor.WaitForDiagnosticsAsync(Source);
 
-        Assert.NotEmpty(editor.GetDiagnostics(Source, "10.1.2.3"));
+        Assert.NotEmpty(editor.GetDiagnostics(Source));
         Assert.DoesNotContain(editor.GetDiagnostics(Source), diagnostic => (string?)diagnostic["code"] == "SPOF7001");
         await editor.WaitForScanAsync();
         Assert.Contains(editor.GetDiagnostics(Source), diagnostic => (string?)diagnostic["code"] == "SPOF7001");

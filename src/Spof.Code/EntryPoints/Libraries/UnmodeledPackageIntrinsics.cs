@@ -35,11 +35,15 @@ internal sealed class UnmodeledPackageIntrinsics(CallGraph graph) : IIntrinsic
         // A class that calls its own base class is usually a handler that writes its response.
         if (
             call is { Kind: CallKind.Method, Method: { } method, DeclaringType: { IsSource: false, IsSystem: false } type }
-            && call.Receiver is not Instance { Type.IsSource: true }
+            && !(call.Receiver is Instance self && self.Equals(scope.Node.Context?.This))
             && _isUnknownByMethod.GetOrAdd(method.OriginalDefinition, _ => IsUnknown(method, type))
         )
         {
             scope.AddUnresolvedCall($"'{type.Name}.{call.Name}' belongs to a package that uses the network and has no model");
+        }
+        else if (call.Kind == CallKind.Method && LoadsUrl(call))
+        {
+            scope.AddUnresolvedCall($"'{call.DeclaringType!.Name}.{call.Name}' receives a URL and has no model");
         }
 
         return null;
@@ -48,6 +52,20 @@ internal sealed class UnmodeledPackageIntrinsics(CallGraph graph) : IIntrinsic
     private static bool ReferencesNetworkType(IModuleSymbol module) =>
         module.GetMetadata()?.GetMetadataReader() is { } reader
         && reader.TypeReferences.Any(handle => NetworkTypeNames.Contains(reader.GetString(reader.GetTypeReference(handle).Name)));
+
+    /// <summary>Returns true for a method that reads a document from a constant URL, whatever its assembly references.</summary>
+    private static bool LoadsUrl(EvaluatedCall call) =>
+        call is { Arguments: [{ Value.AsString: { } url }, ..], DeclaringType: { IsSource: false } type }
+        && (url.StartsWith("http://", StringComparison.Ordinal) || url.StartsWith("https://", StringComparison.Ordinal))
+        && (
+            type.IsSystem
+                ? call.Name == "Load" || type.Name == "XmlReader"
+                : call is { Receiver: null, ResultType.Name: nameof(Task) }
+        );
+
+    /// <summary>Returns false for another package that only has a similar name, such as a second client of the same server.</summary>
+    private static bool DescribesNamespace(string[] namespaces, ClosedType type) =>
+        namespaces.Select(name => name.Split('.')[0]).Append("Microsoft").Any(type.IsInRootNamespace);
 
     private bool IsUnknown(IMethodSymbol method, ClosedType type)
     {
@@ -59,8 +77,18 @@ internal sealed class UnmodeledPackageIntrinsics(CallGraph graph) : IIntrinsic
         // The call that has returned a sequence stands for its pages.
         return (isAwaitable || hasAsyncVersion)
             && type.FindLibraryType("IAsyncEnumerable") is null
-            && !graph.Dependencies.Models.Libraries.Any(library => library.MatchesPackage(assembly.Name))
+            && !HasModel(assembly, type)
             && UsesNetwork(assembly);
+    }
+
+    /// <summary>The core assembly of a cloud SDK has no model, although its clients do. It requests credentials, for example.</summary>
+    private bool HasModel(IAssemblySymbol assembly, ClosedType type)
+    {
+        var libraries = graph.Dependencies.Models.Libraries;
+        return libraries.Any(library => library.MatchesPackage(assembly.Name) && DescribesNamespace(library.Namespaces, type))
+            && !libraries
+                .SelectMany(library => library.Sdk?.PipelineTypes ?? [])
+                .Any(name => assembly.GetTypeByMetadataName(name) is not null);
     }
 
     private bool UsesNetwork(IAssemblySymbol assembly)

@@ -30,6 +30,9 @@ internal sealed class FailureScenario(FlowPoint start, Value effect, Func<List<C
     /// <summary>True if a background worker keeps running after the failure although it has not done its work.</summary>
     public bool IsAbandoned { get; set; }
 
+    /// <summary>True if a handler of the failure ends the process on some path.</summary>
+    public bool CanEndProcess { get; set; }
+
     /// <summary>The reason that the outcome is unknown, or null if the pass followed all paths.</summary>
     public string? UnknownReason { get; set; }
 

@@ -19,10 +19,13 @@ internal sealed record Outage(RemoteDependency? Dependency, string? Route, Value
     /// <summary>An unhandled exception ends the process. No caller can catch it.</summary>
     public static Value Crashed { get; } = new MarkerValue(nameof(Crashed));
 
+    /// <summary>A handler of the failure ends the process on purpose.</summary>
+    public static Value Exited { get; } = new MarkerValue(nameof(Exited));
+
     /// <summary>What the failed call does with the data of its server.</summary>
     public StoreOperation Operation { get; init; } = StoreOperation.Write;
 
-    public bool IsFailure => ResultIntrinsics.IsError(Effect);
+    public bool IsFailure => Effect == Exited || ResultIntrinsics.IsError(Effect);
 
     /// <summary>Leaves out exceptions, which are expensive to hash and rarely the only difference.</summary>
     public override int GetHashCode() =>

@@ -56,7 +56,13 @@ internal sealed partial class BodyInterpreter
                 _scenario!.UnknownReason = "its handler redirects to a page that may only report the error";
             }
 
-            return new ErrorValue(IsCausedByOutage: true);
+            var error = new ErrorValue(IsCausedByOutage: true);
+            return call.Method is { ReturnsVoid: true } ? ApplyAbort(new AbortedResult(error)) : error;
+        }
+
+        if (_hasFailed && ResultIntrinsics.EndsProcess(call) && IsHandlingOutage(_state, _block))
+        {
+            _scenario!.CanEndProcess = true;
         }
 
         var edges = _scenario is null ? _node.Edges : [];

@@ -81,6 +81,10 @@ internal sealed class ResultIntrinsics : IIntrinsic
         || (name is "StatusCode" or "Status" && IsErrorStatus(value))
         || (name == "Result" && value is ErrorValue);
 
+    /// <summary>Returns true for a call that ends the process or stops its host.</summary>
+    public static bool EndsProcess(EvaluatedCall call) =>
+        call is { Name: "Exit" or "FailFast", ReceiverType.Name: "Environment" } or { Name: "StopApplication" };
+
     public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
         if (call.Kind == CallKind.Method && FindAbort(call) is { } outcome)
@@ -197,9 +201,9 @@ internal sealed class ResultIntrinsics : IIntrinsic
             "EnsureSuccessStatusCode" or "ThrowIfError" when call.Receiver is ErrorValue => CreateException(),
             "Throw" when call.ReceiverType?.Name == "ExceptionDispatchInfo" => CreateException(),
             "ThrowError" => CreateException(),
-            "Exit" or "FailFast" when call.ReceiverType?.Name == "Environment" => new ErrorValue(IsCausedByOutage: false),
+            _ when EndsProcess(call) => new ErrorValue(IsCausedByOutage: false),
             "Abort" when call.ReceiverType?.Name == "HttpContext" => new ErrorValue(IsCausedByOutage: false),
-            "StopApplication" or "AddModelError" or "SendErrorsAsync" => new ErrorValue(IsCausedByOutage: false),
+            "AddModelError" or "SendErrorsAsync" => new ErrorValue(IsCausedByOutage: false),
             _ => null,
         };
 

@@ -1,5 +1,3 @@
-using Microsoft.CodeAnalysis.Operations;
-
 namespace SpofAnalyzers.Flow;
 
 /// <summary>The inputs that a function, including the functions in it, can read. Other inputs cannot affect its evaluation.</summary>
