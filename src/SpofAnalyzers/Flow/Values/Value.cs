@@ -241,12 +241,13 @@ internal sealed record Union(ValueList<GuardedValue> Alternatives) : Value
             positions ??= options
                 .Select((option, index) => (option.Value, index))
                 .ToDictionary(item => item.Value, item => item.index);
-            added = IsPlainData(added.Value)
-                ? new(Unknown, Condition.True)
-                : added with
-                {
-                    Value = ContextWidening.WidenPlainObject(added.Value),
-                };
+            added =
+                IsPlainData(added.Value) || added.Value is Instance { Type.IsScalar: true }
+                    ? new(Unknown, Condition.True)
+                    : added with
+                    {
+                        Value = ContextWidening.WidenPlainObject(added.Value),
+                    };
         }
 
         var index = FindPosition(options, positions, added.Value);
