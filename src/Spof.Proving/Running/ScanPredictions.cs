@@ -76,7 +76,14 @@ internal sealed class ScanPredictions
             return (Prediction.Fails, required.Evidence.FirstOrDefault()?.At);
         }
 
-        var isUnknown = calls.Exists(call => call.Strength == DependencyStrength.Unknown);
+        // A singleton that connects on first use fails only the requests of a new instance that create it.
+        var connectsOnFirstUse = program
+            .Project.Entries.SelectMany(entry => entry.Needs)
+            .Any(need =>
+                need.Level == DependencyStrength.Start
+                && program.DependenciesByClient.GetValueOrDefault(need.Dependency) == _dependency
+            );
+        var isUnknown = connectsOnFirstUse || calls.Exists(call => call.Strength == DependencyStrength.Unknown);
         return (isUnknown ? Prediction.Unknown : Prediction.Works, FindClient(program));
     }
 

@@ -11,6 +11,25 @@ public sealed class FailoverTests
     private const string Home = """app.MapGet("/", () => 1);""";
     private const string GatewayApi = "gateway.networking.k8s.io/v1";
 
+    [Fact]
+    public async Task A_handler_around_the_declaration_of_an_async_void_lambda_does_not_catch_its_exception()
+    {
+        const string Worker = $$"""
+            class Worker : BackgroundService
+            {
+                protected override async Task ExecuteAsync(CancellationToken token)
+                {
+                    try { Action send = async () => await {{Call}}; send(); } catch { }
+                }
+            }
+            """;
+        var system = new SmallSystem().AddProgram("desk", "builder.Services.AddHostedService<Worker>();", Home, Worker);
+
+        var uses = (await system.ScanAsync()).System.Projects[0].Entries.SelectMany(entry => entry.Needs);
+
+        Assert.True(Assert.Single(uses).EndsProcess);
+    }
+
     [Theory]
     [InlineData("acid.zalan.do/v1", "postgresql", "numberOfInstances: 1, enableConnectionPooler: true", "db-pooler")]
     [InlineData(

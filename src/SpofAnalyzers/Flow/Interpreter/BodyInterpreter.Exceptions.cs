@@ -21,7 +21,8 @@ internal sealed partial class BodyInterpreter
 
     private static IEnumerable<ControlFlowRegion> GetEnclosingRegions(BasicBlock block)
     {
-        for (var region = block.EnclosingRegion; region is not null; region = region.EnclosingRegion)
+        // The root of a lambda's graph is enclosed by the regions of the graph that declares it, whose handlers do not apply.
+        for (var region = block.EnclosingRegion; region.Kind != ControlFlowRegionKind.Root; region = region.EnclosingRegion!)
         {
             yield return region;
         }
