@@ -81,6 +81,8 @@ public sealed record CodeReaderOptions
 /// <param name="Slowest">The relative path of the longest-running project in progress; null if there is none.</param>
 public readonly record struct CodeProgress(int Done, int Total, string Project, string? Slowest = null)
 {
-    /// <summary>If the report counts programs instead of projects, the work for the one that just completed; otherwise null.</summary>
+    /// <summary>
+    /// If the report counts programs instead of projects, the work for the one that just completed; otherwise null.
+    /// </summary>
     public CallGraphStatistics? CallGraph { get; init; }
 }

@@ -11,7 +11,8 @@ namespace Spof.Files;
 internal static class RegularFile
 {
     /// <summary>
-    /// Opens a regular file for reading. All scanned files must be opened this way, so that <see cref="UnsavedFiles"/> and <see cref="FileReadLog"/> apply.
+    /// Opens a regular file for reading. All scanned files must be opened this way, so that <see cref="UnsavedFiles"/> and
+    /// <see cref="FileReadLog"/> apply.
     /// </summary>
     /// <exception cref="IOException">The file does not exist, is not a regular file, or cannot be opened.</exception>
     /// <exception cref="UnauthorizedAccessException">Access is denied.</exception>

@@ -65,12 +65,18 @@ internal static class PrecisionPage
 
         ## Claims tested on running systems
 
-        [`spof prove`](prove.md) tested the scan on two public systems that the analysis had not been fitted to. These are first tries. Package versions were updated so that they build.
+        [`spof prove`](prove.md) tested the scan on five public systems. Only Skinet had been scanned before, in the ecosystem check. These are first tries. Package versions were updated so that they build.
 
         | System | Confirmed | Refuted | Observed | Not tested | Cause of the refuted claims |
         |---|---|---|---|---|---|
         | evolutionary-architecture-by-example, chapter 2 | 13 | 0 | 0 | 0 | |
         | dotnet-aspire-workshop, lesson 13, with `--start` | 49 | 6 | 3 | 8 | 4: a route that evicts from the output cache, corrected since; 2: a migration that runs only in Development |
+        | Skinet (PostgreSQL, Redis) | 153 | 0 | 1 | 7 | |
+        | Skinet, Redis with `--start` | 68 | 8 | 0 | 0 | a singleton that connects on first use; such a startup is now predicted as unknown |
+        | Play-Economy, two services (MongoDB, RabbitMQ) | 6 | 0 | 2 | 10 | |
+        | url-shortener-app (PostgreSQL, Redis) | 7 | 0 | 1 | 4 | |
+
+        In the last four runs, 14, 7, 20 and 2 further claims got no answer within the default patience. MongoDB.Driver fails only after 30 seconds.
 
         ## Blind rounds
 

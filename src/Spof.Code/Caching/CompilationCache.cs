@@ -69,7 +69,9 @@ public sealed class CompilationCache
         }
     }
 
-    /// <summary>Removes the trees and compilations that a scan has not loaded, and the values that were computed from them.</summary>
+    /// <summary>
+    /// Removes the trees and compilations that a scan has not loaded, and the values that were computed from them.
+    /// </summary>
     internal void RemoveReplacedSources(int scan)
     {
         var entries = _entries?.ToArray() ?? [];

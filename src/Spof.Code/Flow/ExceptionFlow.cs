@@ -71,6 +71,7 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
             return cached.Outcomes;
         }
 
+        // The list is copied, because finding an effect can run further passes.
         var equivalent = Array.Find([.. passes], pass =>
             pass.LaterCalls?.TrueForAll(call => FindEffect(call.Edges, dependency) == call.Effect) == true
         );
@@ -359,7 +360,9 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
         return outages;
     }
 
-    /// <summary>Returns the conditions under which a call is made when nothing has failed, and only after another call has failed.</summary>
+    /// <summary>
+    /// Returns the conditions under which a call is made when nothing has failed, and only after another call has failed.
+    /// </summary>
     private static (Condition Ordinary, Condition Fallback) SplitByEarlierFailure(Condition condition)
     {
         if (!condition.DependsOn(VariableKind.Failure))
@@ -496,7 +499,9 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
     /// <summary>A call after the failed one, with the effect that the outage has on it; null if it succeeds.</summary>
     private sealed record LaterCall(List<CallEdge> Edges, Value? Effect);
 
-    /// <summary>The result of a failure pass. It holds for every dependency whose outage has the same effects on the later calls.</summary>
+    /// <summary>
+    /// The result of a failure pass. It holds for every dependency whose outage has the same effects on the later calls.
+    /// </summary>
     /// <param name="Outcomes">How the body ends.</param>
     /// <param name="LaterCalls">Null if the result depends on the dependency in another way.</param>
     private sealed record FailurePass(FailureOutcome[] Outcomes, List<LaterCall>? LaterCalls)

@@ -30,7 +30,9 @@ internal static class MetadataReferenceCache
         }
     }
 
-    /// <summary>Maps the assemblies of the tool and the SDK into memory, and copies the others, which a build may replace.</summary>
+    /// <summary>
+    /// Maps the assemblies of the tool and the SDK into memory, and copies the others, which a build may replace.
+    /// </summary>
     private static PortableExecutableReference Create(string path) =>
         ImmutableFolders.Any(folder => ScanRoot.IsSameOrUnder(folder, path))
             ? AssemblyMetadata.CreateFromFile(path).GetReference(filePath: path)

@@ -65,7 +65,10 @@ internal sealed record OperatorComponent
     /// <summary>The path of a switch or section that also enables an optional component; null if there is none.</summary>
     public string? EnabledPath { get; init; }
 
-    /// <summary>For a pooler, the Service that it forwards to; otherwise null. <c>{0}</c> is the resource name, and <c>{path|default}</c> a value under <c>spec</c>.</summary>
+    /// <summary>
+    /// For a pooler, the Service that it forwards to; otherwise null. <c>{0}</c> is the resource name, and <c>{path|default}</c>
+    /// a value under <c>spec</c>.
+    /// </summary>
     public string? BackendPattern { get; init; }
 
     public required ReplicationStyle Style { get; init; }

@@ -113,7 +113,10 @@ public sealed record ProgramEntryDependency(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool TakesLock { get; init; }
 
-    /// <summary>In a JSON result with a long call path, the indexes in <see cref="CodeProject.CallSites"/> of the steps between the two in <see cref="Chain"/>; otherwise null.</summary>
+    /// <summary>
+    /// In a JSON result with a long call path, the indexes in <see cref="CodeProject.CallSites"/> of the steps between the two in
+    /// <see cref="Chain"/>; otherwise null.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<int>? Via { get; init; }
 

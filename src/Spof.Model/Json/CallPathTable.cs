@@ -2,7 +2,9 @@ using System.Text.Json;
 
 namespace Spof.Model.Json;
 
-/// <summary>Stores the inner steps of a program's call paths once in a JSON result, because most paths share most of their steps.</summary>
+/// <summary>
+/// Stores the inner steps of a program's call paths once in a JSON result, because most paths share most of their steps.
+/// </summary>
 internal static class CallPathTable
 {
     /// <summary>The length up to which a call path is written in full.</summary>

@@ -130,7 +130,7 @@ internal sealed class ProveCommand
         CancellationToken cancellationToken
     )
     {
-        using (progress)
+        using (progress?.Start())
         {
             // The claims must not come from earlier observations, or a run would confirm itself.
             var settings = files.ReadSettings();

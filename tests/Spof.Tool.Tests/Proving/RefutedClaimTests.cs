@@ -1,8 +1,44 @@
+using Spof.Model;
+using Spof.Proving.Planning;
+using Spof.Proving.Running;
+using Spof.Tool.Proving;
+using Spof.Tool.Scanning;
+
 namespace Spof.Tool.Tests.Proving;
 
 /// <summary>Keeps the corrections for claims that <c>spof prove</c> refuted on public systems.</summary>
 public sealed class RefutedClaimTests
 {
+    [Theory]
+    [InlineData("", "Unknown")]
+    [InlineData(",abortConnect=false", "Works")]
+    public async Task A_new_instance_may_fail_if_a_singleton_connects_on_first_use(string option, string expected)
+    {
+        using var folder = new ProofFolder(
+            $$"""
+            builder.Services.AddSingleton(_ => StackExchange.Redis.ConnectionMultiplexer.Connect("cache.acme.io:6379{{option}}"));
+            var app = builder.Build();
+            app.MapGet("/basket", (StackExchange.Redis.ConnectionMultiplexer redis) => redis.GetDatabase().StringGet("a"));
+            app.MapGet("/orders", (StackExchange.Redis.ConnectionMultiplexer redis) => 1);
+            app.Run();
+            """,
+            "StackExchange.Redis/3.4.35"
+        );
+        var request = new ScanRequest
+        {
+            Folder = folder.Root,
+            Root = folder.Root,
+            Settings = SpofSettings.Default,
+        };
+        var files = new ProofFiles(request);
+        var assessment = await ScanPipeline.RunAsync(request, null, TestContext.Current.CancellationToken);
+        var plan = ProofPlanner.CreatePlan(assessment.System, files.Root, files.ReadSettings(), []);
+
+        var (prediction, _) = new ScanPredictions(plan, plan.Dependencies.Single()).PredictStartup(plan.Programs[0]);
+
+        Assert.Equal(expected, prediction.ToString());
+    }
+
     [Fact]
     public async Task A_route_that_evicts_from_the_Redis_output_cache_requires_it()
     {

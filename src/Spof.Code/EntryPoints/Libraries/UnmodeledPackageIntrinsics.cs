@@ -63,7 +63,9 @@ internal sealed class UnmodeledPackageIntrinsics(CallGraph graph) : IIntrinsic
                 : call is { Receiver: null, ResultType.Name: nameof(Task) }
         );
 
-    /// <summary>Returns false for another package that only has a similar name, such as a second client of the same server.</summary>
+    /// <summary>
+    /// Returns false for another package that only has a similar name, such as a second client of the same server.
+    /// </summary>
     private static bool DescribesNamespace(string[] namespaces, ClosedType type) =>
         namespaces.Select(name => name.Split('.')[0]).Append("Microsoft").Any(type.IsInRootNamespace);
 
@@ -81,7 +83,9 @@ internal sealed class UnmodeledPackageIntrinsics(CallGraph graph) : IIntrinsic
             && UsesNetwork(assembly);
     }
 
-    /// <summary>The core assembly of a cloud SDK has no model, although its clients do. It requests credentials, for example.</summary>
+    /// <summary>
+    /// The core assembly of a cloud SDK has no model, although its clients do. It requests credentials, for example.
+    /// </summary>
     private bool HasModel(IAssemblySymbol assembly, ClosedType type)
     {
         var libraries = graph.Dependencies.Models.Libraries;

@@ -34,7 +34,9 @@ internal static class ContextWidening
         return WidenInputs(context, value => WidenData(value, contextCount));
     }
 
-    /// <summary>Returns an unknown value in place of a receiver that cannot affect a body, so that more calls share a context.</summary>
+    /// <summary>
+    /// Returns an unknown value in place of a receiver that cannot affect a body, so that more calls share a context.
+    /// </summary>
     /// <remarks>A service is kept, because its role and the condition of its registration apply to all of its code.</remarks>
     public static Value RemoveUnusedReceiver(MethodBody body, Value receiver) =>
         !body.UsesReceiver && receiver is Instance { IsWorker: false, IsPinned: false, CreationCondition.IsTrue: true }
@@ -74,7 +76,9 @@ internal static class ContextWidening
         return new Closure(closure.Body, receiver, closure.Types, captures);
     }
 
-    /// <summary>Returns the placeholder for an object of a source class that holds only plain data; otherwise, the value itself.</summary>
+    /// <summary>
+    /// Returns the placeholder for an object of a source class that holds only plain data; otherwise, the value itself.
+    /// </summary>
     public static Value WidenPlainObject(Value value) =>
         value is Instance { IsPlaceholder: false, Type: { IsSource: true } type } instance
         && !CanAffectRemoteCalls(value, contextCount: 0)

@@ -1,11 +1,15 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>The abstract state at a point of a body: the path condition and the values of locals, parameters and flow captures.</summary>
+/// <summary>
+/// The abstract state at a point of a body: the path condition and the values of locals, parameters and flow captures.
+/// </summary>
 internal sealed record FlowState(Condition Condition)
 {
     public static FlowState Empty { get; } = new(Condition.True);
 
-    /// <summary>The known variables, sorted by hash code. Few are in scope at a time, so an array is faster than a tree.</summary>
+    /// <summary>
+    /// The known variables, sorted by hash code. Few are in scope at a time, so an array is faster than a tree.
+    /// </summary>
     private Variable[] Variables { get; init; } = [];
 
     public Value this[object variable] =>

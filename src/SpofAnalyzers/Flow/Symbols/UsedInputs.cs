@@ -1,11 +1,15 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>The inputs that a function, including the functions in it, can read. Other inputs cannot affect its evaluation.</summary>
+/// <summary>
+/// The inputs that a function, including the functions in it, can read. Other inputs cannot affect its evaluation.
+/// </summary>
 internal sealed class UsedInputs
 {
     private readonly HashSet<string> _variableNames = [];
 
-    /// <summary>True if the function has code that does not bind, or calls a local function that can read further variables.</summary>
+    /// <summary>
+    /// True if the function has code that does not bind, or calls a local function that can read further variables.
+    /// </summary>
     private readonly bool _mayUseAll;
 
     public UsedInputs(IOperation function)

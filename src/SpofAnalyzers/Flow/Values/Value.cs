@@ -214,7 +214,9 @@ internal sealed record Union(ValueList<GuardedValue> Alternatives) : Value
     /// </summary>
     private static bool IsPlainData(Value value) => value is Constant or EnumMember or TextValue or SymbolicBoolean or TypeValue;
 
-    /// <summary>Returns the value that all alternatives have, whose conditions then need not be combined; otherwise, null.</summary>
+    /// <summary>
+    /// Returns the value that all alternatives have, whose conditions then need not be combined; otherwise, null.
+    /// </summary>
     private static Value? FindOnlyValue(IReadOnlyList<GuardedValue> options)
     {
         if (options is not [{ Value: not Union and var first, Condition.IsFalse: false }, ..])
