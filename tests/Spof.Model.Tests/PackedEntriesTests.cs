@@ -91,6 +91,8 @@ public sealed class PackedEntriesTests
         {
             var written = part.GetType()
                 .GetProperties()
+                // Only a JSON result sets Via. The cache stores whole call paths.
+                .Where(p => p.Name != nameof(ProgramEntryDependency.Via))
                 .Where(p => p.CanWrite && p.GetCustomAttribute<JsonIgnoreAttribute>()?.Condition != JsonIgnoreCondition.Always);
             Assert.All(written, p =>
                 Assert.False(

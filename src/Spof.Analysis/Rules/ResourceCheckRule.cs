@@ -30,17 +30,7 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
         where component is { Checks.IsEmpty: false, Instances.Max: not 0 }
         let dependents = FindDependents(component, Modes.Serving)
         from check in component.Checks
-        let entryPoints = check.Concept == QuotaConcept ? FindDependents(component, Modes.All) : dependents
-        // An ingress route has a copy for each group of the routes behind it.
-        group (Component: component, EntryPoints: entryPoints) by (
-            Check: check,
-            Owner: check.Kind == CheckKind.WrongPort ? analysis.Index.Services.GetOwnerId(component.Id) : component.Id
-        ) into copies
-        select CreateFinding(
-            copies.First().Component,
-            copies.Key.Check,
-            [.. copies.SelectMany(copy => copy.EntryPoints).DistinctBy(entryPoint => entryPoint.Id)]
-        );
+        select CreateFinding(component, check, check.Concept == QuotaConcept ? FindDependents(component, Modes.All) : dependents);
 
     private static string GetRuleId(CheckKind kind) =>
         kind switch

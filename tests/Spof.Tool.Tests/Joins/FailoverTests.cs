@@ -12,22 +12,6 @@ public sealed class FailoverTests
     private const string GatewayApi = "gateway.networking.k8s.io/v1";
 
     [Fact]
-    public async Task A_wrong_port_of_an_ingress_is_one_finding_for_all_routes()
-    {
-        var system = new SmallSystem()
-            .AddProgram("web", "", Home + $"""app.MapGet("/pay", () => {Call});""")
-            .Deploy("web", 2)
-            .AddObject(
-                "networking.k8s.io/v1",
-                "Ingress",
-                "door",
-                "spec: { rules: [{ http: { paths: [{ path: /, backend: { service: { name: web, port: { number: 81 } } } }] } }] }"
-            );
-
-        Assert.Single((await system.ScanAsync()).Findings, finding => finding.RuleId == "SPOF7017");
-    }
-
-    [Fact]
     public async Task A_handler_around_the_declaration_of_an_async_void_lambda_does_not_catch_its_exception()
     {
         const string Worker = $$"""
