@@ -30,7 +30,17 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
         where component is { Checks.IsEmpty: false, Instances.Max: not 0 }
         let dependents = FindDependents(component, Modes.Serving)
         from check in component.Checks
-        select CreateFinding(component, check, check.Concept == QuotaConcept ? FindDependents(component, Modes.All) : dependents);
+        let entryPoints = check.Concept == QuotaConcept ? FindDependents(component, Modes.All) : dependents
+        group (Component: component, EntryPoints: entryPoints) by (Check: check, Owner: GetOwnerId(component, check)) into copies
+        select CreateFinding(
+            copies.First().Component,
+            copies.Key.Check,
+            [.. copies.SelectMany(copy => copy.EntryPoints).DistinctBy(entryPoint => entryPoint.Id)]
+        );
+
+    /// <summary>Returns the same ID for all copies of an ingress route, which has one for each group of routes behind it.</summary>
+    private static string GetOwnerId(Component component, ConceptCheck check) =>
+        check.Kind == CheckKind.WrongPort ? ChildId.ParseOutermost(component.Id).Parent : component.Id;
 
     private static string GetRuleId(CheckKind kind) =>
         kind switch

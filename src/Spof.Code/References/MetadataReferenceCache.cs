@@ -8,7 +8,11 @@ internal static class MetadataReferenceCache
 {
     private static readonly Dictionary<(string Path, DateTime Written), WeakReference<MetadataReference>> ReferencesByFile = [];
 
-    private static readonly string[] ImmutableFolders = [AppContext.BaseDirectory, .. SdkLocation.GetDotnetFolders()];
+    private static readonly string[] ImmutableFolders =
+    [
+        Path.GetDirectoryName(BundledLibraries.IndexPath)!,
+        .. SdkLocation.GetDotnetFolders(),
+    ];
 
     /// <summary>Returns the reference to the assembly at a full path.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>

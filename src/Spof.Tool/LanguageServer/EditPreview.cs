@@ -10,12 +10,14 @@ internal static class EditPreview
     /// <summary>Runs the rules on the edited file, and moves its other diagnostics with the text.</summary>
     /// <param name="earlier">The result of the last complete scan.</param>
     /// <param name="path">The full path of the edited file.</param>
+    /// <param name="before">The text of that file in the last complete scan.</param>
     /// <param name="documents">The current documents.</param>
     /// <param name="cancellationToken">Cancels the analysis.</param>
     /// <returns>The diagnostics of all files; null if the rules cannot run.</returns>
     public static async Task<LocatedDiagnostic[]?> CreateAsync(
         WorkspaceResult earlier,
         string path,
+        DocumentText before,
         OpenDocuments documents,
         CancellationToken cancellationToken
     )
@@ -33,7 +35,6 @@ internal static class EditPreview
         }
 
         var uri = DocumentUri.FromPath(path);
-        var before = new DocumentText(earlier.Documents.Read(path) ?? "");
         var after = new DocumentText(documents.Read(path) ?? "");
         LocatedDiagnostic[] kept =
         [

@@ -90,6 +90,7 @@ internal sealed class Workspace : IDisposable
         await _client.SendStatusAsync(_status with { State = ScanStatus.Scanning, Message = null });
         try
         {
+            await PublishPreviewAsync(documents, cancellationToken);
             var result = await documents.ToUnsavedFiles().RunAsync(() => ScanAsync(documents, cancellationToken));
             cancellationToken.ThrowIfCancellationRequested();
             await ShowAsync(result, documents);
@@ -107,8 +108,6 @@ internal sealed class Workspace : IDisposable
 
     private async Task<WorkspaceResult> ScanAsync(OpenDocuments documents, CancellationToken cancellationToken)
     {
-        await PublishPreviewAsync(documents, cancellationToken);
-
         // The cache on disk would grow with every edit, and a hit at startup would leave the compilations to the first edit.
         var request = _createRequest() with { CacheFolder = null, Compilations = _compilations };
         var scan = await LimitedScan.RunAsync(request, CurrentProcess.MonitoredInstance, cancellationToken);
@@ -117,15 +116,24 @@ internal sealed class Workspace : IDisposable
 
     private async Task PublishPreviewAsync(OpenDocuments documents, CancellationToken cancellationToken)
     {
-        if (
-            _result is { } earlier
-            && _lastEditedPath is { } path
-            && Path.GetExtension(path) == ".cs"
-            && documents.Read(path) != earlier.Documents.Read(path)
-            && await EditPreview.CreateAsync(earlier, path, documents, cancellationToken) is { } diagnostics
-        )
+        if (_result is not { } earlier || _lastEditedPath is not { } path || Path.GetExtension(path) != ".cs")
         {
-            cancellationToken.ThrowIfCancellationRequested();
+            return;
+        }
+
+        // The earlier scan may have read the file from disk, so this must precede the use of the unsaved files.
+        var earlierText = earlier.Documents.Read(path) ?? "";
+        if (earlierText == documents.Read(path))
+        {
+            return;
+        }
+
+        var diagnostics = await documents
+            .ToUnsavedFiles()
+            .RunAsync(() => EditPreview.CreateAsync(earlier, path, new(earlierText), documents, cancellationToken));
+        cancellationToken.ThrowIfCancellationRequested();
+        if (diagnostics is not null)
+        {
             await _client.PublishAsync(diagnostics);
         }
     }

@@ -86,7 +86,7 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
         return new(
             SetupAction.Wrote,
             RepositoryFile.GetDisplayPath(file),
-            "Set as gate.baseline in spof.yml. Only new findings fail a scan."
+            "Added to spof.yml as gate.baseline. Only new findings fail a scan."
         );
     }
 

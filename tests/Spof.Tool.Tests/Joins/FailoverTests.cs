@@ -11,6 +11,40 @@ public sealed class FailoverTests
     private const string Home = """app.MapGet("/", () => 1);""";
     private const string GatewayApi = "gateway.networking.k8s.io/v1";
 
+    [Theory]
+    [InlineData("maxReplicas: 5", 1)]
+    [InlineData("minReplicas: 2, maxReplicas: 5", 2)]
+    public async Task The_autoscaler_of_a_Gateway_overrides_its_replica_count(string autoscaler, int replicas)
+    {
+        var system = CreateGateway("istio", "infrastructure: { parametersRef: { kind: ConfigMap, name: scaled } }")
+            .AddObject(
+                "v1",
+                "ConfigMap",
+                "scaled",
+                $"data: {{ deployment: 'spec: {{ replicas: 3 }}', horizontalPodAutoscaler: 'spec: {{ {autoscaler} }}' }}"
+            );
+
+        var target = (await system.ScanAsync()).System.Targets[0];
+
+        Assert.Equal(replicas, target.Components.Single(c => c.Name == "door-istio").Instances.Min);
+    }
+
+    [Fact]
+    public async Task A_wrong_port_of_an_ingress_is_one_finding_for_all_routes()
+    {
+        var system = new SmallSystem()
+            .AddProgram("web", "", Home + $"""app.MapGet("/pay", () => {Call});""")
+            .Deploy("web", 2)
+            .AddObject(
+                "networking.k8s.io/v1",
+                "Ingress",
+                "door",
+                "spec: { rules: [{ http: { paths: [{ path: /, backend: { service: { name: web, port: { number: 81 } } } }] } }] }"
+            );
+
+        Assert.Single((await system.ScanAsync()).Findings, finding => finding.RuleId == "SPOF7017");
+    }
+
     [Fact]
     public async Task A_handler_around_the_declaration_of_an_async_void_lambda_does_not_catch_its_exception()
     {

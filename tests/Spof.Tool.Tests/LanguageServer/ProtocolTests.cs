@@ -15,7 +15,7 @@ public sealed class ProtocolTests : IDisposable
 
     public void Dispose() => _shop.Dispose();
 
-    [Fact(Skip = "Fails: the first diagnostics already include those of the full scan. See issue 59.")]
+    [Fact]
     public async Task The_rules_of_an_edited_file_are_shown_before_the_findings_that_need_the_call_graph()
     {
         const string Source = "desk/Program.cs";

@@ -165,6 +165,7 @@ internal sealed class Condition : IEquatable<Condition>
     /// <summary>
     /// Returns the condition on settings alone under which this one holds for all values of the other variables.
     /// </summary>
+    /// <remarks>Settings come first in the variable order, so a condition that starts with another variable has none.</remarks>
     public Condition GetCertainSettings() =>
         _variable is { Kind: not VariableKind.Setting } ? False : Not().GetPossibleSettings().Not();
 
@@ -276,6 +277,7 @@ internal sealed class Condition : IEquatable<Condition>
     private static Condition LimitSize(Condition condition) =>
         condition._size > InterpreterLimits.MaxConditionSize ? TooComplex : condition;
 
+    /// <summary>Creates a reduced node. It takes ownership of the array, and overwrites it.</summary>
     private static Condition CreateNode(ConditionVariable variable, (string Value, Condition Then)[] cases, Condition otherwise)
     {
         var count = 0;

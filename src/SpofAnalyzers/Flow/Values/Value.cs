@@ -244,7 +244,7 @@ internal sealed record Union(ValueList<GuardedValue> Alternatives) : Value
                 .Select((option, index) => (option.Value, index))
                 .ToDictionary(item => item.Value, item => item.index);
             added =
-                IsPlainData(added.Value) || added.Value is Instance { Type.IsScalar: true }
+                IsPlainData(added.Value) || added.Value is Instance { Type.IsScalar: true, HasContents: false }
                     ? new(Unknown, Condition.True)
                     : added with
                     {
