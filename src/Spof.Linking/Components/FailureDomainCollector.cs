@@ -7,15 +7,7 @@ internal static class FailureDomainCollector
     {
         foreach (var declared in graph.Declaration.Domains)
         {
-            graph.AddDomain(
-                new FailureDomain(
-                    declared.Id,
-                    declared.Kind,
-                    declared.Id[(declared.Id.IndexOf('/', StringComparison.Ordinal) + 1)..],
-                    declared.ParentId,
-                    [declared.At]
-                )
-            );
+            graph.AddDomain(new FailureDomain(declared.Id, declared.Kind, declared.Name, declared.ParentId, [declared.At]));
         }
 
         var regionOfZone = new Dictionary<string, string>(StringComparer.Ordinal);

@@ -88,7 +88,11 @@ internal sealed class ComposeTargetReader(
                 FailureDomainKind.Host,
                 null,
                 evidence
-            ),
+            )
+            {
+                // Compose converts the name of the folder to lowercase.
+                Name = project.ToLowerInvariant(),
+            },
         ];
     }
 

@@ -142,7 +142,11 @@ public sealed record ExposureDeclaration(string Id, ExposureKind Kind, string Ta
 /// <param name="Kind">The kind of failure domain.</param>
 /// <param name="ParentId">The id of the enclosing domain; null if none is declared.</param>
 /// <param name="At">The location of the declaration.</param>
-public sealed record DomainDeclaration(string Id, FailureDomainKind Kind, string? ParentId, Evidence At);
+public sealed record DomainDeclaration(string Id, FailureDomainKind Kind, string? ParentId, Evidence At)
+{
+    /// <summary>The display name. The default is the ID without its prefix.</summary>
+    public string Name { get; init; } = Id[(Id.IndexOf('/', StringComparison.Ordinal) + 1)..];
+}
 
 /// <summary>Traffic between two workloads that a network policy allows.</summary>
 /// <param name="FromWorkloadId">The id of the workload that may call.</param>
