@@ -1,4 +1,5 @@
 using Spof.Analysis.Findings;
+using Spof.Reporting;
 using Spof.Text;
 
 namespace Spof.Fixing;
@@ -32,9 +33,14 @@ internal sealed class ScaleOutCheck(SystemModel system)
         return blockers.Concat(stateFindings).Concat(timers).DistinctBy(obstacle => obstacle.Refusal.At);
     }
 
-    /// <summary>Returns an edit that adds an instance, with what is unknown about a program whose code was not scanned.</summary>
+    /// <summary>Returns an edit that adds an instance, with the risks that a scan cannot rule out.</summary>
     public static ProposedEdit AddUnknownRisks(ProposedEdit edit, Component component)
     {
+        if (edit.RaisesMaximum && ChangesCommentedLine(edit))
+        {
+            return edit with { UnsafeReason = edit.UnsafeReason ?? "A comment may explain why it has at most one replica." };
+        }
+
         if (!component.Projects.IsEmpty || component.Kind != ComponentKind.Workload)
         {
             return edit;
@@ -58,6 +64,12 @@ internal sealed class ScaleOutCheck(SystemModel system)
         const string Caution = "Its code was not scanned. Check that it keeps no state, keys or timers in the process.";
         return edit with { Caution = $"{edit.Caution} {Caution}".TrimStart() };
     }
+
+    private static bool ChangesCommentedLine(ProposedEdit edit) =>
+        edit
+            .Changes.SelectMany(TextHunk.FromChange)
+            .SelectMany(hunk => hunk.Removed)
+            .Any(line => line.Contains(" #", StringComparison.Ordinal) || line.Contains(" //", StringComparison.Ordinal));
 
     private static bool IsStateRule(string ruleId) =>
         ruleId is RuleIds.LocalDatabaseFile or RuleIds.InMemoryDatabase or RuleIds.InMemoryTransport

@@ -45,9 +45,13 @@ public sealed class FixReport(FixPlan plan, bool isWritten)
             .ForEach(fix => WriteOpenFinding(output, screen, fix, hasDetails));
         if (open.Count > 0 && !hasDetails)
         {
-            var command = SafeText.MakeSafe(commands.FormatFixCommand(open[^1].Finding.NodeName), 2000);
             output.WriteLine("'spof advise' ranks the changes that have no edit.");
-            output.WriteLine($"For an example in your format, name the component: {command}");
+            if (open.FindLast(fix => !fix.Steps.IsEmpty || FindExample(fix) is not null) is { } example)
+            {
+                var command = SafeText.MakeSafe(commands.FormatFixCommand(example.Finding.NodeName), 2000);
+                output.WriteLine($"For an example in your format, name the component: {command}");
+            }
+
             output.WriteLine();
         }
 

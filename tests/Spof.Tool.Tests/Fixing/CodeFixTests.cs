@@ -36,6 +36,26 @@ public sealed class CodeFixTests
         );
 
     [Fact]
+    public async Task A_maximum_of_one_with_a_comment_rises_only_on_request()
+    {
+        const string Autoscaler = """
+            apiVersion: autoscaling/v2
+            kind: HorizontalPodAutoscaler
+            metadata: { name: web }
+            spec:
+              scaleTargetRef: { kind: Deployment, name: web }
+              maxReplicas: 1
+            """;
+        using var commented = Create("").Add("hpa.yaml", Autoscaler + " # The outbox has one reader.\n");
+        using var plain = Create("").Add("hpa.yaml", Autoscaler + "\n");
+
+        await commented.AssertBlockedAsync("A comment may explain");
+        await plain.WriteAsync();
+
+        Assert.Contains("maxReplicas: 2", plain.Read("hpa.yaml"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_program_without_state_gets_a_second_replica_without_a_caveat_about_its_code()
     {
         using var folder = Create("");
