@@ -1,3 +1,4 @@
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Libraries;
 using SpofAnalyzers.Flow;
 using Setting = SpofAnalyzers.Flow.Setting;
@@ -477,17 +478,21 @@ internal sealed class ClientIntrinsics : IIntrinsic
     private static StoreOperation GetOperation(EvaluatedCall call, ClientConnection connection)
     {
         var name = RouteNames.RemoveSuffix(call.Name, "Async");
-        if (connection.Candidates.Any(candidate => candidate.Library?.LockMethods.Contains(name) == true))
+        var flags = call.ArgumentValues.OfType<EnumMember>().Select(flag => flag.Name);
+        var libraries = connection.Candidates.Select(candidate => candidate.Library).OfType<Library>();
+        var isResultUsed =
+            call.Syntax.Parent is not (ExpressionStatementSyntax or AwaitExpressionSyntax { Parent: ExpressionStatementSyntax });
+        if (
+            libraries.Any(library =>
+                library.LockMethods.Contains(name) || (isResultUsed && flags.Any(library.LockFlags.Contains))
+            )
+        )
         {
             return StoreOperation.Lock;
         }
 
-        var flags = call.ArgumentValues.OfType<EnumMember>().Select(flag => flag.Name);
-        return connection.Candidates.Any(candidate =>
-            candidate.Library is { } library && library.ReadMethods.Contains(name) && !flags.Any(library.PrimaryFlags.Contains)
-        )
-            ? StoreOperation.Read
-            : StoreOperation.Write;
+        var isRead = libraries.Any(library => library.ReadMethods.Contains(name) && !flags.Any(library.PrimaryFlags.Contains));
+        return isRead ? StoreOperation.Read : StoreOperation.Write;
     }
 
     /// <summary>Makes a remote call a soft dependency if the library tolerates its failure or does not wait for it.</summary>

@@ -23,9 +23,7 @@ internal sealed class OutageBehaviorFinder(Library library, FactContext context,
                 .ToList()
         )
         {
-            WaitsForMajority =
-                FindUses(library.MajorityAcknowledgments).Any()
-                || (library.MajorityAcknowledgments.Length > 0 && HasLiteral("majority")),
+            WaitsForMajority = FindUses(library.MajorityAcknowledgments).Any() || SpecifiesMajorityByName(),
         };
 
     private (RecoveryModel, Location?) AddUse(RecoveryModel recovery) =>
@@ -40,6 +38,20 @@ internal sealed class OutageBehaviorFinder(Library library, FactContext context,
         && context
             .Sources.AllCompilations.SelectMany(compilation => compilation.SyntaxTrees)
             .Any(tree => tree.GetText(cancellationToken).ToString().Contains($"\"{text}\""));
+
+    /// <summary>Returns true for code such as <c>new WriteConcern("majority")</c>.</summary>
+    private bool SpecifiesMajorityByName() =>
+        FindMentions(library.MajorityAcknowledgments.SelectMany(member => member.SimpleTypes))
+            .SelectMany(mention => mention.Ancestors().TakeWhile(node => node is ExpressionSyntax))
+            .SelectMany(expression => expression.DescendantTokens())
+            .Any(token => token.Text == "\"majority\"");
+
+    private IEnumerable<SimpleNameSyntax> FindMentions(IEnumerable<string> names) =>
+        from name in names
+        from compilation in context.Sources.AllCompilations
+        from tree in FileWordFilter.FindFiles(compilation, name, cancellationToken)
+        from mention in IdentifierSearch.FindIdentifiers(name, tree, cancellationToken)
+        select mention;
 
     /// <summary>Returns true for a subscription to an event with a lambda that changes no behavior.</summary>
     private bool IsHandlerThatOnlyLogs(SimpleNameSyntax use)
@@ -75,10 +87,7 @@ internal sealed class OutageBehaviorFinder(Library library, FactContext context,
 
     private IEnumerable<SimpleNameSyntax> FindUses(MemberGroup[] members) =>
         from member in members
-        from name in member.Names
-        from compilation in context.Sources.AllCompilations
-        from tree in compilation.SyntaxTrees
-        from use in IdentifierSearch.FindIdentifiers(name, tree, cancellationToken)
+        from use in FindMentions(member.Names)
         where BelongsToType(use, member.SimpleTypes)
         select use;
 

@@ -67,6 +67,9 @@ internal sealed class Library
     /// <summary>Names of the methods that take a lock, without the suffix "Async".</summary>
     public string[] LockMethods { get; init; } = [];
 
+    /// <summary>Names of the enum members with which a write succeeds for only one caller, as a lock does.</summary>
+    public string[] LockFlags { get; init; } = [];
+
     /// <summary>The enum members with which a read requires the primary.</summary>
     public string[] PrimaryFlags { get; init; } = [];
 

@@ -111,6 +111,7 @@ internal static class LibraryReader
             FireAndForgetFlags = ReadNames(fields, "fireAndForgetFlags"),
             ReadMethods = ReadNames(fields, "readMethods"),
             LockMethods = ReadNames(fields, "lockMethods"),
+            LockFlags = ReadNames(fields, "lockFlags"),
             PrimaryFlags = ReadNames(fields, "primaryFlags"),
             MajorityAcknowledgments = ReadMembers(fields, "majorityAcknowledgments"),
             ConnectAtStartupMethods = ReadNames(fields, "connectAtStartupMethods"),

@@ -21,9 +21,28 @@ public sealed class FailureTests
             """
         );
 
+    [Fact]
+    public async Task A_client_in_a_large_object_survives_the_widening_of_its_context()
+    {
+        var fields = string.Concat(Enumerable.Range(0, 100).Select(index => $"public int Field{index} = {index};"));
+        var routes = Enumerable
+            .Range(0, 40)
+            .Select(index => $"""app.MapGet("/{index}", (NpgsqlDataSource ships) => Hold.Count(new Hold(new Crate(ships))));""");
+        var types = $$"""
+            public class Crate { {{fields}} public NpgsqlDataSource Ships; public Crate(NpgsqlDataSource ships) => Ships = ships; }
+            public record Hold(Crate Crate) { public static object Count(Hold hold) => hold.Crate.Ships.CountAsync(); }
+            """;
+
+        var entries = await SampleWebApp.DescribeDependenciesAsync("", string.Concat(routes), types);
+
+        Assert.Equal(40, entries.Split('\n').Count(line => line.EndsWith(": Ships", StringComparison.Ordinal)));
+    }
+
     [Theory]
     [InlineData("catch (NpgsqlException) { return s_last; }", " (Soft)")]
     [InlineData("catch { return 0; }", " (Soft)")]
+    [InlineData("""catch { return Results.Content("<h1>Later</h1>", "text/html"); }""", " (Unknown)")]
+    [InlineData("""catch { return Results.Content("[]", "application/json"); }""", " (Soft)")]
     [InlineData("catch (NpgsqlException) { throw new InvalidOperationException(); }", "")]
     [InlineData("catch (NpgsqlException) { return Results.Problem(); }", "")]
     [InlineData("catch (NpgsqlException) { return Results.StatusCode(503); }", "")]

@@ -5,6 +5,28 @@ namespace Spof.Code.Tests.Entries;
 /// </summary>
 public sealed class MessageTests
 {
+    [Theory]
+    [InlineData("1", "Ships (Unknown)")]
+    [InlineData("null", "Ships\n")]
+    public async Task A_default_that_precedes_a_failed_call_may_be_the_fallback_of_a_worker(string initial, string expected)
+    {
+        var worker = $$"""
+            public class Tally(NpgsqlDataSource ships) : BackgroundService
+            {
+                protected override async Task ExecuteAsync(CancellationToken stop)
+                {
+                    object? count = {{initial}};
+                    try { count = await ships.CountAsync(); } catch (NpgsqlException) { }
+                    Console.WriteLine(count);
+                }
+            }
+            """;
+
+        var entries = await SampleWebApp.DescribeDependenciesAsync("services.AddHostedService<Tally>();", "", worker);
+
+        Assert.Contains("Tally: " + expected, entries + "\n", StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_pipeline_behavior_applies_to_the_marked_messages() =>
         Assert.Equal(

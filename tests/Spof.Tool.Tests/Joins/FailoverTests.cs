@@ -125,6 +125,8 @@ public sealed class FailoverTests
     [InlineData(true, """StringGet("a", CommandFlags.DemandMaster)""", "Nothing promotes")]
     [InlineData(false, """LockTake("a", "b", default)""", "grant its locks again")]
     [InlineData(false, """StringSet("a", "b")""", null)]
+    [InlineData(false, """StringSet("a", "b", null, When.NotExists)""", "grant its locks again")]
+    [InlineData(false, """StringSet("a", "b", null, When.Exists)""", null)]
     public async Task A_second_Redis_server_helps_only_some_operations(bool isReplica, string call, string? message)
     {
         var system = new SmallSystem()
@@ -149,15 +151,27 @@ public sealed class FailoverTests
     [InlineData("members: 4, arbiters: 1", "w=majority", null)]
     [InlineData("members: 3", "w=majority", null)]
     [InlineData("members: 3", "w=2", null)]
+    [InlineData(
+        "members: 2, arbiters: 1",
+        "w=1",
+        "an arbiter holds no data",
+        """.WithWriteConcern(new WriteConcern("majority"))"""
+    )]
+    [InlineData("members: 2, arbiters: 1", "w=1", null, """.Database.GetCollection<string>("majority")""")]
     [InlineData("members: 3", "w=3", "every data member")]
     [InlineData("members: 2, arbiters: 1", "w=2", "an arbiter holds no data")]
-    public async Task An_arbiter_votes_but_acknowledges_no_write(string members, string option, string? message)
+    public async Task An_arbiter_votes_but_acknowledges_no_write(
+        string members,
+        string option,
+        string? message,
+        string modifier = ""
+    )
     {
         var system = new SmallSystem()
             .AddProgram(
                 "desk",
                 """builder.Services.AddSingleton(new MongoClient(builder.Configuration["Db"]));""",
-                """app.MapPost("/", (MongoClient db) => db.GetDatabase("a").GetCollection<string>("b").InsertOneAsync("c"));""",
+                $"""app.MapPost("/", (MongoClient db) => db.GetDatabase("a").GetCollection<string>("b"){modifier}.InsertOneAsync("c"));""",
                 "",
                 "MongoDB.Driver"
             )

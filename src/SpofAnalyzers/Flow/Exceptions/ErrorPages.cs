@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Flow;
 /// <summary>Recognizes the response of a catch block that shows another page instead of doing the work.</summary>
 internal static class ErrorPages
 {
-    /// <summary>Returns true for a view without data, or a local redirect, that the body does not return on success.</summary>
+    /// <summary>Returns true for a view without data, constant HTML or a local redirect that the body does not return on success.</summary>
     public static bool ShowsOtherPage(EvaluatedCall call, MethodBody body)
     {
         if (call is not { Kind: CallKind.Method, DeclaringType.IsSource: false } || call[0].AsString is not { } page)
@@ -13,7 +13,8 @@ internal static class ErrorPages
 
         var isView = call is { Name: "View", Arguments.Length: 1 };
         var isLocalRedirect = call.Name.Contains("Redirect") && !page.Contains("//");
-        return (isView || isLocalRedirect)
+        var isConstantHtml = call[1].AsString?.StartsWith("text/html", StringComparison.OrdinalIgnoreCase) == true;
+        return (isView || isLocalRedirect || isConstantHtml)
             && !body
                 .Syntax.DescendantNodes(node => node is not CatchClauseSyntax)
                 .Any(node => node.IsEquivalentTo(call.Syntax, topLevel: false));

@@ -50,10 +50,10 @@ internal sealed partial class BodyInterpreter
 
         if (_hasFailed && ErrorPages.ShowsOtherPage(call, _body) && IsHandlingOutage(_state, _block))
         {
-            // The target of a redirect may do the work in another way.
+            // The other page may do the work in another way.
             if (call.Name != "View" && !ResultIntrinsics.IsErrorViewOrRedirect(call))
             {
-                _scenario!.UnknownReason = "its handler redirects to a page that may only report the error";
+                _scenario!.UnknownReason = "its handler shows a page that may only report the error";
             }
 
             var error = new ErrorValue(IsCausedByOutage: true);

@@ -117,6 +117,11 @@ internal sealed partial class BodyInterpreter
             if (catches != false)
             {
                 _scenario!.IsAbandoned |= _context.This is Instance { IsWorker: true } && !HasFallbackValue(handler);
+                if (_scenario.IsAbandoned && ReplacesDefaultValue(_scenario.Start.Operation, state))
+                {
+                    _scenario.UnknownReason ??= "a default value may be used instead of its result";
+                }
+
                 worklist.Enqueue(-1, handler.FirstBlockOrdinal, state.Set(CaughtExceptionKey, thrown));
             }
 
@@ -140,6 +145,14 @@ internal sealed partial class BodyInterpreter
                     operation is IExpressionStatementOperation { Operation: ISimpleAssignmentOperation }
                 )
             );
+
+    /// <summary>Returns true if the result of a call is assigned to a local variable that holds a number or a text.</summary>
+    private static bool ReplacesDefaultValue(IOperation call, FlowState state)
+    {
+        var result = call.Parent as IAwaitOperation ?? call;
+        return result.Parent is ISimpleAssignmentOperation { Target: ILocalReferenceOperation { IsDeclaration: false } target }
+            && state[target.Local] is Constant { Content: not (null or bool) };
+    }
 
     /// <summary>Follows the end of a <c>finally</c> block, or a filter that has rejected the exception.</summary>
     private void LeaveHandlerBlock(BasicBlock block, FlowState state, BlockWorklist worklist)
