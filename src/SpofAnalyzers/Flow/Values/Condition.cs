@@ -42,6 +42,12 @@ internal sealed record ConditionTerm(ConditionVariable Variable, string[] Values
 internal sealed class Condition : IEquatable<Condition>
 {
     private const string TrueText = "true";
+    private const int TableSize = 1 << 15;
+
+    // The unique table and the computed table of a decision diagram package. A new entry overwrites an old one. Entries are
+    // immutable and match only identical inputs, so threads share the tables without locks, and no result depends on them.
+    private static readonly Condition?[] UniqueTable = new Condition?[TableSize];
+    private static readonly Combination?[] ComputedTable = new Combination?[TableSize];
 
     // An inner node tests one variable. It continues with the case for the variable's value, or with _otherwise if there
     // is no such case. The two leaves, True and False, have no variable.
@@ -96,7 +102,7 @@ internal sealed class Condition : IEquatable<Condition>
 
     /// <summary>Returns the condition that a variable has a value.</summary>
     public static Condition CreateEqualityTest(ConditionVariable variable, string value = TrueText) =>
-        new(variable, [(value, True)], False);
+        CreateNode(variable, [(value, True)], False);
 
     /// <summary>
     /// Returns the condition that a setting has the given value, ignoring case. An empty value means "not set".
@@ -124,7 +130,7 @@ internal sealed class Condition : IEquatable<Condition>
             return IsTrue ? False : True;
         }
 
-        return _negation ??= new(
+        return _negation ??= CreateNode(
             _variable,
             Array.ConvertAll(_cases, @case => (@case.Value, @case.Then.Not())),
             _otherwise!.Not()
@@ -295,7 +301,27 @@ internal sealed class Condition : IEquatable<Condition>
         }
 
         Array.Resize(ref cases, count);
-        return new(variable, cases, otherwise);
+        var node = new Condition(variable, cases, otherwise);
+        ref var slot = ref UniqueTable[GetSlot(node._hash)];
+        return slot is { } known && known.HasIdenticalParts(node) ? known : slot = node;
+    }
+
+    private static int GetSlot(int hash) => (hash ^ (hash >> 15)) & (TableSize - 1);
+
+    /// <summary>Unlike equality, this test also compares the spelling and the reasons of the variables.</summary>
+    private bool HasIdenticalParts(Condition other)
+    {
+        var areIdentical =
+            _hash == other._hash
+            && _variable == other._variable
+            && ReferenceEquals(_otherwise, other._otherwise)
+            && _cases.Length == other._cases.Length;
+        for (var i = 0; areIdentical && i < _cases.Length; i++)
+        {
+            areIdentical = _cases[i].Value == other._cases[i].Value && ReferenceEquals(_cases[i].Then, other._cases[i].Then);
+        }
+
+        return areIdentical;
     }
 
     /// <summary>Computes the conjunction if <paramref name="absorbing"/> is false, and the disjunction if it is true.</summary>
@@ -316,7 +342,19 @@ internal sealed class Condition : IEquatable<Condition>
             return left;
         }
 
-        var order = left._variable.CompareTo(right._variable);
+        ref var slot = ref ComputedTable[GetSlot(Hash.Combine(left._hash, right._hash) + absorbing._hash)];
+        var combination = slot;
+        if (combination?.HasOperands(left, right, absorbing) != true)
+        {
+            slot = combination = new(left, right, absorbing, CombineNodes(left, right, absorbing));
+        }
+
+        return combination.Result;
+    }
+
+    private static Condition CombineNodes(Condition left, Condition right, Condition absorbing)
+    {
+        var order = left._variable!.CompareTo(right._variable!);
         if (order != 0)
         {
             return order < 0 ? left.CombineBranches(right, absorbing) : right.CombineBranches(left, absorbing);
@@ -389,4 +427,10 @@ internal sealed class Condition : IEquatable<Condition>
 
     /// <summary>Returns the branch for a value of the outermost variable.</summary>
     private Condition GetCase(string? value) => Array.Find(_cases, @case => @case.Value == value).Then ?? _otherwise!;
+
+    private sealed record Combination(Condition Left, Condition Right, Condition Absorbing, Condition Result)
+    {
+        public bool HasOperands(Condition left, Condition right, Condition absorbing) =>
+            ReferenceEquals(Left, left) && ReferenceEquals(Right, right) && ReferenceEquals(Absorbing, absorbing);
+    }
 }
