@@ -62,33 +62,15 @@ internal sealed class CodeAnalysisRun
         MarkServerProjects(order);
         ExtractFacts(order);
         LibraryClientFilter.RemoveClientsRegisteredByPrograms(order, _projects);
-        HostedKeyStorageFilter.RemoveFindingsOfHostedProjects(order, _projects, _parallelOptions.CancellationToken);
+
         _budget.Run("searching the projects for uses of clients", () =>
             CrossProjectClientUsage.MarkUsedByOtherProjects(order, _projects, _parallelOptions.CancellationToken)
         );
         Parallel.ForEach(_projects.Values, _parallelOptions, project =>
             RunProjectPhase(project.File, "mapping the dependencies of a project", _ => project.MapDependencies())
         );
-        var programs = _projects
-            .Values.Where(r => r.File.Kind is ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console)
-            .ToList();
-        var completedCount = 0;
-        ForEachLargestFirst(
-            programs,
-            program => order.GetTransitiveReferences(program.File).Append(program.File).Sum(file => file.Sources.Length),
-            project => RunProjectPhase(project.File, "following the entry points of a project", token =>
-                {
-                    project.EntryPointAnalysis = AnalyzeEntryPoints(project, order, programs.Count, token);
-                    project.RemoveUnusedClientFindings();
-                    if (project.EntryPointAnalysis.Statistics is { } statistics)
-                    {
-                        var path = _root.GetRelativePath(project.File.Path);
-                        _progress?.Report(
-                            new(Interlocked.Increment(ref completedCount), programs.Count, path) { CallGraph = statistics }
-                        );
-                    }
-                })
-        );
+        AnalyzeProgramsAndRunRules(order);
+        HostedKeyStorageFilter.RemoveFindingsOfHostedProjects(order, _projects, _parallelOptions.CancellationToken);
         _options.Compilations.RemoveUnusedSince(scan);
 
         var projectsByPath = _projects.Values.OrderBy(r => r.File.Path, StringComparer.Ordinal);
@@ -167,8 +149,9 @@ internal sealed class CodeAnalysisRun
         foreach (var project in _projects.Values.Where(ContainsFile))
         {
             RunProjectPhase(project.File, "analyzing the code of a project", token =>
-                project.ExtractFactsAndFindings(_options, libraryConsumers.GetConsumers(project), token)
+                project.ExtractFacts(_options, libraryConsumers.GetConsumers(project), token)
             );
+            RunRules(project);
             if (
                 project.RuleFindings.FirstOrDefault(f =>
                     f.Rule.Id == ruleId && EvidenceMapper.ToEvidence(f.Location)?.At == at
@@ -334,11 +317,52 @@ internal sealed class CodeAnalysisRun
             project =>
                 progress.Run(_root.GetRelativePath(project.File.Path), () =>
                     RunProjectPhase(project.File, "analyzing the code of a project", token =>
-                        project.ExtractFactsAndFindings(_options, libraryConsumers.GetConsumers(project), token)
+                        project.ExtractFacts(_options, libraryConsumers.GetConsumers(project), token)
                     )
                 )
         );
     }
+
+    /// <summary>A call graph uses one thread and does not require the rules, so the rules run on the other threads.</summary>
+    private void AnalyzeProgramsAndRunRules(ProjectDependencyOrder order)
+    {
+        var programs = _projects
+            .Values.Where(r => r.File.Kind is ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console)
+            .ToList();
+        var completedCount = 0;
+        List<(int FileCount, Action Run)> work = [];
+        foreach (var program in programs)
+        {
+            var fileCount = order.GetTransitiveReferences(program.File).Append(program.File).Sum(file => file.Sources.Length);
+            work.Add((fileCount, () => AnalyzeProgram(program)));
+        }
+
+        foreach (var project in _projects.Values)
+        {
+            work.Add((project.File.Sources.Length, () => RunRules(project)));
+        }
+
+        ForEachLargestFirst(work, item => item.FileCount, item => item.Run());
+        programs.ForEach(program => program.RemoveUnusedClientFindings());
+
+        void AnalyzeProgram(ProjectAnalysisState program)
+        {
+            RunProjectPhase(program.File, "following the entry points of a project", token =>
+                program.EntryPointAnalysis = AnalyzeEntryPoints(program, order, programs.Count, token)
+            );
+            if (program.EntryPointAnalysis.Statistics is { } statistics)
+            {
+                var path = _root.GetRelativePath(program.File.Path);
+                _progress?.Report(
+                    new(Interlocked.Increment(ref completedCount), programs.Count, path) { CallGraph = statistics }
+                );
+            }
+        }
+    }
+
+    /// <summary>The findings of a project remain valid if its call graph has exceeded a limit.</summary>
+    private void RunRules(ProjectAnalysisState project) =>
+        RunWithinBudget(project.File, "running the rules on a project", token => project.RunRules(_options.Compilations, token));
 
     private ProgramAnalysisResult AnalyzeEntryPoints(
         ProjectAnalysisState program,
@@ -410,16 +434,20 @@ internal sealed class CodeAnalysisRun
             process
         );
 
-    /// <summary>Runs one phase for a project and reports any failure as a gap, so that the other projects continue.</summary>
+    /// <summary>Runs one phase for a project, unless an earlier one has exceeded a limit.</summary>
     private void RunProjectPhase(ProjectFile project, string phase, Action<CancellationToken> action)
+    {
+        if (!_projectsOverBudget.ContainsKey(project.Path))
+        {
+            RunWithinBudget(project, phase, action);
+        }
+    }
+
+    /// <summary>Runs one phase for a project and reports any failure as a gap, so that the other projects continue.</summary>
+    private void RunWithinBudget(ProjectFile project, string phase, Action<CancellationToken> action)
     {
         try
         {
-            if (_projectsOverBudget.ContainsKey(project.Path))
-            {
-                return;
-            }
-
             var overBudgetGap = _budget.RunUnit(
                 _root.CreatePosition(project.Path),
                 phase,

@@ -14,6 +14,7 @@ namespace Spof.Code;
 internal sealed class ProjectAnalysisState(ProjectFile file)
 {
     private ProjectSummary _summary = new();
+    private (ProjectAnalyzer Analyzer, ProjectFacts Facts)? _ruleInputs;
 
     public ProjectFile File { get; } = file;
 
@@ -34,7 +35,7 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
     /// <summary>
     /// The library models that apply to the project. They include those of its catalogs after its facts are extracted.
     /// </summary>
-    public LibraryModels Models => _summary.Models;
+    public LibraryModels Models { get; private set; } = LibraryModels.BuiltIn;
 
     public CSharpCompilation? Compilation { get; set; }
 
@@ -59,7 +60,7 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
     public ImmutableArray<string> SuppressedRuleIds => _summary.SuppressedRuleIds;
 
     /// <summary>The domains that the project lists in <c>spof.internal_domains</c>.</summary>
-    public IReadOnlyList<string> InternalDomains => _summary.InternalDomains;
+    public IReadOnlyList<string> InternalDomains { get; private set; } = [];
 
     /// <summary>True when a web or worker project is this project or references it.</summary>
     public bool IsServerCode { get; set; }
@@ -135,11 +136,11 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
         return options.WithSyntaxTreeOptionsProvider(AnalyzerConfig?.Severities);
     }
 
-    /// <summary>Extracts the facts of the project and runs the code rules on them.</summary>
+    /// <summary>Extracts the facts of the project.</summary>
     /// <param name="options">The options of the scan.</param>
     /// <param name="consumers">The projects that can call this one, if it is a library.</param>
     /// <param name="cancellationToken">Cancels the analysis.</param>
-    public void ExtractFactsAndFindings(
+    public void ExtractFacts(
         CodeReaderOptions options,
         IEnumerable<ProjectAnalysisState> consumers,
         CancellationToken cancellationToken
@@ -151,8 +152,24 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
         }
 
         var analyzer = CreateAnalyzer(options, consumers);
-        _summary = options.Compilations.GetOrAdd(analyzer.GetInputs(), () => analyzer.Analyze(cancellationToken));
-        (Facts, Findings, DeferredFindings) = (_summary.Facts, _summary.Findings, _summary.DeferredFindings);
+        var extracted = options.Compilations.GetOrAdd(analyzer.GetInputs(), () => analyzer.ExtractFacts(cancellationToken));
+        _ruleInputs = (analyzer, extracted);
+        Facts = extracted.Facts;
+        Models = extracted.Context.Options.Models;
+        InternalDomains = extracted.Context.Options.Hosts.OwnDomains;
+    }
+
+    /// <summary>Runs the code rules, if <see cref="ExtractFacts"/> has completed.</summary>
+    public void RunRules(CompilationCache cache, CancellationToken cancellationToken)
+    {
+        if (_ruleInputs is not var (analyzer, facts))
+        {
+            return;
+        }
+
+        _ruleInputs = null;
+        _summary = cache.GetOrAdd(analyzer.GetInputs(), () => analyzer.RunRules(facts, cancellationToken));
+        (Findings, DeferredFindings) = (_summary.Findings, _summary.DeferredFindings);
     }
 
     public ProjectAnalyzer CreateAnalyzer(CodeReaderOptions options, IEnumerable<ProjectAnalysisState> consumers) =>

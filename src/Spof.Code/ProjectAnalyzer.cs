@@ -4,6 +4,7 @@ using Spof.Text;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Facts;
 using SpofAnalyzers.Rules;
+using SpofAnalyzers.State;
 
 namespace Spof.Code;
 
@@ -15,7 +16,7 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
 {
     private readonly CSharpCompilation _compilation = project.Compilation!;
 
-    /// <summary>Returns everything that <see cref="Analyze"/> reads. The compilation stands for sources and rule settings.</summary>
+    /// <summary>Returns everything that the analysis reads. The compilation stands for sources and rule settings.</summary>
     public object?[] GetInputs() =>
         [
             _compilation,
@@ -30,25 +31,21 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
             .. project.Configuration.Texts.Select(file => (file.Path, file.Text.ToString())),
         ];
 
-    public ProjectSummary Analyze(CancellationToken cancellationToken)
+    /// <summary>Extracts the facts that the call graph requires.</summary>
+    public ProjectFacts ExtractFacts(CancellationToken cancellationToken)
     {
         var context = CreateContext();
-        var facts = FactExtractor.Extract(context, project.Sources.HandwrittenTrees, cancellationToken);
+        return new(context, FactExtractor.Extract(context, project.Sources.HandwrittenTrees, cancellationToken));
+    }
+
+    /// <summary>Finds the in-memory state, and runs all rules.</summary>
+    public ProjectSummary RunRules(ProjectFacts extracted, CancellationToken cancellationToken)
+    {
+        var (context, trees) = (extracted.Context, project.Sources.HandwrittenTrees);
+        var facts = extracted.Facts with { State = StateFactExtractor.Extract(context, trees, cancellationToken) };
         var configurationPaths = project.Configuration.Texts.Select(t => t.Path);
-        var findings = CatalogRuleRunner.AnalyzeCompilation(
-            context,
-            facts,
-            project.Sources.HandwrittenTrees,
-            configurationPaths,
-            cancellationToken
-        );
-        return MapFindings(findings, context, cancellationToken) with
-        {
-            Facts = facts,
-            Models = context.Options.Models,
-            InternalDomains = context.Options.Hosts.OwnDomains,
-            State = FactMapper.MapStateHolders(facts, project.File),
-        };
+        var findings = CatalogRuleRunner.AnalyzeCompilation(context, facts, trees, configurationPaths, cancellationToken);
+        return MapFindings(findings, context, cancellationToken) with { State = FactMapper.MapStateHolders(facts, project.File) };
     }
 
     /// <summary>Runs only the rules that need no facts, on one file.</summary>

@@ -1,18 +1,10 @@
-using Spof.Libraries;
-using SpofAnalyzers.Facts;
 using SpofAnalyzers.Rules;
 
 namespace Spof.Code;
 
-/// <summary>Holds the facts and findings of one project, before those of other projects refine them.</summary>
+/// <summary>Holds the state and findings of one project, before those of other projects refine them.</summary>
 internal sealed record ProjectSummary
 {
-    public CompilationFacts Facts { get; init; } = new();
-
-    public LibraryModels Models { get; init; } = LibraryModels.BuiltIn;
-
-    public IReadOnlyList<string> InternalDomains { get; init; } = [];
-
     public ImmutableArray<StateHolder> State { get; init; } = [];
 
     public ImmutableArray<CodeFinding> Findings { get; init; } = [];

@@ -14,6 +14,7 @@ internal sealed record CompilationFacts
 
     public IReadOnlyList<ConnectionFact> Connections { get; init; } = [];
 
+    /// <summary>The in-memory state. <see cref="FactExtractor"/> leaves it empty, because only the rules require it.</summary>
     public IReadOnlyList<StateFact> State { get; init; } = [];
 
     /// <summary>The addresses that are passed to APIs that connect to them.</summary>

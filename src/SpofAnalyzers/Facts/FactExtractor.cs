@@ -1,7 +1,6 @@
 using SpofAnalyzers.Clients;
 using SpofAnalyzers.Connections;
 using SpofAnalyzers.Resilience;
-using SpofAnalyzers.State;
 
 namespace SpofAnalyzers.Facts;
 
@@ -11,7 +10,7 @@ namespace SpofAnalyzers.Facts;
 /// </summary>
 internal static class FactExtractor
 {
-    /// <summary>Finds the clients, connections, addresses and in-memory state in the specified files.</summary>
+    /// <summary>Finds the clients, connections and addresses in the specified files.</summary>
     /// <param name="context">The compilation context.</param>
     /// <param name="trees">The syntax trees to search. The caller excludes generated files.</param>
     /// <param name="cancellationToken">The cancellation token.</param>
@@ -24,7 +23,7 @@ internal static class FactExtractor
         cancellationToken.ThrowIfCancellationRequested();
         var (clients, requestedClientNames) = HttpFacts.Extract(context, trees, cancellationToken);
         var connections = ConnectionExtractor.Extract(context, trees, cancellationToken);
-        var state = StateFactExtractor.Extract(context, trees, cancellationToken);
+
         var grpcLibraries = clients.Facts.Any(c => c.IsGrpc)
             ? context.Options.Models.Libraries.Where(l => l.Server == Server.Grpc)
             : [];
@@ -34,7 +33,7 @@ internal static class FactExtractor
             Clients = clients.Facts,
             RequestedClientNames = requestedClientNames,
             Connections = connections.Facts,
-            State = state,
+
             Sinks = EndpointSinks.Extract(context, trees, cancellationToken),
             FirstAffinityEndpoint = AffinityEndpoints.FindFirst(context, cancellationToken),
             FirstGatewayEndpoint = GatewayEndpoints.FindFirstEndpoint(context, trees, cancellationToken),
