@@ -24,10 +24,10 @@ internal static class EditPreview
     {
         var request = earlier.Request;
         var relativePath = new ScanRoot(request.Root, request.Folder).GetRelativePath(path);
-        var options = ScanPipeline.CreateCodeReaderOptions(request, new ScanBudget(request.LimitFactor));
+
         if (
             request.ShouldEvaluateWithSdk
-            || await SingleFileAnalysis.ReplaceFindingsAsync(earlier.Code, relativePath, options, cancellationToken)
+            || await LimitedScan.RunAsync(request, CurrentProcess.MonitoredInstance, AnalyzeFileAsync, cancellationToken)
                 is not { } code
         )
         {
@@ -49,6 +49,14 @@ internal static class EditPreview
         // The deployment and the accepted risks decide the severity of a finding.
         var scan = await LimitedScan.RunAsync(request with { Code = code }, CurrentProcess.MonitoredInstance, cancellationToken);
         return [.. kept, .. new WorkspaceResult(request, scan, documents).Findings.Where(IsReplaced)];
+
+        Task<CodeModel?> AnalyzeFileAsync(ScanBudget budget, CancellationToken token) =>
+            SingleFileAnalysis.ReplaceFindingsAsync(
+                earlier.Code,
+                relativePath,
+                ScanPipeline.CreateCodeReaderOptions(request, budget),
+                token
+            );
 
         bool IsReplaced(LocatedDiagnostic located) =>
             located.Uri == uri && SingleFileAnalysis.RuleIds.Contains(located.Finding!.RuleId);

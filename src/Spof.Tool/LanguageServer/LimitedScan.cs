@@ -23,15 +23,30 @@ internal sealed class LimitedScan : IMonitoredProcess
     /// <param name="process">The process to measure; null to limit only the steps.</param>
     /// <param name="cancellationToken">Cancels the scan.</param>
     /// <exception cref="UserError">The scan exceeded its limit on CPU time or memory.</exception>
-    public static async Task<EditableScan> RunAsync(
+    public static Task<EditableScan> RunAsync(
         ScanRequest request,
         IMonitoredProcess? process,
+        CancellationToken cancellationToken
+    ) =>
+        RunAsync(
+            request,
+            process,
+            (budget, token) => ScanPipeline.RunEditableAsync(request, budget, null, token),
+            cancellationToken
+        );
+
+    /// <summary>Runs a part of a scan within the limits of the whole scan.</summary>
+    /// <exception cref="UserError">The work exceeded its limit on CPU time or memory.</exception>
+    public static async Task<T> RunAsync<T>(
+        ScanRequest request,
+        IMonitoredProcess? process,
+        Func<ScanBudget, CancellationToken, Task<T>> work,
         CancellationToken cancellationToken
     )
     {
         if (process is null)
         {
-            return await ScanPipeline.RunEditableAsync(request, request.CreateBudget(), null, cancellationToken);
+            return await work(request.CreateBudget(), cancellationToken);
         }
 
         // The source is not disposed, because the monitor's thread can cancel it just after the scan ends.
@@ -40,7 +55,7 @@ internal sealed class LimitedScan : IMonitoredProcess
         var scan = new LimitedScan(process, stop.Cancel);
         try
         {
-            return await ScanPipeline.RunEditableAsync(request, new ScanBudget(request.LimitFactor, scan), null, stop.Token);
+            return await work(new ScanBudget(request.LimitFactor, scan), stop.Token);
         }
         catch (Exception) when (scan._failure is { } failure)
         {
