@@ -12,6 +12,23 @@ public sealed class MissingAddressTests
         dependencies: TestModels.CreateConfiguredDependency(Key, TechnologyIds.PostgreSql)
     );
 
+    [Theory]
+    [InlineData(false, DependencyStrength.Hard)]
+    [InlineData(true, DependencyStrength.Unknown)]
+    public void A_program_that_exceeds_a_limit_is_not_known_to_require_its_clients(bool isOverLimit, DependencyStrength expected)
+    {
+        var orders = TestModels.CreateProject("Orders", dependencies: TestModels.CreateConfiguredDependency("Tax:Url"));
+        var gap = new Gap(new SourcePosition(orders.Path, 1), "Not finished.") { IsOverLimit = isOverLimit };
+
+        var system = Linker.Link(
+            new CodeModel { Projects = [orders], Gaps = [gap] },
+            new ManifestModel { Targets = [TestModels.CreateCluster([TestModels.CreateWorkload("orders")])] },
+            new LinkOptions { SystemName = "shop" }
+        );
+
+        Assert.Equal(expected, Assert.Single(system.Targets[0].Dependencies).Strength);
+    }
+
     [Fact]
     public void A_store_that_nothing_declares_is_a_component_with_unknown_redundancy()
     {
