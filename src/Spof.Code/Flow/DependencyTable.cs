@@ -18,6 +18,7 @@ internal sealed class DependencyTable
 
     private readonly ILookup<(SyntaxTree?, int), RemoteDependency> _byCreation;
     private readonly ILookup<(SyntaxTree?, int), (RemoteDependency Dependency, int End)> _byCall;
+    private readonly HashSet<SyntaxTree?> _filesWithCalls;
     private readonly ILookup<string, RemoteDependency> _byType;
     private readonly Dictionary<string, ClosedType> _aliases = new(StringComparer.Ordinal);
     private readonly Dictionary<(ClosedType, Value?), ClientConnection?> _typeConnections = [];
@@ -45,6 +46,7 @@ internal sealed class DependencyTable
                 pair => (pair.call.SourceTree, pair.call.SourceSpan.Start),
                 pair => (pair.dependency, pair.call.SourceSpan.End)
             );
+        _filesWithCalls = [.. _byCall.Select(calls => calls.Key.Item1)];
         _byType = dependencies
             .SelectMany(dependency => dependency.TypeNames, (dependency, name) => (dependency, name))
             .ToLookup(pair => pair.name, pair => pair.dependency, StringComparer.Ordinal);
@@ -73,7 +75,7 @@ internal sealed class DependencyTable
     /// <summary>Returns the dependencies to which fact extraction attributed the call.</summary>
     public IReadOnlyList<RemoteDependency> FindCalledBy(SyntaxNode site)
     {
-        if (site is not InvocationExpressionSyntax || _byCall.Count == 0)
+        if (site is not InvocationExpressionSyntax || !_filesWithCalls.Contains(site.SyntaxTree))
         {
             return Array.Empty<RemoteDependency>();
         }

@@ -93,11 +93,14 @@ internal sealed class LibraryCallbackIntrinsics(CallGraph graph) : IIntrinsic
     {
         var callbacks = FindCallbacks(type, contract);
         var isRecord = type.Symbol.IsRecord;
-        CallMethods(
-            type,
-            method => callbacks.Contains(method) || (isRecord && method.MethodKind == MethodKind.PropertyGet),
-            scope
-        );
+        if (isRecord || callbacks.Count > 0)
+        {
+            CallMethods(
+                type,
+                method => callbacks.Contains(method) || (isRecord && method.MethodKind == MethodKind.PropertyGet),
+                scope
+            );
+        }
 
         var properties = type.Symbol.GetMembers().OfType<IPropertySymbol>().ToList();
         var attributeTypes = properties

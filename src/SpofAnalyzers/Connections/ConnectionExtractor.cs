@@ -141,10 +141,8 @@ internal static class ConnectionExtractor
     )
     {
         var names = SyntaxNameIndex.Get(tree, cancellationToken);
-        var calls = models
-            .ConnectingMethods.SelectMany(n => names.GetCalls(n))
-            .Where(c => CanCreateConnection(c, models, cancellationToken));
-        var namedCreations = models.ConnectingTypes.SelectMany(n => names.GetObjectCreations(n));
+        var calls = names.FindCalls(models.ConnectingMethods).Where(c => CanCreateConnection(c, models, cancellationToken));
+        var namedCreations = names.FindObjectCreations(models.ConnectingTypes);
         var targetTypedCreations = names.GetObjectCreations(name: "").Where(c => CanCreateConnection(c, models));
         return calls.Cast<SyntaxNode>().Concat(namedCreations).Concat(targetTypedCreations).OrderBy(n => n.SpanStart);
     }

@@ -92,8 +92,8 @@ internal static class EndpointSinks
     )
     {
         var names = SyntaxNameIndex.Get(tree, cancellationToken);
-        var calls = models.MethodNames.SelectMany(names.GetCalls);
-        var namedCreations = models.TypeNames.SelectMany(names.GetObjectCreations);
+        var calls = names.FindCalls(models.MethodNames);
+        var namedCreations = names.FindObjectCreations(models.TypeNames);
         var targetTypedCreations = names
             .GetObjectCreations(name: "")
             .Where(creation => creation.ArgumentList?.Arguments.Count > 0);

@@ -17,8 +17,7 @@ internal sealed class SyntaxNameIndex
     private SyntaxNameIndex(SyntaxTree tree, CancellationToken cancellationToken)
     {
         Dictionary<string, string>? aliases = null;
-        Nodes = [.. tree.GetRoot(cancellationToken).DescendantNodes()];
-        foreach (var node in Nodes)
+        foreach (var node in tree.GetRoot(cancellationToken).DescendantNodes())
         {
             switch (node)
             {
@@ -28,6 +27,9 @@ internal sealed class SyntaxNameIndex
                     break;
                 case InvocationExpressionSyntax call when GetSimpleName(call) is { } name:
                     _calls.GetOrAddNew(name).Add(call);
+                    break;
+                case MethodDeclarationSyntax declaration:
+                    Methods.Add(declaration);
                     break;
                 case GenericNameSyntax method when GetInvocation(method) is not null:
                     GenericCalls.Add(method);
@@ -54,10 +56,8 @@ internal sealed class SyntaxNameIndex
 
     private static SyntaxNameIndex AddToCache(SyntaxTree tree, SyntaxNameIndex names) => Cache.GetValue(tree, _ => names);
 
-    /// <summary>
-    /// All nodes below the root, in pre-order. Iterating this array is much faster than walking the tree again.
-    /// </summary>
-    public SyntaxNode[] Nodes { get; }
+    /// <summary>The methods that the file declares.</summary>
+    public List<MethodDeclarationSyntax> Methods { get; } = [];
 
     /// <summary>The method names of the calls that have explicit type arguments.</summary>
     public List<GenericNameSyntax> GenericCalls { get; } = [];
@@ -71,6 +71,13 @@ internal sealed class SyntaxNameIndex
 
     public IReadOnlyList<InvocationExpressionSyntax> GetCalls(string name) => GetOrEmpty(_calls, name);
 
+    /// <summary>Returns the calls of any of the names, in the order of the names.</summary>
+    public IReadOnlyList<InvocationExpressionSyntax> FindCalls(IEnumerable<string> names) => FindAll(_calls, names);
+
+    /// <summary>Returns the creations of any of the types, in the order of the names.</summary>
+    public IReadOnlyList<BaseObjectCreationExpressionSyntax> FindObjectCreations(IEnumerable<string> names) =>
+        FindAll(_creations, names);
+
     /// <summary>Returns the creations of a type by its simple name, including those through a using alias.</summary>
     /// <remarks>A target-typed <c>new()</c> is indexed under its declared type, or under "" if that is not written.</remarks>
     public IReadOnlyList<BaseObjectCreationExpressionSyntax> GetObjectCreations(string name) => GetOrEmpty(_creations, name);
@@ -82,17 +89,18 @@ internal sealed class SyntaxNameIndex
     private static IReadOnlyList<T> GetOrEmpty<T>(Dictionary<string, List<T>> nodes, string name) =>
         nodes.TryGetValue(name, out var found) ? found : Array.Empty<T>();
 
-    /// <summary>Returns the index of the first of <see cref="Nodes"/> that starts at or after a text position.</summary>
-    public int FindFirstNodeIndex(int position)
+    private static List<T> FindAll<T>(Dictionary<string, List<T>> nodes, IEnumerable<string> names)
     {
-        var (low, high) = (0, Nodes.Length);
-        while (low < high)
+        List<T> found = [];
+        foreach (var name in names)
         {
-            var middle = (low + high) / 2;
-            (low, high) = Nodes[middle].FullSpan.Start < position ? (middle + 1, high) : (low, middle);
+            if (nodes.TryGetValue(name, out var matches))
+            {
+                found.AddRange(matches);
+            }
         }
 
-        return low;
+        return found;
     }
 
     /// <summary>Returns the simple name of the called method, or null if the call target is not a name.</summary>

@@ -87,7 +87,9 @@ internal static class LibraryCalls
     public static Value InvokeCallbacks(EvaluatedCall call, CallScope scope, params Value[] arguments)
     {
         var result = Value.Unknown;
-        foreach (var argument in call.Arguments.Where(argument => MayHoldDelegate(argument) && !IsExpressionTree(argument)))
+        foreach (
+            var argument in Array.FindAll(call.Arguments, argument => MayHoldDelegate(argument) && !IsExpressionTree(argument))
+        )
         {
             var values = argument.Value is Instance { Elements: { } elements } ? elements.Select(e => e.Value) : [argument.Value];
             if (argument is { Value.IsUnknown: true, Type.Symbol.TypeKind: TypeKind.Delegate, Operation: { } expression })

@@ -48,7 +48,9 @@ internal sealed class ResilienceIntrinsics : IIntrinsic
             return FallbackPolicy;
         }
 
-        return call.ArgumentValues.Prepend(call.Receiver).Any(ContainsFallback) ? FallbackPolicy : null;
+        var hasFallback =
+            ContainsFallback(call.Receiver) || Array.Exists(call.Arguments, argument => ContainsFallback(argument.Value));
+        return hasFallback ? FallbackPolicy : null;
     }
 
     /// <summary>Returns true if any code sets the fail-safe option of FusionCache to something other than <c>false</c>.</summary>

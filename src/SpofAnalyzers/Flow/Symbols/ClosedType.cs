@@ -116,7 +116,18 @@ internal sealed class ClosedType
     }
 
     /// <summary>Returns the supertype that a library declares with the given simple name, or null if there is none.</summary>
-    public ClosedType? FindLibraryType(string name) => Array.Find(Supertypes, type => !type.IsSource && type.Name == name);
+    public ClosedType? FindLibraryType(string name)
+    {
+        foreach (var type in Supertypes)
+        {
+            if (!type.IsSource && type.Name == name)
+            {
+                return type;
+            }
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Returns true if the type has the given full name, ignoring arity. A missing type is compared by simple name.

@@ -141,8 +141,11 @@ internal static class CatalogRuleRunner
 
         static IEnumerable<(ExpressionSyntax Node, OperationRule[] Rules)> Match(
             IEnumerable<KeyValuePair<string, OperationRule[]>> rulesByName,
-            Func<string, IEnumerable<ExpressionSyntax>> findNodes
-        ) => rulesByName.SelectMany(pair => findNodes(pair.Key).Select(node => (node, pair.Value)));
+            Func<string, IReadOnlyList<ExpressionSyntax>> findNodes
+        ) =>
+            rulesByName
+                .Where(pair => findNodes(pair.Key).Count > 0)
+                .SelectMany(pair => findNodes(pair.Key).Select(node => (node, pair.Value)));
     }
 
     private static IEnumerable<RuleFinding> AnalyzeOperations(
