@@ -56,6 +56,45 @@ public sealed class CacheTests
 
     private static string GetHost(CodeModel model) => model.Projects[0].Dependencies[0].Address.Endpoints[0].Host;
 
+    [Fact]
+    public async Task A_hit_does_not_add_the_settings_of_a_test_project()
+    {
+        using var repository = CreateShop()
+            .AddFile("Tests/Tests.csproj", """<Project Sdk="MSTest.Sdk/3.8.0" />""")
+            .AddFile("Tests/appsettings.json", """{ "Db": "Host=test" }""");
+
+        var cold = await ReadAsync(repository);
+
+        Assert.Equal(Serialize(cold), Serialize(await ReadAsync(repository)));
+    }
+
+    [Theory]
+    [InlineData("Shop/Plugins", false)]
+    [InlineData("../restored/acme/1.0.0", false)]
+    [InlineData("../unrelated/acme/1.0.0", true)]
+    public async Task A_new_folder_or_restored_package_invalidates_the_cache(string folder, bool isHit)
+    {
+        using var repository = CreateShop();
+        var packages = Path.GetFullPath("../restored", repository.Root).Replace('\\', '/');
+        await ReadAsync(repository.AddFile("Shop/obj/project.assets.json", $$"""{ "packageFolders": { "{{packages}}": {} } }"""));
+        MarkCachedResult(repository);
+
+        Directory.CreateDirectory(Path.GetFullPath(folder, repository.Root));
+
+        Assert.Equal(isHit, GetHost(await ReadAsync(repository)) == "marked.example");
+    }
+
+    [Fact]
+    public async Task An_empty_release_folder_does_not_hide_generated_sources()
+    {
+        using var repository = CreateShop()
+            .AddFile("Shop/Program.cs", "await new System.Net.Http.HttpClient().GetAsync(Api.Url);")
+            .AddFile("Shop/obj/Debug/net10.0/Api.cs", """class Api { public const string Url = "https://api.stripe.com"; }""");
+        Directory.CreateDirectory(repository["Shop/obj/Release/net10.0"]);
+
+        Assert.Equal("api.stripe.com", GetHost(await ReadAsync(repository)));
+    }
+
     [Theory]
     [InlineData("Tests/ShopTests.cs", true)]
     [InlineData("Shop/Translations/de.json", true)]

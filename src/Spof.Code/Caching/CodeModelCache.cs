@@ -148,6 +148,12 @@ internal sealed class CodeModelCache(ScanRoot root, CodeReaderOptions options, C
 
     private ImmutableArray<ConfigurationFile> ReadConfigurationFiles(CodeProject project, Func<string, bool> isExcluded)
     {
+        // The analysis does not read the settings of most test projects.
+        if (project.Configuration.IsEmpty)
+        {
+            return [];
+        }
+
         var directory = Path.GetDirectoryName(Path.GetFullPath(project.Path, root.Folder))!;
         var added = AddedJsonFilePatterns.FromPaths(
             project.Configuration.Select(c =>

@@ -89,12 +89,23 @@ internal static class InputFingerprint
             var sdkFolders = SdkLocation
                 .GetDotnetFolders()
                 .SelectMany(f => new[] { Path.Join(f, "packs"), Path.Join(f, "shared") });
-            foreach (var folder in packageFolders.Concat(sdkFolders))
+            var entries = EnumerateEntries(new DirectoryInfo(root.Path), options.CacheFolder).ToArray();
+            FileInfo[] files = [.. entries.OfType<FileInfo>()];
+            var restoreFolders = files
+                .Where(file => file.Name == "project.assets.json" && root.Contains(file.FullName))
+                .SelectMany(file => ProjectAssets.ReadPackageFolders(file.FullName))
+                .Select(Path.TrimEndingDirectorySeparator);
+            foreach (var folder in packageFolders.Concat(sdkFolders).Union(restoreFolders))
             {
                 AppendInstalledVersions(hash, folder);
             }
 
-            AppendRepositoryFiles(hash, root, options.CacheFolder, includeContents, cancellationToken);
+            foreach (var folder in entries.OfType<DirectoryInfo>())
+            {
+                Append(hash, $"{Path.GetRelativePath(root.Path, folder.FullName)}/{folder.LinkTarget}");
+            }
+
+            AppendRepositoryFiles(hash, root, files, includeContents, cancellationToken);
             return Convert.ToHexStringLower(hash.GetHashAndReset());
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
@@ -126,12 +137,11 @@ internal static class InputFingerprint
     private static void AppendRepositoryFiles(
         IncrementalHash hash,
         ScanRoot root,
-        string? cacheFolder,
+        FileInfo[] files,
         bool includeContents,
         CancellationToken cancellationToken
     )
     {
-        var files = EnumerateFiles(new DirectoryInfo(root.Path), cacheFolder).ToArray();
         var hashesByPath = new ConcurrentDictionary<string, string>(StringComparer.Ordinal);
 
         // Symbolic links that lead outside the root are skipped, because the analysis does not follow them either.
@@ -163,28 +173,22 @@ internal static class InputFingerprint
         !BinaryExtensions.Contains(file.Extension) && file.Length <= MaxTextFileBytes;
 
     /// <summary>
-    /// Enumerates all files in a deterministic order, except those whose paths are too long to open. Links to folders are not
+    /// Enumerates files and folders in a deterministic order, except those whose paths are too long to open. Links to folders are not
     /// followed, because a target inside the root is enumerated anyway.
     /// </summary>
-    private static IEnumerable<FileInfo> EnumerateFiles(DirectoryInfo folder, string? cacheFolder)
+    private static IEnumerable<FileSystemInfo> EnumerateEntries(DirectoryInfo folder, string? cacheFolder)
     {
         var entries = folder
             .EnumerateFileSystemInfos()
             .Where(e => e.FullName.Length > 0 && e.Name != RepositoryLock.FileName)
+            .Where(e => e is FileInfo || (!SkippedFolders.Contains(e.Name) && e.FullName != cacheFolder))
             .OrderBy(e => e.Name, StringComparer.Ordinal);
         foreach (var entry in entries)
         {
-            if (entry is FileInfo file)
+            yield return entry;
+            if (entry is DirectoryInfo { LinkTarget: null } subfolder)
             {
-                yield return file;
-            }
-            else if (
-                entry is DirectoryInfo { LinkTarget: null } subfolder
-                && !SkippedFolders.Contains(entry.Name)
-                && entry.FullName != cacheFolder
-            )
-            {
-                foreach (var inside in EnumerateFiles(subfolder, cacheFolder))
+                foreach (var inside in EnumerateEntries(subfolder, cacheFolder))
                 {
                     yield return inside;
                 }

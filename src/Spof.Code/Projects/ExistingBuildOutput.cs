@@ -59,7 +59,7 @@ internal sealed class ExistingBuildOutput
                 .Select(name => Path.Join(folder, name.ToLowerInvariant()))
             : BuildConfigurationNames.SelectMany(c => new[] { Path.Join(folder, c, moniker), Path.Join(folder, c) });
         var foundFiles = new List<string>();
-        if (candidateFolders.FirstOrDefault(f => Directory.Exists(f) && root.Contains(f)) is { } outputFolder)
+        foreach (var outputFolder in candidateFolders.Where(f => Directory.Exists(f) && root.Contains(f)))
         {
             // A configuration folder may contain subfolders for other target frameworks, which must be skipped.
             var walker = new FolderWalker(root, gaps)
@@ -67,6 +67,10 @@ internal sealed class ExistingBuildOutput
                 ShouldSkipFolder = f => isExcluded(f) || TargetFrameworks.Parse(Path.GetFileName(f)) is not null,
             };
             foundFiles.AddRange(walker.EnumerateFiles(outputFolder));
+            if (foundFiles.Count > 0)
+            {
+                break;
+            }
         }
 
         if (Directory.Exists(folder) && root.Contains(folder))
