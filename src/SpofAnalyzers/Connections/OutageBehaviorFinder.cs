@@ -42,9 +42,12 @@ internal sealed class OutageBehaviorFinder(Library library, FactContext context,
     /// <summary>Returns true for code such as <c>new WriteConcern("majority")</c>.</summary>
     private bool SpecifiesMajorityByName() =>
         FindMentions(library.MajorityAcknowledgments.SelectMany(member => member.SimpleTypes))
-            .SelectMany(mention => mention.Ancestors().TakeWhile(node => node is ExpressionSyntax))
-            .SelectMany(expression => expression.DescendantTokens())
-            .Any(token => token.Text == "\"majority\"");
+            .SelectMany(mention => mention.Ancestors().TakeWhile(node => node is ExpressionSyntax or VariableDeclarationSyntax))
+            .SelectMany(node => node.DescendantNodes().OfType<ArgumentSyntax>())
+            .Any(argument => GetConstant(argument.Expression) is "majority");
+
+    private object? GetConstant(ExpressionSyntax expression) =>
+        context.Sources.GetSemanticModel(expression.SyntaxTree).GetConstantValue(expression, cancellationToken).Value;
 
     private IEnumerable<SimpleNameSyntax> FindMentions(IEnumerable<string> names) =>
         from name in names

@@ -151,6 +151,7 @@ public sealed class FailoverTests
     [InlineData("members: 4, arbiters: 1", "w=majority", null)]
     [InlineData("members: 3", "w=majority", null)]
     [InlineData("members: 3", "w=2", null)]
+    [InlineData("members: 2, arbiters: 1", "w=1", "holds no data", """.WithWriteConcern(new WriteConcern("major" + "ity"))""")]
     [InlineData(
         "members: 2, arbiters: 1",
         "w=1",
