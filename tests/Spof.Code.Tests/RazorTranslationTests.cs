@@ -63,19 +63,19 @@ public sealed class RazorTranslationTests
     [Theory]
     [InlineData(
         "<Child Title=\"Save\" Count=\"Items.Length\"><ChildContent><p/></ChildContent></Child>",
-        "RenderComponent<Child>(); _ = Items.Length;"
+        "RenderComponent(\"Child\"); _ = Items.Length;"
     )]
-    [InlineData("<Grid TItem=\"string\" Source=\"LoadAsync\" />", "RenderComponent<Grid<object>>(); HandleEvent(LoadAsync);")]
+    [InlineData("<Grid TItem=\"string\" Source=\"LoadAsync\" />", "RenderComponent(\"Grid\"); HandleEvent(LoadAsync);")]
     [InlineData(
         "<Child OnDone=\"@(() => Get(\"a\"))\" Note=\"two words\" />",
-        "RenderComponent<Child>(); HandleEvent((() => Get(\"a\")));"
+        "RenderComponent(\"Child\"); HandleEvent((() => Get(\"a\")));"
     )]
     [InlineData(
         "<a @onclick=\"Save\" onclick=\"Save\" @onblur=@LoadAsync @onkeyup=\"e => Get(\"a\")\"/>",
         "HandleEvent(Save); HandleEvent(LoadAsync); HandleEvent(e => Get(\"a\"));"
     )]
     [InlineData("<input @bind=\"Name\" @bind:event=\"oninput\" @bind:after=\"Save\">", "_ = Name; HandleEvent(Save);")]
-    [InlineData("<RouteView DefaultLayout=\"@typeof(Child)\" />", "RenderComponent<RouteView>(); UseDefaultLayout<Child>();")]
+    [InlineData("<RouteView DefaultLayout=\"@typeof(Child)\" />", "RenderComponent(\"RouteView\"); UseDefaultLayout<Child>();")]
     [InlineData("<!-- <Child/> @Get() --> @Name", "_ = Name;")]
     public void Component_tags_and_events_become_calls(string markup, string expected) =>
         AssertRenders("Pages/A.razor", markup, expected);

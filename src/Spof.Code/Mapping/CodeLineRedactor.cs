@@ -64,6 +64,7 @@ internal static class CodeLineRedactor
         "Configure",
         "WithName",
         "Redirect",
+        "RenderComponent",
         "RequireRateLimiting",
         "Find",
         "Queue",

@@ -21,6 +21,7 @@ internal sealed class RazorClassWriter
     /// <summary>Methods without a body. Their calls record what the markup renders and which events it handles.</summary>
     private const string MarkerMethodDeclarations =
         "private static extern void RenderComponent<TRendered>(); private static extern void UseDefaultLayout<TDefaultLayout>(); "
+        + "private static extern void RenderComponent(string typeName); "
         + "private static extern void RenderPartial(string name); private static extern void HandleEvent(object handler); "
         + $"private static extern void HandleEvent(global::System.Action handler); private static extern void HandleEvent(global::System.Func<{TaskTypeName}> handler); "
         + "private static extern void HandleEvent(global::System.Action<dynamic> handler);";

@@ -20,20 +20,12 @@ internal sealed class RazorFileLoader(
     /// <summary>The maximum number of files to name in a gap. A component library can have hundreds.</summary>
     private const int MaxFileNamesInMessage = 5;
 
-    // Without backtracking, the time is linear in the length of the file.
-    private static readonly Regex TypeParamDirectiveRegex = new(
-        @"^[ \t]*@typeparam[ \t]",
-        RegexOptions.Multiline | RegexOptions.NonBacktracking
-    );
-
     /// <summary>Matches a return type, a name and an opening parenthesis.</summary>
+    /// <remarks>Without backtracking, the time is linear in the length of the file.</remarks>
     private static readonly Regex MethodDeclarationRegex = new(
         @"[\w>\]?][ \t]+(?<name>\w+)\(",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking
     );
-
-    /// <summary>The limit for the type parameters of a component. It bounds the text that each use generates.</summary>
-    private const int MaxArity = 16;
 
     /// <summary>Returns one tree for each file except import files. One gap lists the files that are only partly read.</summary>
     /// <param name="sources">The C# files of the project, which include the code-behind files.</param>
@@ -81,18 +73,13 @@ internal sealed class RazorFileLoader(
             .RazorFilePaths.Select(path => (Path: path, Text: ReadTextOrReportGap(path)!))
             .Where(f => f.Text is not null)
             .ToList();
-        var arities = new Dictionary<string, int>();
-        foreach (var (path, text) in texts.Where(f => RazorDocument.IsComponent(f.Path)))
-        {
-            arities[Path.GetFileNameWithoutExtension(path)] = Math.Min(TypeParamDirectiveRegex.Count(text), MaxArity);
-        }
 
         var codeBehind = sources.ToLookup(t => t.FilePath, ScanRoot.PathComparer);
         return texts.ConvertAll(file =>
         {
             var code = codeBehind[root.GetRelativePath(file.Path) + ".cs"].Select(t => t.ToString()).Append(file.Text);
             var methods = code.SelectMany(c => MethodDeclarationRegex.Matches(c)).Select(m => m.Groups["name"].Value).ToHashSet();
-            return RazorParser.Parse(file.Path, file.Text, new RazorNameClassifier(arities, methods));
+            return RazorParser.Parse(file.Path, file.Text, new RazorNameClassifier(methods));
         });
     }
 

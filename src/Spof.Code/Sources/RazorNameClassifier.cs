@@ -31,9 +31,8 @@ internal enum RazorAttributeRole
 }
 
 /// <summary>Classifies tags and attributes by name, because the symbols that the Razor compiler uses do not exist yet.</summary>
-/// <param name="arities">The number of type parameters of each Razor component in the project, by name.</param>
 /// <param name="methods">The names of the methods that the file or its code-behind file declares.</param>
-internal sealed class RazorNameClassifier(IReadOnlyDictionary<string, int> arities, IReadOnlySet<string> methods)
+internal sealed class RazorNameClassifier(IReadOnlySet<string> methods)
 {
     private static readonly string[] VoidElements =
     [
@@ -91,17 +90,8 @@ internal sealed class RazorNameClassifier(IReadOnlyDictionary<string, int> ariti
     /// <summary>Returns true if the file or its code-behind file declares a method with this name.</summary>
     public bool IsMethod(string name) => methods.Contains(name);
 
-    /// <summary>Returns the C# type for a component tag; null for an HTML element. Type arguments are <c>object</c>.</summary>
-    public string? GetComponentType(string tag)
-    {
-        if (!IsComponentTag(tag) || ChildContentParameterNames.Contains(tag))
-        {
-            return null;
-        }
-
-        var arity = arities.GetValueOrDefault(tag[(tag.LastIndexOf('.') + 1)..]);
-        return arity == 0 ? tag : $"{tag}<{string.Join(", ", Enumerable.Repeat("object", arity))}>";
-    }
+    /// <summary>Returns true if a tag names a component, and not an HTML element or a parameter.</summary>
+    public static bool IsComponent(string tag) => IsComponentTag(tag) && !ChildContentParameterNames.Contains(tag);
 
     /// <summary>Returns <c>FooBar</c> for the tag <c>vc:foo-bar</c>; null for a tag that is not a view component.</summary>
     public static string? GetViewComponent(string tag) =>

@@ -101,9 +101,9 @@ internal sealed partial class RazorParser
     {
         _position++;
         var name = ReadName();
-        if (_isComponent && _names.GetComponentType(name) is { } type)
+        if (_isComponent && RazorNameClassifier.IsComponent(name))
         {
-            WriteGeneratedCode($"RenderComponent<{type}>();");
+            WriteGeneratedCode($"RenderComponent(\"{name}\");");
         }
         else if (!_isComponent && RazorNameClassifier.GetViewComponent(name) is { } viewComponent)
         {

@@ -3,6 +3,34 @@ namespace Spof.Code.Tests.Entries;
 /// <summary>Tests routes of every style, including the code that runs before them.</summary>
 public sealed class RouteTests
 {
+    [Theory]
+    [InlineData("<Count />", "Count.razor", "", " Ships")]
+    [InlineData("<Count />", "Count.razor", "@typeparam T", " Ships")]
+    [InlineData("<Parts.Count />", "Parts/Count.razor", "", " Ships")]
+    [InlineData("<Count />", "Parts/Count.razor", "", "")]
+    [InlineData("<LibraryButton />", "Count.razor", "", "")]
+    public async Task A_page_requires_the_dependencies_of_the_component_that_a_tag_binds_to(
+        string tag,
+        string path,
+        string directive,
+        string expected
+    )
+    {
+        var entries = await SampleWebApp.DescribeDependenciesAsync(
+            "",
+            "app.MapRazorComponents<Harbour.Board>();",
+            "",
+            ("Board.razor", "@page \"/board\"\n" + tag),
+            (
+                path,
+                directive
+                    + "\n@inject NpgsqlDataSource Ships\n@code { protected override Task OnInitializedAsync() => Ships.CountAsync(); }"
+            )
+        );
+
+        Assert.Contains($"/board:{expected}\n", entries, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_filter_of_a_group_applies_to_all_of_its_routes() =>
         Assert.Equal(

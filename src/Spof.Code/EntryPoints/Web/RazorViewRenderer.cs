@@ -1,4 +1,6 @@
+using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Spof.Libraries;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Flow;
 
@@ -110,7 +112,7 @@ internal sealed class RazorViewRenderer(CallGraph graph) : IIntrinsic
                 InvokeViewComponent(call, renderScope);
                 return Value.Unknown;
             case "RenderComponent"
-            or "RenderComponentAsync" when call.TypeArguments is [{ IsSource: true, IsConcrete: true } child]:
+            or "RenderComponentAsync" when FindComponent(call, scope) is { IsSource: true, IsConcrete: true } child:
                 var (render, events) = Render(child);
                 renderScope.AddEdge(render);
                 _eventScopes.FirstOrDefault()?.AddEdge(events);
@@ -123,6 +125,37 @@ internal sealed class RazorViewRenderer(CallGraph graph) : IIntrinsic
                 return Value.Unknown;
             default:
                 return null;
+        }
+    }
+
+    /// <summary>Returns the component that a call names by a type argument or, for a tag, by a string.</summary>
+    /// <remarks>
+    /// A tag is bound only if the source declares a class with its name. For each use of a missing type, the compiler searches
+    /// all imports in all references, which is slow for pages that use a component library that was not restored.
+    /// </remarks>
+    private ClosedType? FindComponent(EvaluatedCall call, CallScope scope)
+    {
+        if (call is not { TypeArguments: [], Method.IsExtern: true } || call[0].AsString is not { } tag)
+        {
+            return call.TypeArguments is [var argument] ? argument : null;
+        }
+
+        var name = MemberGroup.RemoveQualifier(tag);
+        var arities = graph
+            .Types.GetSubclasses(name)
+            .Where(type => type.Name == name)
+            .Select(type => ((INamedTypeSymbol)type.Symbol).Arity);
+        return arities.Distinct().Order().Select(Bind).FirstOrDefault(type => type is { IsSource: true });
+
+        ClosedType? Bind(int arity)
+        {
+            var typeName = arity == 0 ? tag : $"{tag}<{string.Join(", ", Enumerable.Repeat("object", arity))}>";
+            var info = scope.Node.Context!.Body.Model.GetSpeculativeSymbolInfo(
+                call.Syntax.SpanStart,
+                SyntaxFactory.ParseTypeName(typeName),
+                SpeculativeBindingOption.BindAsTypeOrNamespace
+            );
+            return graph.Types.Close(info.Symbol as ITypeSymbol, bindings: null);
         }
     }
 
