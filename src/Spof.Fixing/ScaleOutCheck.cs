@@ -66,10 +66,17 @@ internal sealed class ScaleOutCheck(SystemModel system)
     }
 
     private static bool ChangesCommentedLine(ProposedEdit edit) =>
-        edit
-            .Changes.SelectMany(TextHunk.FromChange)
-            .SelectMany(hunk => hunk.Removed)
-            .Any(line => line.Contains(" #", StringComparison.Ordinal) || line.Contains(" //", StringComparison.Ordinal));
+        edit.Changes.Any(change => TextHunk.FromChange(change).Exists(hunk => IsCommented(hunk, change.Before)));
+
+    /// <summary>Returns true if a changed line ends with a comment, or follows a line that is a comment.</summary>
+    private static bool IsCommented(TextHunk hunk, string text)
+    {
+        var previousLine = text.Split('\n').ElementAtOrDefault(hunk.Line - 2)?.TrimStart();
+        return previousLine is ['#', ..] or ['/', '/', ..]
+            || hunk.Removed.Any(line =>
+                line.Contains(" #", StringComparison.Ordinal) || line.Contains(" //", StringComparison.Ordinal)
+            );
+    }
 
     private static bool IsStateRule(string ruleId) =>
         ruleId is RuleIds.LocalDatabaseFile or RuleIds.InMemoryDatabase or RuleIds.InMemoryTransport

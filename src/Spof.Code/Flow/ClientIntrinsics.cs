@@ -480,8 +480,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
         var name = RouteNames.RemoveSuffix(call.Name, "Async");
         var flags = call.ArgumentValues.OfType<EnumMember>().Select(flag => flag.Name);
         var libraries = connection.Candidates.Select(candidate => candidate.Library).OfType<Library>();
-        var isResultUsed =
-            call.Syntax.Parent is not (ExpressionStatementSyntax or AwaitExpressionSyntax { Parent: ExpressionStatementSyntax });
+        var isResultUsed = !IsResultDiscarded(call.Syntax);
         if (
             libraries.Any(library =>
                 library.LockMethods.Contains(name) || (isResultUsed && flags.Any(library.LockFlags.Contains))
@@ -494,6 +493,17 @@ internal sealed class ClientIntrinsics : IIntrinsic
         var isRead = libraries.Any(library => library.ReadMethods.Contains(name) && !flags.Any(library.PrimaryFlags.Contains));
         return isRead ? StoreOperation.Read : StoreOperation.Write;
     }
+
+    private static bool IsResultDiscarded(SyntaxNode expression) =>
+        expression.Parent switch
+        {
+            ExpressionStatementSyntax => true,
+            AwaitExpressionSyntax or AssignmentExpressionSyntax { Left: IdentifierNameSyntax { Identifier.ValueText: "_" } } =>
+                IsResultDiscarded(expression.Parent),
+            MemberAccessExpressionSyntax { Name.Identifier.ValueText: nameof(Task.ConfigureAwait), Parent: { } call } =>
+                IsResultDiscarded(call),
+            _ => false,
+        };
 
     /// <summary>Makes a remote call a soft dependency if the library tolerates its failure or does not wait for it.</summary>
     private static CallScope LimitStrengthByModel(EvaluatedCall call, ClientConnection connection, CallScope scope)

@@ -44,10 +44,26 @@ internal sealed class OutageBehaviorFinder(Library library, FactContext context,
         FindMentions(library.MajorityAcknowledgments.SelectMany(member => member.SimpleTypes))
             .SelectMany(mention => mention.Ancestors().TakeWhile(node => node is ExpressionSyntax or VariableDeclarationSyntax))
             .SelectMany(node => node.DescendantNodes().OfType<ArgumentSyntax>())
-            .Any(argument => GetConstant(argument.Expression) is "majority");
+            .Select(argument => SourceOperations.Get(context).GetOperation(argument.Expression, cancellationToken))
+            .OfType<IOperation>()
+            .Any(CanBeMajority);
 
-    private object? GetConstant(ExpressionSyntax expression) =>
-        context.Sources.GetSemanticModel(expression.SyntaxTree).GetConstantValue(expression, cancellationToken).Value;
+    private bool CanBeMajority(IOperation value) =>
+        new FlowSearch<IOperation>([value], GetSources).GetNodes().Any(source => source.ConstantValue.Value is "majority");
+
+    private IEnumerable<IOperation> GetSources(IOperation value)
+    {
+        if (value is not IParameterReferenceOperation { Parameter: { ContainingSymbol: IMethodSymbol method } parameter })
+        {
+            return ValueFlow.GetSources(value, context, cancellationToken);
+        }
+
+        // The arguments include the default values of omitted parameters.
+        return from call in Callers.Get(context).FindKnownCalls(method, cancellationToken)
+            from argument in call.ChildOperations.OfType<IArgumentOperation>()
+            where argument.Parameter?.Ordinal == parameter.Ordinal
+            select argument.Value;
+    }
 
     private IEnumerable<SimpleNameSyntax> FindMentions(IEnumerable<string> names) =>
         from name in names

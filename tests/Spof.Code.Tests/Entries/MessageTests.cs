@@ -7,8 +7,13 @@ public sealed class MessageTests
 {
     [Theory]
     [InlineData("1", "Ships (Unknown)")]
+    [InlineData("1", "Ships (Unknown)", ".ConfigureAwait(false)")]
     [InlineData("null", "Ships\n")]
-    public async Task A_default_that_precedes_a_failed_call_may_be_the_fallback_of_a_worker(string initial, string expected)
+    public async Task A_default_that_precedes_a_failed_call_may_be_the_fallback_of_a_worker(
+        string initial,
+        string expected,
+        string suffix = ""
+    )
     {
         var worker = $$"""
             public class Tally(NpgsqlDataSource ships) : BackgroundService
@@ -16,7 +21,7 @@ public sealed class MessageTests
                 protected override async Task ExecuteAsync(CancellationToken stop)
                 {
                     object? count = {{initial}};
-                    try { count = await ships.CountAsync(); } catch (NpgsqlException) { }
+                    try { count = await ships.CountAsync(){{suffix}}; } catch (NpgsqlException) { }
                     Console.WriteLine(count);
                 }
             }

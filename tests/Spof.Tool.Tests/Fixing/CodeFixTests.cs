@@ -47,9 +47,12 @@ public sealed class CodeFixTests
               maxReplicas: 1
             """;
         using var commented = Create("").Add("hpa.yaml", Autoscaler + " # The outbox has one reader.\n");
+        using var commentedAbove = Create("")
+            .Add("hpa.yaml", Autoscaler.Replace("  maxReplicas", "  # One reader.\n  maxReplicas", StringComparison.Ordinal));
         using var plain = Create("").Add("hpa.yaml", Autoscaler + "\n");
 
         await commented.AssertBlockedAsync("A comment may explain");
+        await commentedAbove.AssertBlockedAsync("A comment may explain");
         await plain.WriteAsync();
 
         Assert.Contains("maxReplicas: 2", plain.Read("hpa.yaml"), StringComparison.Ordinal);

@@ -127,13 +127,20 @@ public sealed class FailoverTests
     [InlineData(false, """StringSet("a", "b")""", null)]
     [InlineData(false, """StringSet("a", "b", null, When.NotExists)""", "grant its locks again")]
     [InlineData(false, """StringSet("a", "b", null, When.Exists)""", null)]
-    public async Task A_second_Redis_server_helps_only_some_operations(bool isReplica, string call, string? message)
+    [InlineData(false, """StringSet("a", "b", null, When.NotExists)""", null, "_ =")]
+    [InlineData(false, """StringSetAsync("a", "b", null, When.NotExists).ConfigureAwait(false)""", null, "await")]
+    public async Task A_second_Redis_server_helps_only_some_operations(
+        bool isReplica,
+        string call,
+        string? message,
+        string use = "return"
+    )
     {
         var system = new SmallSystem()
             .AddProgram(
                 "desk",
                 """builder.Services.AddSingleton<IConnectionMultiplexer>(ConnectionMultiplexer.Connect("left:80,right:80,abortConnect=false"));""",
-                $"""app.MapGet("/", (IConnectionMultiplexer redis) => redis.GetDatabase().{call});""",
+                $$"""app.MapGet("/", async (IConnectionMultiplexer redis) => { {{use}} redis.GetDatabase().{{call}}; });""",
                 "",
                 "StackExchange.Redis"
             )
@@ -151,6 +158,9 @@ public sealed class FailoverTests
     [InlineData("members: 4, arbiters: 1", "w=majority", null)]
     [InlineData("members: 3", "w=majority", null)]
     [InlineData("members: 3", "w=2", null)]
+    [InlineData("members: 2, arbiters: 1", "w=1", "holds no data", """.Acknowledge("majority")""")]
+    [InlineData("members: 2, arbiters: 1", "w=1", "holds no data", ".Acknowledge()")]
+    [InlineData("members: 2, arbiters: 1", "w=1", null, """.Acknowledge("rack")""")]
     [InlineData("members: 2, arbiters: 1", "w=1", "holds no data", """.WithWriteConcern(new WriteConcern("major" + "ity"))""")]
     [InlineData(
         "members: 2, arbiters: 1",
@@ -173,7 +183,16 @@ public sealed class FailoverTests
                 "desk",
                 """builder.Services.AddSingleton(new MongoClient(builder.Configuration["Db"]));""",
                 $"""app.MapPost("/", (MongoClient db) => db.GetDatabase("a").GetCollection<string>("b"){modifier}.InsertOneAsync("c"));""",
-                "",
+                """
+public static class Writes
+{
+    public static IMongoCollection<string> Acknowledge(this IMongoCollection<string> items, string mode = "majority")
+    {
+        var chosen = mode;
+        return items.WithWriteConcern(new WriteConcern(chosen));
+    }
+}
+""",
                 "MongoDB.Driver"
             )
             .AddUsings("desk", "MongoDB.Driver")

@@ -29,12 +29,22 @@ internal sealed partial class BodyInterpreter
     }
 
     /// <summary>Returns the handlers that protect a block, in the order in which the runtime tries them.</summary>
-    public static IEnumerable<ControlFlowRegion> GetHandlers(BasicBlock block) =>
-        GetEnclosingRegions(block)
-            .Where(region =>
-                region is { Kind: ControlFlowRegionKind.Try, EnclosingRegion.Kind: ControlFlowRegionKind.TryAndCatch }
+    public static IEnumerable<ControlFlowRegion> GetHandlers(BasicBlock block)
+    {
+        foreach (var region in GetEnclosingRegions(block))
+        {
+            if (
+                region is
+                { Kind: ControlFlowRegionKind.Try, EnclosingRegion: { Kind: ControlFlowRegionKind.TryAndCatch } statement }
             )
-            .SelectMany(region => region.EnclosingRegion!.NestedRegions.Skip(1));
+            {
+                for (var index = 1; index < statement.NestedRegions.Length; index++)
+                {
+                    yield return statement.NestedRegions[index];
+                }
+            }
+        }
+    }
 
     private static FaultedResult? FindFaultedResult(Value? value) =>
         value switch
@@ -149,8 +159,8 @@ internal sealed partial class BodyInterpreter
     /// <summary>Returns true if the result of a call is assigned to a local variable that holds a number or a text.</summary>
     private static bool ReplacesDefaultValue(IOperation call, FlowState state)
     {
-        var result = call.Parent as IAwaitOperation ?? call;
-        return result.Parent is ISimpleAssignmentOperation { Target: ILocalReferenceOperation { IsDeclaration: false } target }
+        var consumer = call.GetAncestors().FirstOrDefault(ancestor => ancestor.UnwrapConversionsAndAwaits() != call);
+        return consumer is ISimpleAssignmentOperation { Target: ILocalReferenceOperation { IsDeclaration: false } target }
             && state[target.Local] is Constant { Content: not (null or bool) };
     }
 
