@@ -57,6 +57,21 @@ public sealed class CacheTests
     private static string GetHost(CodeModel model) => model.Projects[0].Dependencies[0].Address.Endpoints[0].Host;
 
     [Fact]
+    public async Task A_folder_link_with_another_target_invalidates_the_cache()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Creating links requires a privilege.");
+        using var repository = CreateShop().AddFile("first/a.txt", "").AddFile("second/a.txt", "");
+        var link = Directory.CreateSymbolicLink(repository["Shop/Linked"], "../first");
+        await ReadAsync(repository);
+        MarkCachedResult(repository);
+
+        link.Delete();
+        Directory.CreateSymbolicLink(link.FullName, "../second");
+
+        Assert.NotEqual("marked.example", GetHost(await ReadAsync(repository)));
+    }
+
+    [Fact]
     public async Task A_hit_does_not_add_the_settings_of_a_test_project()
     {
         using var repository = CreateShop()

@@ -173,8 +173,8 @@ internal static class InputFingerprint
         !BinaryExtensions.Contains(file.Extension) && file.Length <= MaxTextFileBytes;
 
     /// <summary>
-    /// Enumerates files and folders in a deterministic order, except those whose paths are too long to open. Links to folders are not
-    /// followed, because a target inside the root is enumerated anyway.
+    /// Enumerates files and folders in a deterministic order, except those whose paths are too long to open. Links to folders are
+    /// not followed, because a target inside the root is enumerated anyway.
     /// </summary>
     private static IEnumerable<FileSystemInfo> EnumerateEntries(DirectoryInfo folder, string? cacheFolder)
     {

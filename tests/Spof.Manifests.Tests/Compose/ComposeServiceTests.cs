@@ -4,6 +4,14 @@ namespace Spof.Manifests.Tests.Compose;
 
 public class ComposeServiceTests
 {
+    [Fact]
+    public void The_host_has_the_name_of_its_folder_in_lowercase()
+    {
+        var scan = ComposeScan.Read(("Harbor/compose.yaml", "services:\n  a: { image: a }\n"));
+
+        Assert.Equal("harbor", Assert.Single(scan.Target.Domains).Name);
+    }
+
     [Theory]
     [InlineData("deploy: { replicas: 3 }", 3, "replicas: 3")]
     [InlineData("scale: 2", 2, "replicas: 2")]

@@ -3,7 +3,9 @@ namespace SpofAnalyzers.Flow;
 /// <summary>Recognizes the response of a catch block that shows another page instead of doing the work.</summary>
 internal static class ErrorPages
 {
-    /// <summary>Returns true for a view without data, constant HTML or a local redirect that the body does not return on success.</summary>
+    /// <summary>
+    /// Returns true for a view without data, constant HTML or a local redirect that the body does not return on success.
+    /// </summary>
     public static bool ShowsOtherPage(EvaluatedCall call, MethodBody body)
     {
         if (call is not { Kind: CallKind.Method, DeclaringType.IsSource: false } || call[0].AsString is not { } page)
