@@ -132,7 +132,10 @@ internal sealed class AbstractHeap(CallGraph graph)
 
         var condition = ContextWidening.WidenIfLarge(scope.FullCondition.Assume(instance.CreationCondition));
         instance.ConditionalAssignmentCounts[key] = condition.IsTrue ? 0 : count + 1;
-        var alternatives = Union.Create([new(value, condition), new(old, condition.Not())]).GetAlternatives();
+
+        // Different conditions can be widened to the same one, so an assignment under it may not replace an earlier one.
+        var replacesOld = condition.IsWidened ? condition.GetCertainSettings() : condition;
+        var alternatives = Union.Create([new(value, condition), new(old, replacesOld.Not())]).GetAlternatives();
         return Union.Create(
             alternatives.Select(option => option with { Condition = ContextWidening.WidenIfLarge(option.Condition) })
         );

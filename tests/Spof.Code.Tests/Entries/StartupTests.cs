@@ -9,6 +9,29 @@ public sealed class StartupTests
         public class Sky(Weather weather) : IStore { public string Name => "sky"; public Task ReadAsync() => weather.NowAsync(); }
         """;
 
+    [Fact]
+    public async Task An_assignment_under_one_of_many_settings_does_not_erase_an_earlier_one()
+    {
+        var choices = Enumerable
+            .Range(0, 24)
+            .Select(index =>
+                $"""if (settings["Mode{index}"] == "on") Modes.Select(new {(index == 20 ? "Stored" : "Mode")}());"""
+            );
+        const string Types = """
+            public class Mode { public virtual object Run(NpgsqlDataSource ships) => 0; }
+            public class Stored : Mode { public override object Run(NpgsqlDataSource ships) => ships.CountAsync(); }
+            public static class Modes { public static Mode Current = new(); public static void Select(Mode mode) => Current = mode; }
+            """;
+
+        var entries = await SampleWebApp.DescribeDependenciesAsync(
+            string.Concat(choices),
+            """app.MapGet("/", (NpgsqlDataSource ships) => Modes.Current.Run(ships));""",
+            Types
+        );
+
+        Assert.Contains("GET /: Ships", entries, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(
         """

@@ -15,24 +15,27 @@ internal static class ContextWidening
             return WidenInputs(context, value => ReduceToType(value, scope));
         }
 
-        // An initializer needs the exact object that it fills, and a mapping helper needs its exact route.
-        var isInitializer = context.Body.Method is null or { MethodKind: MethodKind.Constructor };
-        var isConfigurationHelper =
-            context.StartupCondition is not null && context.Arguments.Append(context.This).Any(IsLibraryObject);
-
         // Every assignment in the callee combines this condition with others, which takes quadratic time in their sizes.
-        if (!isConfigurationHelper && context.StartupCondition is { } condition)
+        if (!IsConfigurationHelper(context) && context.StartupCondition is { } condition)
         {
             context = context with { StartupCondition = WidenIfLarge(condition) };
         }
 
-        if (contextCount < InterpreterLimits.MaxExactContexts || isInitializer || isConfigurationHelper)
+        if (contextCount < InterpreterLimits.MaxExactContexts || RequiresExactInputs(context))
         {
             return context;
         }
 
         return WidenInputs(context, value => WidenData(value, contextCount));
     }
+
+    /// <summary>An initializer needs the exact object that it fills, and a mapping helper needs its exact route.</summary>
+    public static bool RequiresExactInputs(CallingContext context) =>
+        context.Body.Method is null or { MethodKind: MethodKind.Constructor } || IsConfigurationHelper(context);
+
+    /// <summary>Returns true for startup code that receives a library's object, such as the service collection.</summary>
+    private static bool IsConfigurationHelper(CallingContext context) =>
+        context.StartupCondition is not null && (IsLibraryObject(context.This) || context.Arguments.Any(IsLibraryObject));
 
     /// <summary>
     /// Returns an unknown value in place of a receiver that cannot affect a body, so that more calls share a context.
@@ -93,21 +96,35 @@ internal static class ContextWidening
         List<(Instance Object, int Depth)>? objects = null;
         var nestedValueCount = 0;
         var isFound = Visit(value, depth: 0);
-        for (var index = 0; !isFound && index < objects?.Count; index++)
+        for (var index = 0; !IsDone() && index < objects?.Count; index++)
         {
-            var (instance, depth) = objects[index];
-            foreach (var content in instance.Contents)
-            {
-                if (isFound || nestedValueCount > InterpreterLimits.MaxSearchedValues)
-                {
-                    return isFound;
-                }
-
-                isFound = Visit(content, depth + 1);
-            }
+            VisitContents(objects[index].Object, objects[index].Depth + 1);
         }
 
         return isFound;
+
+        bool IsDone() => isFound || nestedValueCount > InterpreterLimits.MaxSearchedValues;
+
+        void VisitContents(Instance instance, int depth)
+        {
+            if (instance.HasMembers)
+            {
+                foreach (var member in instance.Members)
+                {
+                    if (IsDone())
+                    {
+                        return;
+                    }
+
+                    isFound = Visit(member.Value, depth);
+                }
+            }
+
+            for (var index = 0; !IsDone() && index < instance.Elements?.Count; index++)
+            {
+                isFound = Visit(instance.Elements[index].Value, depth);
+            }
+        }
 
         bool Visit(Value current, int depth)
         {

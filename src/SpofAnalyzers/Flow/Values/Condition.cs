@@ -100,6 +100,9 @@ internal sealed class Condition : IEquatable<Condition>
 
     public bool IsFalse => ReferenceEquals(this, False);
 
+    /// <summary>True if <see cref="TooComplex"/> stands for a part of the condition.</summary>
+    public bool IsWidened => DependsOn(VariableKind.Choice) && GetVariables().Contains(TooComplex._variable!);
+
     /// <summary>Returns the condition that a variable has a value.</summary>
     public static Condition CreateEqualityTest(ConditionVariable variable, string value = TrueText) =>
         CreateNode(variable, [(value, True)], False);
@@ -224,11 +227,33 @@ internal sealed class Condition : IEquatable<Condition>
         return Or(fact.Not()).IsTrue ? True : RemoveForcedVariables(fact);
     }
 
-    /// <summary>Returns the variables, outermost first. A variable can occur several times.</summary>
-    public IEnumerable<ConditionVariable> GetVariables() =>
-        _variable is null
-            ? []
-            : [_variable, .. _cases.SelectMany(@case => @case.Then.GetVariables()), .. _otherwise!.GetVariables()];
+    /// <summary>Returns the distinct variables, outermost first.</summary>
+    public List<ConditionVariable> GetVariables()
+    {
+        List<ConditionVariable> variables = [];
+        Visit(this);
+        return variables;
+
+        void Visit(Condition node)
+        {
+            if (node._variable is null)
+            {
+                return;
+            }
+
+            if (!variables.Contains(node._variable))
+            {
+                variables.Add(node._variable);
+            }
+
+            foreach (var (_, then) in node._cases)
+            {
+                Visit(then);
+            }
+
+            Visit(node._otherwise!);
+        }
+    }
 
     /// <summary>Returns the disjunctive normal form: the condition holds if all terms of one conjunction hold.</summary>
     public IEnumerable<ConditionTerm[]> GetConjunctions()
@@ -402,7 +427,7 @@ internal sealed class Condition : IEquatable<Condition>
     private Condition RemoveForcedVariables(Condition fact)
     {
         var result = this;
-        foreach (var variable in GetVariables().Distinct().Where(variable => variable.Kind != VariableKind.Setting))
+        foreach (var variable in GetVariables().FindAll(variable => variable.Kind != VariableKind.Setting))
         {
             var holds = CreateEqualityTest(variable);
             var canHold = !fact.And(holds).IsFalse;

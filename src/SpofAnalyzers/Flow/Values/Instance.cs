@@ -79,7 +79,9 @@ internal sealed record Instance(ClosedType? Type) : Value
     /// <summary>For each member, the number of conditional assignments in startup code since the last certain one.</summary>
     public Dictionary<string, int> ConditionalAssignmentCounts => _conditionalAssignmentCounts ??= new(StringComparer.Ordinal);
 
-    public bool HasContents => _members is not null || Elements is not null;
+    public bool HasMembers => _members is not null;
+
+    public bool HasContents => HasMembers || Elements is not null;
 
     public IEnumerable<Value> Contents
     {
