@@ -123,7 +123,7 @@ internal sealed class WebServerReader(CallGraph graph, IReadOnlyList<EntryPointA
             where HealthMappings.MethodNames.Any(FileWordFilter.Get(tree, cancellationToken).MayMention)
             from call in HealthMappings.MethodNames.SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls)
             where !reached.Contains(call)
-            select compilation.GetSemanticModel(tree).GetOperation(call, cancellationToken);
+            select SemanticModels.Get(compilation, tree).GetOperation(call, cancellationToken);
         return operations.OfType<IInvocationOperation>().Where(HealthMappings.IsMapping);
     }
 

@@ -277,12 +277,17 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
     private void MergeOutage(NodeSummary summary, Outage outage, OutageDetails details, Condition condition)
     {
         var outages = summary.Outages;
-        if (outages.TryGetValue(outage, out var existing) && IsShorterEvidence(details, condition, existing))
+        var isNew = !outages.TryGetValue(outage, out var existing);
+        if (isNew)
+        {
+            existing = details with { Condition = Condition.False, LocalCondition = Condition.False };
+        }
+        else if (IsShorterEvidence(details, condition, existing))
         {
             outages[outage] = existing = existing with { Path = details.Path };
         }
 
-        if (existing is { LocalCondition.IsTrue: true } || condition.Equals(existing?.LocalCondition))
+        if (existing.LocalCondition.IsTrue || condition.Equals(existing.LocalCondition))
         {
             return;
         }
@@ -291,24 +296,24 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
             outage.MaxStrength == CallDependencyStrength.Unknown
             && outages.TryGetValue(outage with { MaxStrength = CallDependencyStrength.Hard }, out var hard)
             && hard.Condition.IsTrue;
-        var localCondition = existing?.LocalCondition.Or(condition) ?? condition;
-        if (isCovered || localCondition.Equals(existing?.LocalCondition) || (!graph.TrySpendSteps(1) && existing is not null))
+        var localCondition = existing.LocalCondition.Or(condition);
+        if (isCovered || localCondition.Equals(existing.LocalCondition) || (!graph.TrySpendSteps(1) && !isNew))
         {
             return;
         }
 
         // The existing condition is kept as an alternative, because the new one may have lost precision by being too complex.
-        var merged = localCondition.MergeChoices().Or(existing?.Condition ?? Condition.False);
-        var isChanged = !merged.Equals(existing?.Condition);
+        var merged = localCondition.MergeChoices().Or(existing.Condition);
+        var isChanged = !merged.Equals(existing.Condition);
         if (isChanged)
         {
             summary.LastChangeVersion = ++_version;
         }
 
-        var version = isChanged ? summary.LastChangeVersion : existing!.Version;
+        var version = isChanged ? summary.LastChangeVersion : existing.Version;
 
         // An unconditional path is the better evidence.
-        var evidence = existing is null || condition.IsTrue ? details : existing;
+        var evidence = condition.IsTrue ? details : existing;
         outages[outage] = evidence with { Condition = merged, LocalCondition = localCondition, Version = version };
     }
 
@@ -324,8 +329,9 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
     private List<(Outage Outage, OutageDetails Details)> GetOutagesAt(CallEdge edge, int since, RemoteDependency? server = null)
     {
         var (ordinary, fallback) = SplitByEarlierFailure(edge.Condition);
-        List<(Outage, OutageDetails)> outages = [];
-        foreach (var (incoming, details) in GetIncomingOutages(edge))
+        var candidates = GetIncomingOutages(edge);
+        var outages = new List<(Outage, OutageDetails)>(since < 0 && server is null ? candidates.Count : 0);
+        foreach (var (incoming, details) in candidates)
         {
             if (details.Version <= since || server?.IsSameServerAs(incoming.Dependency) == false)
             {
@@ -375,8 +381,8 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
         return (ordinary, afterFailure.And(ordinary.Not()));
     }
 
-    private IEnumerable<KeyValuePair<Outage, OutageDetails>> GetIncomingOutages(CallEdge edge) =>
-        edge.Callee is { } callee ? GetOutages(callee) : GetOutagesOfCall(edge);
+    private IReadOnlyCollection<KeyValuePair<Outage, OutageDetails>> GetIncomingOutages(CallEdge edge) =>
+        edge.Callee is { } callee ? GetOutages(callee) : GetOutagesOfCall(edge).ToList();
 
     private IEnumerable<KeyValuePair<Outage, OutageDetails>> GetOutagesOfCall(CallEdge edge)
     {

@@ -1,5 +1,6 @@
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Libraries;
+using Spof.Text;
 using SpofAnalyzers.Flow;
 
 namespace Spof.Code.Flow;
@@ -13,6 +14,8 @@ internal sealed class LibraryCallbackIntrinsics(CallGraph graph) : IIntrinsic
     private readonly Dictionary<(ClosedType Type, ClosedType? Contract), CallNode> _callbacks = [];
     private readonly Dictionary<ClosedType, CallNode> _creations = [];
     private readonly Dictionary<ClosedType, CallNode> _initializers = [];
+    private readonly Dictionary<ClosedType, ClosedType[]> _relatedTypes = [];
+    private readonly Dictionary<ClosedType, HashSet<string>> _methodNames = [];
 
     public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
@@ -102,21 +105,37 @@ internal sealed class LibraryCallbackIntrinsics(CallGraph graph) : IIntrinsic
             );
         }
 
-        var properties = type.Symbol.GetMembers().OfType<IPropertySymbol>().ToList();
-        var attributeTypes = properties
-            .Append<ISymbol>(type.Symbol)
-            .SelectMany(member => member.GetAttributes())
-            .SelectMany(attribute =>
-                attribute
-                    .ConstructorArguments.Where(argument => argument.Kind == TypedConstantKind.Type)
-                    .Select(argument => argument.Value as ITypeSymbol)
-                    .Append(attribute.AttributeClass)
-            );
-        foreach (var related in attributeTypes.Concat(isRecord ? properties.Select(property => property.Type) : []))
+        foreach (var related in _relatedTypes.GetOrAdd(type.Definition, FindRelatedTypes))
         {
-            // Without its type arguments, a type cannot lead to ever larger ones.
-            AddCallbacks(graph.Types.Close(related?.OriginalDefinition, bindings: null), contract: null, scope);
+            AddCallbacks(related, contract: null, scope);
         }
+    }
+
+    /// <summary>Returns the types that the attributes of a type name, and the types of the properties of a record.</summary>
+    private ClosedType[] FindRelatedTypes(ClosedType type)
+    {
+        var properties = type.Symbol.GetMembers().RemoveAll(member => member is not IPropertySymbol);
+        List<ITypeSymbol?> related = [];
+        foreach (var member in properties.Add(type.Symbol))
+        {
+            foreach (var attribute in member.GetAttributes())
+            {
+                var typeArguments = attribute.ConstructorArguments.Where(argument => argument.Kind == TypedConstantKind.Type);
+                related.AddRange(typeArguments.Select(argument => argument.Value as ITypeSymbol));
+                related.Add(attribute.AttributeClass);
+            }
+        }
+
+        if (type.Symbol.IsRecord)
+        {
+            related.AddRange(properties.Select(property => ((IPropertySymbol)property).Type));
+        }
+
+        // Without its type arguments, a type cannot lead to ever larger ones.
+        return
+        [
+            .. related.ConvertAll(symbol => graph.Types.Close(symbol?.OriginalDefinition, bindings: null)).OfType<ClosedType>(),
+        ];
     }
 
     private void AddCallbacks(Value? value, ClosedType? staticType, ClosedType? contract, CallScope scope)
@@ -148,32 +167,50 @@ internal sealed class LibraryCallbackIntrinsics(CallGraph graph) : IIntrinsic
     }
 
     /// <summary>Returns the methods that implement a type of the base class library, or the type of the parameter.</summary>
-    /// <remarks>Message handlers and service providers have models of their own.</remarks>
     private HashSet<IMethodSymbol> FindCallbacks(ClosedType type, ClosedType? contract)
     {
-        var declaredNames = type
-            .Supertypes.Where(owner => owner.IsSource)
-            .SelectMany(owner => owner.Symbol.GetMembers())
-            .Where(member => member is IMethodSymbol { IsImplicitlyDeclared: false })
-            .Select(member => MemberGroup.RemoveQualifier(member.Name))
-            .ToHashSet();
-        var callbacks =
-            from supertype in type.Supertypes
-            where supertype.IsSystem || supertype.Definition == contract?.Definition
-            where
-                supertype.Name
-                    is not (
-                        nameof(HttpMessageHandler)
-                        or nameof(DelegatingHandler)
-                        or nameof(HttpClientHandler)
-                        or nameof(IServiceProvider)
-                    )
-            from method in supertype.Symbol.GetMembers().OfType<IMethodSymbol>()
-            where declaredNames.Contains(method.Name) && MemberLookup.IsOverridable(method) && method.Name != "Finalize"
-            where supertype == contract || method.Name is not ("Dispose" or "DisposeAsync")
-            select graph.Members.FindTarget(type, method, supertype)?.Method;
-        return new(callbacks.OfType<IMethodSymbol>(), SymbolEqualityComparer.Default);
+        var owners = Array.FindAll(type.Supertypes, owner => owner.IsSource);
+        var declaredNames = Array.ConvertAll(owners, owner => _methodNames.GetOrAdd(owner.Definition, GetMethodNames));
+        var callbacks = new HashSet<IMethodSymbol>(SymbolEqualityComparer.Default);
+        foreach (var supertype in Array.FindAll(type.Supertypes, supertype => DeclaresCallbacks(supertype, contract)))
+        {
+            foreach (var method in supertype.DeclaredMethods)
+            {
+                if (
+                    Array.Exists(declaredNames, names => names.Contains(method.Name))
+                    && IsCallback(method, isInContract: supertype == contract)
+                    && graph.Members.FindTarget(type, method, supertype) is { } target
+                )
+                {
+                    callbacks.Add(target.Method);
+                }
+            }
+        }
+
+        return callbacks;
     }
+
+    private static HashSet<string> GetMethodNames(ClosedType type)
+    {
+        var methods = Array.FindAll(type.DeclaredMethods, method => !method.IsImplicitlyDeclared);
+        return [.. Array.ConvertAll(methods, method => MemberGroup.RemoveQualifier(method.Name))];
+    }
+
+    /// <remarks>Message handlers and service providers have models of their own.</remarks>
+    private static bool DeclaresCallbacks(ClosedType supertype, ClosedType? contract) =>
+        (supertype.IsSystem || supertype.Definition == contract?.Definition)
+        && supertype.Name
+            is not (
+                nameof(HttpMessageHandler)
+                or nameof(DelegatingHandler)
+                or nameof(HttpClientHandler)
+                or nameof(IServiceProvider)
+            );
+
+    private static bool IsCallback(IMethodSymbol method, bool isInContract) =>
+        MemberLookup.IsOverridable(method)
+        && method.Name != "Finalize"
+        && (isInContract || method.Name is not ("Dispose" or "DisposeAsync"));
 
     private void CallMethods(ClosedType type, Func<IMethodSymbol, bool> isCalled, CallScope scope)
     {

@@ -29,9 +29,7 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
         {
             ("Assembly", "GetExecutingAssembly") => new AssemblyValue(scope.Node.Context?.Body.Model.Compilation.AssemblyName),
             ("Assembly", "GetEntryAssembly") => new AssemblyValue(scope.Graph.Program.Compilations[0].AssemblyName),
-            ("Assembly", "GetAssembly") when call[0] is TypeValue type => new AssemblyValue(
-                type.Type.Symbol.ContainingAssembly?.Name
-            ),
+            ("Assembly", "GetAssembly") when call[0] is TypeValue type => new AssemblyValue(type.Type.AssemblyName),
             ("Assembly", _) when call.Receiver is not null => EvaluateOnAssembly(new(Name: null), call, scope),
             ("AppDomain", "GetAssemblies") => Instance.CreateSequence([new AssemblyValue(Name: null)]),
             ("Activator", "CreateInstance") => CreateInstance(call, scope),
@@ -74,10 +72,8 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
             return null;
         }
 
-        var types = scope
-            .Types.SourceTypes.Where(type => assembly.Name is null || type.Symbol.ContainingAssembly.Name == assembly.Name)
-            .ToList();
-        return types.Count == 0 ? Value.Unknown : Instance.CreateSequence(types.Select(type => new TypeValue(type)));
+        var types = Array.FindAll(scope.Types.SourceTypes, type => assembly.Name is null || type.AssemblyName == assembly.Name);
+        return types.IsEmpty ? Value.Unknown : ToSequence(types);
     }
 
     private static Value? EvaluateOnType(ClosedType type, EvaluatedCall call, CallScope scope)
@@ -93,7 +89,7 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
             "Name" => new Constant(symbol.MetadataName),
             "Namespace" => new Constant(symbol.ContainingNamespace?.ToDisplayString()),
             "FullName" when type.Arguments.IsEmpty => new Constant(symbol.ToDisplayString()),
-            "Assembly" => new AssemblyValue(symbol.ContainingAssembly?.Name),
+            "Assembly" => new AssemblyValue(type.AssemblyName),
             "GetTypeInfo" or "AsType" => call.Receiver,
             "BaseType" => type.BaseType is { } baseType ? new TypeValue(baseType) : Value.Null,
             "GetInterfaces" or "ImplementedInterfaces" => ToSequence(type.Supertypes.Skip(1).Where(IsInterface)),
@@ -173,7 +169,8 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
         }
 
         var found = type
-            .Supertypes.SelectMany(owner => owner.Symbol.GetAttributes().Where(_ => owner.IsSource))
+            .Supertypes.Where(owner => owner.IsSource && !owner.Symbol.GetAttributes().IsEmpty)
+            .SelectMany(owner => owner.Symbol.GetAttributes())
             .Where(attribute => scope.Types.Close(attribute.AttributeClass, null)?.IsSubtypeOf(attributeType) == true)
             .Select(attribute => AttributeValues.Instantiate(attribute, scope))
             .ToList();

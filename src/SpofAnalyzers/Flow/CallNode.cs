@@ -18,7 +18,8 @@ internal sealed record CallingContext(MethodBody Body, Value This, TypeBinding? 
     public bool IsFilter { get; init; }
 
     /// <summary>Returns the largest <see cref="Closure.Depth"/> among the inputs.</summary>
-    public int GetClosureDepth() => Closure.GetDepth(Arguments.Concat(Captures.Select(capture => capture.Item2)));
+    public int GetClosureDepth() =>
+        Math.Max(Arguments.GetMax(Closure.GetDepth), Captures.GetMax(capture => Closure.GetDepth(capture.Item2)));
 
     public override int GetHashCode()
     {
@@ -112,14 +113,24 @@ internal sealed class CallNode(int id, CallingContext? context)
         IsEvaluated = true;
         if (Edges.Count > 1)
         {
-            var distinct = Edges.GroupBy(edge => edge, SameCallComparer.Instance).Select(group => group.Last()).ToList();
-            Edges.Clear();
-            Edges.AddRange(distinct);
+            RemoveDuplicateEdges();
         }
 
         Edges.TrimExcess();
         // Only a failure pass evaluates a body again, and it starts at an edge.
         _allocations = Edges.Count == 0 ? null : _allocations;
+    }
+
+    private void RemoveDuplicateEdges()
+    {
+        var positions = new Dictionary<CallEdge, int>(Edges.Count, SameCallComparer.Instance);
+        for (var index = 0; index < Edges.Count; index++)
+        {
+            var edge = Edges[index];
+            Edges[positions.GetOrAdd(edge, _ => positions.Count)] = edge;
+        }
+
+        Edges.RemoveRange(positions.Count, Edges.Count - positions.Count);
     }
 
     /// <summary>Compares edges without the states at their calls.</summary>

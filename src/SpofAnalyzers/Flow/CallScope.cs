@@ -67,10 +67,10 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
         }
 
         // A null alternative is skipped: either the code checks for null first, or it fails for a reason other than an outage.
-        var results = new List<GuardedValue>();
-        foreach (var option in union.Alternatives.Where(option => option.Value != Value.Null))
+        var results = new List<GuardedValue>(union.Alternatives.Count);
+        foreach (var option in union.Alternatives)
         {
-            if (WithCondition(option.Condition) is { Condition.IsFalse: false } scope)
+            if (option.Value != Value.Null && WithCondition(option.Condition) is { Condition.IsFalse: false } scope)
             {
                 results.Add(option with { Value = evaluate(option.Value, scope) });
             }

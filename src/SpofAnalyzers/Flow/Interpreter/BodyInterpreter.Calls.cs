@@ -144,7 +144,9 @@ internal sealed partial class BodyInterpreter
     }
 
     private ClosedType[] CloseTypes(ImmutableArray<ITypeSymbol> types) =>
-        types.IsEmpty ? [] : [.. types.Select(type => CloseType(type) ?? CloseType(_graph.Program.UnknownTypeParameter)!)];
+        types.IsEmpty
+            ? []
+            : Array.ConvertAll(types.ToArray(), type => CloseType(type) ?? CloseType(_graph.Program.UnknownTypeParameter)!);
 
     private EvaluatedArgument CreateArgument(IOperation operation, int position, string? name) =>
         new(Evaluate(operation), position)
@@ -154,17 +156,29 @@ internal sealed partial class BodyInterpreter
             Operation = operation,
         };
 
-    private EvaluatedArgument[] DescribeArguments(ImmutableArray<IArgumentOperation> arguments, int offset = 0) =>
-        [
-            .. from argument in arguments
-            where argument.ArgumentKind != ArgumentKind.DefaultValue && argument.Parameter?.Ordinal >= offset
-            select new EvaluatedArgument(Value.Unknown, argument.Parameter!.Ordinal - offset)
+    private EvaluatedArgument[] DescribeArguments(ImmutableArray<IArgumentOperation> arguments, int offset = 0)
+    {
+        var described = new List<EvaluatedArgument>(arguments.Length);
+        foreach (var argument in arguments)
+        {
+            if (
+                argument is { ArgumentKind: not ArgumentKind.DefaultValue, Parameter: { } parameter }
+                && parameter.Ordinal >= offset
+            )
             {
-                Name = argument.Parameter.Name,
-                Type = GetStaticType(argument.Value),
-                Operation = argument.Value,
-            },
-        ];
+                described.Add(
+                    new(Value.Unknown, parameter.Ordinal - offset)
+                    {
+                        Name = parameter.Name,
+                        Type = GetStaticType(argument.Value),
+                        Operation = argument.Value,
+                    }
+                );
+            }
+        }
+
+        return [.. described];
+    }
 
     /// <summary>Returns the description of a call, which is created once for all contexts.</summary>
     private EvaluatedCall GetTemplate(IOperation operation)

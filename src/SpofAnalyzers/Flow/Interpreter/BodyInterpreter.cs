@@ -93,9 +93,9 @@ internal sealed partial class BodyInterpreter
         }
 
         var parameters = context.Body.Method?.Parameters ?? ImmutableArray<IParameterSymbol>.Empty;
-        foreach (var parameter in parameters.Take(context.Arguments.Count))
+        foreach (var parameter in parameters)
         {
-            if (!context.Body.Captured.IsReassignedAfterCapture(parameter))
+            if (parameter.Ordinal < context.Arguments.Count && !context.Body.Captured.IsReassignedAfterCapture(parameter))
             {
                 state = state.Set(parameter, context.Arguments[parameter.Ordinal]);
             }
@@ -117,7 +117,7 @@ internal sealed partial class BodyInterpreter
             return outcome is null ? Value.Unknown : new AbortedResult(outcome);
         }
 
-        return Union.Create(_results.Where(result => result.Value is not AbortedResult));
+        return Union.Create(_results.FindAll(result => result.Value is not AbortedResult));
     }
 
     private void RunWorklist(BlockWorklist worklist)

@@ -12,7 +12,11 @@ internal sealed class CollectionIntrinsics : IIntrinsic
         foreach (var (option, condition) in value.GetAlternatives())
         {
             var knownElements = (option as Instance)?.Elements ?? [];
-            elements.AddRange(knownElements.Select(element => element with { Condition = element.Condition.And(condition) }));
+            elements.AddRange(
+                condition.IsTrue
+                    ? knownElements
+                    : knownElements.ConvertAll(element => element with { Condition = element.Condition.And(condition) })
+            );
             if (!AreAllElementsKnown(option, scope) && option != Value.Null && !elements.Contains(UnknownElement))
             {
                 elements.Add(UnknownElement);

@@ -91,13 +91,15 @@ internal static class LibraryCalls
             var argument in Array.FindAll(call.Arguments, argument => MayHoldDelegate(argument) && !IsExpressionTree(argument))
         )
         {
-            var values = argument.Value is Instance { Elements: { } elements } ? elements.Select(e => e.Value) : [argument.Value];
+            var values = argument.Value is Instance { Elements: { } elements }
+                ? elements.ConvertAll(e => e.Value)
+                : [argument.Value];
             if (argument is { Value.IsUnknown: true, Type.Symbol.TypeKind: TypeKind.Delegate, Operation: { } expression })
             {
                 scope.Graph.Dispatcher.Delegates.AddUnresolvedInvocation(expression.Syntax.GetLastToken().ValueText, scope);
             }
 
-            foreach (var function in values.Where(EvaluatedCall.IsFunction).ToList())
+            foreach (var function in values.FindAll(EvaluatedCall.IsFunction))
             {
                 result = scope.Invoke(function, arguments);
             }

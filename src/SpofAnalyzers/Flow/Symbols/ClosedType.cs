@@ -108,6 +108,12 @@ internal sealed class ClosedType
     /// <summary>The cached results of <see cref="MemberLookup.FindByName"/>.</summary>
     public Dictionary<string, IEnumerable<ClosedMethod>> MethodsByName => field ??= [];
 
+    /// <summary>The methods and accessors that the type itself declares.</summary>
+    public IMethodSymbol[] DeclaredMethods => field ??= Definition == this ? FindDeclaredMethods() : Definition.DeclaredMethods;
+
+    /// <summary>The name of the assembly that declares the type; null for an array.</summary>
+    public string? AssemblyName => field ??= Symbol.ContainingAssembly?.Name;
+
     /// <summary>Returns the shared placeholder that represents any object of the type.</summary>
     public Instance GetPlaceholder(bool isExact)
     {
@@ -135,7 +141,7 @@ internal sealed class ClosedType
     public bool HasName(string fullName)
     {
         var start = fullName.LastIndexOf('.') + 1;
-        return Name == fullName.Substring(start)
+        return fullName.AsSpan(start).SequenceEqual(Name.AsSpan())
             && (IsMissing || start == 0 || Symbol.ContainingNamespace?.ToDisplayString() == fullName.Substring(0, start - 1));
     }
 
@@ -201,6 +207,20 @@ internal sealed class ClosedType
         );
     }
 
+    private IMethodSymbol[] FindDeclaredMethods()
+    {
+        List<IMethodSymbol> methods = [];
+        foreach (var member in Symbol.GetMembers())
+        {
+            if (member is IMethodSymbol method)
+            {
+                methods.Add(method);
+            }
+        }
+
+        return [.. methods];
+    }
+
     private ClosedType[] FindSupertypes()
     {
         var supertypes = new List<ClosedType>();
@@ -213,8 +233,13 @@ internal sealed class ClosedType
         for (var index = 0; index < supertypes.Count && supertypes.Count < InterpreterLimits.MaxTypeSize; index++)
         {
             var type = supertypes[index];
-            var interfaces = type.Symbol.Interfaces.Select(contract => _table.Close(contract, type.Bindings));
-            supertypes.AddRange([.. interfaces.OfType<ClosedType>().Except(supertypes)]);
+            foreach (var symbol in type.Symbol.Interfaces)
+            {
+                if (_table.Close(symbol, type.Bindings) is { } contract && !supertypes.Contains(contract))
+                {
+                    supertypes.Add(contract);
+                }
+            }
         }
 
         return [.. supertypes];

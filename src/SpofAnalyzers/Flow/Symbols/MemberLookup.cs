@@ -18,12 +18,10 @@ internal sealed class MemberLookup(TypeTable types)
 
     /// <summary>Returns the methods in source with the given name, most derived first. Overridden methods are left out.</summary>
     public static IEnumerable<ClosedMethod> FindByName(ClosedType type, string name) =>
-        type.MethodsByName.GetOrAdd(name, _ =>
-            GetMethods(type, owner => owner.Symbol.GetMembers(name).Concat(GetExplicitImplementations(owner, name)))
-        );
+        type.MethodsByName.GetOrAdd(name, _ => GetMethods(type, owner => FindDeclaredMethods(owner, name)));
 
     /// <summary>Returns the source methods that a class declares or inherits. Overridden methods are left out.</summary>
-    public static IEnumerable<ClosedMethod> GetMethods(ClosedType type) => GetMethods(type, owner => owner.Symbol.GetMembers());
+    public static IEnumerable<ClosedMethod> GetMethods(ClosedType type) => GetMethods(type, owner => owner.DeclaredMethods);
 
     /// <summary>Returns the field or property with the given name that is declared in source, or null if there is none.</summary>
     public static ISymbol? FindValueMember(ClosedType type, string name) =>
@@ -52,32 +50,38 @@ internal sealed class MemberLookup(TypeTable types)
         return owner is null ? null : new(method.OriginalDefinition, owner);
     }
 
-    private static IEnumerable<ClosedMethod> GetMethods(ClosedType type, Func<ClosedType, IEnumerable<ISymbol>> getMembers)
+    private static List<ClosedMethod> GetMethods(ClosedType type, Func<ClosedType, IMethodSymbol[]> getDeclared)
     {
-        var found = new List<ClosedMethod>();
-        foreach (var owner in type.Supertypes.Where(owner => owner.IsSource && (!owner.IsInterface || type.IsInterface)))
+        List<ClosedMethod> found = [];
+        foreach (var owner in Array.FindAll(type.Supertypes, owner => owner.IsSource && (!owner.IsInterface || type.IsInterface)))
         {
-            var visible = getMembers(owner)
-                .OfType<IMethodSymbol>()
-                .Where(method =>
-                    !found.Exists(derived => derived.Method.Name == method.Name && Overrides(derived.Method, method))
-                );
-            found.AddRange([.. visible.Select(method => new ClosedMethod(method, owner))]);
+            var derivedCount = found.Count;
+            foreach (var method in getDeclared(owner))
+            {
+                var name = method.Name;
+                if (
+                    found.FindIndex(0, derivedCount, derived => derived.Method.Name == name && Overrides(derived.Method, method))
+                    < 0
+                )
+                {
+                    found.Add(new(method, owner));
+                }
+            }
         }
 
         return found;
     }
 
-    private static IEnumerable<ISymbol> GetExplicitImplementations(ClosedType owner, string name) =>
-        owner.Symbol.Interfaces.IsEmpty && owner.BaseType?.IsMissing != true
-            ? []
-            : owner
-                .Symbol.GetMembers()
-                .Where(member =>
-                    member.Name.Length > name.Length
-                    && member.Name[member.Name.Length - name.Length - 1] == '.'
-                    && member.Name.EndsWith(name, StringComparison.Ordinal)
-                );
+    /// <summary>Returns the methods of one type that have a name, followed by its explicit implementations of that name.</summary>
+    private static IMethodSymbol[] FindDeclaredMethods(ClosedType owner, string name)
+    {
+        var suffix = "." + name;
+        return
+        [
+            .. Array.FindAll(owner.DeclaredMethods, method => method.Name == name),
+            .. Array.FindAll(owner.DeclaredMethods, method => method.Name.EndsWith(suffix, StringComparison.Ordinal)),
+        ];
+    }
 
     private static bool Overrides(IMethodSymbol method, IMethodSymbol other)
     {

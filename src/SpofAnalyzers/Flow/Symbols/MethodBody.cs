@@ -41,9 +41,15 @@ internal sealed class MethodBody
         _canReturn = FindReturningBlocks(graph);
         _isConditional = FindConditionalBlocks(graph);
         _hasHandlers = [.. graph.Blocks.Select(block => BodyInterpreter.GetHandlers(block).Any())];
-        foreach (var capture in graph.Blocks.SelectMany(block => block.Operations).OfType<IFlowCaptureOperation>())
+        foreach (var block in graph.Blocks)
         {
-            _captureSources[capture.Id] = capture.Value;
+            foreach (var operation in block.Operations)
+            {
+                if (operation is IFlowCaptureOperation capture)
+                {
+                    _captureSources[capture.Id] = capture.Value;
+                }
+            }
         }
     }
 

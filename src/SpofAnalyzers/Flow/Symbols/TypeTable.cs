@@ -83,17 +83,8 @@ internal sealed class TypeTable
     }
 
     /// <summary>Returns a generic type with other type arguments.</summary>
-    public ClosedType Construct(ClosedType type, IEnumerable<ClosedType> arguments)
-    {
-        ClosedType[] list = [.. arguments.Select(LimitSize)];
-        if (list.IsEmpty)
-        {
-            return type.Definition;
-        }
-
-        var key = (type.Definition, new ValueList<ClosedType>(list));
-        return _constructed.GetOrAdd(key, _ => new(this, _typeCount++, type.Symbol, type.Definition, list));
-    }
+    public ClosedType Construct(ClosedType type, IEnumerable<ClosedType> arguments) =>
+        Intern(type, [.. arguments.Select(LimitSize)]);
 
     /// <summary>Returns a type by its full metadata name, as a missing type if no project references it.</summary>
     public ClosedType GetByName(string fullName) => _byName.GetOrAdd(fullName, name =>
@@ -161,8 +152,8 @@ internal sealed class TypeTable
             _ => type is ITypeParameterSymbol,
         };
 
-    private static IEnumerable<ITypeSymbol> GetTypeArguments(INamedTypeSymbol? type) =>
-        type is null ? [] : GetTypeArguments(type.ContainingType).Concat(type.TypeArguments);
+    private static ImmutableArray<ITypeSymbol> GetTypeArguments(INamedTypeSymbol type) =>
+        type.ContainingType is { } outer ? GetTypeArguments(outer).AddRange(type.TypeArguments) : type.TypeArguments;
 
     private static string GetKey(ITypeSymbol definition) =>
         definition switch
@@ -252,12 +243,23 @@ internal sealed class TypeTable
             } => Close(attribute, bindings),
             IArrayTypeSymbol array => Construct(GetDefinition(symbol), [CloseArgument(array.ElementType, bindings)]),
             INamedTypeSymbol { IsUnboundGenericType: true } => Close(symbol.OriginalDefinition, null),
-            INamedTypeSymbol named => Construct(
-                GetDefinition(named.OriginalDefinition),
-                GetTypeArguments(named).Select(argument => CloseArgument(argument, bindings))
-            ),
+            INamedTypeSymbol named => Intern(GetDefinition(named.OriginalDefinition), CloseArguments(named, bindings)),
             _ => null,
         };
+
+    private ClosedType Intern(ClosedType type, ClosedType[] arguments)
+    {
+        if (arguments.IsEmpty)
+        {
+            return type.Definition;
+        }
+
+        var key = (type.Definition, new ValueList<ClosedType>(arguments));
+        return _constructed.GetOrAdd(key, _ => new(this, _typeCount++, type.Symbol, type.Definition, arguments));
+    }
+
+    private ClosedType[] CloseArguments(INamedTypeSymbol type, TypeBinding? bindings) =>
+        Array.ConvertAll(GetTypeArguments(type).ToArray(), argument => LimitSize(CloseArgument(argument, bindings)));
 
     private ClosedType CloseArgument(ITypeSymbol argument, TypeBinding? bindings) =>
         Close(argument, bindings) ?? GetUnknownArgument();

@@ -178,7 +178,7 @@ internal sealed record Union(ValueList<GuardedValue> Alternatives) : Value
             return shared;
         }
 
-        var merged = new List<GuardedValue>();
+        var merged = new List<GuardedValue>(list.Count);
         Dictionary<Value, int>? positions = null;
         for (var index = 0; index < list.Count; index++)
         {
@@ -292,15 +292,16 @@ internal sealed record Closure(MethodBody Body, Value This, TypeBinding? Types, 
     : Function(Body.Method!)
 {
     /// <summary>The length of the longest chain of closures that capture each other, starting with this one.</summary>
-    public int Depth { get; } = 1 + GetDepth(Captures.Select(capture => capture.Item2));
+    public int Depth { get; } = 1 + Captures.GetMax(capture => GetDepth(capture.Item2));
 
-    /// <summary>Returns the largest <see cref="Depth"/> among values; 0 if none is a closure.</summary>
-    public static int GetDepth(IEnumerable<Value> values) =>
-        values
-            .SelectMany(value => value.GetAlternatives())
-            .Select(option => (option.Value as Closure)?.Depth ?? 0)
-            .DefaultIfEmpty()
-            .Max();
+    /// <summary>Returns the largest <see cref="Depth"/> among the alternatives of a value; 0 if none is a closure.</summary>
+    public static int GetDepth(Value value) =>
+        value switch
+        {
+            Closure closure => closure.Depth,
+            Union union => union.Alternatives.GetMax(option => GetDepth(option.Value)),
+            _ => 0,
+        };
 }
 
 /// <summary>A delegate that was created from a method.</summary>

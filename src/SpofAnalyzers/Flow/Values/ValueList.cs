@@ -29,6 +29,18 @@ internal sealed class ValueList<T>(T[] items) : IReadOnlyList<T>, IEquatable<Val
 
     public ValueList<T> Map(Converter<T, T> map) => Count == 0 ? this : new(Array.ConvertAll(_items, map));
 
+    /// <summary>Returns the largest size among the items; 0 for an empty list.</summary>
+    public int GetMax(Func<T, int> getSize)
+    {
+        var max = 0;
+        foreach (var item in _items)
+        {
+            max = Math.Max(max, getSize(item));
+        }
+
+        return max;
+    }
+
     public bool Equals(ValueList<T>? other)
     {
         if (ReferenceEquals(this, other))
@@ -51,7 +63,13 @@ internal sealed class ValueList<T>(T[] items) : IReadOnlyList<T>, IEquatable<Val
     {
         if (_hash == 0)
         {
-            _hash = _items.Aggregate(1, static (hash, item) => Hash.Combine(hash, item.GetHashCode()));
+            var hash = 1;
+            foreach (var item in _items)
+            {
+                hash = Hash.Combine(hash, item.GetHashCode());
+            }
+
+            _hash = hash;
         }
 
         return _hash;
