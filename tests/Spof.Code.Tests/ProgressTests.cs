@@ -10,26 +10,6 @@ public sealed class ProgressTests
     }
 
     [Theory]
-    [InlineData("1", 18)]
-    [InlineData("builder.Services", 41)]
-    public async Task Only_a_configuration_helper_has_a_context_for_each_of_many_settings(string argument, int contexts)
-    {
-        var calls = Enumerable
-            .Range(0, 40)
-            .Select(index => $"""if (builder.Configuration["Mode{index}"] == "on") F({argument});""");
-        var code =
-            $"var builder = Microsoft.AspNetCore.Builder.WebApplication.CreateBuilder(); {string.Concat(calls)} static object F(object value) => value;";
-        using var repository = new Repository()
-            .AddFile("A/A.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web" />""")
-            .AddFile("A/Program.cs", code);
-        var steps = new ProgressRecorder();
-
-        await new CodeReader().ReadAsync(new() { RootPath = repository.Root }, steps, TestContext.Current.CancellationToken);
-
-        Assert.Equal(contexts, steps[^1].CallGraph!.Contexts);
-    }
-
-    [Theory]
     [InlineData("static int F(int n) => 1;", 2)]
     [InlineData("static int F(int n) => n;", 4)]
     public async Task Calls_share_a_context_unless_the_callee_reads_their_argument(string method, int contexts)

@@ -8,12 +8,6 @@ internal static class MetadataReferenceCache
 {
     private static readonly Dictionary<(string Path, DateTime Written), WeakReference<MetadataReference>> ReferencesByFile = [];
 
-    private static readonly string[] ImmutableFolders =
-    [
-        Path.GetDirectoryName(BundledLibraries.IndexPath)!,
-        .. SdkLocation.GetDotnetFolders(),
-    ];
-
     /// <summary>Returns the reference to the assembly at a full path.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static MetadataReference Load(string path)
@@ -26,19 +20,11 @@ internal static class MetadataReferenceCache
         {
             if (!ReferencesByFile.TryGetValue(key, out var cached) || !cached.TryGetTarget(out var reference))
             {
-                reference = Create(path);
+                reference = MetadataReference.CreateFromFile(path);
                 ReferencesByFile[key] = new(reference);
             }
 
             return reference;
         }
     }
-
-    /// <summary>
-    /// Maps the assemblies of the tool and the SDK into memory, and copies the others, which a build may replace.
-    /// </summary>
-    private static PortableExecutableReference Create(string path) =>
-        ImmutableFolders.Any(folder => ScanRoot.IsSameOrUnder(folder, path))
-            ? AssemblyMetadata.CreateFromFile(path).GetReference(filePath: path)
-            : MetadataReference.CreateFromFile(path);
 }

@@ -139,11 +139,6 @@ internal sealed class CallGraph
         if (!_nodes.TryGetValue(context, out var node))
         {
             context = ContextWidening.Widen(context, usage.ContextCount, usage.CountRecursion(context), scope);
-            if (!ContextWidening.RequiresExactInputs(context) && !usage.TryAddStartupCondition(context.StartupCondition))
-            {
-                context = context with { StartupCondition = Condition.TooComplex };
-            }
-
             if (!_nodes.TryGetValue(context, out node))
             {
                 _nodes.Add(context, node = new(++_nodeCount, context));
@@ -239,29 +234,10 @@ internal sealed class CallGraph
 
     private sealed class BodyUsage
     {
-        private HashSet<Condition>? _startupConditions;
-
         public int ContextCount { get; set; }
 
         /// <summary>The contexts in which the body is on the stack.</summary>
         public Stack<CallingContext> Activations { get; } = [];
-
-        /// <summary>Records a condition under which startup code calls the body. Returns false if there are too many.</summary>
-        public bool TryAddStartupCondition(Condition? condition)
-        {
-            if (condition is null or { IsTrue: true } or { IsFalse: true })
-            {
-                return true;
-            }
-
-            _startupConditions ??= [];
-            if (_startupConditions.Count < InterpreterLimits.MaxStartupConditions)
-            {
-                _startupConditions.Add(condition);
-            }
-
-            return _startupConditions.Contains(condition);
-        }
 
         /// <summary>
         /// Returns the recursion depth of a call to the body. A pipeline of nested closures, such as middleware, does not count

@@ -59,7 +59,4 @@ internal static class InterpreterLimits
 
     /// <summary>The number of nodes in the condition of a startup call or assignment before its branches are merged.</summary>
     public const int MaxStartupConditionSize = 64;
-
-    /// <summary>The number of conditions under which startup code calls a method before further ones count as unknown.</summary>
-    public const int MaxStartupConditions = 16;
 }

@@ -10,13 +10,11 @@ public sealed class StartupTests
         """;
 
     [Fact]
-    public async Task An_assignment_under_one_of_many_settings_does_not_erase_an_earlier_one()
+    public async Task An_assignment_under_one_of_many_unknown_conditions_does_not_erase_an_earlier_one()
     {
         var choices = Enumerable
             .Range(0, 24)
-            .Select(index =>
-                $"""if (settings["Mode{index}"] == "on") Modes.Select(new {(index == 20 ? "Stored" : "Mode")}());"""
-            );
+            .Select(index => $"""if (File.Exists("{index}")) Modes.Select(new {(index == 20 ? "Stored" : "Mode")}());""");
         const string Types = """
             public class Mode { public virtual object Run(NpgsqlDataSource ships) => 0; }
             public class Stored : Mode { public override object Run(NpgsqlDataSource ships) => ships.CountAsync(); }

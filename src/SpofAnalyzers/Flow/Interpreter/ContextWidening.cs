@@ -15,27 +15,24 @@ internal static class ContextWidening
             return WidenInputs(context, value => ReduceToType(value, scope));
         }
 
+        // An initializer needs the exact object that it fills, and a mapping helper needs its exact route.
+        var isInitializer = context.Body.Method is null or { MethodKind: MethodKind.Constructor };
+        var isConfigurationHelper =
+            context.StartupCondition is not null && context.Arguments.Append(context.This).Any(IsLibraryObject);
+
         // Every assignment in the callee combines this condition with others, which takes quadratic time in their sizes.
-        if (!IsConfigurationHelper(context) && context.StartupCondition is { } condition)
+        if (!isConfigurationHelper && context.StartupCondition is { } condition)
         {
             context = context with { StartupCondition = WidenIfLarge(condition) };
         }
 
-        if (contextCount < InterpreterLimits.MaxExactContexts || RequiresExactInputs(context))
+        if (contextCount < InterpreterLimits.MaxExactContexts || isInitializer || isConfigurationHelper)
         {
             return context;
         }
 
         return WidenInputs(context, value => WidenData(value, contextCount));
     }
-
-    /// <summary>An initializer needs the exact object that it fills, and a mapping helper needs its exact route.</summary>
-    public static bool RequiresExactInputs(CallingContext context) =>
-        context.Body.Method is null or { MethodKind: MethodKind.Constructor } || IsConfigurationHelper(context);
-
-    /// <summary>Returns true for startup code that receives a library's object, such as the service collection.</summary>
-    private static bool IsConfigurationHelper(CallingContext context) =>
-        context.StartupCondition is not null && (IsLibraryObject(context.This) || context.Arguments.Any(IsLibraryObject));
 
     /// <summary>
     /// Returns an unknown value in place of a receiver that cannot affect a body, so that more calls share a context.
