@@ -31,6 +31,23 @@ public sealed class BudgetTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    public void A_canceled_unit_cancels_its_parallel_loop_instead_of_failing_it()
+    {
+        using var stop = new CancellationTokenSource();
+        var options = new ParallelOptions { CancellationToken = stop.Token };
+
+        Assert.Throws<OperationCanceledException>(() =>
+            Parallel.For(0, 1, options, _ => new ScanBudget().RunUnit(Project, "binding", Cancel, stop.Token))
+        );
+
+        void Cancel(CancellationToken token)
+        {
+            stop.Cancel();
+            token.ThrowIfCancellationRequested();
+        }
+    }
+
+    [Fact]
     public async Task Generic_recursion_is_unknown_in_its_program_only()
     {
         using var repository = new Repository()

@@ -144,6 +144,11 @@ public sealed class ScanBudget
             task.GetAwaiter().GetResult();
             return null;
         }
+        catch (Exception e) when (cancellationToken.IsCancellationRequested && InternalErrors.IsCancellation(e))
+        {
+            // A parallel loop treats a cancellation with another token, such as the linked one, as a failure.
+            throw new OperationCanceledException(cancellationToken);
+        }
         catch (Exception) when (monitored.ExceededLimit is { } limit)
         {
             return CreateGap(position, limit);
