@@ -152,7 +152,8 @@ internal sealed class EntryDependencyResolver
             var isOnlyCalledAtStart = DaprEdges.IsDaprCall(dependency)
                 ? uses.Length > 0
                 : isRequiredAtStartup && IsUsedOnlyByExplicitCalls(dependency);
-            if (isOnlyCalledAtStart && Array.Exists(_entries, e => e.Kind != EntryKind.Startup))
+            var hasWorkAfterStartup = Array.Exists(_entries, e => e.Kind != EntryKind.Startup);
+            if (isOnlyCalledAtStart && hasWorkAfterStartup)
             {
                 return dependency with { Phase = UsagePhases.Startup };
             }
@@ -162,7 +163,14 @@ internal sealed class EntryDependencyResolver
                 return MarkAsUncalled(dependency);
             }
 
-            return _calledTechnologies.Count == 0 ? dependency : WeakenUnreached(dependency, [.. uses.Select(use => use.Need)]);
+            var isOptionalStartupCall =
+                hasWorkAfterStartup
+                && IsUsedOnlyByExplicitCalls(dependency)
+                && uses.Length > 0
+                && Array.TrueForAll(uses, use => use.Need.Level == DependencyStrength.Soft);
+            return _calledTechnologies.Count == 0 && !isOptionalStartupCall
+                ? dependency
+                : WeakenUnreached(dependency, [.. uses.Select(use => use.Need)]);
         }
 
         var (_, strongest) = usesAfterStartup.MaxBy(n => n.Need.Level);

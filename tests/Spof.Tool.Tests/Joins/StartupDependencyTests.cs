@@ -8,6 +8,24 @@ public sealed class StartupDependencyTests
     private const string Page = """app.MapGet("/", () => "open");""";
 
     [Theory]
+    [InlineData("on", true)]
+    [InlineData("off", false)]
+    public async Task A_startup_call_that_a_setting_turns_off_is_no_single_point_of_failure(string mode, bool isReported)
+    {
+        var system = new SmallSystem()
+            .AddProgram(
+                "desk",
+                """if (builder.Configuration["Import"] == "on") await new HttpClient().GetStringAsync("https://api.stripe.com");""",
+                """app.MapGet("/", () => "open");"""
+            )
+            .Deploy("desk", 2, SmallSystem.FormatVariable("Import", mode));
+
+        var findings = await system.GetSinglePointsAsync();
+
+        Assert.Equal(isReported, findings.Any(finding => finding.NodeName == "api.stripe.com"));
+    }
+
+    [Theory]
     [InlineData(Page, UsagePhases.Startup)]
     [InlineData("""app.MapGet("/", () => client.GetStringAsync("/today"));""", UsagePhases.Startup | UsagePhases.Request)]
     public async Task A_call_of_startup_code_is_required_to_start(string routes, UsagePhases expected)
