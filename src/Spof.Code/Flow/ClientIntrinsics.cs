@@ -500,8 +500,11 @@ internal sealed class ClientIntrinsics : IIntrinsic
             ExpressionStatementSyntax => true,
             AwaitExpressionSyntax or AssignmentExpressionSyntax { Left: IdentifierNameSyntax { Identifier.ValueText: "_" } } =>
                 IsResultDiscarded(expression.Parent),
-            MemberAccessExpressionSyntax { Name.Identifier.ValueText: nameof(Task.ConfigureAwait), Parent: { } call } =>
-                IsResultDiscarded(call),
+            MemberAccessExpressionSyntax
+            {
+                Name.Identifier.ValueText: "ConfigureAwait" or "Wait" or "GetAwaiter" or "GetResult",
+                Parent: { } call
+            } => IsResultDiscarded(call),
             _ => false,
         };
 

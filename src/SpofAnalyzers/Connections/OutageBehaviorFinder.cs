@@ -42,7 +42,17 @@ internal sealed class OutageBehaviorFinder(Library library, FactContext context,
     /// <summary>Returns true for code such as <c>new WriteConcern("majority")</c>.</summary>
     private bool SpecifiesMajorityByName() =>
         FindMentions(library.MajorityAcknowledgments.SelectMany(member => member.SimpleTypes))
-            .SelectMany(mention => mention.Ancestors().TakeWhile(node => node is ExpressionSyntax or VariableDeclarationSyntax))
+            .SelectMany(mention =>
+                mention
+                    .Ancestors()
+                    .TakeWhile(node =>
+                        node
+                            is ExpressionSyntax
+                                or VariableDeclarationSyntax
+                                or MethodDeclarationSyntax
+                                or PropertyDeclarationSyntax
+                    )
+            )
             .SelectMany(node => node.DescendantNodes().OfType<ArgumentSyntax>())
             .Select(argument => SourceOperations.Get(context).GetOperation(argument.Expression, cancellationToken))
             .OfType<IOperation>()

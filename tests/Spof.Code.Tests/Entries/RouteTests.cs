@@ -6,6 +6,7 @@ public sealed class RouteTests
     [Theory]
     [InlineData("<Count />", "Count.razor", "", " Ships")]
     [InlineData("<Count />", "Count.razor", "@typeparam T", " Ships")]
+    [InlineData("<Count />", "Count.razor", "@typeparam T", " Ships", "namespace Harbour { public class Count; }")]
     [InlineData("<Parts.Count />", "Parts/Count.razor", "", " Ships")]
     [InlineData("<Count />", "Parts/Count.razor", "", "")]
     [InlineData("<LibraryButton />", "Count.razor", "", "")]
@@ -13,13 +14,14 @@ public sealed class RouteTests
         string tag,
         string path,
         string directive,
-        string expected
+        string expected,
+        string code = ""
     )
     {
         var entries = await SampleWebApp.DescribeDependenciesAsync(
             "",
             "app.MapRazorComponents<Harbour.Board>();",
-            "",
+            code,
             ("Board.razor", "@page \"/board\"\n" + tag),
             (
                 path,

@@ -128,6 +128,7 @@ public sealed class FailoverTests
     [InlineData(false, """StringSet("a", "b", null, When.NotExists)""", "grant its locks again")]
     [InlineData(false, """StringSet("a", "b", null, When.Exists)""", null)]
     [InlineData(false, """StringSet("a", "b", null, When.NotExists)""", null, "_ =")]
+    [InlineData(false, """StringSetAsync("a", "b", null, When.NotExists).Wait()""", null, "")]
     [InlineData(false, """StringSetAsync("a", "b", null, When.NotExists).ConfigureAwait(false)""", null, "await")]
     public async Task A_second_Redis_server_helps_only_some_operations(
         bool isReplica,
@@ -160,6 +161,7 @@ public sealed class FailoverTests
     [InlineData("members: 3", "w=2", null)]
     [InlineData("members: 2, arbiters: 1", "w=1", "holds no data", """.Acknowledge("majority")""")]
     [InlineData("members: 2, arbiters: 1", "w=1", "holds no data", ".Acknowledge()")]
+    [InlineData("members: 2, arbiters: 1", "w=1", "holds no data", """.WithWriteConcern(Writes.Create("majority"))""")]
     [InlineData("members: 2, arbiters: 1", "w=1", null, """.Acknowledge("rack")""")]
     [InlineData("members: 2, arbiters: 1", "w=1", "holds no data", """.WithWriteConcern(new WriteConcern("major" + "ity"))""")]
     [InlineData(
@@ -186,7 +188,8 @@ public sealed class FailoverTests
                 """
 public static class Writes
 {
-    public static IMongoCollection<string> Acknowledge(this IMongoCollection<string> items, string mode = "majority")
+    public static WriteConcern Create(string mode) => new(mode);
+                    public static IMongoCollection<string> Acknowledge(this IMongoCollection<string> items, string mode = "majority")
     {
         var chosen = mode;
         return items.WithWriteConcern(new WriteConcern(chosen));

@@ -143,7 +143,7 @@ internal sealed class RazorViewRenderer(CallGraph graph) : IIntrinsic
         var name = MemberGroup.RemoveQualifier(tag);
         var arities = graph
             .Types.GetSubclasses(name)
-            .Where(type => type.Name == name)
+            .Where(type => type.Name == name && MayBeComponent(type))
             .Select(type => ((INamedTypeSymbol)type.Symbol).Arity);
         return arities.Distinct().Order().Select(Bind).FirstOrDefault(type => type is { IsSource: true });
 
@@ -158,6 +158,9 @@ internal sealed class RazorViewRenderer(CallGraph graph) : IIntrinsic
             return graph.Types.Close(info.Symbol as ITypeSymbol, bindings: null);
         }
     }
+
+    private static bool MayBeComponent(ClosedType type) =>
+        type.Supertypes.Any(supertype => supertype is { Name: "IComponent" } or { IsMissing: true });
 
     private static string GetFolder(EvaluatedCall call) => GetFolder("/" + call.Syntax.SyntaxTree.FilePath.Replace('\\', '/'));
 
