@@ -9,6 +9,10 @@ public sealed class RouteTests
     [InlineData("<Count />", "Count.razor", "@typeparam T", " Ships", "namespace Harbour { public class Count; }")]
     [InlineData("<Parts.Count />", "Parts/Count.razor", "", " Ships")]
     [InlineData("<Count />", "Parts/Count.razor", "", "")]
+    [InlineData("@Part\n@code { RenderFragment Part => @<Count />; }", "Count.razor", "", " Ships")]
+    [InlineData("@Part\n@code { RenderFragment Part = @<Count />; }", "Count.razor", "", " Ships")]
+    [InlineData("@Part()\n@code { RenderFragment Part() => __builder => { <Count /> }; }", "Count.razor", "", " Ships")]
+    [InlineData("@code { RenderFragment Part => @<Count />; }", "Count.razor", "", "")]
     [InlineData("<LibraryButton />", "Count.razor", "", "")]
     public async Task A_page_requires_the_dependencies_of_the_component_that_a_tag_binds_to(
         string tag,

@@ -187,6 +187,12 @@ internal sealed partial class BodyInterpreter
             CallDeconstruct(assignment, value);
         }
 
+        // The Razor expression "@Fragment" is translated to a discard, and renders the fragment.
+        if (assignment is { Target: IDiscardOperation, Value.Type.Name: "RenderFragment" } && EvaluatedCall.IsFunction(value))
+        {
+            Dispatch(assignment, new(CallKind.Method, nameof(Action.Invoke), assignment.Syntax) { Receiver = value });
+        }
+
         return _body.Method is null && assignment.Syntax == _body.Syntax
             ? Store(ResultKey, value)
             : Assign(assignment.Target, value);
