@@ -44,7 +44,10 @@ while (pending.TryDequeue(out var package))
 
 foreach (var declared in PackageStubs.PackageIdsByStubAssembly.Keys)
 {
-    Declarations.Compile(Path.Combine("Declarations", declared + ".cs"), references, Path.Combine(output, declared + ".dll"));
+    var compiled = Path.Combine(output, declared + ".tmp");
+    Declarations.Compile(Path.Combine("Declarations", declared + ".cs"), references, compiled);
+    ReferenceAssemblyWriter.Write(compiled, resolver, Path.Combine(output, declared + ".dll"));
+    File.Delete(compiled);
 }
 
 File.WriteAllText(Path.Combine(output, "THIRD-PARTY-NOTICES.txt"), ThirdPartyNotices.Generate(shipped, "Licences"));

@@ -5,6 +5,23 @@ namespace Spof.Code.Tests;
 
 public sealed class ReferenceTests
 {
+    /// <summary>A call does not bind if its library requires a newer framework than the project targets (CS1705).</summary>
+    [Fact]
+    public void No_bundled_library_requires_a_minimum_version_of_an_assembly()
+    {
+        var paths = Directory.GetFiles(Path.GetDirectoryName(BundledLibraries.IndexPath)!, "*.dll", SearchOption.AllDirectories);
+
+        Assert.NotEmpty(paths);
+        Assert.All(paths, path =>
+        {
+            using var module = Microsoft.CodeAnalysis.ModuleMetadata.CreateFromFile(path);
+            var reader = module.GetMetadataReader();
+            Assert.All(reader.AssemblyReferences, reference =>
+                Assert.Equal(0, reader.GetAssemblyReference(reference).Version.Major)
+            );
+        });
+    }
+
     [Fact]
     public async Task Calls_into_packages_that_were_never_restored_bind()
     {
