@@ -99,6 +99,35 @@ public sealed class CacheTests
         Assert.Equal(isHit, GetHost(await ReadAsync(repository)) == "marked.example");
     }
 
+    [Theory]
+    [InlineData("spof/Acme.spof.catalogue.json", false)]
+    [InlineData("spof/README.md", true)]
+    public async Task A_changed_catalog_of_a_package_invalidates_the_cache(string file, bool isHit)
+    {
+        using var repository = CreateShop();
+        var packages = Path.GetFullPath("../restored", repository.Root).Replace('\\', '/');
+        repository.AddFile("Shop/obj/project.assets.json", $$"""{ "packageFolders": { "{{packages}}": {} } }""");
+        await ReadAsync(repository.AddFile("../restored/acme/1.0.0/" + file, "{}"));
+        MarkCachedResult(repository);
+
+        repository.AddFile("../restored/acme/1.0.0/" + file, """{ "libraries": [] }""");
+
+        Assert.Equal(isHit, GetHost(await ReadAsync(repository)) == "marked.example");
+    }
+
+    [Fact]
+    public async Task A_named_pipe_in_place_of_a_cache_entry_is_a_miss()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no pipes in the file system.");
+        using var repository = CreateShop();
+        await ReadAsync(repository);
+        var entry = Assert.Single(GetCacheEntries(repository));
+        File.Delete(entry);
+        System.Diagnostics.Process.Start("mkfifo", [entry]).WaitForExit();
+
+        Assert.Equal("api.stripe.com", GetHost(await ReadAsync(repository)));
+    }
+
     [Fact]
     public async Task An_empty_release_folder_does_not_hide_generated_sources()
     {

@@ -17,6 +17,7 @@ internal static class CacheEntry
     /// <exception cref="UnauthorizedAccessException">Access is denied.</exception>
     public static Stream? Open(string path, string key)
     {
+        RegularFile.ThrowIfNotRegularFile(path);
         using var file = File.OpenRead(path);
         if (!OperatingSystem.IsWindows() && (File.GetUnixFileMode(file.SafeFileHandle) & ~OwnerOnlyMode) != 0)
         {

@@ -3,6 +3,7 @@ using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
 using Spof.Code.References;
+using Spof.Code.Sources;
 
 namespace Spof.Code.Caching;
 
@@ -131,6 +132,13 @@ internal static class InputFingerprint
         foreach (var version in packages.SelectMany(Directory.GetDirectories).Order(StringComparer.Ordinal))
         {
             Append(hash, version);
+
+            // The author of a catalog may edit it in place, or pack the same version again.
+            foreach (var catalog in PackageCatalogLoader.FindCatalogs(version))
+            {
+                Append(hash, catalog);
+                Append(hash, new ScanRoot(version).Contains(catalog) ? FileReadLog.HashFile(catalog) : "");
+            }
         }
     }
 

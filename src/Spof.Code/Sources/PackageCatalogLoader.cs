@@ -22,20 +22,27 @@ internal sealed class PackageCatalogLoader(ScanRoot root)
     public ImmutableArray<CatalogFile> GetCatalogs(PackageFolder package) =>
         _catalogsByPackagePath.GetOrAdd(package.Path, _ => new Lazy<ImmutableArray<CatalogFile>>(() => Read(package))).Value;
 
+    /// <summary>Returns the paths of the catalogs of a package, in ordinal order.</summary>
+    /// <exception cref="IOException">The folder cannot be read.</exception>
+    /// <exception cref="UnauthorizedAccessException">Access is denied.</exception>
+    public static string[] FindCatalogs(string packagePath)
+    {
+        var folder = Path.Join(packagePath, CatalogFolderName);
+        return Directory.Exists(folder)
+            ? [.. Directory.EnumerateFiles(folder).Where(ParsedCatalog.IsCatalogPath).Order(StringComparer.Ordinal)]
+            : [];
+    }
+
     private ImmutableArray<CatalogFile> Read(PackageFolder package)
     {
-        var folder = Path.Join(package.Path, CatalogFolderName);
-        if (!Directory.Exists(folder))
-        {
-            return [];
-        }
-
         try
         {
-            string[] paths =
-            [
-                .. Directory.EnumerateFiles(folder).Where(ParsedCatalog.IsCatalogPath).Order(StringComparer.Ordinal),
-            ];
+            var paths = FindCatalogs(package.Path);
+            if (paths.Length == 0)
+            {
+                return [];
+            }
+
             var packageRoot = new ScanRoot(package.Path);
             return
             [
@@ -60,6 +67,7 @@ internal sealed class PackageCatalogLoader(ScanRoot root)
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
+            var folder = Path.Join(package.Path, CatalogFolderName);
             return [CreateUnreadableFile(folder, package, $"cannot be read: {FileReadErrors.Describe(e)}")];
         }
     }
