@@ -149,13 +149,15 @@ internal sealed class EntryDependencyResolver
 
         if (usesAfterStartup.Length == 0)
         {
-            var isOnlyCalledAtStart = DaprEdges.IsDaprCall(dependency)
-                ? uses.Length > 0
-                : isRequiredAtStartup && IsUsedOnlyByExplicitCalls(dependency);
             var hasWorkAfterStartup = Array.Exists(_entries, e => e.Kind != EntryKind.Startup);
-            if (isOnlyCalledAtStart && hasWorkAfterStartup)
+            if (uses.Length > 0 && hasWorkAfterStartup && IsUsedOnlyByExplicitCalls(dependency))
             {
-                return dependency with { Phase = UsagePhases.Startup };
+                return isRequiredAtStartup || DaprEdges.IsDaprCall(dependency)
+                    ? dependency with
+                    {
+                        Phase = UsagePhases.Startup,
+                    }
+                    : ApplyStartupCalls(dependency, uses.Select(use => use.Need));
             }
 
             if (uses.Length == 0 && !MayBeCalledByLibrary(dependency))
@@ -163,14 +165,7 @@ internal sealed class EntryDependencyResolver
                 return MarkAsUncalled(dependency);
             }
 
-            var isOptionalStartupCall =
-                hasWorkAfterStartup
-                && IsUsedOnlyByExplicitCalls(dependency)
-                && uses.Length > 0
-                && Array.TrueForAll(uses, use => use.Need.Level == DependencyStrength.Soft);
-            return _calledTechnologies.Count == 0 && !isOptionalStartupCall
-                ? dependency
-                : WeakenUnreached(dependency, [.. uses.Select(use => use.Need)]);
+            return _calledTechnologies.Count == 0 ? dependency : WeakenUnreached(dependency);
         }
 
         var (_, strongest) = usesAfterStartup.MaxBy(n => n.Need.Level);
@@ -211,21 +206,11 @@ internal sealed class EntryDependencyResolver
     /// <summary>
     /// Weakens a dependency that no route or job reaches, so that it does not count as required by all of them.
     /// </summary>
-    private CodeDependency WeakenUnreached(CodeDependency dependency, ProgramEntryDependency[] startupUses)
+    private CodeDependency WeakenUnreached(CodeDependency dependency)
     {
-        if (dependency.Strength == DependencyStrength.Soft || dependency.Phase == UsagePhases.Startup)
+        if (IsOptionalAfterStartup(dependency))
         {
             return dependency;
-        }
-
-        if (IsUsedOnlyByExplicitCalls(dependency) && startupUses.MaxBy(use => ToEdgeStrength(use.Level)) is { } strongest)
-        {
-            return dependency with
-            {
-                Phase = UsagePhases.Startup,
-                Strength = ToEdgeStrength(strongest.Level),
-                Unknowns = strongest.Level == DependencyStrength.Unknown ? [CreateUnknownStrength(strongest)] : [],
-            };
         }
 
         // The calls of a client without a key are in source, and the routes call its product through other clients.
@@ -238,6 +223,26 @@ internal sealed class EntryDependencyResolver
             Unknowns = [new(UnknownFact.StrengthSubject, UnreachedReason, dependency.Evidence.FirstOrDefault()?.At)],
         };
     }
+
+    /// <summary>Returns a dependency that only a new instance calls, with the strength of its strongest call.</summary>
+    private static CodeDependency ApplyStartupCalls(CodeDependency dependency, IEnumerable<ProgramEntryDependency> calls)
+    {
+        if (IsOptionalAfterStartup(dependency))
+        {
+            return dependency;
+        }
+
+        var strongest = calls.MaxBy(call => ToEdgeStrength(call.Level))!;
+        return dependency with
+        {
+            Phase = UsagePhases.Startup,
+            Strength = ToEdgeStrength(strongest.Level),
+            Unknowns = strongest.Level == DependencyStrength.Unknown ? [CreateUnknownStrength(strongest)] : [],
+        };
+    }
+
+    private static bool IsOptionalAfterStartup(CodeDependency dependency) =>
+        dependency.Strength == DependencyStrength.Soft || dependency.Phase == UsagePhases.Startup;
 
     /// <summary>Returns true for dependencies that only explicit calls use: HTTP, gRPC and Dapr.</summary>
     private static bool IsUsedOnlyByExplicitCalls(CodeDependency dependency) =>
