@@ -14,6 +14,8 @@ public sealed class RouteTests
     [InlineData("@Part()\n@code { RenderFragment Part() => __builder => { <Count /> }; }", "Count.razor", "", " Ships")]
     [InlineData("@code { RenderFragment Part => @<Count />; }", "Count.razor", "", "")]
     [InlineData("<LibraryButton />", "Count.razor", "", "")]
+    // Razor does not resolve an alias in a tag (warning RZ10012, .NET SDK 10.0.401).
+    [InlineData("@using Total = Harbour.Parts.Count\n<Total />", "Parts/Count.razor", "", "")]
     public async Task A_page_requires_the_dependencies_of_the_component_that_a_tag_binds_to(
         string tag,
         string path,

@@ -10,11 +10,14 @@ public sealed class StartupTests
         """;
 
     [Fact]
-    public async Task An_assignment_under_one_of_many_unknown_conditions_does_not_erase_an_earlier_one()
+    public async Task An_assignment_under_a_widened_condition_does_not_erase_an_earlier_one()
     {
-        var choices = Enumerable
-            .Range(0, 24)
-            .Select(index => $"""if (File.Exists("{index}")) Modes.Select(new {(index == 20 ? "Stored" : "Mode")}());""");
+        static string SelectIfFilesExist(string mode)
+        {
+            var conditions = Enumerable.Range(0, 40).Select(index => $"""File.Exists("{mode}{index}")""");
+            return $"if ({string.Join(" && ", conditions)}) Modes.Select(new {mode}());";
+        }
+
         const string Types = """
             public class Mode { public virtual object Run(NpgsqlDataSource ships) => 0; }
             public class Stored : Mode { public override object Run(NpgsqlDataSource ships) => ships.CountAsync(); }
@@ -22,7 +25,7 @@ public sealed class StartupTests
             """;
 
         var entries = await SampleWebApp.DescribeDependenciesAsync(
-            string.Concat(choices),
+            SelectIfFilesExist("Stored") + SelectIfFilesExist("Mode"),
             """app.MapGet("/", (NpgsqlDataSource ships) => Modes.Current.Run(ships));""",
             Types
         );

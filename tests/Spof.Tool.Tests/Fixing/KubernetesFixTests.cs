@@ -37,6 +37,26 @@ public sealed class KubernetesFixTests
 
             """;
 
+    [Theory]
+    [InlineData("postgres", true)]
+    [InlineData("registry.example.com/web", false)]
+    public async Task The_command_for_an_example_is_shown_only_if_there_is_one(string image, bool isShown)
+    {
+        using var folder = Create(
+            $$"""
+            apiVersion: v1
+            kind: Pod
+            metadata: { name: web, labels: { app: web } }
+            spec: { containers: [{ name: web, image: {{image}} }] }
+            """
+        );
+
+        var output = await folder.RunAsync("fix");
+
+        Assert.Contains("'spof advise' ranks", output, StringComparison.Ordinal);
+        Assert.Equal(isShown, output.Contains("For an example", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task A_preview_shows_the_edit_and_writes_nothing()
     {
