@@ -1,4 +1,4 @@
-using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
 using Spof.Libraries;
 using SpofAnalyzers.Flow;
 using Setting = SpofAnalyzers.Flow.Setting;
@@ -450,7 +450,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
         var type = call.ReceiverType?.Name ?? "";
         var failure = table.Models.ReturnsFailure(type, call.Name) ? new ErrorValue(IsCausedByOutage: true) : null;
         var remote = HttpClientIntrinsics.WithRequestDetails(
-            new(connection, call.Syntax) { FailureResult = failure, Operation = GetOperation(call, connection) },
+            new(connection, call.Syntax) { FailureResult = failure, Operation = GetOperation(call, connection, scope) },
             call,
             scope
         );
@@ -475,16 +475,15 @@ internal sealed class ClientIntrinsics : IIntrinsic
         return isClient ? connection.GetClient(result) : Value.Unknown;
     }
 
-    private static StoreOperation GetOperation(EvaluatedCall call, ClientConnection connection)
+    private static StoreOperation GetOperation(EvaluatedCall call, ClientConnection connection, CallScope scope)
     {
         var name = RouteNames.RemoveSuffix(call.Name, "Async");
         var flags = call.ArgumentValues.OfType<EnumMember>().Select(flag => flag.Name);
         var libraries = connection.Candidates.Select(candidate => candidate.Library).OfType<Library>();
-        var isResultUsed = !IsResultDiscarded(call.Syntax);
+        var isConditionalWrite = libraries.Any(library => flags.Any(library.LockFlags.Contains));
         if (
-            libraries.Any(library =>
-                library.LockMethods.Contains(name) || (isResultUsed && flags.Any(library.LockFlags.Contains))
-            )
+            libraries.Any(library => library.LockMethods.Contains(name))
+            || (isConditionalWrite && !IsAwaitedResultDiscarded(FindBoundCall(call, scope)))
         )
         {
             return StoreOperation.Lock;
@@ -494,17 +493,19 @@ internal sealed class ClientIntrinsics : IIntrinsic
         return isRead ? StoreOperation.Read : StoreOperation.Write;
     }
 
-    private static bool IsResultDiscarded(SyntaxNode expression) =>
-        expression.Parent switch
+    private static IOperation? FindBoundCall(EvaluatedCall call, CallScope scope) =>
+        scope.Node.Context?.Body.Model is { } model && model.SyntaxTree == call.Syntax.SyntaxTree
+            ? model.GetOperation(call.Syntax)
+            : null;
+
+    private static bool IsAwaitedResultDiscarded(IOperation? value) =>
+        value?.Parent switch
         {
-            ExpressionStatementSyntax => true,
-            AwaitExpressionSyntax or AssignmentExpressionSyntax { Left: IdentifierNameSyntax { Identifier.ValueText: "_" } } =>
-                IsResultDiscarded(expression.Parent),
-            MemberAccessExpressionSyntax
-            {
-                Name.Identifier.ValueText: "ConfigureAwait" or "Wait" or "GetAwaiter" or "GetResult",
-                Parent: { } call
-            } => IsResultDiscarded(call),
+            IExpressionStatementOperation => true,
+            IAwaitOperation
+            or ISimpleAssignmentOperation { Target: IDiscardOperation }
+            or IInvocationOperation { TargetMethod.Name: "ConfigureAwait" or "Wait" or "GetAwaiter" or "GetResult" } =>
+                IsAwaitedResultDiscarded(value.Parent),
             _ => false,
         };
 

@@ -36,6 +36,7 @@ internal static class OutageBehaviorMapper
         {
             Resilience = resilience,
             WaitsForMajority = behavior?.WaitsForMajority == true || options.Contains(FailoverOptionParser.MajorityWrites),
+            MayWaitForMajority = behavior?.MayWaitForMajority == true,
         };
     }
 

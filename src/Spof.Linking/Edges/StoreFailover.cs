@@ -28,17 +28,21 @@ internal sealed class StoreFailover(TargetGraph graph)
             return GetAcknowledgmentEdges(writes, count);
         }
 
+        if (linked.Code.MayWaitForMajority)
+        {
+            return GetAcknowledgmentEdges(
+                MarkAsUnknown(writes, "the write concern is not a constant, and may be 'majority'"),
+                requiredCount: null
+            );
+        }
+
         if (!HasUnknownPromotion(linked, edge))
         {
             return [];
         }
 
-        var unknown = new UnknownFact(
-            UnknownFact.StrengthSubject,
-            "the scanned files do not show that another listed server is promoted to accept writes",
-            edge.Evidence.FirstOrDefault()?.At
-        );
-        return [writes with { Targets = [edge.Targets[0]], Strength = DependencyStrength.Unknown, Unknowns = [unknown] }];
+        const string Reason = "the scanned files do not show that another listed server is promoted to accept writes";
+        return [MarkAsUnknown(writes with { Targets = [edge.Targets[0]] }, Reason)];
     }
 
     /// <summary>Adjusts the edge of a route to what its calls do.</summary>
@@ -79,6 +83,13 @@ internal sealed class StoreFailover(TargetGraph graph)
             ),
         };
     }
+
+    private static Dependency MarkAsUnknown(Dependency edge, string reason) =>
+        edge with
+        {
+            Strength = DependencyStrength.Unknown,
+            Unknowns = [new(UnknownFact.StrengthSubject, reason, edge.Evidence.FirstOrDefault()?.At)],
+        };
 
     /// <summary>Returns true for servers that are not known to form a cluster. A list of sentinels is not one.</summary>
     private static bool IsHostList(Dependency edge) =>

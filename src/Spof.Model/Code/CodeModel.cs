@@ -288,6 +288,10 @@ public sealed record CodeDependency
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WaitsForMajority { get; init; }
 
+    /// <summary>True if a value that is unknown decides whether the client waits for a majority.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool MayWaitForMajority { get; init; }
+
     /// <summary>
     /// The configuration sections that an Aspire integration reads, highest precedence first; null for any other client.
     /// </summary>

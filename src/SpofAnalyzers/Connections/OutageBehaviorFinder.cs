@@ -7,6 +7,9 @@ internal sealed record OutageBehaviorFact(WaitModel? Wait, IReadOnlyList<(Recove
 {
     /// <summary>True if the code waits until a majority of a cluster has stored a write.</summary>
     public bool WaitsForMajority { get; init; }
+
+    /// <summary>True if a value that is unknown decides whether the client waits for a majority.</summary>
+    public bool MayWaitForMajority { get; init; }
 }
 
 /// <summary>Matches the behaviors in a library model to the members that a program and its related projects use.</summary>
@@ -14,17 +17,18 @@ internal sealed class OutageBehaviorFinder(Library library, FactContext context,
 {
     private static readonly string?[] LoggingTypeNames = ["Console", "Debug", "ILogger", "Log", "LoggerExtensions"];
 
-    public OutageBehaviorFact Find() =>
-        new(
-            Array.Find(library.Waits, wait => IsMet(wait.Condition)),
-            library
-                .Recoveries?.Where(recovery => IsMet(recovery.Condition) && !HasLiteral(recovery.UnlessErrorCode))
-                .Select(AddUse)
-                .ToList()
-        )
+    public OutageBehaviorFact Find()
+    {
+        var recoveries = library.Recoveries?.Where(recovery =>
+            IsMet(recovery.Condition) && !HasLiteral(recovery.UnlessErrorCode)
+        );
+        var modes = FindAcknowledgmentModes().SelectMany(GetPossibleTexts).ToList();
+        return new(Array.Find(library.Waits, wait => IsMet(wait.Condition)), recoveries?.Select(AddUse).ToList())
         {
-            WaitsForMajority = FindUses(library.MajorityAcknowledgments).Any() || SpecifiesMajorityByName(),
+            WaitsForMajority = modes.Contains("majority") || FindUses(library.MajorityAcknowledgments).Any(),
+            MayWaitForMajority = modes.Contains(null),
         };
+    }
 
     private (RecoveryModel, Location?) AddUse(RecoveryModel recovery) =>
         (recovery, FindLongLivedUse(recovery.Condition.When)?.GetLocation());
@@ -39,27 +43,36 @@ internal sealed class OutageBehaviorFinder(Library library, FactContext context,
             .Sources.AllCompilations.SelectMany(compilation => compilation.SyntaxTrees)
             .Any(tree => tree.GetText(cancellationToken).ToString().Contains($"\"{text}\""));
 
-    /// <summary>Returns true for code such as <c>new WriteConcern("majority")</c>.</summary>
-    private bool SpecifiesMajorityByName() =>
-        FindMentions(library.MajorityAcknowledgments.SelectMany(member => member.SimpleTypes))
-            .SelectMany(mention =>
-                mention
-                    .Ancestors()
-                    .TakeWhile(node =>
-                        node
-                            is ExpressionSyntax
-                                or VariableDeclarationSyntax
-                                or MethodDeclarationSyntax
-                                or PropertyDeclarationSyntax
-                    )
-            )
-            .SelectMany(node => node.DescendantNodes().OfType<ArgumentSyntax>())
-            .Select(argument => SourceOperations.Get(context).GetOperation(argument.Expression, cancellationToken))
-            .OfType<IOperation>()
-            .Any(CanBeMajority);
+    /// <summary>Returns the mode in code such as <c>new WriteConcern(mode)</c> and <c>WithWriteConcern(new(mode))</c>.</summary>
+    private IEnumerable<IOperation> FindAcknowledgmentModes() =>
+        from type in library.AcknowledgmentTypes
+        from mention in FindMentions([type, "With" + type])
+        let scope = mention.FirstAncestorOrSelf<SyntaxNode>(node => node is StatementSyntax or MemberDeclarationSyntax)
+        from argument in scope?.DescendantNodes().OfType<ArgumentSyntax>() ?? []
+        where IsAcknowledgmentArgument(argument)
+        let value = SourceOperations.Get(context).GetOperation(argument.Expression, cancellationToken)
+        where value?.Type?.SpecialType == SpecialType.System_String
+        select value;
 
-    private bool CanBeMajority(IOperation value) =>
-        new FlowSearch<IOperation>([value], GetSources).GetNodes().Any(source => source.ConstantValue.Value is "majority");
+    private bool IsAcknowledgmentArgument(ArgumentSyntax argument)
+    {
+        if (argument.Parent?.Parent is not ExpressionSyntax call)
+        {
+            return false;
+        }
+
+        var info = context.Sources.GetSemanticModel(call.SyntaxTree).GetSymbolInfo(call, cancellationToken);
+        var owner = (info.Symbol ?? info.CandidateSymbols.FirstOrDefault())?.ContainingType;
+        return owner is not null && library.AcknowledgmentTypes.Contains(owner.Name);
+    }
+
+    /// <summary>Returns the constants that flow into a string, with null for an unknown value.</summary>
+    private IEnumerable<string?> GetPossibleTexts(IOperation value)
+    {
+        var search = new FlowSearch<IOperation>([value], source => source.ConstantValue.HasValue ? [] : GetSources(source));
+        var texts = search.GetLeaves().Select(source => source.ConstantValue.Value as string).ToList();
+        return search.IsCutShort ? texts.Append(null) : texts;
+    }
 
     private IEnumerable<IOperation> GetSources(IOperation value)
     {

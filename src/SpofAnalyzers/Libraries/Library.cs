@@ -64,6 +64,9 @@ internal sealed class Library
     /// <summary>The members with which code waits until a majority of a cluster has stored a write.</summary>
     public MemberGroup[] MajorityAcknowledgments { get; init; } = [];
 
+    /// <summary>The simple names of the types that take the acknowledgment mode, such as "majority", as a string.</summary>
+    public string[] AcknowledgmentTypes { get; init; } = [];
+
     /// <summary>Names of the methods that take a lock, without the suffix "Async".</summary>
     public string[] LockMethods { get; init; } = [];
 

@@ -114,6 +114,7 @@ internal static class LibraryReader
             LockFlags = ReadNames(fields, "lockFlags"),
             PrimaryFlags = ReadNames(fields, "primaryFlags"),
             MajorityAcknowledgments = ReadMembers(fields, "majorityAcknowledgments"),
+            AcknowledgmentTypes = ReadNames(fields, "acknowledgmentTypes"),
             ConnectAtStartupMethods = ReadNames(fields, "connectAtStartupMethods"),
             Sdk = fields.GetObject("sdk", ReadSdk),
             ContextCalls = ReadNames(fields, "contextCalls"),

@@ -7,6 +7,18 @@ namespace Spof.Tool.Tests.Joins;
 /// <summary>Redundancy counts only if the failover works.</summary>
 public sealed class FailoverTests
 {
+    private const string WriteHelpers = """
+        public static class Writes
+        {
+            public static WriteConcern Create(string mode) => new(mode);
+            public static IMongoCollection<string> Acknowledge(this IMongoCollection<string> items, string mode = "majority")
+            {
+                var chosen = mode;
+                return items.WithWriteConcern(Create(chosen));
+            }
+        }
+        """;
+
     private const string Call = """new HttpClient().GetStringAsync("https://api.stripe.com/v1")""";
     private const string Home = """app.MapGet("/", () => 1);""";
     private const string GatewayApi = "gateway.networking.k8s.io/v1";
@@ -128,6 +140,8 @@ public sealed class FailoverTests
     [InlineData(false, """StringSet("a", "b", null, When.NotExists)""", "grant its locks again")]
     [InlineData(false, """StringSet("a", "b", null, When.Exists)""", null)]
     [InlineData(false, """StringSet("a", "b", null, When.NotExists)""", null, "_ =")]
+    [InlineData(false, """StringSet("a", "b", null, When.NotExists)""", null, "Save(); void Save() =>")]
+    [InlineData(false, """StringSet("a", "b", null, When.NotExists)""", "grant its locks again", "return Take(); bool Take() =>")]
     [InlineData(false, """StringSetAsync("a", "b", null, When.NotExists).Wait()""", null, "")]
     [InlineData(false, """StringSetAsync("a", "b", null, When.NotExists).ConfigureAwait(false)""", null, "await")]
     public async Task A_second_Redis_server_helps_only_some_operations(
@@ -159,10 +173,16 @@ public sealed class FailoverTests
     [InlineData("members: 4, arbiters: 1", "w=majority", null)]
     [InlineData("members: 3", "w=majority", null)]
     [InlineData("members: 3", "w=2", null)]
-    [InlineData("members: 2, arbiters: 1", "w=1", "holds no data", """.Acknowledge("majority")""")]
-    [InlineData("members: 2, arbiters: 1", "w=1", "holds no data", ".Acknowledge()")]
-    [InlineData("members: 2, arbiters: 1", "w=1", "holds no data", """.WithWriteConcern(Writes.Create("majority"))""")]
-    [InlineData("members: 2, arbiters: 1", "w=1", null, """.Acknowledge("rack")""")]
+    [InlineData("members: 2, arbiters: 1", "w=1", "holds no data", """.Acknowledge("majority")""", WriteHelpers)]
+    [InlineData("members: 2, arbiters: 1", "w=1", "holds no data", ".Acknowledge()", WriteHelpers)]
+    [InlineData(
+        "members: 2, arbiters: 1",
+        "w=1",
+        "holds no data",
+        """.WithWriteConcern(Writes.Create("majority"))""",
+        WriteHelpers
+    )]
+    [InlineData("members: 2, arbiters: 1", "w=1", null, """.Acknowledge("rack")""", WriteHelpers)]
     [InlineData("members: 2, arbiters: 1", "w=1", "holds no data", """.WithWriteConcern(new WriteConcern("major" + "ity"))""")]
     [InlineData(
         "members: 2, arbiters: 1",
@@ -171,39 +191,35 @@ public sealed class FailoverTests
         """.WithWriteConcern(new WriteConcern("majority"))"""
     )]
     [InlineData("members: 2, arbiters: 1", "w=1", null, """.Database.GetCollection<string>("majority")""")]
+    [InlineData("members: 2, arbiters: 1", "w=1", "holds no data", """.WithWriteConcern(new("majority"))""")]
     [InlineData("members: 3", "w=3", "every data member")]
     [InlineData("members: 2, arbiters: 1", "w=2", "an arbiter holds no data")]
     public async Task An_arbiter_votes_but_acknowledges_no_write(
         string members,
         string option,
         string? message,
-        string modifier = ""
+        string modifier = "",
+        string helpers = ""
     )
     {
-        var system = new SmallSystem()
-            .AddProgram(
-                "desk",
-                """builder.Services.AddSingleton(new MongoClient(builder.Configuration["Db"]));""",
-                $"""app.MapPost("/", (MongoClient db) => db.GetDatabase("a").GetCollection<string>("b"){modifier}.InsertOneAsync("c"));""",
-                """
-public static class Writes
-{
-    public static WriteConcern Create(string mode) => new(mode);
-                    public static IMongoCollection<string> Acknowledge(this IMongoCollection<string> items, string mode = "majority")
-    {
-        var chosen = mode;
-        return items.WithWriteConcern(new WriteConcern(chosen));
-    }
-}
-""",
-                "MongoDB.Driver"
-            )
-            .AddUsings("desk", "MongoDB.Driver")
-            .Deploy("desk", 2, SmallSystem.FormatVariable("Db", "mongodb://store-svc/?replicaSet=a&" + option))
-            .AddObject("mongodbcommunity.mongodb.com/v1", "MongoDBCommunity", "store", $"spec: {{ {members} }}");
+        var system = CreateReplicaSet(members, option, modifier, helpers);
 
         AssertMessage(message, (await system.GetSinglePointsAsync()).SingleOrDefault());
     }
+
+    [Theory]
+    [InlineData("members: 2, arbiters: 1", """.Acknowledge(app.Configuration["Mode"])""", OutageCertainty.Possible)]
+    [InlineData("members: 3", """.Acknowledge(app.Configuration["Mode"])""", null)]
+    [InlineData("members: 2, arbiters: 1", """.Acknowledge("rack")""", null)]
+    public async Task An_unknown_write_concern_beside_an_arbiter_is_a_question(
+        string members,
+        string modifier,
+        OutageCertainty? expected
+    ) =>
+        Assert.Equal(
+            expected,
+            (await CreateReplicaSet(members, "w=1", modifier, WriteHelpers).GetFindingAsync("SPOF7001"))?.Verdict
+        );
 
     [Theory]
     [InlineData("pool-a", "", "08P01")]
@@ -441,4 +457,17 @@ public static class Writes
 
         return system;
     }
+
+    private static SmallSystem CreateReplicaSet(string members, string option, string modifier, string helpers) =>
+        new SmallSystem()
+            .AddProgram(
+                "desk",
+                """builder.Services.AddSingleton(new MongoClient(builder.Configuration["Db"]));""",
+                $"""app.MapPost("/", (MongoClient db) => db.GetDatabase("a").GetCollection<string>("b"){modifier}.InsertOneAsync("c"));""",
+                helpers,
+                "MongoDB.Driver"
+            )
+            .AddUsings("desk", "MongoDB.Driver")
+            .Deploy("desk", 2, SmallSystem.FormatVariable("Db", "mongodb://store-svc/?replicaSet=a&" + option))
+            .AddObject("mongodbcommunity.mongodb.com/v1", "MongoDBCommunity", "store", $"spec: {{ {members} }}");
 }
