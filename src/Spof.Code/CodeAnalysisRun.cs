@@ -59,6 +59,7 @@ internal sealed class CodeAnalysisRun
     {
         var scan = _options.Compilations.StartScan();
         var order = await LoadAsync(discovery, discovered);
+        _options.Compilations.RemoveReplacedSources(scan);
         MarkServerProjects(order);
         ExtractFacts(order);
         LibraryClientFilter.RemoveClientsRegisteredByPrograms(order, _projects);
@@ -120,7 +121,6 @@ internal sealed class CodeAnalysisRun
     {
         var scan = _options.Compilations.StartScan();
         var order = await LoadAsync();
-        // While the user types, no full scan completes, so the replaced compilations must be released here.
         _options.Compilations.RemoveReplacedSources(scan);
         MarkServerProjects(order);
         var libraryConsumers = new LibraryConsumerIndex(order, _projects);

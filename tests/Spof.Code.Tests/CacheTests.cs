@@ -485,4 +485,38 @@ public sealed class CacheTests
         Assert.Single(models.Select(Serialize).Distinct());
         Assert.Single(GetCacheEntries(repository));
     }
+
+    [Theory]
+    [InlineData("api.stripe.com", true)]
+    [InlineData("api.twilio.com", false)]
+    public async Task A_replaced_compilation_is_released_before_the_next_analysis(string nextHost, bool isKept)
+    {
+        using var repository = CreateShop();
+        var options = new CodeReaderOptions { RootPath = repository.Root, Compilations = new() };
+        var first = await CompileAsync(options);
+        repository.AddFile("Shop/Program.cs", CreateProgram(nextHost));
+        var liveness = new LivenessProbe(first);
+
+        await new CodeReader().ReadAsync(options, liveness, TestContext.Current.CancellationToken);
+
+        Assert.Equal(isKept, liveness.WasAliveAtFirstReport);
+    }
+
+    private static async Task<WeakReference> CompileAsync(CodeReaderOptions options)
+    {
+        var run = new CodeAnalysisRun(new(options.RootPath), options, progress: null, TestContext.Current.CancellationToken);
+        await run.AnalyzeFileAsync("Shop/Program.cs");
+        return new(run.LoadedProjects.Values.Single().Compilation);
+    }
+
+    private sealed class LivenessProbe(WeakReference target) : IProgress<CodeProgress>
+    {
+        public bool? WasAliveAtFirstReport { get; private set; }
+
+        public void Report(CodeProgress value)
+        {
+            GC.Collect();
+            WasAliveAtFirstReport ??= target.IsAlive;
+        }
+    }
 }

@@ -70,7 +70,8 @@ public sealed class CompilationCache
     }
 
     /// <summary>
-    /// Removes the trees and compilations that a scan has not loaded, and the values that were computed from them.
+    /// Removes the trees and compilations that a scan has not loaded, and the values that were computed from them. Call it
+    /// before the analysis, so that the bound methods of two versions are not in memory at once.
     /// </summary>
     internal void RemoveReplacedSources(int scan)
     {
