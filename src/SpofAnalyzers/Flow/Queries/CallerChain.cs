@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace SpofAnalyzers.Flow;
 
 /// <summary>One chain of calls that leads to an operation.</summary>
@@ -15,6 +17,7 @@ internal sealed record CallerChain(IReadOnlyList<IOperation> Calls, bool IsCutSh
         CancellationToken cancellationToken
     )
     {
+        var cache = context.GetOrCreate(_ => new SiteCache());
         var search = new FlowSearch<IOperation[]>(
             [
                 [operation],
@@ -23,12 +26,7 @@ internal sealed record CallerChain(IReadOnlyList<IOperation> Calls, bool IsCutSh
         );
         var paths = search
             .GetLeaves()
-            .Select(path => new CallerChain(
-                path,
-                Extend(path).Any()
-                    || IsInStoredFactory(path[path.Length - 1])
-                    || IsPassedToExecutor(path[path.Length - 1], context, cancellationToken)
-            ))
+            .Select(path => new CallerChain(path, Extend(path).Any() || HasUnknownCaller(path[path.Length - 1])))
             .ToList();
         if (search.IsCutShort)
         {
@@ -38,9 +36,15 @@ internal sealed record CallerChain(IReadOnlyList<IOperation> Calls, bool IsCutSh
         return paths;
 
         IEnumerable<IOperation[]> Extend(IOperation[] path) =>
-            FindCallers(path[path.Length - 1], context, cancellationToken)
+            cache
+                .Callers.GetOrAdd(path[path.Length - 1], site => FindCallers(site, context, cancellationToken))
                 .Except(path)
                 .Select(IOperation[] (caller) => [.. path, caller]);
+
+        bool HasUnknownCaller(IOperation last) =>
+            cache.HasUnknownCaller.GetOrAdd(last, site =>
+                IsInStoredFactory(site) || IsPassedToExecutor(site, context, cancellationToken)
+            );
     }
 
     private static IReadOnlyList<IOperation> FindCallers(
@@ -115,4 +119,12 @@ internal sealed record CallerChain(IReadOnlyList<IOperation> Calls, bool IsCutSh
     private static bool IsGenericDispatch(IOperation call) =>
         call is IInvocationOperation { TargetMethod.ContainingType: { TypeKind: TypeKind.Interface } contract }
         && contract.TypeArguments.Any(t => t.TypeKind == TypeKind.TypeParameter);
+
+    /// <summary>Keeps the results for each call site, because many chains pass through the same ones.</summary>
+    private sealed class SiteCache
+    {
+        public ConcurrentDictionary<IOperation, IReadOnlyList<IOperation>> Callers { get; } = new();
+
+        public ConcurrentDictionary<IOperation, bool> HasUnknownCaller { get; } = new();
+    }
 }
