@@ -13,17 +13,19 @@ internal sealed class DeadCode(CallGraph graph)
     /// <summary>Returns true if the code cannot run. Returns false for a method that no entry point reaches, because nothing is known of it.</summary>
     public bool Contains(Location location)
     {
-        var blocks = _bodiesByTree[location.SourceTree]
-            .SelectMany(body => body.Graph.Blocks)
-            .Where(block =>
+        List<bool> isReached =
+        [
+            .. from body in _bodiesByTree[location.SourceTree]
+            from block in body.Graph.Blocks
+            where
                 block
                     .Operations.Append(block.BranchValue)
                     .Any(operation => operation?.Syntax.Span.Contains(location.SourceSpan) == true)
-            )
-            .ToList();
+            select graph.GetUsage(body).IsReached(block),
+        ];
         return !graph.IsStepLimitExceeded
-            && blocks.Count > 0
-            && !graph.ReachedBlocks.Overlaps(blocks)
+            && isReached.Count > 0
+            && !isReached.Contains(true)
             && !HasRefAliases(location.SourceTree!);
     }
 

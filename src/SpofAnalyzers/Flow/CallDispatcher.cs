@@ -28,7 +28,7 @@ internal sealed class CallDispatcher(CallGraph graph)
             return (Value?)ResponseSerialization.ExecuteResult(instance, scope) ?? instance;
         }
 
-        if (call is { Method.MethodKind: MethodKind.Constructor, DeclaringType: { IsSource: true } owner })
+        if (call is { DeclaringType: { IsSource: true } owner, Method.MethodKind: MethodKind.Constructor })
         {
             RunConstructor(call, owner, scope);
             return Value.Unknown;
@@ -39,12 +39,9 @@ internal sealed class CallDispatcher(CallGraph graph)
             return modeledResult;
         }
 
-        // An extension block (C# 14) is a nested type without a name.
-        var isStaticallyBound =
-            call.Method is { IsStatic: true, IsAbstract: false, IsVirtual: false } or { ContainingType.Name: "" };
-        if (isStaticallyBound && graph.Program.GetBody(call.Method!) is not null)
+        if (FindStaticallyBoundBody(call) is { } body)
         {
-            return EnterCallee(call, new ClosedMethod(call.Method!, call.DeclaringType!), scope);
+            return EnterCallee(call, body, call.DeclaringType!, scope);
         }
 
         if (call.Receiver is null)
@@ -96,7 +93,7 @@ internal sealed class CallDispatcher(CallGraph graph)
             return Value.Unknown;
         }
 
-        var calleeParameter = _lastCall.Callee?.Context!.Body.Method?.Parameters.ElementAtOrDefault(parameter.Ordinal);
+        var calleeParameter = _lastCall.Callee?.Context!.Body.Parameters.ElementAtOrDefault(parameter.Ordinal);
         var assignedValue = calleeParameter is null ? null : _lastCall.Callee!.ExitState?[calleeParameter];
         return _lastCall.Output ?? assignedValue ?? Value.Unknown;
     }
@@ -106,6 +103,13 @@ internal sealed class CallDispatcher(CallGraph graph)
 
     private static EvaluatedCall WithReceiver(EvaluatedCall call, Value receiver) =>
         receiver == call.Receiver ? call : call with { Receiver = receiver };
+
+    /// <summary>Returns the body of a static method or of a member of an extension block, which is a type without a name.</summary>
+    private MethodBody? FindStaticallyBoundBody(EvaluatedCall call) =>
+        call is { Method: { } method, DeclaringType: { IsSource: true } owner }
+        && (owner.Name.Length == 0 || method is { IsStatic: true, IsAbstract: false, IsVirtual: false })
+            ? graph.Program.GetBody(method)
+            : null;
 
     private Value DispatchOnAlternatives(EvaluatedCall call, Value receiver, CallScope scope)
     {
@@ -263,9 +267,9 @@ internal sealed class CallDispatcher(CallGraph graph)
     private Value DispatchOnClass(EvaluatedCall call, Instance instance, ClosedType type, CallScope scope)
     {
         var target = GetTarget(call, type);
-        if (target.HasBody)
+        if (target.Body is { } body)
         {
-            return EnterCallee(call, target.Method!, scope);
+            return EnterCallee(call, body, target.Method!.Owner, scope);
         }
 
         if (target.MemberOwner is { } owner)
@@ -294,9 +298,9 @@ internal sealed class CallDispatcher(CallGraph graph)
     private DispatchTarget ResolveTarget(EvaluatedCall call, ClosedType type)
     {
         var target = FindTargets(call, type).FirstOrDefault();
-        if (target is not null && graph.Program.GetBody(target.Method) is not null)
+        if (target is not null && graph.Program.GetBody(target.Method) is { } body)
         {
-            return new(target, HasBody: true);
+            return new(target, body);
         }
 
         var member = target?.Method.AssociatedSymbol ?? call.Member;
@@ -309,7 +313,7 @@ internal sealed class CallDispatcher(CallGraph graph)
         var owner = declaringType is { IsSource: true, IsInterface: false }
             ? type.Supertypes.FirstOrDefault(declaringType.HasSameDefinitionAs)
             : null;
-        return new(target, HasBody: false, member, owner);
+        return new(target, Body: null, member, owner);
     }
 
     private IEnumerable<ClosedMethod> FindTargets(EvaluatedCall call, ClosedType type)
@@ -359,7 +363,7 @@ internal sealed class CallDispatcher(CallGraph graph)
             var types = call.TypeArguments.IsEmpty
                 ? closure.Types
                 : TypeBinding.Bind(closure.Types, closure.Method.TypeParameters, call.TypeArguments);
-            var context = new CallingContext(closure.Body, closure.This, types, BindArguments(call, closure.Method))
+            var context = new CallingContext(closure.Body, closure.This, types, BindArguments(call, closure.Body.Parameters))
             {
                 Captures = closure.Captures,
             };
@@ -387,7 +391,7 @@ internal sealed class CallDispatcher(CallGraph graph)
         var constructor = call.Method!.OriginalDefinition;
         if (!instance.IsPlaceholder && MethodBody.IsPrimaryConstructor(constructor))
         {
-            var arguments = BindArguments(call, constructor);
+            var arguments = BindArguments(call, constructor.Parameters);
             foreach (var parameter in constructor.Parameters)
             {
                 AbstractHeap.WritePrimaryConstructorParameter(instance, parameter, arguments[parameter.Ordinal]);
@@ -421,27 +425,27 @@ internal sealed class CallDispatcher(CallGraph graph)
         }
     }
 
-    private Value EnterCallee(EvaluatedCall call, ClosedMethod target, CallScope scope)
+    private Value EnterCallee(EvaluatedCall call, ClosedMethod target, CallScope scope) =>
+        graph.Program.GetBody(target.Method) is { } body ? EnterCallee(call, body, target.Owner, scope) : Value.Unknown;
+
+    private Value EnterCallee(EvaluatedCall call, MethodBody body, ClosedType owner, CallScope scope)
     {
-        if (graph.Program.GetBody(target.Method) is not { Method: { } method } body)
+        if (body.Method is not { } method)
         {
             return Value.Unknown;
         }
 
         if (method.IsStatic)
         {
-            graph.Heap.RunStaticConstructor(target.Owner, scope);
+            graph.Heap.RunStaticConstructor(owner, scope);
         }
 
-        var arguments = BindArguments(call, method);
+        var arguments = BindArguments(call, body.Parameters);
         var typeArguments =
             call.TypeArguments.IsEmpty && method.Arity > 0
                 ? Overloads.InferTypeArguments(method, call, graph.Types)
                 : call.TypeArguments;
-        var types =
-            method.Arity == 0
-                ? target.Owner.Bindings
-                : TypeBinding.Bind(target.Owner.Bindings, method.TypeParameters, typeArguments);
+        var types = method.Arity == 0 ? owner.Bindings : TypeBinding.Bind(owner.Bindings, method.TypeParameters, typeArguments);
         var receiver = method.IsStatic ? Value.Unknown : call.Receiver ?? Value.Unknown;
 
         return EnterCallee(call, new CallingContext(body, receiver, types, arguments), scope);
@@ -455,15 +459,14 @@ internal sealed class CallDispatcher(CallGraph graph)
     }
 
     /// <summary>Returns the values of the parameters of a method, in their order.</summary>
-    public static ValueList<Value> BindArguments(EvaluatedCall call, IMethodSymbol method)
+    public static ValueList<Value> BindArguments(EvaluatedCall call, ImmutableArray<IParameterSymbol> parameters)
     {
-        var parameters = method.Parameters;
         if (parameters.IsEmpty)
         {
             return ValueList<Value>.Empty;
         }
 
-        var offset = method.IsExtensionMethod ? 1 : 0;
+        var offset = parameters[0].ContainingSymbol is IMethodSymbol { IsExtensionMethod: true } ? 1 : 0;
         var values = new Value[parameters.Length];
         for (var index = 0; index < values.Length; index++)
         {
@@ -516,7 +519,7 @@ internal sealed class CallDispatcher(CallGraph graph)
     /// <summary>The method that a call runs, or else the field or auto-property that it accesses.</summary>
     private sealed record DispatchTarget(
         ClosedMethod? Method,
-        bool HasBody,
+        MethodBody? Body,
         ISymbol? Member = null,
         ClosedType? MemberOwner = null
     );

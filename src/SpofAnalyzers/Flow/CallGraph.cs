@@ -1,5 +1,3 @@
-using Microsoft.CodeAnalysis.FlowAnalysis;
-
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
@@ -18,7 +16,6 @@ internal sealed class CallGraph
 {
     private const int StepsPerNode = 10;
 
-    private readonly Dictionary<CallingContext, CallNode> _nodes = [];
     private readonly Dictionary<MethodBody, BodyUsage> _usages = [];
     private readonly Queue<Action> _deferred = [];
     private readonly long _maxSteps;
@@ -87,19 +84,13 @@ internal sealed class CallGraph
     public HashSet<ClosedType> ReachedTypes { get; } = [];
 
     /// <summary>The bodies that have been evaluated in some context.</summary>
-    public IEnumerable<MethodBody> ReachedBodies => _usages.Keys;
-
-    /// <summary>The blocks of those bodies that can run in some context.</summary>
-    public HashSet<BasicBlock> ReachedBlocks { get; } = [];
-
-    /// <summary>The calls and member accesses with unknown operands. All contexts with equal type arguments share them.</summary>
-    public Dictionary<CallSite, EvaluatedCall> CallTemplates { get; } = [];
+    public IEnumerable<MethodBody> ReachedBodies => _usages.Keys.Where(HasReached);
 
     /// <summary>The cached results of <see cref="OutageExceptions.CanCatchOutage"/>, by exception type.</summary>
     public Dictionary<ClosedType, bool> OutageHandlerTypes { get; } = [];
 
     /// <summary>The number of calling contexts that have been evaluated.</summary>
-    public int ContextCount => _nodes.Count;
+    public int ContextCount => _usages.Values.Sum(usage => usage.Nodes.Count);
 
     /// <summary>The number of steps that have been charged to the budget.</summary>
     public long StepCount => _steps;
@@ -114,7 +105,9 @@ internal sealed class CallGraph
     public Action<FlowPoint>? OnBeforeCall { get; set; }
 
     /// <summary>Returns true if a body has been evaluated in some context.</summary>
-    public bool HasReached(MethodBody body) => _usages.ContainsKey(body);
+    public bool HasReached(MethodBody body) => _usages.TryGetValue(body, out var usage) && usage.Nodes.Count > 0;
+
+    public BodyUsage GetUsage(MethodBody body) => _usages.GetOrAdd(body, static key => new(key));
 
     /// <summary>
     /// Creates a node that has no method body, for calls that a framework makes (such as calling a route handler). Returns the
@@ -125,7 +118,7 @@ internal sealed class CallGraph
     /// <summary>Adds an edge to a body, and evaluates the body unless that was done for an equal context.</summary>
     public CallNode EnterBody(CallingContext context, CallScope scope)
     {
-        var usage = _usages.GetOrAddNew(context.Body);
+        var usage = GetUsage(context.Body);
         var caller = scope.Node.Context;
         var startupCondition = scope.IsStartup ? scope.FullCondition : null;
         var isFilter = scope.IsFilter || (caller is { IsFilter: true, This: Instance self } && self.Equals(context.This));
@@ -136,13 +129,12 @@ internal sealed class CallGraph
             This = isFilter ? context.This : ContextWidening.RemoveUnusedReceiver(context.Body, context.This),
             Arguments = ContextWidening.RemoveUnusedArguments(context),
         };
-        if (!_nodes.TryGetValue(context, out var node))
+        if (!usage.Nodes.TryGetValue(context, out var node))
         {
-            context = ContextWidening.Widen(context, usage.ContextCount, usage.CountRecursion(context), scope);
-            if (!_nodes.TryGetValue(context, out node))
+            context = ContextWidening.Widen(context, usage.Nodes.Count, usage.CountRecursion(context), scope);
+            if (!usage.Nodes.TryGetValue(context, out node))
             {
-                _nodes.Add(context, node = new(++_nodeCount, context));
-                usage.ContextCount++;
+                usage.Nodes.Add(context, node = new(++_nodeCount, context));
                 EvaluateOrDefer(node, usage);
             }
         }
@@ -230,29 +222,5 @@ internal sealed class CallGraph
         _depth--;
         usage.Activations.Pop();
         scope.Node.Complete();
-    }
-
-    private sealed class BodyUsage
-    {
-        public int ContextCount { get; set; }
-
-        /// <summary>The contexts in which the body is on the stack.</summary>
-        public Stack<CallingContext> Activations { get; } = [];
-
-        /// <summary>
-        /// Returns the recursion depth of a call to the body. A pipeline of nested closures, such as middleware, does not count
-        /// as recursion: each step passes on fewer nested closures than it received, so the calls terminate.
-        /// </summary>
-        public int CountRecursion(CallingContext context)
-        {
-            if (Activations.Count == 0)
-            {
-                return 0;
-            }
-
-            var depth = context.GetClosureDepth();
-            var isPipelineStep = Activations.All(outer => outer.GetClosureDepth() > depth);
-            return isPipelineStep ? 0 : Activations.Count;
-        }
     }
 }

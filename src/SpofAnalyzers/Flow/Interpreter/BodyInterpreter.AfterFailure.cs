@@ -117,7 +117,7 @@ internal sealed partial class BodyInterpreter
             callee,
             call.Receiver ?? Value.Unknown,
             null,
-            CallDispatcher.BindArguments(call, method)
+            CallDispatcher.BindArguments(call, callee.Parameters)
         );
         var result = RunWithFailedTask(task, context, isContinuation: false);
         if (result is ThrownException thrown)

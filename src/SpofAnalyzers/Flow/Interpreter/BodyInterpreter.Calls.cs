@@ -184,9 +184,9 @@ internal sealed partial class BodyInterpreter
     private EvaluatedCall GetTemplate(IOperation operation)
     {
         var site = new CallSite(operation, _context.Types);
-        if (!_graph.CallTemplates.TryGetValue(site, out var template))
+        if (!_usage.CallTemplates.TryGetValue(site, out var template))
         {
-            _graph.CallTemplates[site] = template = operation switch
+            _usage.CallTemplates[site] = template = operation switch
             {
                 IInvocationOperation invocation => DescribeInvocation(invocation),
                 IObjectCreationOperation creation => CreateConstruction(

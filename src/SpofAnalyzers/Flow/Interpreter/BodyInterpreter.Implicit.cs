@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace SpofAnalyzers.Flow;
 
 // Calls that the compiler adds, but that the control-flow graph does not show.
@@ -27,10 +29,7 @@ internal sealed partial class BodyInterpreter
     private Value EvaluateAwait(IAwaitOperation await)
     {
         var task = Evaluate(await.Operation);
-        if (
-            await
-            is not { Syntax: AwaitExpressionSyntax syntax, Operation.Type: { Name: not (nameof(Task) or nameof(ValueTask)) } }
-        )
+        if (await is not { Syntax: AwaitExpressionSyntax syntax, Operation.Type: { } type } || IsBuiltInAwaitable(type))
         {
             return EvaluateAwait(task);
         }
@@ -47,6 +46,9 @@ internal sealed partial class BodyInterpreter
             ? CallImplicitly(await, pattern.GetResultMethod, awaiter)
             : awaiter;
     }
+
+    private static bool IsBuiltInAwaitable(ITypeSymbol type) =>
+        type.Name is nameof(Task) or nameof(ValueTask) or nameof(ConfiguredTaskAwaitable) or nameof(ConfiguredValueTaskAwaitable);
 
     private void CallDeconstruct(IOperation assignment, Value value)
     {

@@ -20,6 +20,7 @@ internal sealed partial class BodyInterpreter
     private readonly CallNode _node;
     private readonly CallingContext _context;
     private readonly MethodBody _body;
+    private readonly BodyUsage _usage;
     private readonly FailureScenario? _scenario;
     private readonly List<GuardedValue> _results = [];
     private BasicBlock _block;
@@ -39,6 +40,7 @@ internal sealed partial class BodyInterpreter
         _node = node;
         _context = node.Context!;
         _body = _context.Body;
+        _usage = graph.GetUsage(_body);
         _scenario = scenario;
         _block = Blocks[0];
     }
@@ -92,8 +94,7 @@ internal sealed partial class BodyInterpreter
             state = state.Set(variable, value);
         }
 
-        var parameters = context.Body.Method?.Parameters ?? ImmutableArray<IParameterSymbol>.Empty;
-        foreach (var parameter in parameters)
+        foreach (var parameter in context.Body.Parameters)
         {
             if (parameter.Ordinal < context.Arguments.Count && !context.Body.Captured.IsReassignedAfterCapture(parameter))
             {
@@ -126,7 +127,15 @@ internal sealed partial class BodyInterpreter
         {
             _block = Blocks[ordinal];
             _blockEntryState = _state = state;
-            (_scenario?.ReachedBlocks ?? _graph.ReachedBlocks).Add(_block);
+            if (_scenario is null)
+            {
+                _usage.MarkReached(_block);
+            }
+            else
+            {
+                _scenario.ReachedBlocks.Add(_block);
+            }
+
             EnterHandlers(worklist);
             foreach (var operation in _block.Operations)
             {
@@ -288,7 +297,7 @@ internal sealed partial class BodyInterpreter
             return;
         }
 
-        if (_body.Method is { } method && method.Parameters.Any(parameter => parameter.RefKind is RefKind.Out or RefKind.Ref))
+        if (_body.HasOutParameters)
         {
             _node.ExitState = _node.ExitState?.Join(state) ?? state;
         }

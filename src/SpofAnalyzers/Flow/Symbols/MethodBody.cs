@@ -30,12 +30,9 @@ internal sealed class MethodBody
                     or { MethodKind: MethodKind.Constructor or MethodKind.StaticConstructor }
                     or { IsAsync: true, ReturnsVoid: true };
         UsedCaptures = parent is null ? [] : [.. Captured.Variables.Where(inputs.Contains)];
-        UnusedParameters =
-        [
-            .. (method?.Parameters ?? ImmutableArray<IParameterSymbol>.Empty)
-                .Where(p => p.RefKind == RefKind.None && !inputs.Contains(p))
-                .Select(p => p.Ordinal),
-        ];
+        Parameters = method?.Parameters ?? ImmutableArray<IParameterSymbol>.Empty;
+        HasOutParameters = Parameters.Any(parameter => parameter.RefKind is RefKind.Out or RefKind.Ref);
+        UnusedParameters = [.. Parameters.Where(p => p.RefKind == RefKind.None && !inputs.Contains(p)).Select(p => p.Ordinal)];
         IsIterator = Captured.Iterators.Contains(Syntax);
         DefersExceptions = method is { IsAsync: true, ReturnsVoid: false } || IsIterator;
         _canReturn = FindReturningBlocks(graph);
@@ -57,6 +54,12 @@ internal sealed class MethodBody
 
     /// <summary>The method; null for the initializer of a field or property.</summary>
     public IMethodSymbol? Method { get; }
+
+    /// <summary>The parameters of the method. The compiler would create a new array for each request.</summary>
+    public ImmutableArray<IParameterSymbol> Parameters { get; }
+
+    /// <summary>True if the method has an <c>out</c> or <c>ref</c> parameter.</summary>
+    public bool HasOutParameters { get; }
 
     public SemanticModel Model { get; }
 
