@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis;
+using Spof.Code.Tests.Harness;
 using SpofAnalyzers.Flow;
 
 namespace Spof.Code.Tests.Entries;
@@ -56,6 +57,18 @@ public sealed class LanguageCoverageTests
     [InlineData("_ = new T()[^1];", "class T { public int Count => CALL; public int this[int i] => 1; }")]
     [InlineData("_ = new T()[1..];", "class T { public int Count => 1; public int Slice(int i, int n) => CALL; }")]
     [InlineData("await new T();", "class T { public TaskAwaiter GetAwaiter() => Task.Delay(CALL).GetAwaiter(); }")]
+    [InlineData(
+        "await new ConfiguredTaskAwaitable();",
+        "class ConfiguredTaskAwaitable { public TaskAwaiter GetAwaiter() => Task.Delay(CALL).GetAwaiter(); }"
+    )]
+    [InlineData(
+        "_ = new T() - 1;",
+        "class T; static class E { extension(T) { public static int operator -(T t, int i) => CALL; } }"
+    )]
+    [InlineData(
+        "Func<int> f = CreateT().M; static T CreateT() => Remote.Call() > 0 ? new() : null;",
+        "class T; static class E { public static int M(this T t) => 1; }"
+    )]
     [InlineData("var t = new T(); t++;", "class T { public static T operator ++(T t) => CALL > 0 ? t : t; }")]
     [InlineData("_ = new T() == new T();", "class T { public static bool operator ==(T a, T b) => CALL > 0; }")]
     [InlineData("_ = (new T(), 1) == (new T(), 1);", "class T { public static bool operator ==(T a, T b) => CALL > 0; }")]
@@ -84,5 +97,53 @@ public sealed class LanguageCoverageTests
 
         Assert.NotEmpty(project.Entries.Single(entry => entry.Name == "GET /with").Needs);
         Assert.Empty(project.Entries.Single(entry => entry.Name == "GET /without").Needs);
+    }
+
+    [Theory]
+    [InlineData("Func<Task<string>> load = \"https://api.stripe.com\".Load; return load();")]
+    [InlineData("var url = \"https://api.stripe.com\"; Func<Task<string>> load = url.Load; return load();")]
+    [InlineData("Func<string, Task<string>> load = Urls.Load; return load(\"https://api.stripe.com\");")]
+    [InlineData("Func<string, Task<string>> load = new HttpClient().Load; return load(\"https://api.stripe.com\");")]
+    public async Task A_delegate_of_an_extension_method_keeps_its_receiver_and_arguments(string statements)
+    {
+        const string Extensions = """
+            static class Urls
+            {
+                public static Task<string> Load(this string url) => new HttpClient().GetStringAsync(url);
+
+                public static Task<string> Load(this HttpClient client, string url) => client.GetStringAsync(url);
+            }
+            """;
+
+        var project = await SampleWebApp.ReadAsync("", $$"""app.MapGet("/", () => { {{statements}} });""", Extensions);
+
+        var need = Assert.Single(project.Entries.Single(entry => entry.Name == "GET /").Needs);
+        var dependency = project.Dependencies.Single(candidate => candidate.Id == need.Dependency);
+        Assert.Equal("api.stripe.com", Assert.Single(dependency.Address.Endpoints).Host);
+    }
+
+    [Theory]
+    [InlineData("Run()", "public partial int Run(); public partial int Run() => Remote.Call();", true)]
+    [InlineData("Size", "public partial int Size { get; } public partial int Size => Remote.Call();", true)]
+    [InlineData("Run()", "public int Run() { Hook(); return 1; } partial void Hook();", false)]
+    public async Task A_partial_member_of_a_library_with_other_references_is_followed(string use, string members, bool isRemote)
+    {
+        const string Properties =
+            "<PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>";
+        using var repository = new Repository()
+            .AddFile("Lib/Lib.csproj", $"""<Project Sdk="Microsoft.NET.Sdk">{Properties}</Project>""")
+            .AddFile("Lib/Job.cs", $"public partial class Job {{ {members} }} {Remote}")
+            .AddFile(
+                "Web/Web.csproj",
+                $"""<Project Sdk="Microsoft.NET.Sdk.Web">{Properties}<ItemGroup><ProjectReference Include="../Lib/Lib.csproj" /></ItemGroup></Project>"""
+            )
+            .AddFile(
+                "Web/Program.cs",
+                $"""var app = WebApplication.Create(); app.MapGet("/", () => new Job().{use}); app.Run();"""
+            );
+
+        var web = (await repository.ReadAsync()).Projects.Single(project => project.AssemblyName == "Web");
+
+        Assert.Equal(isRemote, !web.Entries.Single(entry => entry.Name == "GET /").Needs.IsEmpty);
     }
 }

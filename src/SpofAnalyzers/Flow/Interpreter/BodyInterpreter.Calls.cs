@@ -348,7 +348,15 @@ internal sealed partial class BodyInterpreter
     }
 
     private Value CreateDelegate(IMethodReferenceOperation reference) =>
-        CreateDelegate(reference, reference.Method, reference.Instance);
+        CreateDelegate(reference, reference.Method, reference.Instance ?? FindExtensionReceiver(reference));
+
+    /// <summary>Returns the receiver of a method group such as <c>client.Extension</c>, which a control-flow graph omits.</summary>
+    private IOperation? FindExtensionReceiver(IMethodReferenceOperation reference) =>
+        reference.Method.IsExtensionMethod
+            ? (
+                _body.Model.GetOperation(reference.Syntax, _graph.Program.CancellationToken) as IMethodReferenceOperation
+            )?.Instance
+            : null;
 
     private Value CreateDelegate(IOperation operation, IMethodSymbol method, IOperation? instance)
     {

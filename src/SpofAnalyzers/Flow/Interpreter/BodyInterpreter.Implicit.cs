@@ -48,7 +48,8 @@ internal sealed partial class BodyInterpreter
     }
 
     private static bool IsBuiltInAwaitable(ITypeSymbol type) =>
-        type.Name is nameof(Task) or nameof(ValueTask) or nameof(ConfiguredTaskAwaitable) or nameof(ConfiguredValueTaskAwaitable);
+        type.Name is nameof(Task) or nameof(ValueTask) or nameof(ConfiguredTaskAwaitable) or nameof(ConfiguredValueTaskAwaitable)
+        && type.DeclaringSyntaxReferences.IsEmpty;
 
     private void CallDeconstruct(IOperation assignment, Value value)
     {

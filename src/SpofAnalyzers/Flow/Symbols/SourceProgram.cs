@@ -173,22 +173,24 @@ internal sealed class SourceProgram
 
     private MethodBody? FindBody(ISymbol member)
     {
-        member = (member as IMethodSymbol)?.PartialImplementationPart ?? member;
-        if (
-            member.DeclaringSyntaxReferences is not [var reference, ..]
-            || FindBodySyntax(reference.GetSyntax(CancellationToken), member) is not { } code
-        )
+        if (member.DeclaringSyntaxReferences is not [var reference, ..])
         {
             return null;
         }
 
         // Projects can link the same file, so the assembly selects the compilation.
         var compilation = Compilations.FirstOrDefault(candidate =>
-            candidate.AssemblyName == member.ContainingAssembly.Name && candidate.ContainsSyntaxTree(code.SyntaxTree)
+            candidate.AssemblyName == member.ContainingAssembly.Name && candidate.ContainsSyntaxTree(reference.SyntaxTree)
         );
         if (compilation is null)
         {
             return null;
+        }
+
+        var declaration = reference.GetSyntax(CancellationToken);
+        if (FindBodySyntax(declaration, member) is not { } code)
+        {
+            return FindPartialImplementation(declaration, compilation) is { } implementation ? FindBody(implementation) : null;
         }
 
         return Cache
@@ -196,6 +198,23 @@ internal sealed class SourceProgram
             .Bodies.GetOrAdd(code, _ =>
                 MethodBody.Create(code, SemanticModels.Get(compilation, code.SyntaxTree), CancellationToken)
             );
+    }
+
+    /// <remarks>
+    /// A project with other references sees a retargeted symbol, which has no implementation part. The symbol of the declaring
+    /// compilation does.
+    /// </remarks>
+    private IMethodSymbol? FindPartialImplementation(SyntaxNode declaration, Compilation compilation)
+    {
+        if (declaration.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.Modifiers.Any(SyntaxKind.PartialKeyword) != true)
+        {
+            return null;
+        }
+
+        var definition = SemanticModels
+            .Get(compilation, declaration.SyntaxTree)
+            .GetDeclaredSymbol(declaration, CancellationToken);
+        return (definition as IMethodSymbol)?.PartialImplementationPart;
     }
 
     private sealed class CompilationBindingCache
