@@ -321,30 +321,6 @@ profileScans.SetAction(
         )
 );
 
-var scanned = new Argument<DirectoryInfo>("repositories") { Description = "Folder with the repositories to scan." };
-var nativeProfile = new Option<FileInfo>("--out")
-{
-    DefaultValueFactory = _ => new FileInfo("src/Spof.Tool/native.mibc"),
-    Description = "The profile.",
-};
-var profileNative = new Command("native-profile", "Records the profile that optimizes the Native AOT build.")
-{
-    published,
-    scanned,
-    nativeProfile,
-    folder,
-};
-profileNative.SetAction((parsed, _) => InFolderAsync(parsed.GetValue(folder), async where =>
-        {
-            var recorder = new NativeProfile(parsed.GetValue(published)!.FullName);
-            var count = await recorder.WriteAsync(
-                parsed.GetValue(nativeProfile)!.FullName,
-                parsed.GetValue(scanned)!.FullName,
-                where
-            );
-            Console.WriteLine($"{count} methods");
-        }));
-
 var solutions = new Option<DirectoryInfo[]>("--solution")
 {
     Description = "Folder of a real solution to measure, too; may be given several times.",
@@ -392,7 +368,6 @@ return await new RootCommand("Measures spof against references in the same run."
     appHost,
     page,
     profileScans,
-    profileNative,
     load,
     analyzers,
     editor,

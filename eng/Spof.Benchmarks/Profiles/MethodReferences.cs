@@ -9,22 +9,11 @@ internal sealed class MethodReferences(MetadataBuilder metadata)
 {
     private readonly Dictionary<string, AssemblyReferenceHandle> _assemblies = new(StringComparer.Ordinal);
     private readonly Dictionary<Type, EntityHandle> _types = [];
-    private readonly Dictionary<MethodBase, EntityHandle> _methods = [];
 
     /// <summary>Returns true for the canonical type that represents all reference types in shared generic code.</summary>
     public static bool IsShared(Type type) => type.FullName == "System.__Canon";
 
     public EntityHandle GetReference(MethodBase method)
-    {
-        if (!_methods.TryGetValue(method, out var reference))
-        {
-            _methods[method] = reference = AddReference(method);
-        }
-
-        return reference;
-    }
-
-    private EntityHandle AddReference(MethodBase method)
     {
         var written = method.Module.ResolveMethod(method.MetadataToken)!;
         var signature = new BlobBuilder();
@@ -77,7 +66,7 @@ internal sealed class MethodReferences(MetadataBuilder metadata)
         return metadata.AddMethodSpecification(member, metadata.GetOrAddBlob(instance));
     }
 
-    public EntityHandle GetReference(Type type)
+    private EntityHandle GetReference(Type type)
     {
         if (_types.TryGetValue(type, out var known))
         {

@@ -7,8 +7,8 @@ using System.Reflection.PortableExecutable;
 namespace Spof.Benchmarks.Profiles;
 
 /// <summary>
-/// Writes a profile (.mibc) for an ahead-of-time compiler. A profile is a zipped assembly with one method for each set of
-/// assemblies, whose body only references the profiled methods and loads their counters.
+/// Writes a profile (.mibc) that lists additional methods for the ahead-of-time compiler. A profile is a zipped assembly with one
+/// method for each set of assemblies, whose body only references the profiled methods.
 /// </summary>
 internal sealed class ProfileFile
 {
@@ -28,9 +28,9 @@ internal sealed class ProfileFile
     }
 
     /// <param name="path">The file to write.</param>
-    /// <param name="methods">The methods, with their counters.</param>
+    /// <param name="methods">The fully instantiated generic methods.</param>
     /// <param name="home">The assembly that receives their code. All other assemblies are compiled without them.</param>
-    public static void Write(string path, IEnumerable<MethodProfile> methods, string home)
+    public static void Write(string path, IEnumerable<MethodBase> methods, string home)
     {
         var assembly = new ProfileFile().BuildAssembly(Path.GetFileName(path), methods, home);
         using var file = new ZipArchive(File.Create(path), ZipArchiveMode.Create);
@@ -38,7 +38,7 @@ internal sealed class ProfileFile
         assembly.WriteContentTo(entry);
     }
 
-    private BlobBuilder BuildAssembly(string name, IEnumerable<MethodProfile> methods, string home)
+    private BlobBuilder BuildAssembly(string name, IEnumerable<MethodBase> methods, string home)
     {
         _metadata.AddModule(0, _metadata.GetOrAddString(name), _metadata.GetOrAddGuid(Guid.Empty), default, default);
         _metadata.AddAssembly(
@@ -52,21 +52,18 @@ internal sealed class ProfileFile
         var groups = new InstructionEncoder(new BlobBuilder());
         foreach (
             var group in methods
-                .GroupBy(m => string.Join(';', [.. GetAssemblies(m.Method), home]))
+                .GroupBy(m => string.Join(';', [.. GetAssemblies(m), home]))
                 .OrderBy(g => g.Key, StringComparer.Ordinal)
         )
         {
             var code = new InstructionEncoder(new BlobBuilder());
-            foreach (var (method, counters) in group.OrderBy(m => $"{m.Method.DeclaringType} {m.Method}", StringComparer.Ordinal))
+            foreach (var method in group.OrderBy(m => $"{m.DeclaringType} {m}", StringComparer.Ordinal))
             {
                 EmitReference(code, _references.GetReference(method));
-                EmitCounters(code, counters);
-                code.OpCode(ILOpCode.Pop);
             }
 
             groups.LoadString(_metadata.GetOrAddUserString(group.Key));
             EmitReference(groups, AddMethod("Methods", code));
-            groups.OpCode(ILOpCode.Pop);
         }
 
         AddMethod("AssemblyDictionary", groups);
@@ -92,54 +89,7 @@ internal sealed class ProfileFile
     {
         code.OpCode(ILOpCode.Ldtoken);
         code.Token(named);
-    }
-
-    private void EmitCounters(InstructionEncoder code, IReadOnlyList<Counter> counters)
-    {
-        if (counters.Count == 0)
-        {
-            return;
-        }
-
-        const long AllFields = 0xF;
-        code.LoadString(_metadata.GetOrAddUserString("InstrumentationDataStart"));
-        foreach (var counter in counters)
-        {
-            object[] values =
-            [
-                AllFields,
-                counter.Offset,
-                counter.Kind,
-                counter.Values.LongLength,
-                counter.Detail,
-                .. counter.Values,
-            ];
-            foreach (var value in values)
-            {
-                EmitValue(code, value);
-            }
-        }
-
-        code.LoadString(_metadata.GetOrAddUserString("InstrumentationDataEnd"));
-    }
-
-    private void EmitValue(InstructionEncoder code, object value)
-    {
-        switch (value)
-        {
-            case Type type:
-                EmitReference(code, _references.GetReference(type));
-                break;
-            case MethodBase method:
-                EmitReference(code, _references.GetReference(method));
-                break;
-            case long number and >= int.MinValue and <= int.MaxValue:
-                code.LoadConstantI4((int)number);
-                break;
-            default:
-                code.LoadConstantI8((long)value);
-                break;
-        }
+        code.OpCode(ILOpCode.Pop);
     }
 
     private MethodDefinitionHandle AddMethod(string name, InstructionEncoder code) =>

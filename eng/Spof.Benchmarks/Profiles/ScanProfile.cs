@@ -24,13 +24,22 @@ internal sealed class ScanProfile(string tool)
         foreach (var scan in scans)
         {
             var trace = Path.Join(folder, "scan.nettrace");
-            var environment = RuntimeTrace.CreateEnvironment(trace);
-            environment["SPOF_CACHE"] = Path.Join(folder, ".cache");
-            await ChildProcess.RunAsync("dotnet", [Path.Join(tool, "spof.dll"), .. scan], folder, environment);
-            methods.UnionWith(new RuntimeTrace(trace, tool).GetCompiledGenericMethods());
+            await ChildProcess.RunAsync(
+                "dotnet",
+                [Path.Join(tool, "spof.dll"), .. scan],
+                folder,
+                new Dictionary<string, string?>
+                {
+                    ["SPOF_CACHE"] = Path.Join(folder, ".cache"),
+                    ["DOTNET_EnableEventPipe"] = "1",
+                    ["DOTNET_EventPipeConfig"] = CompiledMethods.Events,
+                    ["DOTNET_EventPipeOutputPath"] = trace,
+                }
+            );
+            methods.UnionWith(new CompiledMethods(tool).ReadTrace(trace));
         }
 
-        ProfileFile.Write(profile, methods.Select(method => new MethodProfile(method, Counters: [])), "spof");
+        ProfileFile.Write(profile, methods, "spof");
         return methods.Count;
     }
 }
