@@ -1,3 +1,5 @@
+using Spof.Code.Tests.Harness;
+
 namespace Spof.Code.Tests.Entries;
 
 /// <summary>The model of a client decides how its members report an outage.</summary>
@@ -59,5 +61,36 @@ public sealed class ClientModelTests
         );
 
         Assert.Contains("job Census.RunAsync: Jobs, Weather\n", needs + "\n", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Presigning_a_URL_does_not_call_S3()
+    {
+        using var repository = new Repository()
+            .AddFile(
+                "Files.csproj",
+                """
+                <Project Sdk="Microsoft.NET.Sdk.Web">
+                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+                  <ItemGroup><PackageReference Include="AWSSDK.S3" Version="4.0.0" /><Using Include="Amazon.S3" /></ItemGroup>
+                </Project>
+                """
+            )
+            .AddFile(
+                "Program.cs",
+                """
+                var builder = WebApplication.CreateBuilder();
+                builder.Services.AddSingleton<IAmazonS3>(new AmazonS3Client());
+                var app = builder.Build();
+                app.MapGet("/url", (IAmazonS3 s3) => s3.GetPreSignedURLAsync(new()));
+                app.MapGet("/content", (IAmazonS3 s3) => s3.GetObjectAsync("a", "b"));
+                app.Run();
+                """
+            );
+
+        var entries = (await repository.ReadAsync()).Projects[0].Entries;
+
+        Assert.Empty(entries.Single(entry => entry.Name == "GET /url").Needs);
+        Assert.Single(entries.Single(entry => entry.Name == "GET /content").Needs);
     }
 }

@@ -33,27 +33,6 @@ public sealed class SdkDefaultTests
     }
 
     [Theory]
-    [InlineData("GetPreSignedURLAsync(new())", false)]
-    [InlineData("""GetObjectAsync("a", "b")""", true)]
-    public async Task Presigning_a_URL_does_not_call_S3(string call, bool isRequired)
-    {
-        var scan = await new SmallSystem()
-            .AddProgram(
-                "desk",
-                "builder.Services.AddSingleton<IAmazonS3>(new AmazonS3Client());",
-                $"app.MapGet(\"/\", (IAmazonS3 s3) => s3.{call});",
-                "",
-                "AWSSDK.S3"
-            )
-            .AddUsings("desk", "Amazon.S3")
-            .Deploy("desk", 2)
-            .ScanAsync();
-
-        var dependencies = scan.System.Targets[0].Dependencies;
-        Assert.Equal(isRequired, dependencies.Any(d => d is { Client: not null, Strength: DependencyStrength.Hard }));
-    }
-
-    [Theory]
     [InlineData("SearchAsync<string>()", "return answer.IsValidResponse ? 1 : 0;", false)]
     [InlineData("SearchAsync<string>()", "return answer.IsValidResponse ? 1 : throw new IOException();", true)]
     [InlineData("SearchAsync<string>()", "return answer.Total;", true)]
