@@ -58,6 +58,10 @@ public sealed class LanguageCoverageTests
     [InlineData("_ = new T()[1..];", "class T { public int Count => 1; public int Slice(int i, int n) => CALL; }")]
     [InlineData("await new T();", "class T { public TaskAwaiter GetAwaiter() => Task.Delay(CALL).GetAwaiter(); }")]
     [InlineData(
+        "await 1;",
+        "static class E { public static TaskAwaiter GetAwaiter(this int i) => Task.Delay(CALL).GetAwaiter(); }"
+    )]
+    [InlineData(
         "await new ConfiguredTaskAwaitable();",
         "class ConfiguredTaskAwaitable { public TaskAwaiter GetAwaiter() => Task.Delay(CALL).GetAwaiter(); }"
     )]
@@ -120,6 +124,22 @@ public sealed class LanguageCoverageTests
         var need = Assert.Single(project.Entries.Single(entry => entry.Name == "GET /").Needs);
         var dependency = project.Dependencies.Single(candidate => candidate.Id == need.Dependency);
         Assert.Equal("api.stripe.com", Assert.Single(dependency.Address.Endpoints).Host);
+    }
+
+    [Theory]
+    [InlineData("new T { Size = Remote.Call() }", true)]
+    [InlineData("new List<int> { Remote.Call() }", true)]
+    [InlineData("new Lazy<int>(() => Remote.Call())", true)]
+    [InlineData("(args.Length > 0 ? new T() : null)", true)]
+    [InlineData("new T()", false)]
+    public async Task A_receiver_of_an_extension_method_group_that_cannot_be_evaluated_is_unknown(string receiver, bool isUnknown)
+    {
+        const string Types = "class T { public int Size; } static class E { public static int M(this object o) => 1; }";
+        var route = $$"""app.MapGet("/", () => { Func<int> f = {{receiver}}.M; return f(); });""";
+
+        var project = await SampleWebApp.ReadAsync("", route, Remote + Types);
+
+        Assert.Equal(isUnknown, !project.Entries.Single(entry => entry.Name == "GET /").Unknowns.IsEmpty);
     }
 
     [Theory]

@@ -347,16 +347,27 @@ internal sealed partial class BodyInterpreter
         return new(function, receiver, _context.Types, new(captures));
     }
 
-    private Value CreateDelegate(IMethodReferenceOperation reference) =>
-        CreateDelegate(reference, reference.Method, reference.Instance ?? FindExtensionReceiver(reference));
+    private Value CreateDelegate(IMethodReferenceOperation reference)
+    {
+        if (reference is not { Instance: null, Method.IsExtensionMethod: true })
+        {
+            return CreateDelegate(reference, reference.Method, reference.Instance);
+        }
 
-    /// <summary>Returns the receiver of a method group such as <c>client.Extension</c>, which a control-flow graph omits.</summary>
-    private IOperation? FindExtensionReceiver(IMethodReferenceOperation reference) =>
-        reference.Method.IsExtensionMethod
-            ? (
-                _body.Model.GetOperation(reference.Syntax, _graph.Program.CancellationToken) as IMethodReferenceOperation
-            )?.Instance
-            : null;
+        // The control-flow graph omits the receiver of "client.Extension", so it is taken from the original operation.
+        var original = _body.Model.GetOperation(reference.Syntax, _graph.Program.CancellationToken);
+        var receiver = (original as IMethodReferenceOperation)?.Instance;
+        if (receiver.DescendantsAndSelf().Any(RequiresControlFlowGraph))
+        {
+            AddUnresolvedCall(reference, "the receiver of an extension method group is not analyzed");
+            return Value.Unknown;
+        }
+
+        return CreateDelegate(reference, reference.Method, receiver);
+
+        static bool RequiresControlFlowGraph(IOperation operation) =>
+            operation is IAnonymousFunctionOperation or IObjectOrCollectionInitializerOperation;
+    }
 
     private Value CreateDelegate(IOperation operation, IMethodSymbol method, IOperation? instance)
     {

@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace SpofAnalyzers.Flow;
 
 // Calls that the compiler adds, but that the control-flow graph does not show.
@@ -29,7 +27,7 @@ internal sealed partial class BodyInterpreter
     private Value EvaluateAwait(IAwaitOperation await)
     {
         var task = Evaluate(await.Operation);
-        if (await is not { Syntax: AwaitExpressionSyntax syntax, Operation.Type: { } type } || IsBuiltInAwaitable(type))
+        if (await is not { Syntax: AwaitExpressionSyntax syntax, Operation.Type: { } type } || IsLibraryAwaitable(type))
         {
             return EvaluateAwait(task);
         }
@@ -47,9 +45,8 @@ internal sealed partial class BodyInterpreter
             : awaiter;
     }
 
-    private static bool IsBuiltInAwaitable(ITypeSymbol type) =>
-        type.Name is nameof(Task) or nameof(ValueTask) or nameof(ConfiguredTaskAwaitable) or nameof(ConfiguredValueTaskAwaitable)
-        && type.DeclaringSyntaxReferences.IsEmpty;
+    private static bool IsLibraryAwaitable(ITypeSymbol type) =>
+        type.DeclaringSyntaxReferences.IsEmpty && !type.OriginalDefinition.GetMembers(WellKnownMemberNames.GetAwaiter).IsEmpty;
 
     private void CallDeconstruct(IOperation assignment, Value value)
     {
@@ -192,11 +189,19 @@ internal sealed partial class BodyInterpreter
     /// </summary>
     private Value EvaluateOther(IOperation operation)
     {
-        if (!OperationKinds.MakesNoCall(operation.Kind) && _scenario is null)
+        if (!OperationKinds.MakesNoCall(operation.Kind))
         {
-            CreateScope(operation, _node.Edges).AddUnresolvedCall($"the C# construct '{operation.Kind}' is not analyzed");
+            AddUnresolvedCall(operation, $"the C# construct '{operation.Kind}' is not analyzed");
         }
 
         return EvaluateChildren(operation);
+    }
+
+    private void AddUnresolvedCall(IOperation operation, string reason)
+    {
+        if (_scenario is null)
+        {
+            CreateScope(operation, _node.Edges).AddUnresolvedCall(reason);
+        }
     }
 }
