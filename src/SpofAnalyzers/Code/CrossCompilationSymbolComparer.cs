@@ -1,6 +1,9 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>Compares symbols across compilations. Two symbols are equal if they have the same declaration.</summary>
+/// <summary>
+/// Compares symbols across compilations. Two symbols are equal if they have the same declaration, or are the two parts of a
+/// partial method.
+/// </summary>
 /// <remarks>Roslyn wraps the symbols of a referenced project if the two projects compile against different assemblies.</remarks>
 internal sealed class CrossCompilationSymbolComparer : IEqualityComparer<ISymbol?>
 {
@@ -38,7 +41,8 @@ internal sealed class CrossCompilationSymbolComparer : IEqualityComparer<ISymbol
 
     private static bool IsSameDeclaration(ISymbol x, ISymbol y)
     {
-        var (one, other) = (x.DeclaringSyntaxReferences, y.DeclaringSyntaxReferences);
+        var one = PartialMembers.GetDefinitionPart(x).DeclaringSyntaxReferences;
+        var other = PartialMembers.GetDefinitionPart(y).DeclaringSyntaxReferences;
         return one.Length > 0 && other.Length > 0 && one[0].SyntaxTree == other[0].SyntaxTree && one[0].Span == other[0].Span;
     }
 }

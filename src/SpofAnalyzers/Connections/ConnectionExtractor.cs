@@ -330,7 +330,12 @@ internal static class ConnectionExtractor
         var contextType = ConnectionNames.FindDbContextType(operation, context)
             ?? (path is null ? null : ConnectionNames.FindDbContextType(path.Call, context));
         var setup = new ClientSetupCalls(api, operation.Syntax, contextType?.Name, context.Options.Models, cancellationToken);
-        string[] options = [.. setup.Options, .. addressOptions, .. FailoverOptionReader.ReadFromOperation(operation, context)];
+        string[] options =
+        [
+            .. setup.Options,
+            .. addressOptions,
+            .. FailoverOptionReader.ReadFromOperation(operation, context, cancellationToken),
+        ];
         var phase = usageAnalysis is not null
             ? ConnectionPhase.GetUsePhase(operation, contextType, options, context, cancellationToken)
             : UsePhase.Request;

@@ -3,7 +3,11 @@ namespace SpofAnalyzers.Connections;
 /// <summary>Reads the failover options that code sets where it creates a connection.</summary>
 internal static class FailoverOptionReader
 {
-    public static IEnumerable<string> ReadFromOperation(IOperation operation, FactContext context)
+    public static IEnumerable<string> ReadFromOperation(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var arguments = operation is IInvocationOperation call ? call.Arguments : ((IObjectCreationOperation)operation).Arguments;
         foreach (var argument in arguments)
@@ -17,7 +21,7 @@ internal static class FailoverOptionReader
             }
             else if (argument.Value is IDelegateCreationOperation { Target: IMethodReferenceOperation { Method: var method } })
             {
-                foreach (var option in ReadFromMethodGroup(method))
+                foreach (var option in ReadFromMethodGroup(method, context, cancellationToken))
                 {
                     yield return option;
                 }
@@ -64,16 +68,11 @@ internal static class FailoverOptionReader
     }
 
     /// <summary>Returns the options that a method group sets: <c>UseSqlServer(text, ConfigureSqlOptions)</c>.</summary>
-    private static IEnumerable<string> ReadFromMethodGroup(IMethodSymbol method)
-    {
-        foreach (var reference in method.DeclaringSyntaxReferences)
-        {
-            foreach (var option in ReadFromCallNames(reference.GetSyntax().DescendantNodes()))
-            {
-                yield return option;
-            }
-        }
-    }
+    private static IEnumerable<string> ReadFromMethodGroup(
+        IMethodSymbol method,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) => ReadFromCallNames(SourceOperations.Get(context).GetDeclaration(method, cancellationToken)?.DescendantNodes() ?? []);
 
     private static IEnumerable<string> ReadFromCallNames(IEnumerable<SyntaxNode> nodes)
     {

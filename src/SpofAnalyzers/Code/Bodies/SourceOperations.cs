@@ -31,25 +31,30 @@ internal sealed class SourceOperations
         }
     }
 
+    /// <summary>Returns the declaration of a member, or the implementing one if it is partial; null for metadata.</summary>
+    public SyntaxNode? GetDeclaration(ISymbol member, CancellationToken cancellationToken)
+    {
+        var declaration = member.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(cancellationToken);
+        if (declaration is null || _context.Sources.FindContainingCompilation(declaration.SyntaxTree) is not { } compilation)
+        {
+            return declaration;
+        }
+
+        var implementation = PartialMembers.FindImplementation(declaration, compilation, cancellationToken);
+        return implementation is null ? declaration : GetDeclaration(implementation, cancellationToken);
+    }
+
     /// <summary>Returns the body of a method or local function; null for metadata and abstract methods.</summary>
     public IOperation? GetMethodBody(IMethodSymbol method, CancellationToken cancellationToken)
     {
-        foreach (var reference in (method.ReducedFrom ?? method).OriginalDefinition.DeclaringSyntaxReferences)
-        {
-            var declaration = reference.GetSyntax(cancellationToken);
-            var canHaveBody =
-                declaration
-                is BaseMethodDeclarationSyntax
-                    or LocalFunctionStatementSyntax
-                    or AccessorDeclarationSyntax
-                    or ArrowExpressionClauseSyntax;
-            if (canHaveBody && GetOperation(declaration, cancellationToken) is { } body)
-            {
-                return body;
-            }
-        }
-
-        return null;
+        var declaration = GetDeclaration(method.GetDefinition(), cancellationToken);
+        var canHaveBody =
+            declaration
+            is BaseMethodDeclarationSyntax
+                or LocalFunctionStatementSyntax
+                or AccessorDeclarationSyntax
+                or ArrowExpressionClauseSyntax;
+        return canHaveBody ? GetOperation(declaration!, cancellationToken) : null;
     }
 
     /// <summary>Returns the body of the lambda or method group that a delegate refers to; null if it is not available.</summary>

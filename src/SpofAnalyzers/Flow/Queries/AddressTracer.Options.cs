@@ -146,22 +146,19 @@ internal sealed partial class AddressTracer
     /// </summary>
     private string? FindSectionPassedToHelper(IInvocationOperation call)
     {
-        foreach (var reference in call.TargetMethod.OriginalDefinition.DeclaringSyntaxReferences)
+        var declaration = SourceOperations.Get(_context).GetDeclaration(call.TargetMethod.OriginalDefinition, _cancellationToken);
+        var getSectionCall = declaration
+            ?.DescendantNodes()
+            .OfType<InvocationExpressionSyntax>()
+            .FirstOrDefault(c =>
+                SyntaxNameIndex.GetSimpleName(c) == "GetSection"
+                && c.ArgumentList.Arguments is [{ Expression: IdentifierNameSyntax }]
+            );
+        if (getSectionCall?.ArgumentList.Arguments[0].Expression is IdentifierNameSyntax { Identifier.ValueText: var name })
         {
-            var getSectionCall = reference
-                .GetSyntax(_cancellationToken)
-                .DescendantNodes()
-                .OfType<InvocationExpressionSyntax>()
-                .FirstOrDefault(c =>
-                    SyntaxNameIndex.GetSimpleName(c) == "GetSection"
-                    && c.ArgumentList.Arguments is [{ Expression: IdentifierNameSyntax }]
-                );
-            if (getSectionCall?.ArgumentList.Arguments[0].Expression is IdentifierNameSyntax { Identifier.ValueText: var name })
-            {
-                return call.Arguments.FirstOrDefault(a => a.Parameter?.Name == name) is { } section
-                    ? ResolveConstantString(section.Value)
-                    : null;
-            }
+            return call.Arguments.FirstOrDefault(a => a.Parameter?.Name == name) is { } section
+                ? ResolveConstantString(section.Value)
+                : null;
         }
 
         return null;

@@ -347,12 +347,8 @@ internal sealed partial class AddressTracer
     /// <summary>Returns the argument that a constructor initializer passes for the parameter: <c>: this([host])</c>.</summary>
     private IOperation? FindConstructorInitializerArgument(IMethodSymbol called, IParameterSymbol parameter)
     {
-        if (called.DeclaringSyntaxReferences is not [var reference])
-        {
-            return null;
-        }
-
-        if (reference.GetSyntax(_cancellationToken) is not ConstructorDeclarationSyntax { Initializer: { } initializer })
+        var declaration = SourceOperations.Get(_context).GetDeclaration(called, _cancellationToken);
+        if (declaration is not ConstructorDeclarationSyntax { Initializer: { } initializer })
         {
             return null;
         }

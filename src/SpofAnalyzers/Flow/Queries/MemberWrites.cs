@@ -41,12 +41,7 @@ internal sealed class MemberWrites
     /// </summary>
     public IOperation? GetSingleReturnValue(ISymbol member, CancellationToken cancellationToken)
     {
-        if (member.DeclaringSyntaxReferences is not [var reference])
-        {
-            return null;
-        }
-
-        var expression = reference.GetSyntax(cancellationToken) switch
+        var expression = _sources.GetDeclaration(member, cancellationToken) switch
         {
             PropertyDeclarationSyntax { ExpressionBody: { } arrow } => arrow.Expression,
             PropertyDeclarationSyntax { AccessorList.Accessors: var accessors }

@@ -190,7 +190,8 @@ internal sealed class SourceProgram
         var declaration = reference.GetSyntax(CancellationToken);
         if (FindBodySyntax(declaration, member) is not { } code)
         {
-            return FindPartialImplementation(declaration, compilation) is { } implementation ? FindBody(implementation) : null;
+            var implementation = PartialMembers.FindImplementation(declaration, compilation, CancellationToken);
+            return implementation is null ? null : FindBody(implementation);
         }
 
         return Cache
@@ -198,23 +199,6 @@ internal sealed class SourceProgram
             .Bodies.GetOrAdd(code, _ =>
                 MethodBody.Create(code, SemanticModels.Get(compilation, code.SyntaxTree), CancellationToken)
             );
-    }
-
-    /// <remarks>
-    /// A project with other references sees a retargeted symbol, which has no implementation part. The symbol of the declaring
-    /// compilation does.
-    /// </remarks>
-    private IMethodSymbol? FindPartialImplementation(SyntaxNode declaration, Compilation compilation)
-    {
-        if (declaration.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.Modifiers.Any(SyntaxKind.PartialKeyword) != true)
-        {
-            return null;
-        }
-
-        var definition = SemanticModels
-            .Get(compilation, declaration.SyntaxTree)
-            .GetDeclaredSymbol(declaration, CancellationToken);
-        return (definition as IMethodSymbol)?.PartialImplementationPart;
     }
 
     private sealed class CompilationBindingCache

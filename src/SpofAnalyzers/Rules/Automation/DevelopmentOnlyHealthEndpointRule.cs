@@ -108,7 +108,7 @@ internal sealed class DevelopmentOnlyHealthEndpointRule() : OperationRule(Rule)
 
         var hasProductionEndpoint =
             context.Options.HealthMethods.Contains(method.Name)
-            || MapsInProduction(method, cancellationToken)
+            || MapsInProduction(method, context, cancellationToken)
             || HealthMappings.FindAll(context, cancellationToken).Any()
             || CustomHealthEndpoints.MayExist(context, cancellationToken);
         if (hasProductionEndpoint)
@@ -130,10 +130,10 @@ internal sealed class DevelopmentOnlyHealthEndpointRule() : OperationRule(Rule)
     /// Returns true if the method maps a health endpoint outside any check for Development. Only syntax is used, because the
     /// method is in another project.
     /// </summary>
-    private static bool MapsInProduction(IMethodSymbol method, CancellationToken cancellationToken)
+    private static bool MapsInProduction(IMethodSymbol method, FactContext context, CancellationToken cancellationToken)
     {
-        var declarations = (method.ReducedFrom ?? method).DeclaringSyntaxReferences.Select(r => r.GetSyntax(cancellationToken));
-        var calls = declarations.SelectMany(d => d.DescendantNodes().OfType<InvocationExpressionSyntax>());
+        var declaration = SourceOperations.Get(context).GetDeclaration(method.GetDefinition(), cancellationToken);
+        var calls = declaration?.DescendantNodes().OfType<InvocationExpressionSyntax>() ?? [];
         return calls.Any(call => HasHealthMappingName(call) && !IsInDevelopmentCheck(call));
     }
 
