@@ -9,6 +9,7 @@ using Spof.Code.Projects;
 using Spof.Code.References;
 using Spof.Code.Sources;
 using SpofAnalyzers.Code;
+using SpofAnalyzers.Facts;
 using SpofAnalyzers.Rules;
 
 namespace Spof.Code;
@@ -25,6 +26,7 @@ internal sealed class CodeAnalysisRun
     private readonly Func<string, bool> _isExcluded;
     private readonly LocalPackageCache _packages;
     private readonly ScanBudget _budget;
+    private readonly AnalysisCache _cache;
     private readonly ConcurrentBag<Gap> _gaps = [];
     private readonly ConcurrentDictionary<string, bool> _projectsOverBudget = new(ScanRoot.PathComparer);
     private readonly Dictionary<string, ProjectAnalysisState> _projects = new(ScanRoot.PathComparer);
@@ -40,6 +42,7 @@ internal sealed class CodeAnalysisRun
         _options = options;
         _progress = progress;
         _budget = options.Budget ?? new();
+        _cache = new(options);
         _packages = new LocalPackageCache(LocalPackageCache.GetFoldersToSearch(options));
         _isExcluded = new PathGlobSet(options.Exclude).CreateFullPathPredicate(root);
         _parallelOptions = new ParallelOptions
@@ -68,11 +71,14 @@ internal sealed class CodeAnalysisRun
             CrossProjectClientUsage.MarkUsedByOtherProjects(order, _projects, _parallelOptions.CancellationToken)
         );
         Parallel.ForEach(_projects.Values, _parallelOptions, project =>
-            RunProjectPhase(project.File, "mapping the dependencies of a project", _ => project.MapDependencies())
+            RunProjectPhase(project.File, "mapping the dependencies of a project", token =>
+                project.MapDependencies(_cache, token)
+            )
         );
         AnalyzeProgramsAndRunRules(order);
         HostedKeyStorageFilter.RemoveFindingsOfHostedProjects(order, _projects, _parallelOptions.CancellationToken);
         _options.Compilations.RemoveUnusedSince(scan);
+        _cache.DeleteExpiredEntries();
 
         var projectsByPath = _projects.Values.OrderBy(r => r.File.Path, StringComparer.Ordinal);
         var codeProjects = _projects
@@ -117,27 +123,27 @@ internal sealed class CodeAnalysisRun
     }
 
     /// <summary>Runs the rules that need no facts on one file, in each project that compiles it without a syntax error.</summary>
-    public async Task<List<ProjectSummary>> AnalyzeFileAsync(string path)
+    public async Task<List<ProjectRuleResult>> AnalyzeFileAsync(string path)
     {
         var scan = _options.Compilations.StartScan();
         var order = await LoadAsync();
         _options.Compilations.RemoveReplacedSources(scan);
         MarkServerProjects(order);
         var libraryConsumers = new LibraryConsumerIndex(order, _projects);
-        List<ProjectSummary> summaries = [];
-        foreach (var project in _projects.Values.Where(p => p is { ShouldExtractFacts: true, Compilation: not null }))
+        List<ProjectRuleResult> results = [];
+        foreach (var project in _projects.Values.Where(p => p.CanAnalyze))
         {
             if (
                 project.Sources.HandwrittenTrees.FirstOrDefault(tree => tree.FilePath == path) is { } file
                 && !project.Sources.Gaps.Any(gap => gap.At.Path == path)
             )
             {
-                var analyzer = project.CreateAnalyzer(_options, libraryConsumers.GetConsumers(project));
-                RunProjectPhase(project.File, "analyzing a file", token => summaries.Add(analyzer.AnalyzeFile(file, token)));
+                var analyzer = project.GetAnalyzer(_options, libraryConsumers.GetConsumers(project));
+                RunProjectPhase(project.File, "analyzing a file", token => results.Add(analyzer.AnalyzeFile(file, token)));
             }
         }
 
-        return summaries;
+        return results;
     }
 
     /// <summary>Runs the rules only on the projects that contain a file, and returns one of their findings; or null.</summary>
@@ -146,20 +152,17 @@ internal sealed class CodeAnalysisRun
         var order = await LoadAsync();
         MarkServerProjects(order);
         var libraryConsumers = new LibraryConsumerIndex(order, _projects);
-        foreach (var project in _projects.Values.Where(ContainsFile))
+        foreach (var project in _projects.Values.Where(p => p.CanAnalyze && ContainsFile(p)))
         {
-            RunProjectPhase(project.File, "analyzing the code of a project", token =>
-                project.ExtractFacts(_options, libraryConsumers.GetConsumers(project), token)
-            );
-            RunRules(project);
+            var analyzer = project.GetAnalyzer(_options, libraryConsumers.GetConsumers(project));
+            ImmutableArray<RuleFinding> findings = [];
+            RunProjectPhase(project.File, "running the rules on a project", token => findings = analyzer.GetRuleFindings(token));
             if (
-                project.RuleFindings.FirstOrDefault(f =>
-                    f.Rule.Id == ruleId && EvidenceMapper.ToEvidence(f.Location)?.At == at
-                ) is
+                findings.FirstOrDefault(f => f.Rule.Id == ruleId && EvidenceMapper.ToEvidence(f.Location)?.At == at) is
                 { } finding
             )
             {
-                return MoveToRegistration(project, finding);
+                return MoveToRegistration(project, analyzer.GetFacts(_parallelOptions.CancellationToken), finding);
             }
         }
 
@@ -171,11 +174,15 @@ internal sealed class CodeAnalysisRun
     }
 
     /// <summary>Moves a finding about a client that a library registers into that library, where the fix belongs.</summary>
-    private (ProjectAnalysisState, RuleFinding) MoveToRegistration(ProjectAnalysisState project, RuleFinding finding)
+    private (ProjectAnalysisState, RuleFinding) MoveToRegistration(
+        ProjectAnalysisState project,
+        CompilationFacts facts,
+        RuleFinding finding
+    )
     {
-        var registrations = project
-            .Facts.Clients.Select(client => client.ExternalRegistration)
-            .Concat(project.Facts.Connections.Select(connection => connection.ExternalRegistrationLocation));
+        var registrations = facts
+            .Clients.Select(client => client.ExternalRegistration)
+            .Concat(facts.Connections.Select(connection => connection.ExternalRegistrationLocation));
         if (finding.AdditionalLocations.FirstOrDefault(registrations.Contains) is not { SourceTree: { } tree } registration)
         {
             return (project, finding);
@@ -316,11 +323,17 @@ internal sealed class CodeAnalysisRun
             project => project.File.Sources.Length,
             project =>
                 progress.Run(_root.GetRelativePath(project.File.Path), () =>
-                    RunProjectPhase(project.File, "analyzing the code of a project", token =>
-                        project.ExtractFacts(_options, libraryConsumers.GetConsumers(project), token)
-                    )
+                    RunProjectPhase(project.File, "analyzing the code of a project", token => Extract(project, token))
                 )
         );
+
+        void Extract(ProjectAnalysisState project, CancellationToken token)
+        {
+            if (project.CanAnalyze)
+            {
+                project.ExtractFacts(project.GetAnalyzer(_options, libraryConsumers.GetConsumers(project)), _cache, token);
+            }
+        }
     }
 
     /// <summary>A call graph uses one thread and does not require the rules, so the rules run on the other threads.</summary>
@@ -362,7 +375,7 @@ internal sealed class CodeAnalysisRun
 
     /// <summary>The findings of a project remain valid if its call graph has exceeded a limit.</summary>
     private void RunRules(ProjectAnalysisState project) =>
-        RunWithinBudget(project.File, "running the rules on a project", token => project.RunRules(_options.Compilations, token));
+        RunWithinBudget(project.File, "running the rules on a project", token => project.RunRules(_cache, token));
 
     private ProgramAnalysisResult AnalyzeEntryPoints(
         ProjectAnalysisState program,
@@ -395,11 +408,15 @@ internal sealed class CodeAnalysisRun
             program,
             .. order.GetTransitiveReferences(program.File).Select(p => _projects[p.Path]),
         ];
-        var source = ProgramSource.FromProjects(programProjects, _root);
-        var maxCallGraphSteps = _budget.GetCallGraphStepLimit(source.Trees.Sum(tree => (long)tree.Length), programCount);
-        return EntryPointAnalysisCache.GetOrAnalyze(_options, source, maxCallGraphSteps, () =>
-            ProgramEntryPointMapper.Analyze(source, maxCallGraphSteps, cancellationToken)
-        );
+        var trees = programProjects.SelectMany(project => project.Sources.AllTrees).Distinct();
+        var maxSteps = _budget.GetCallGraphStepLimit(trees.Sum(tree => (long)tree.Length), programCount);
+        return _cache.GetOrAnalyze(() => [ProgramSource.ComputeFingerprint(programProjects, _root), $"{maxSteps}"], Analyze);
+
+        ProgramAnalysisResult Analyze()
+        {
+            var source = ProgramSource.FromProjects(programProjects, _root, cancellationToken);
+            return ProgramEntryPointMapper.Analyze(source, maxSteps, cancellationToken);
+        }
     }
 
     /// <summary>Returns a gap for each project with calls that the linker counts as unresolved endpoints.</summary>
@@ -505,8 +522,8 @@ internal sealed class CodeAnalysisRun
             Messages = project.EntryPointAnalysis.Messages,
             WebServer = project.EntryPointAnalysis.WebServer,
             UsesQuorumQueues = project.EntryPointAnalysis.UsesQuorumQueues,
-            AffinityEndpoint = project.Facts.FirstAffinityEndpoint is { } hub ? EvidenceMapper.ToEvidence(hub) : null,
-            OwnEndpoint = project.Facts.FirstGatewayEndpoint is { } endpoint ? EvidenceMapper.ToEvidence(endpoint) : null,
+            AffinityEndpoint = project.Facts.AffinityEndpoint,
+            OwnEndpoint = project.Facts.OwnEndpoint,
             Configuration = project.Configuration.Files,
             VariablePrefixes = project.VariablePrefixes,
             UsesQuartzClustering = project.UsesQuartzClustering,

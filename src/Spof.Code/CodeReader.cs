@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Spof.Code.Caching;
 using Spof.Code.Discovery;
 using Spof.Code.Exact;
 
@@ -30,11 +29,9 @@ public sealed class CodeReader
             throw new DirectoryNotFoundException("The folder to scan does not exist.");
         }
 
-        // Restore first, because the restored packages are inputs of the analysis and of the cache key.
+        // Restore first, because the restored packages are inputs of the analysis.
         var restoreGaps = options.ShouldRestorePackages ? await PackageRestore.RunAsync(root, options, cancellationToken) : [];
-        var model = await new CodeModelCache(root, options, cancellationToken).GetOrAnalyzeAsync(() =>
-            ReadAsync(root, options, progress, cancellationToken)
-        );
+        var model = await ReadAsync(root, options, progress, cancellationToken);
         return restoreGaps.IsEmpty
             ? model
             : model with

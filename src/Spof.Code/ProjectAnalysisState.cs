@@ -1,20 +1,24 @@
 using Microsoft.CodeAnalysis.CSharp;
 using Spof.Code.Caching;
+using Spof.Code.Entries;
 using Spof.Code.Mapping;
 using Spof.Code.Projects;
 using Spof.Code.References;
 using Spof.Code.Sources;
 using Spof.Libraries;
 using SpofAnalyzers.Facts;
-using SpofAnalyzers.Rules;
+using SpofAnalyzers.Flow;
 
 namespace Spof.Code;
 
 /// <summary>Holds the intermediate results for one project, from its project file to its code model.</summary>
 internal sealed class ProjectAnalysisState(ProjectFile file)
 {
-    private ProjectSummary _summary = new();
-    private (ProjectAnalyzer Analyzer, ProjectFacts Facts)? _ruleInputs;
+    private ProjectDependencies _dependencies = new([], UsageHash: "");
+    private ProjectRuleResult _ruleResult = new();
+
+    /// <summary>Null until <see cref="ExtractFacts"/> has succeeded.</summary>
+    private ProjectAnalyzer? _analyzer;
 
     public ProjectFile File { get; } = file;
 
@@ -35,15 +39,19 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
     /// <summary>
     /// The library models that apply to the project. They include those of its catalogs after its facts are extracted.
     /// </summary>
-    public LibraryModels Models { get; private set; } = LibraryModels.BuiltIn;
+    public LibraryModels Models => _analyzer?.Options.Models ?? LibraryModels.BuiltIn;
 
     public CSharpCompilation? Compilation { get; set; }
 
-    public CompilationFacts Facts { get; set; } = new();
+    public ProjectFactSummary Facts { get; set; } = ProjectFactSummary.None;
 
-    public ImmutableArray<CodeDependency> Dependencies { get; private set; } = [];
+    public ImmutableArray<CodeDependency> Dependencies => _dependencies.Dependencies;
 
-    public ImmutableArray<StateHolder> State => _summary.State;
+    /// <summary>A hash of the dependencies and models that a call graph receives from this project.</summary>
+    public string DependencyFingerprint =>
+        Fingerprints.HashTexts([Fingerprints.HashModel(_dependencies), .. Models.Custom.Select(library => library.Definition)]);
+
+    public ImmutableArray<StateHolder> State => _ruleResult.State;
 
     /// <summary>The entry points of the program and their dependencies.</summary>
     public ProgramAnalysisResult EntryPointAnalysis { get; set; } = ProgramAnalysisResult.None;
@@ -53,14 +61,11 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
     /// <summary>The findings that can be confirmed or dismissed only once the deployment is known.</summary>
     public ImmutableArray<DeferredFinding> DeferredFindings { get; private set; } = [];
 
-    /// <inheritdoc cref="ProjectSummary.RuleFindings"/>
-    public ImmutableArray<RuleFinding> RuleFindings => _summary.RuleFindings;
-
     /// <summary>The rule id of each finding that is suppressed in code or disabled by configuration.</summary>
-    public ImmutableArray<string> SuppressedRuleIds => _summary.SuppressedRuleIds;
+    public ImmutableArray<string> SuppressedRuleIds => _ruleResult.SuppressedRuleIds;
 
     /// <summary>The domains that the project lists in <c>spof.internal_domains</c>.</summary>
-    public IReadOnlyList<string> InternalDomains { get; private set; } = [];
+    public IReadOnlyList<string> InternalDomains => _analyzer?.Options.Hosts.OwnDomains ?? [];
 
     /// <summary>True when a web or worker project is this project or references it.</summary>
     public bool IsServerCode { get; set; }
@@ -74,6 +79,9 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
             File.Kind != ProjectKind.AppHost
             || References.References.Any(r => Path.GetFileName(r.Display) == "Aspire.Hosting.dll")
         );
+
+    /// <summary>True if the project should be analyzed and has been compiled.</summary>
+    public bool CanAnalyze => ShouldExtractFacts && Compilation is not null;
 
     /// <summary>The number of possible remote calls that could be neither bound to a symbol nor matched by name.</summary>
     public int UnresolvedCallCount => Facts.CandidateCallCount - Facts.BoundCallCount - Facts.NameMatchedCallCount;
@@ -136,47 +144,58 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
         return options.WithSyntaxTreeOptionsProvider(AnalyzerConfig?.Severities);
     }
 
-    /// <summary>Extracts the facts of the project.</summary>
+    /// <summary>Returns the analyzer of an earlier scan if its inputs are the same; otherwise, a new one.</summary>
     /// <param name="options">The options of the scan.</param>
     /// <param name="consumers">The projects that can call this one, if it is a library.</param>
-    /// <param name="cancellationToken">Cancels the analysis.</param>
-    public void ExtractFacts(
-        CodeReaderOptions options,
-        IEnumerable<ProjectAnalysisState> consumers,
-        CancellationToken cancellationToken
-    )
+    public ProjectAnalyzer GetAnalyzer(CodeReaderOptions options, IEnumerable<ProjectAnalysisState> consumers)
     {
-        if (!ShouldExtractFacts || Compilation is null)
-        {
-            return;
-        }
+        var analyzer = new ProjectAnalyzer(this, options, [.. consumers.Select(c => c.Compilation).OfType<Compilation>()]);
+        return options.Compilations.GetOrAdd(analyzer.GetInputs(), () => analyzer);
+    }
 
-        var analyzer = CreateAnalyzer(options, consumers);
-        var extracted = options.Compilations.GetOrAdd(analyzer.GetInputs(), () => analyzer.ExtractFacts(cancellationToken));
-        _ruleInputs = (analyzer, extracted);
-        Facts = extracted.Facts;
-        Models = extracted.Context.Options.Models;
-        InternalDomains = extracted.Context.Options.Hosts.OwnDomains;
+    /// <summary>Sets <see cref="Facts"/>. After a cache hit, the extraction runs only if a later step misses the cache.</summary>
+    public void ExtractFacts(ProjectAnalyzer analyzer, AnalysisCache cache, CancellationToken cancellationToken)
+    {
+        Facts = cache.GetOrAnalyze(
+            () => [analyzer.Fingerprint],
+            () => FactSummaries.Summarize(analyzer.GetFacts(cancellationToken))
+        );
+        _analyzer = analyzer;
     }
 
     /// <summary>Runs the code rules, if <see cref="ExtractFacts"/> has completed.</summary>
-    public void RunRules(CompilationCache cache, CancellationToken cancellationToken)
+    public void RunRules(AnalysisCache cache, CancellationToken cancellationToken)
     {
-        if (_ruleInputs is not var (analyzer, facts))
+        if (_analyzer is { } analyzer)
         {
-            return;
+            _ruleResult = cache.GetOrAnalyze(() => [analyzer.Fingerprint], () => analyzer.GetRuleResult(cancellationToken));
+            (Findings, DeferredFindings) = (_ruleResult.Findings, _ruleResult.DeferredFindings);
         }
-
-        _ruleInputs = null;
-        _summary = cache.GetOrAdd(analyzer.GetInputs(), () => analyzer.RunRules(facts, cancellationToken));
-        (Findings, DeferredFindings) = (_summary.Findings, _summary.DeferredFindings);
     }
 
-    public ProjectAnalyzer CreateAnalyzer(CodeReaderOptions options, IEnumerable<ProjectAnalysisState> consumers) =>
-        new(this, options, [.. consumers.Select(c => c.Compilation).OfType<Compilation>()]);
-
     /// <summary>Maps the facts to dependencies. Call it after the uses of clients in other projects are known.</summary>
-    public void MapDependencies() => Dependencies = FactMapper.MapDependencies(Facts, File);
+    public void MapDependencies(AnalysisCache cache, CancellationToken cancellationToken)
+    {
+        if (_analyzer is { } analyzer && Facts is not { Clients: [], Connections: [] })
+        {
+            _dependencies = cache.GetOrAnalyze(() => [analyzer.Fingerprint, Fingerprints.HashModel(Facts)], Map);
+        }
+
+        ProjectDependencies Map()
+        {
+            var facts = GetRefinedFacts(cancellationToken);
+            var dependencies = FactMapper.MapDependencies(facts, File);
+            var hashes = RemoteDependencyFinder.FindInProject(File, facts, dependencies).Select(Fingerprints.HashDependency);
+            return new(dependencies, Fingerprints.HashTexts(hashes));
+        }
+    }
+
+    /// <summary>Returns <see cref="Dependencies"/> in the form that a call graph requires.</summary>
+    public IEnumerable<RemoteDependency> GetRemoteDependencies(CancellationToken cancellationToken) =>
+        Dependencies.IsEmpty ? [] : RemoteDependencyFinder.FindInProject(File, GetRefinedFacts(cancellationToken), Dependencies);
+
+    private CompilationFacts GetRefinedFacts(CancellationToken cancellationToken) =>
+        FactSummaries.ApplyChanges(_analyzer!.GetFacts(cancellationToken), Facts);
 
     /// <summary>Removes findings that other projects refute, including those that depend on the deployment.</summary>
     public void RemoveFindings(Predicate<CodeFinding> isRefuted)
@@ -202,7 +221,7 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
         var usedDependencyIds = EntryPointAnalysis.Entries.SelectMany(e => e.Needs).Select(n => n.Dependency).ToHashSet();
         var unusedClientNames = Facts
             .Clients.Where(c =>
-                c.ExternalRegistration is not null && !Dependencies.Any(d => d.Name == c.Name && usedDependencyIds.Contains(d.Id))
+                c.HasExternalRegistration && !Dependencies.Any(d => d.Name == c.Name && usedDependencyIds.Contains(d.Id))
             )
             .Select(c => c.Name)
             .ToHashSet();

@@ -28,13 +28,13 @@ public static class SingleFileAnalysis
     )
     {
         var run = new CodeAnalysisRun(new(options.RootPath, options.FolderPath), options, progress: null, cancellationToken);
-        var summaries = await run.AnalyzeFileAsync(path);
-        return summaries.Count == 0
+        var results = await run.AnalyzeFileAsync(path);
+        return results.Count == 0
             ? null
             : model with
             {
-                Findings = SharedFileFindingMerger.Merge(summaries.SelectMany(summary => summary.Findings)),
-                DeferredFindings = [.. summaries.SelectMany(summary => summary.DeferredFindings)],
+                Findings = SharedFileFindingMerger.Merge(results.SelectMany(result => result.Findings)),
+                DeferredFindings = [.. results.SelectMany(result => result.DeferredFindings)],
             };
     }
 }

@@ -11,20 +11,11 @@ namespace Spof.Files;
 internal static class RegularFile
 {
     /// <summary>
-    /// Opens a regular file for reading. All scanned files must be opened this way, so that <see cref="UnsavedFiles"/> and
-    /// <see cref="FileReadLog"/> apply.
+    /// Opens a regular file for reading. All scanned files must be opened this way, so that <see cref="UnsavedFiles"/> applies.
     /// </summary>
     /// <exception cref="IOException">The file does not exist, is not a regular file, or cannot be opened.</exception>
     /// <exception cref="UnauthorizedAccessException">Access is denied.</exception>
     public static Stream OpenRead(string path)
-    {
-        FileReadLog.Record(path);
-        return OpenWithoutLog(path);
-    }
-
-    /// <summary>Opens a regular file without adding it to the <see cref="FileReadLog"/>.</summary>
-    /// <inheritdoc cref="OpenRead" path="/exception"/>
-    public static Stream OpenWithoutLog(string path)
     {
         ThrowIfNotRegularFile(path);
         DeferredFile.EnsureContent(path);

@@ -15,6 +15,8 @@ public sealed class CacheTests
         </Project>
         """;
 
+    private const string NoDependencies = """{ "dependencies": [], "usageHash": "" }""";
+
     private static string CreateProgram(string host) =>
         $$"""
             using System.Net.Http;
@@ -33,8 +35,8 @@ public sealed class CacheTests
 
     private static string GetCacheFolder(Repository repository) => Path.Combine(repository.Root, "..", "cache");
 
-    private static string[] GetCacheEntries(Repository repository) =>
-        Directory.Exists(GetCacheFolder(repository)) ? Directory.GetFiles(GetCacheFolder(repository)) : [];
+    private static string[] GetCacheEntries(Repository repository, string step = nameof(ProjectDependencies)) =>
+        Directory.GetFiles(GetCacheFolder(repository), $"*.{step}.json");
 
     private static string Serialize(CodeModel model) => Encoding.UTF8.GetString(CodeModelJson.ToBytes(model));
 
@@ -55,65 +57,6 @@ public sealed class CacheTests
     private static string GetKey(string entry) => Path.GetFileNameWithoutExtension(entry);
 
     private static string GetHost(CodeModel model) => model.Projects[0].Dependencies[0].Address.Endpoints[0].Host;
-
-    [Fact]
-    public async Task A_folder_link_with_another_target_invalidates_the_cache()
-    {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Creating links requires a privilege.");
-        using var repository = CreateShop().AddFile("first/a.txt", "").AddFile("second/a.txt", "");
-        var link = Directory.CreateSymbolicLink(repository["Shop/Linked"], "../first");
-        await ReadAsync(repository);
-        MarkCachedResult(repository);
-
-        link.Delete();
-        Directory.CreateSymbolicLink(link.FullName, "../second");
-
-        Assert.NotEqual("marked.example", GetHost(await ReadAsync(repository)));
-    }
-
-    [Fact]
-    public async Task A_hit_does_not_add_the_settings_of_a_test_project()
-    {
-        using var repository = CreateShop()
-            .AddFile("Tests/Tests.csproj", """<Project Sdk="MSTest.Sdk/3.8.0" />""")
-            .AddFile("Tests/appsettings.json", """{ "Db": "Host=test" }""");
-
-        var cold = await ReadAsync(repository);
-
-        Assert.Equal(Serialize(cold), Serialize(await ReadAsync(repository)));
-    }
-
-    [Theory]
-    [InlineData("Shop/Plugins", false)]
-    [InlineData("../restored/acme/1.0.0", false)]
-    [InlineData("../unrelated/acme/1.0.0", true)]
-    public async Task A_new_folder_or_restored_package_invalidates_the_cache(string folder, bool isHit)
-    {
-        using var repository = CreateShop();
-        var packages = Path.GetFullPath("../restored", repository.Root).Replace('\\', '/');
-        await ReadAsync(repository.AddFile("Shop/obj/project.assets.json", $$"""{ "packageFolders": { "{{packages}}": {} } }"""));
-        MarkCachedResult(repository);
-
-        Directory.CreateDirectory(Path.GetFullPath(folder, repository.Root));
-
-        Assert.Equal(isHit, GetHost(await ReadAsync(repository)) == "marked.example");
-    }
-
-    [Theory]
-    [InlineData("spof/Acme.spof.catalogue.json", false)]
-    [InlineData("spof/README.md", true)]
-    public async Task A_changed_catalog_of_a_package_invalidates_the_cache(string file, bool isHit)
-    {
-        using var repository = CreateShop();
-        var packages = Path.GetFullPath("../restored", repository.Root).Replace('\\', '/');
-        repository.AddFile("Shop/obj/project.assets.json", $$"""{ "packageFolders": { "{{packages}}": {} } }""");
-        await ReadAsync(repository.AddFile("../restored/acme/1.0.0/" + file, "{}"));
-        MarkCachedResult(repository);
-
-        repository.AddFile("../restored/acme/1.0.0/" + file, """{ "libraries": [] }""");
-
-        Assert.Equal(isHit, GetHost(await ReadAsync(repository)) == "marked.example");
-    }
 
     [Fact]
     public async Task A_named_pipe_in_place_of_a_cache_entry_is_a_miss()
@@ -144,9 +87,9 @@ public sealed class CacheTests
     [InlineData("Shop/Translations/de.json", true)]
     [InlineData("deploy/shop.yaml", true)]
     [InlineData("Tests/Linked.cs", false)]
-    [InlineData("Shop/build.xml", false)]
+    [InlineData("Shop/build.xml", true)]
     [InlineData("Shop/appsettings.json", false)]
-    public async Task Only_an_edit_of_a_file_that_was_read_invalidates_the_cache(string path, bool isHit)
+    public async Task Only_an_edit_of_compiled_code_or_its_settings_invalidates_the_cache(string path, bool isHit)
     {
         const string Items = """<Import Project="build.xml" /><ItemGroup><Compile Include="../Tests/Linked.cs" /></ItemGroup>""";
         using var repository = CreateShop()
@@ -244,14 +187,13 @@ public sealed class CacheTests
                 """
             );
         var before = await ReadAsync(repository);
-        var programs = Path.Join(GetCacheFolder(repository), EntryPointAnalysisCache.SubfolderName);
-        Assert.Equal(2, Directory.GetFiles(programs).Length);
+        Assert.Equal(2, GetCacheEntries(repository, nameof(ProgramAnalysisResult)).Length);
 
         var after = await ReadAsync(
             repository.AddFile(file, File.ReadAllText(repository[file]).Replace(old, now, StringComparison.Ordinal))
         );
 
-        Assert.Equal(2 + walked, Directory.GetFiles(programs).Length);
+        Assert.Equal(2 + walked, GetCacheEntries(repository, nameof(ProgramAnalysisResult)).Length);
         Assert.Equal(Serialize(await repository.ReadAsync()), Serialize(after));
         Assert.Equal(walked == 0, Serialize(before) == Serialize(after));
     }
@@ -264,47 +206,123 @@ public sealed class CacheTests
         await ReadAsync(repository);
         var second = await ReadAsync(repository);
 
-        Assert.DoesNotContain("fast", File.ReadAllText(Assert.Single(GetCacheEntries(repository))), StringComparison.Ordinal);
+        var cached = string.Concat(GetCacheEntries(repository, "*").Select(File.ReadAllText));
+        Assert.Contains("api.stripe.com", cached, StringComparison.Ordinal);
+        Assert.DoesNotContain("fast", cached, StringComparison.Ordinal);
         Assert.Equal("fast", second.Projects[0].Configuration[0].Settings.Single(s => s.Key == "Orders:Mode").NonSecretValue);
     }
 
     [Theory]
-    [InlineData("Shop/Program.cs", "// changed")]
-    [InlineData("Shop/Another.cs", "class Another;")]
-    [InlineData("Directory.Build.props", "<Project />")]
-    [InlineData(".editorconfig", "root = true")]
-    [InlineData("Shop/appsettings.Production.json", "{}")]
-    [InlineData("Shop/obj/project.assets.json", "{}")]
-    [InlineData(".build/common.props", "<Project />")]
-    [InlineData("Shop.slnx", "<Solution />")]
-    [InlineData("Shop/Page.razor", "<p/>")]
-    public async Task A_changed_or_added_file_invalidates_the_cache(string path, string content)
+    [InlineData("Shop/Another.cs", "class Another;", false)]
+    [InlineData("Shop/Page.razor", "<p/>", false)]
+    [InlineData("Shop/appsettings.Production.json", "{}", false)]
+    [InlineData(".editorconfig", "root = true", false)]
+    [InlineData("spof.catalogue.json", "{}", false)]
+    [InlineData("Shop/README.md", "", true)]
+    [InlineData("Shop/wwwroot/site.js", "", true)]
+    [InlineData("Other/Other.csproj", Project, true)]
+    public async Task An_added_file_invalidates_only_the_projects_that_use_it(string path, string content, bool isHit)
     {
         using var repository = CreateShop();
         await ReadAsync(repository);
         MarkCachedResult(repository);
-        repository.AddFile(path, content);
 
-        var model = await ReadAsync(repository);
+        var model = await ReadAsync(repository.AddFile(path, content));
 
-        Assert.DoesNotContain("marked.example", Serialize(model), StringComparison.Ordinal);
-        Assert.Equal(2, GetCacheEntries(repository).Length);
+        Assert.Equal(isHit, Serialize(model).Contains("marked.example", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("<Version>2.0.0</Version>", true)]
+    [InlineData("<NoWarn>SPOF3001</NoWarn>", false)]
+    [InlineData("<DefineConstants>AUDIT</DefineConstants>", false)]
+    [InlineData("<ImplicitUsings>enable</ImplicitUsings>", false)]
+    [InlineData("<AssemblyName>Store</AssemblyName>", false)]
+    public async Task A_build_property_invalidates_the_cache_only_if_it_affects_the_analysis(string property, bool isHit)
+    {
+        using var repository = CreateShop();
+        await ReadAsync(repository);
+        MarkCachedResult(repository);
+
+        repository.AddFile("Directory.Build.props", $"<Project><PropertyGroup>{property}</PropertyGroup></Project>");
+
+        Assert.Equal(isHit, GetHost(await ReadAsync(repository)) == "marked.example");
+    }
+
+    [Theory]
+    [InlineData("1.1.0", false, true)]
+    [InlineData("2.0.0", false, false)]
+    [InlineData("1.0.0", true, false)]
+    public async Task A_package_invalidates_the_cache_by_its_major_version_or_assemblies(
+        string version,
+        bool isInstalled,
+        bool isHit
+    )
+    {
+        const string Items = """<Project><ItemGroup><PackageReference Include="Acme" Version="1.0.0" /></ItemGroup></Project>""";
+        using var repository = CreateShop().AddFile("Directory.Build.props", Items);
+        await ReadAsync(repository);
+        MarkCachedResult(repository);
+
+        repository.AddFile("Directory.Build.props", Items.Replace("1.0.0", version, StringComparison.Ordinal));
+        repository.AddPackage(isInstalled ? "Acme" : "Unrelated", version, "public class Client;");
+
+        Assert.Equal(isHit, GetHost(await ReadAsync(repository)) == "marked.example");
     }
 
     [Fact]
-    public async Task A_removed_or_renamed_file_or_a_restored_package_invalidates_the_cache()
+    public async Task Other_internal_domains_invalidate_the_cache()
     {
-        using var repository = CreateShop().AddFile("Shop/Extra.cs", "class Extra;");
+        using var repository = CreateShop();
+        var options = new CodeReaderOptions { RootPath = repository.Root, CacheFolder = GetCacheFolder(repository) };
+        var token = TestContext.Current.CancellationToken;
+        await new CodeReader().ReadAsync(options, progress: null, token);
+        MarkCachedResult(repository);
+
+        var model = await new CodeReader().ReadAsync(options with { InternalDomains = ["stripe.com"] }, progress: null, token);
+
+        Assert.Equal("api.stripe.com", GetHost(model));
+    }
+
+    [Fact]
+    public async Task A_result_is_not_reused_with_another_step_limit()
+    {
+        using var repository = CreateShop();
         await ReadAsync(repository);
 
-        File.Move(repository["Shop/Extra.cs"], repository["Shop/Other.cs"]);
-        await ReadAsync(repository);
-        File.Delete(repository["Shop/Other.cs"]);
-        await ReadAsync(repository);
-        repository.AddPackage("Acme.Clients", "1.0.0", "public class Client;");
-        await ReadAsync(repository);
+        await repository.ReadAsync(cache: GetCacheFolder(repository), budget: new(factor: 2));
 
-        Assert.Equal(4, GetCacheEntries(repository).Length);
+        Assert.Equal(2, GetCacheEntries(repository, nameof(ProgramAnalysisResult)).Length);
+    }
+
+    [Theory]
+    [InlineData(nameof(ProjectFactSummary))]
+    [InlineData(nameof(ProjectDependencies))]
+    [InlineData(nameof(ProjectRuleResult))]
+    [InlineData(nameof(ProgramAnalysisResult))]
+    public async Task A_step_whose_entry_is_missing_gives_the_same_result_again(string step)
+    {
+        using var repository = CreateShop();
+        var first = await ReadAsync(repository);
+        File.Delete(Assert.Single(GetCacheEntries(repository, step)));
+
+        Assert.Equal(Serialize(first), Serialize(await ReadAsync(repository)));
+        Assert.Single(GetCacheEntries(repository, step));
+    }
+
+    [Fact]
+    public async Task An_entry_expires_only_if_no_scan_uses_it()
+    {
+        using var repository = CreateShop();
+        await ReadAsync(repository);
+        var unused = Assert.Single(GetCacheEntries(repository, nameof(ProjectRuleResult)));
+        var used = Assert.Single(GetCacheEntries(repository, nameof(ProgramAnalysisResult)));
+        Array.ForEach([unused, used], path => File.SetLastWriteTimeUtc(path, DateTime.UtcNow.AddDays(-31)));
+
+        await ReadAsync(repository.AddFile("Shop/appsettings.json", "{}"));
+
+        Assert.False(File.Exists(unused));
+        Assert.True(File.Exists(used));
     }
 
     /// <summary>The ways in which a cache file can differ from what a scan wrote.</summary>
@@ -331,13 +349,13 @@ public sealed class CacheTests
                 File.WriteAllText(entry, "{}");
                 break;
             case "no code":
-                File.WriteAllText(entry, Serialize(first with { Projects = [] }));
+                File.WriteAllText(entry, NoDependencies);
                 break;
             case "changed":
                 File.WriteAllBytes(entry, [.. kept[..^30], (byte)' ', .. kept[^29..]]);
                 break;
             case "of other inputs":
-                CacheEntry.Write(entry, "another key", Encoding.UTF8.GetBytes(Serialize(first with { Projects = [] })));
+                CacheEntry.Write(entry, "another key", Encoding.UTF8.GetBytes(NoDependencies));
                 break;
             default:
                 MarkCachedResult(repository);
@@ -371,20 +389,6 @@ public sealed class CacheTests
     }
 
     [Fact]
-    [EndToEnd]
-    public async Task Different_options_use_another_cache_entry_and_an_exact_scan_uses_none()
-    {
-        using var repository = CreateShop();
-
-        await repository.ReadAsync(exclude: ["**/samples/**"], cache: GetCacheFolder(repository));
-        await repository.ReadAsync(target: "Shop/Shop.csproj", cache: GetCacheFolder(repository));
-        Assert.Equal(2, GetCacheEntries(repository).Length);
-
-        await repository.ReadAsync(isExact: true, cache: GetCacheFolder(repository));
-        Assert.Equal(2, GetCacheEntries(repository).Length);
-    }
-
-    [Fact]
     public async Task A_subfolder_of_the_root_has_its_own_reusable_cache_entries()
     {
         using var repository = CreateShop()
@@ -410,54 +414,6 @@ public sealed class CacheTests
         Assert.Equal(Serialize(first), Serialize(second));
         Assert.Equal("slow", second.Projects[0].Configuration[0].Settings[0].NonSecretValue);
         Assert.Equal("marked.example", third.Projects[1].Dependencies[0].Address.Endpoints[0].Host);
-        Assert.Equal(2, GetCacheEntries(repository).Length);
-    }
-
-    [Theory]
-    [InlineData("Directory.Build.props", "<Project><PropertyGroup><Nullable>enable</Nullable></PropertyGroup></Project>")]
-    [InlineData("Directory.Packages.props", "<Project />")]
-    [InlineData("global.json", "{}")]
-    [InlineData("nuget.config", "<configuration />")]
-    [InlineData(".editorconfig", "root = true")]
-    [InlineData("Neighbour/Linked.cs", "class Linked;")]
-    public async Task A_change_in_a_parent_or_sibling_folder_invalidates_the_cache_of_a_subfolder(string path, string content)
-    {
-        using var repository = CreateShop();
-        await repository.ReadAsync(folder: repository["Shop"], cache: GetCacheFolder(repository));
-        repository.AddFile(path, content);
-
-        await repository.ReadAsync(folder: repository["Shop"], cache: GetCacheFolder(repository));
-
-        Assert.Equal(2, GetCacheEntries(repository).Length);
-    }
-
-    [Fact]
-    public async Task A_cache_inside_the_scanned_tree_is_not_an_input()
-    {
-        using var repository = CreateShop();
-        var cache = repository["artifacts/cache"];
-
-        await repository.ReadAsync(cache: cache);
-        await repository.ReadAsync(cache: cache);
-
-        Assert.Single(Directory.GetFiles(cache));
-    }
-
-    [Fact]
-    public async Task A_link_out_of_the_root_affects_the_cache_by_its_target_name_and_not_its_content()
-    {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Links need rights there.");
-        using var repository = CreateShop().AddFileOutsideRoot("a.json", "{}").AddFileOutsideRoot("b.json", "{}");
-        var link = repository["Shop/linked.json"];
-        File.CreateSymbolicLink(link, Path.Combine(repository.Outside, "a.json"));
-        await ReadAsync(repository);
-        repository.AddFileOutsideRoot("a.json", """{ "changed": true }""");
-        await ReadAsync(repository);
-        Assert.Single(GetCacheEntries(repository));
-
-        File.Delete(link);
-        File.CreateSymbolicLink(link, Path.Combine(repository.Outside, "b.json"));
-        await ReadAsync(repository);
         Assert.Equal(2, GetCacheEntries(repository).Length);
     }
 

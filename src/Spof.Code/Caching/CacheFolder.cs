@@ -7,6 +7,9 @@ internal static class CacheFolder
 
     private const long MaxTotalBytes = 512 * 1024 * 1024;
 
+    /// <summary>Most entries are small, so the size limit alone would allow more than a scan can list quickly.</summary>
+    private const int MaxEntryCount = 20_000;
+
     /// <summary>Creates the folder. On Unix, only its owner has access, because entries contain lines of source code.</summary>
     public static void Create(string folder)
     {
@@ -20,20 +23,35 @@ internal static class CacheFolder
         }
     }
 
-    /// <summary>Deletes the entries that are too old, and the oldest ones that exceed the size limit.</summary>
-    public static void DeleteExpiredEntries(string folder)
-    {
-        var oldest = DateTime.UtcNow - RetentionPeriod;
-        var folders = new[] { folder, Path.Join(folder, EntryPointAnalysisCache.SubfolderName) }.Where(Directory.Exists);
-        var files = folders.SelectMany(f => new DirectoryInfo(f).EnumerateFiles("*.json*"));
-        var totalBytes = 0L;
-        foreach (var file in files.OrderByDescending(f => f.LastWriteTimeUtc))
+    /// <summary>Restarts the retention period of an entry, if the folder is writable.</summary>
+    public static void MarkUsed(string path) => IgnoreFileErrors(() => File.SetLastWriteTimeUtc(path, DateTime.UtcNow));
+
+    /// <summary>Deletes the entries that are too old, and the oldest ones that exceed a limit. Errors are ignored.</summary>
+    public static void DeleteExpiredEntries(string folder) =>
+        IgnoreFileErrors(() =>
         {
-            totalBytes += file.Length;
-            if (file.LastWriteTimeUtc < oldest || totalBytes > MaxTotalBytes)
+            var oldest = DateTime.UtcNow - RetentionPeriod;
+            var files = new DirectoryInfo(folder).EnumerateFiles("*.json*");
+            var totalBytes = 0L;
+            foreach (var (index, file) in files.OrderByDescending(f => f.LastWriteTimeUtc).Index())
             {
-                file.Delete();
+                totalBytes += file.Length;
+                if (file.LastWriteTimeUtc < oldest || totalBytes > MaxTotalBytes || index >= MaxEntryCount)
+                {
+                    file.Delete();
+                }
             }
+        });
+
+    private static void IgnoreFileErrors(Action action)
+    {
+        try
+        {
+            action();
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // The folder can be read-only, and another scan can delete its entries.
         }
     }
 }

@@ -16,7 +16,6 @@ public sealed class CompilationCache
     private readonly ConcurrentDictionary<Key, Entry>? _entries;
     private readonly CompilationCache? _parent;
     private int _currentScan;
-    private volatile Tuple<string, CachedCodeModel>? _lastModel;
 
     /// <summary>Initializes an empty cache.</summary>
     public CompilationCache()
@@ -50,12 +49,6 @@ public sealed class CompilationCache
         entry.LastScan = _currentScan;
         return (T)entry.Value;
     }
-
-    /// <summary>Returns the result of the last analysis if it has the given key; otherwise, null.</summary>
-    internal CachedCodeModel? FindLastModel(string key) =>
-        _lastModel is (var lastKey, var model) && lastKey == key ? model : null;
-
-    internal void SetLastModel(string key, CachedCodeModel model) => _lastModel = IsEnabled ? new(key, model) : null;
 
     /// <summary>Starts a scan, and returns the number to pass to <see cref="RemoveUnusedSince"/> when it is complete.</summary>
     internal int StartScan() => Interlocked.Increment(ref _currentScan);

@@ -54,14 +54,12 @@ internal static class InputFingerprint
     /// <param name="root">The repository.</param>
     /// <param name="options">The options of the analysis.</param>
     /// <param name="packageFolders">The folders that contain restored packages.</param>
-    /// <param name="includeContents">False to include only the names of files, for a caller that checks their contents.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
     /// <returns>The hash in hexadecimal, or null if a folder cannot be read.</returns>
     public static string? Compute(
         ScanRoot root,
         CodeReaderOptions options,
         IReadOnlyList<string> packageFolders,
-        bool includeContents,
         CancellationToken cancellationToken
     )
     {
@@ -106,7 +104,7 @@ internal static class InputFingerprint
                 Append(hash, $"{Path.GetRelativePath(root.Path, folder.FullName)}/{folder.LinkTarget}");
             }
 
-            AppendRepositoryFiles(hash, root, files, includeContents, cancellationToken);
+            AppendRepositoryFiles(hash, root, files, cancellationToken);
             return Convert.ToHexStringLower(hash.GetHashAndReset());
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
@@ -137,7 +135,7 @@ internal static class InputFingerprint
             foreach (var catalog in PackageCatalogLoader.FindCatalogs(version))
             {
                 Append(hash, catalog);
-                Append(hash, new ScanRoot(version).Contains(catalog) ? FileReadLog.HashFile(catalog) : "");
+                Append(hash, new ScanRoot(version).Contains(catalog) ? HashFile(catalog) : "");
             }
         }
     }
@@ -146,20 +144,17 @@ internal static class InputFingerprint
         IncrementalHash hash,
         ScanRoot root,
         FileInfo[] files,
-        bool includeContents,
         CancellationToken cancellationToken
     )
     {
         var hashesByPath = new ConcurrentDictionary<string, string>(StringComparer.Ordinal);
 
         // Symbolic links that lead outside the root are skipped, because the analysis does not follow them either.
-        var filesToHash = files
-            .Where(f => includeContents && IsReadAsText(f))
-            .Where(f => f.LinkTarget is null || root.Contains(f.FullName));
+        var filesToHash = files.Where(IsReadAsText).Where(f => f.LinkTarget is null || root.Contains(f.FullName));
         Parallel.ForEach(
             filesToHash,
             new ParallelOptions { CancellationToken = cancellationToken, MaxDegreeOfParallelism = Environment.ProcessorCount },
-            file => hashesByPath[file.FullName] = FileReadLog.HashFile(file.FullName)
+            file => hashesByPath[file.FullName] = HashFile(file.FullName)
         );
         foreach (var file in files)
         {
@@ -169,11 +164,26 @@ internal static class InputFingerprint
             {
                 Append(hash, contentHash);
             }
-            else if (includeContents || file.Extension.Equals(".dll", StringComparison.OrdinalIgnoreCase))
+            else
             {
                 Append(hash, file.Length);
                 Append(hash, file.LastWriteTimeUtc.Ticks);
             }
+        }
+    }
+
+    /// <summary>Returns the SHA-256 hash of a file in hexadecimal, or an empty string if no reader can use the file.</summary>
+    private static string HashFile(string path)
+    {
+        const long MaxBytes = 256 * 1024 * 1024;
+        try
+        {
+            using var stream = RegularFile.OpenRead(path);
+            return stream.Length > MaxBytes ? "" : Convert.ToHexStringLower(SHA256.HashData(stream));
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
+        {
+            return "";
         }
     }
 

@@ -67,7 +67,7 @@ public sealed class ScanResultCache(CodeReaderOptions options, string requestKey
     {
         var root = new ScanRoot(options.RootPath, options.FolderPath);
         var packageFolders = LocalPackageCache.GetFoldersToSearch(options);
-        if (InputFingerprint.Compute(root, options, packageFolders, includeContents: true, cancellationToken) is not { } inputs)
+        if (InputFingerprint.Compute(root, options, packageFolders, cancellationToken) is not { } inputs)
         {
             return null;
         }

@@ -33,7 +33,6 @@ internal static class SolutionReader
     {
         try
         {
-            FileReadLog.Record(path);
             if (new FileInfo(path).Length > MaxSolutionBytes)
             {
                 throw new InvalidDataException("it is larger than 16 MB");

@@ -1,3 +1,4 @@
+using Spof.Code.Caching;
 using Spof.Libraries;
 using SpofAnalyzers.Flow;
 
@@ -19,16 +20,27 @@ internal sealed record ProgramSource(
     LibraryModels Models
 )
 {
-    public SyntaxTree[] Trees { get; } = [.. Compilations.SelectMany(compilation => compilation.SyntaxTrees).Distinct()];
-
     /// <summary>Creates the input from a program, followed by the projects that it references.</summary>
-    public static ProgramSource FromProjects(ProjectAnalysisState[] projects, ScanRoot root) =>
+    public static ProgramSource FromProjects(
+        ProjectAnalysisState[] projects,
+        ScanRoot root,
+        CancellationToken cancellationToken
+    ) =>
         new(
             projects[0].File.LogicalName,
             root.CreatePosition(projects[0].File.Path),
             [.. projects.Select(project => project.Compilation).OfType<Compilation>()],
-            [.. projects.SelectMany(RemoteDependencyFinder.FindInProject)],
+            [.. projects.SelectMany(project => project.GetRemoteDependencies(cancellationToken))],
             [.. projects.SelectMany(project => project.Dependencies)],
             LibraryModels.BuiltIn.WithAdditionalLibraries(projects.SelectMany(project => project.Models.Custom))
         );
+
+    /// <summary>Returns a hash of what <see cref="FromProjects"/> would return, without extracting any facts.</summary>
+    public static string ComputeFingerprint(ProjectAnalysisState[] projects, ScanRoot root) =>
+        Fingerprints.HashTexts([
+            projects[0].File.LogicalName,
+            root.GetRelativePath(projects[0].File.Path),
+            Fingerprints.HashCompilation(projects[0].Compilation!),
+            .. projects.Select(project => project.DependencyFingerprint),
+        ]);
 }

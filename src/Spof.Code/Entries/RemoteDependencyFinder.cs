@@ -1,5 +1,7 @@
 using Spof.Code.EntryPoints;
 using Spof.Code.Mapping;
+using Spof.Code.Projects;
+using SpofAnalyzers.Facts;
 using SpofAnalyzers.Flow;
 
 namespace Spof.Code.Entries;
@@ -7,14 +9,18 @@ namespace Spof.Code.Entries;
 /// <summary>Associates the dependencies of a project with the types and calls through which the code uses them.</summary>
 internal static class RemoteDependencyFinder
 {
-    public static IEnumerable<RemoteDependency> FindInProject(ProjectAnalysisState project)
+    public static IEnumerable<RemoteDependency> FindInProject(
+        ProjectFile project,
+        CompilationFacts facts,
+        ImmutableArray<CodeDependency> dependencies
+    )
     {
-        var (assembly, kind) = (project.File.LogicalName, project.File.Kind);
-        foreach (var client in project.Facts.Clients)
+        var (assembly, kind) = (project.LogicalName, project.Kind);
+        foreach (var client in facts.Clients)
         {
             foreach (var mapped in ClientMapper.ToDependencies(client, assembly, kind))
             {
-                if (FindProjectDependency(mapped.Dependency, project) is { } dependency)
+                if (FindProjectDependency(mapped.Dependency, dependencies) is { } dependency)
                 {
                     yield return DeclaredDependencies.FromClient(dependency.Id, client, mapped.Calls) with
                     {
@@ -24,13 +30,13 @@ internal static class RemoteDependencyFinder
             }
         }
 
-        foreach (var connection in project.Facts.Connections)
+        foreach (var connection in facts.Connections)
         {
             // A connection maps to an optional startup-only dependency, followed by the dependency for the calls after startup.
             // Only the last one is needed here.
             foreach (var mapped in ConnectionMapper.ToDependencies(connection, assembly, kind).TakeLast(1))
             {
-                if (FindProjectDependency(mapped, project) is { } dependency)
+                if (FindProjectDependency(mapped, dependencies) is { } dependency)
                 {
                     yield return DeclaredDependencies.FromConnection(dependency.Id, connection) with
                     {
@@ -48,9 +54,9 @@ internal static class RemoteDependencyFinder
     /// Returns the dependency of the project that matches <paramref name="mapped"/>. Its id can differ, because a duplicate
     /// id is changed to make it unique.
     /// </summary>
-    private static CodeDependency? FindProjectDependency(CodeDependency mapped, ProjectAnalysisState project) =>
-        project.Dependencies.FirstOrDefault(d => d.Id == mapped.Id && IsSameDependency(d, mapped))
-        ?? project.Dependencies.FirstOrDefault(d => IsSameDependency(d, mapped));
+    private static CodeDependency? FindProjectDependency(CodeDependency mapped, ImmutableArray<CodeDependency> dependencies) =>
+        dependencies.FirstOrDefault(d => d.Id == mapped.Id && IsSameDependency(d, mapped))
+        ?? dependencies.FirstOrDefault(d => IsSameDependency(d, mapped));
 
     private static bool IsSameDependency(CodeDependency a, CodeDependency b) =>
         a.Name == b.Name

@@ -17,8 +17,7 @@ internal static class CrossProjectClientUsage
     )
     {
         var projectsWithUnusedRegistrations = projects.Values.Where(r =>
-            r.Facts.Clients.Any(c => c.Use == ClientUse.UnusedInThisCompilation)
-            || r.Facts.Connections.Any(c => c.Use == ClientUse.UnusedInThisCompilation)
+            r.Facts.Clients.Any(c => c.IsUseMissing) || r.Facts.Connections.Any(c => c.IsUseMissing)
         );
         foreach (var project in projectsWithUnusedRegistrations)
         {
@@ -29,33 +28,31 @@ internal static class CrossProjectClientUsage
                 Connections = [.. project.Facts.Connections.Select(MarkConnectionIfUsed)],
             };
 
-            ClientFact MarkClientIfUsed(ClientFact client)
+            ClientSummary MarkClientIfUsed(ClientSummary client)
             {
-                var isUsedElsewhere =
-                    client.Use == ClientUse.UnusedInThisCompilation
-                    && others.Value.Any(o => IsClientUsedBy(o, client, cancellationToken));
-                return isUsedElsewhere ? client with { Use = ClientUse.Used } : client;
+                var isUsedElsewhere = client.IsUseMissing && others.Value.Any(o => IsClientUsedBy(o, client, cancellationToken));
+                return isUsedElsewhere ? client with { IsUseMissing = false } : client;
             }
 
-            ConnectionFact MarkConnectionIfUsed(ConnectionFact connection)
+            ClientSummary MarkConnectionIfUsed(ClientSummary connection)
             {
                 var isUsedElsewhere =
-                    connection.Use == ClientUse.UnusedInThisCompilation
+                    connection.IsUseMissing
                     && others.Value.Any(o =>
                         ConnectionUsageAnalysis.IsAnyTypeReferenced(
                             connection.TypeNames,
                             o.Sources.AllTrees,
-                            connection.Models,
+                            project.Models,
                             cancellationToken
                         )
                     );
-                return isUsedElsewhere ? connection with { Use = ClientUse.Used } : connection;
+                return isUsedElsewhere ? connection with { IsUseMissing = false } : connection;
             }
         }
     }
 
-    private static bool IsClientUsedBy(ProjectAnalysisState other, ClientFact client, CancellationToken cancellationToken) =>
-        other.Facts.RequestedClientNames.MayInclude(client.Name)
+    private static bool IsClientUsedBy(ProjectAnalysisState other, ClientSummary client, CancellationToken cancellationToken) =>
+        other.Facts.RequestedClientNames?.Contains(client.Name) != false
         || ClientTypeReferences.IsAnyReferenced(client.TypeNames, other.Sources.AllTrees, cancellationToken);
 
     /// <summary>

@@ -1,5 +1,4 @@
 using Spof.Code.Sources;
-using SpofAnalyzers.Clients;
 
 namespace Spof.Code.Mapping;
 
@@ -37,10 +36,8 @@ internal static class LibraryClientFilter
         }
     }
 
-    private static bool HasRegisteredClient(ProjectAnalysisState program, ClientFact client) =>
+    private static bool HasRegisteredClient(ProjectAnalysisState program, ClientSummary client) =>
         program.Facts.Clients.Any(c =>
-            c.IsRegistered
-            && c.Name == client.Name
-            && client.Calls.All(libraryCall => c.Calls.Any(call => call.Location == libraryCall.Location))
+            c.IsRegistered && c.Name == client.Name && client.CallLocations.All(c.CallLocations.Contains)
         );
 }

@@ -11,7 +11,7 @@ public static class CodeModelJson
     private static readonly JsonSerializerOptions Options = CreateOptions();
 
     /// <summary>Serializes a result to UTF-8 JSON.</summary>
-    /// <typeparam name="T"><see cref="CodeModel"/>, <see cref="CachedCodeModel"/> or <see cref="ProgramAnalysisResult"/>.</typeparam>
+    /// <typeparam name="T"><see cref="CodeModel"/>, or the result of one step for a project or program.</typeparam>
     public static byte[] ToBytes<T>(T result) => JsonSerializer.SerializeToUtf8Bytes(result, Options.GetJsonTypeInfo<T>());
 
     /// <summary>Deserializes a result.</summary>

@@ -90,12 +90,7 @@ internal sealed class BaselineLoader(
                 copy.WriteAllFiles();
             }
 
-            // Checking a cached model can read files that this scan does not require.
-            var assessment = await ScanPipeline.RunAsync(
-                copy.IsPartial ? request with { CacheFolder = null } : request,
-                null,
-                cancellationToken
-            );
+            var assessment = await ScanPipeline.RunAsync(request, null, cancellationToken);
             copy.ThrowIfIncomplete();
             return new(BaselineBuilder.Build(assessment), copy.Commit, request.Settings);
         }

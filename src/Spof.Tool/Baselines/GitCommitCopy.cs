@@ -36,9 +36,6 @@ internal sealed class GitCommitCopy : IDisposable
     /// <summary>The hash of the commit; null before the first commit of a repository.</summary>
     public string? Commit { get; private init; }
 
-    /// <summary>True if the clone lacks the content of a file, which the scan may or may not require.</summary>
-    public bool IsPartial { get; private set; }
-
     /// <summary>Creates a temporary copy of a commit.</summary>
     /// <param name="root">A folder of a working tree.</param>
     /// <param name="reference">A branch, tag or commit.</param>
@@ -186,7 +183,6 @@ internal sealed class GitCommitCopy : IDisposable
                 // A file that is tracked but not checked out is missing from both scans.
                 if (Path.Exists(Path.Join(repository, relative)) || !trackedPaths.Value.Contains(relative))
                 {
-                    IsPartial = true;
                     _files.Add(new DeferredFile(path, length: 1, () => RecordMissingFile(relative)));
                 }
             }

@@ -56,6 +56,27 @@ public sealed class RandomEditTests
         Assert.Equal(expected, shared.Select(project => project.AssemblyName));
     }
 
+    [Theory]
+    [InlineData("Desk/Program.cs", 3)]
+    [InlineData("Clients/Rates.cs", 4)]
+    [InlineData("Desk/appsettings.json", 1)]
+    [InlineData("Core/Core.csproj", 0)]
+    public async Task An_edit_repeats_the_rules_only_for_the_projects_that_it_can_affect(string changedFile, int projectCount)
+    {
+        using var folder = new TemporaryFolder();
+        _ = new EditableSystem(folder["shop"], new Random(0));
+        var request = CreateRequest(folder["shop"]) with { CacheFolder = folder["cache"] };
+        await ScanAsync(request);
+        var countBefore = CountRuleResults();
+
+        await File.AppendAllTextAsync(folder["shop/" + changedFile], "\n", TestContext.Current.CancellationToken);
+        await ScanAsync(request);
+
+        Assert.Equal(projectCount, CountRuleResults() - countBefore);
+
+        int CountRuleResults() => Directory.GetFiles(folder["cache"], $"*.{nameof(ProjectRuleResult)}.json").Length;
+    }
+
     private static Task<CodeModel> ReadCodeAsync(string root, CompilationCache cache) =>
         new CodeReader().ReadAsync(new() { RootPath = root, Compilations = cache }, null, TestContext.Current.CancellationToken);
 
