@@ -16,8 +16,11 @@ internal sealed class AbstractHeap(CallGraph graph)
     public static Value ReadPrimaryConstructorParameter(Value receiver, IParameterSymbol parameter) =>
         (receiver as Instance)?.FindMember(GetMemberKey(parameter)) ?? Value.Unknown;
 
-    public static void WritePrimaryConstructorParameter(Instance instance, IParameterSymbol parameter, Value value) =>
+    public void WritePrimaryConstructorParameter(Instance instance, IParameterSymbol parameter, Value value)
+    {
+        graph.Dispatcher.Delegates.Add(parameter.Name, value);
         instance.Members[GetMemberKey(parameter)] = value;
+    }
 
     /// <summary>Binds a configuration section to an object. Values that the object already has become defaults.</summary>
     public static Value BindConfigurationSection(Instance instance, Setting section)

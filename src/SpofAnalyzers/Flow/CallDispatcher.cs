@@ -394,7 +394,7 @@ internal sealed class CallDispatcher(CallGraph graph)
             var arguments = BindArguments(call, constructor.Parameters);
             foreach (var parameter in constructor.Parameters)
             {
-                AbstractHeap.WritePrimaryConstructorParameter(instance, parameter, arguments[parameter.Ordinal]);
+                graph.Heap.WritePrimaryConstructorParameter(instance, parameter, arguments[parameter.Ordinal]);
             }
         }
 

@@ -14,8 +14,8 @@ internal sealed class StoredDelegates(CallGraph graph)
     /// <summary>Returns the key under which delegates in the collections of the current class are recorded.</summary>
     public static string GetCollectionStorageKey(CallScope scope) => scope.Node.Context?.Body.Method?.ContainingType.Name + "[]";
 
-    /// <summary>Returns the key under which delegates of a type are recorded when they are written to a channel.</summary>
-    public static string GetChannelStorageKey(ClosedType? delegateType) => $"channel:{delegateType?.Id}";
+    /// <summary>Returns the key for the delegates of a type that are written to a channel or added to a full collection.</summary>
+    public static string GetTypeStorageKey(ClosedType? delegateType) => $"type:{delegateType?.Id}";
 
     /// <summary>Records the functions among the alternatives of a stored value.</summary>
     public void Add(string name, Value value)
@@ -46,7 +46,7 @@ internal sealed class StoredDelegates(CallGraph graph)
         [
             target?.GetLastToken().ValueText ?? "",
             GetCollectionStorageKey(scope),
-            GetChannelStorageKey(call.ReceiverType),
+            GetTypeStorageKey(call.ReceiverType),
         ];
         foreach (var name in names)
         {

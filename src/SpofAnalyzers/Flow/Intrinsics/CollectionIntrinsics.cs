@@ -53,7 +53,7 @@ internal sealed class CollectionIntrinsics : IIntrinsic
 
         if (call is { Name: "WriteAsync" or "TryWrite", ReceiverType: { Name: "ChannelWriter", Arguments: [var item] } })
         {
-            scope.Graph.Dispatcher.Delegates.Add(StoredDelegates.GetChannelStorageKey(item), call[0]);
+            scope.Graph.Dispatcher.Delegates.Add(StoredDelegates.GetTypeStorageKey(item), call[0]);
             return Value.Unknown;
         }
 
@@ -153,6 +153,8 @@ internal sealed class CollectionIntrinsics : IIntrinsic
         if (!isTracked || element.Value.IsUnknown)
         {
             collection.HasUnknownElements = true;
+            var elementType = collection.Type?.Arguments.LastOrDefault();
+            scope.Graph.Dispatcher.Delegates.Add(StoredDelegates.GetTypeStorageKey(elementType), element.Value);
         }
         else if (!elements.Contains(element))
         {
