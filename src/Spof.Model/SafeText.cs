@@ -11,14 +11,7 @@ public static partial class SafeText
     /// </summary>
     public static string MakeSafe(string text, int maxLength = 200)
     {
-        var truncated = text;
-        if (text.Length > maxLength)
-        {
-            // Do not split a surrogate pair.
-            var omittedForEllipsis = char.IsHighSurrogate(text[maxLength - 2]) ? 2 : 1;
-            truncated = text[..(maxLength - omittedForEllipsis)] + "…";
-        }
-
+        var truncated = Truncate(text, maxLength);
         if (truncated.Contains("##", StringComparison.Ordinal) || truncated.Contains("::", StringComparison.Ordinal))
         {
             truncated = GetLogCommandRegex().Replace(truncated, "·");
@@ -36,6 +29,19 @@ public static partial class SafeText
         }
 
         return result.ToString();
+    }
+
+    /// <summary>Shortens text to at most <paramref name="maxLength"/> UTF-16 code units, without splitting a surrogate pair.</summary>
+    /// <returns>The text itself if it fits; otherwise, its start and an ellipsis.</returns>
+    public static string Truncate(string text, int maxLength)
+    {
+        if (text.Length <= maxLength)
+        {
+            return text;
+        }
+
+        var omittedForEllipsis = char.IsHighSurrogate(text[maxLength - 2]) ? 2 : 1;
+        return text[..(maxLength - omittedForEllipsis)] + "…";
     }
 
     /// <summary>Applies <see cref="MakeSafe"/> and also replaces U+FFFE and U+FFFF, which XML and YAML do not allow.</summary>

@@ -1,5 +1,4 @@
 using Spof.Code.Sources;
-using SpofAnalyzers.Clients;
 using SpofAnalyzers.Connections;
 
 namespace Spof.Code.Mapping;

@@ -83,6 +83,6 @@ internal static class EvidenceMapper
         // Very long lines, as in generated code, are truncated before they are scanned for secrets.
         var scannedSpan = line.Span.Length <= MaxScannedLineLength ? line.Span : new TextSpan(line.Start, MaxScannedLineLength);
         var content = CodeLineRedactor.GetRedactedLine(tree, scannedSpan, nodeInLine);
-        return content.Length <= MaxDisplayLength ? content : string.Concat(content.AsSpan(0, MaxDisplayLength - 1), "…");
+        return SafeText.Truncate(content, MaxDisplayLength);
     }
 }

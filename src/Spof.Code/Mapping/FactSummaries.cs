@@ -1,3 +1,4 @@
+using Spof.Text;
 using SpofAnalyzers.Clients;
 using SpofAnalyzers.Connections;
 using SpofAnalyzers.Facts;
@@ -56,7 +57,7 @@ internal static class FactSummaries
         new(index, connection.Name, [.. connection.TypeNames], connection.Use == ClientUse.UnusedInThisCompilation);
 
     private static ImmutableArray<string>? ListIfConstant(RequestedClientNames requested) =>
-        requested.HasComputedName ? null : [.. requested.Names];
+        requested.HasComputedName ? null : [.. requested.Names.Select(Redaction.RedactText)];
 
     private static Evidence? ToEvidence(Location? location) => location is null ? null : EvidenceMapper.ToEvidence(location);
 

@@ -89,7 +89,7 @@ internal sealed class ClientFactBuilder(string name, ClientKind kind, Location l
         var appliedDefaults = IsFromFactory ? defaults : ClientDefaults.None;
         return new ClientFact
         {
-            Name = Name,
+            Name = Redaction.RedactText(Name),
             Kind = Kind,
             IsGrpc = IsGrpc,
             Address = GetEffectiveAddress(),
