@@ -121,7 +121,7 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
         [
             (File.AssemblyName, File.OutputKind, File.AllowsUnsafe, File.IsNullable),
             .. File.NoWarn,
-            .. AnalyzerConfig?.Texts ?? [],
+            .. AnalyzerConfig?.Inputs ?? [],
             .. Sources.AllTrees,
             .. References.References,
             .. projects,

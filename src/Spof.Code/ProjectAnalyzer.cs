@@ -79,7 +79,7 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
             project.Sources.HandwrittenTrees.Select(tree => tree.FilePath),
             project.References.ReferencedPackageIds,
             project.References.RequestedMajorVersions.Select(package => $"{package.Id} {package.Major}"),
-            project.AnalyzerConfig?.Texts.Select(file => $"{file.Path}\0{file.Text}") ?? [],
+            project.AnalyzerConfig?.Inputs ?? [],
             project.Catalogs.Texts.Select(file => $"{file.Path}\0{file.Text}"),
             project.Configuration.Texts.Select(file => $"{file.Path}\0{file.Text}"),
         ];

@@ -67,23 +67,22 @@ public sealed class BudgetTests
     }
 
     [Fact]
-    public async Task A_truncated_result_is_not_cached()
+    public async Task A_truncated_result_is_reused_only_with_the_same_limit()
     {
         var chain = string.Concat(Enumerable.Range(0, 3000).Select(index => $"static int M{index}() => M{index + 1}();"));
         var tree = $"static class Tree {{ public static int Count<T>(int n) => M0(); {chain} static int M3000() => 0; }}";
         using var repository = new Repository().AddFile("A/A.csproj", Web).AddFile("A/Program.cs", Start + tree);
-        var cache = Directory.CreateTempSubdirectory("spof-test-");
 
-        var model = await repository.ReadAsync(
-            cache: cache.FullName,
-            budget: new(0.005, new FakeProcess()),
-            cancellationToken: Cancellation
-        );
+        foreach (var (factor, isTruncated) in new[] { (0.005, true), (1, false), (0.005, true) })
+        {
+            var model = await repository.ReadAsync(
+                cache: repository["../cache"],
+                budget: new(factor, new FakeProcess()),
+                cancellationToken: Cancellation
+            );
 
-        var entries = cache.GetFiles("*.json", SearchOption.AllDirectories);
-        cache.Delete(recursive: true);
-        Assert.Contains(model.Gaps, gap => gap.Reason.Contains("call graph steps", StringComparison.Ordinal));
-        Assert.Empty(entries);
+            Assert.Equal(isTruncated, model.Gaps.Any(gap => gap.IsOverLimit));
+        }
     }
 
     [Theory]

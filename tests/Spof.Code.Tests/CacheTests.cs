@@ -284,17 +284,6 @@ public sealed class CacheTests
         Assert.Equal("api.stripe.com", GetHost(model));
     }
 
-    [Fact]
-    public async Task A_result_is_not_reused_with_another_step_limit()
-    {
-        using var repository = CreateShop();
-        await ReadAsync(repository);
-
-        await repository.ReadAsync(cache: GetCacheFolder(repository), budget: new(factor: 2));
-
-        Assert.Equal(2, GetCacheEntries(repository, nameof(ProgramAnalysisResult)).Length);
-    }
-
     [Theory]
     [InlineData(nameof(ProjectFactSummary))]
     [InlineData(nameof(ProjectDependencies))]
@@ -311,18 +300,71 @@ public sealed class CacheTests
     }
 
     [Fact]
-    public async Task An_entry_expires_only_if_no_scan_uses_it()
+    public async Task Cleanup_deletes_only_old_entries_that_no_scan_uses()
     {
         using var repository = CreateShop();
         await ReadAsync(repository);
         var unused = Assert.Single(GetCacheEntries(repository, nameof(ProjectRuleResult)));
         var used = Assert.Single(GetCacheEntries(repository, nameof(ProgramAnalysisResult)));
-        Array.ForEach([unused, used], path => File.SetLastWriteTimeUtc(path, DateTime.UtcNow.AddDays(-31)));
+        var foreign = repository.AddFile("../cache/notes.json", "{}")["../cache/notes.json"];
+        Array.ForEach([unused, used, foreign], path => File.SetLastWriteTimeUtc(path, DateTime.UtcNow.AddDays(-31)));
 
         await ReadAsync(repository.AddFile("Shop/appsettings.json", "{}"));
 
         Assert.False(File.Exists(unused));
         Assert.True(File.Exists(used));
+        Assert.True(File.Exists(foreign));
+    }
+
+    [Fact]
+    public async Task A_renamed_scan_folder_gets_its_own_editorconfig_section()
+    {
+        using var repository = CreateShop().AddFile(".editorconfig", "[Shop/**.cs]\ndotnet_analyzer_diagnostic.severity = none");
+        var before = await repository.ReadAsync(folder: "Shop", cache: GetCacheFolder(repository));
+        Directory.Move(repository["Shop"], repository["Store"]);
+
+        var after = await repository.ReadAsync(folder: "Store", cache: GetCacheFolder(repository));
+
+        Assert.Empty(before.Findings);
+        Assert.NotEmpty(after.Findings);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("builder.Services.AddHttpClient(Hook);")]
+    public async Task A_secret_in_a_client_name_reaches_neither_the_model_nor_the_cache(string registration)
+    {
+        var program = $"""
+            using Microsoft.AspNetCore.Builder;
+            using Microsoft.Extensions.DependencyInjection;
+            const string Hook = "https://user:Zq9sec4@hook.acme.com/x";
+            var builder = WebApplication.CreateBuilder(args);
+            {registration}
+            var app = builder.Build();
+            app.MapGet("/", (System.Net.Http.IHttpClientFactory clients) => clients.CreateClient(Hook).GetStringAsync(Hook));
+            app.Run();
+            """;
+        using var repository = CreateShop().AddFile("Shop/Program.cs", program);
+
+        var model = await ReadAsync(repository);
+
+        var written = Serialize(model) + string.Concat(GetCacheEntries(repository, "*").Select(File.ReadAllText));
+        Assert.NotEmpty(model.Projects[0].Entries.Single(entry => entry.Name == "GET /").Needs);
+        Assert.DoesNotContain("Zq9sec4", written, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("\"/")]
+    [InlineData("\"/a")]
+    public async Task A_shortened_line_with_surrogate_pairs_is_the_same_after_a_hit(string start)
+    {
+        var route = start + string.Concat(Enumerable.Repeat("\U0001F600", 50));
+        var program = CreateProgram("api.stripe.com").Replace("\"/", route, StringComparison.Ordinal);
+        using var repository = CreateShop().AddFile("Shop/Program.cs", program);
+
+        var cold = await ReadAsync(repository);
+
+        Assert.Equal(Serialize(cold), Serialize(await ReadAsync(repository)));
     }
 
     /// <summary>The ways in which a cache file can differ from what a scan wrote.</summary>

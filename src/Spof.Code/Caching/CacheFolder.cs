@@ -1,7 +1,9 @@
+using System.Text.RegularExpressions;
+
 namespace Spof.Code.Caching;
 
 /// <summary>Creates and cleans up the cache folder.</summary>
-internal static class CacheFolder
+internal static partial class CacheFolder
 {
     private static readonly TimeSpan RetentionPeriod = TimeSpan.FromDays(30);
 
@@ -9,6 +11,10 @@ internal static class CacheFolder
 
     /// <summary>Most entries are small, so the size limit alone would allow more than a scan can list quickly.</summary>
     private const int MaxEntryCount = 20_000;
+
+    /// <summary>Matches entries and their temporary files. The user can choose a folder that has other files.</summary>
+    [GeneratedRegex(@"^[0-9a-f]{64}\.\w+\.json")]
+    private static partial Regex EntryNameRegex { get; }
 
     /// <summary>Creates the folder. On Unix, only its owner has access, because entries contain lines of source code.</summary>
     public static void Create(string folder)
@@ -31,7 +37,7 @@ internal static class CacheFolder
         IgnoreFileErrors(() =>
         {
             var oldest = DateTime.UtcNow - RetentionPeriod;
-            var files = new DirectoryInfo(folder).EnumerateFiles("*.json*");
+            var files = new DirectoryInfo(folder).EnumerateFiles().Where(file => EntryNameRegex.IsMatch(file.Name));
             var totalBytes = 0L;
             foreach (var (index, file) in files.OrderByDescending(f => f.LastWriteTimeUtc).Index())
             {

@@ -40,7 +40,8 @@ internal sealed class AnalyzerConfigFiles(ScanRoot root, Func<string, bool> isEx
             [.. readResults.Select(r => r.Gap).OfType<Gap>()]
         )
         {
-            Texts = [.. readResults.Select(r => r.File)],
+            // A section of a file above the scanned folder can match the name of that folder.
+            Inputs = [Path.GetRelativePath(root.Path, root.Folder), .. readResults.Select(r => $"{r.File.Path}\0{r.File.Text}")],
         };
     }
 

@@ -23,8 +23,8 @@ internal sealed class ProjectAnalyzerConfig
     /// <summary>The gaps for configuration files that could not be read.</summary>
     public ImmutableArray<Gap> Gaps { get; }
 
-    /// <summary>The relative path and the text of each file. Equal texts give equal settings.</summary>
-    public ImmutableArray<(string Path, string Text)> Texts { get; init; } = [];
+    /// <summary>The paths and texts that determine the settings, for cache keys.</summary>
+    public ImmutableArray<string> Inputs { get; init; } = [];
 
     /// <summary>The rule options, per file and for the whole project.</summary>
     public AnalyzerConfigOptionsProvider Options { get; }
