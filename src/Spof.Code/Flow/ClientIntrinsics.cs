@@ -456,6 +456,11 @@ internal sealed class ClientIntrinsics : IIntrinsic
         );
         LimitStrengthByModel(call, connection, scope).AddRemoteCall(remote);
         HttpClientIntrinsics.RunMessageHandlers(connection, scope);
+        if (connection.IsReceiveMethod(call.Name) && scope.Node.Context?.This is Instance consumer)
+        {
+            consumer.IsWorker = true;
+        }
+
         if (call.Callback is not null && !IsJobEnqueueCall(call))
         {
             var output = call.Name.StartsWith("GetOr", StringComparison.Ordinal)

@@ -1,4 +1,5 @@
 using Spof.Code.Tests.Harness;
+using Spof.Model;
 
 namespace Spof.Code.Tests.Entries;
 
@@ -61,6 +62,52 @@ public sealed class ClientModelTests
         );
 
         Assert.Contains("job Census.RunAsync: Jobs, Weather\n", needs + "\n", StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("""ReceiveMessageAsync("jobs")""", DependencyStrength.Hard)]
+    [InlineData("""SendMessageAsync("jobs", "ping")""", DependencyStrength.Soft)]
+    public async Task Logging_a_failure_is_no_fallback_in_a_class_that_receives_messages(string call, DependencyStrength expected)
+    {
+        const string Package = """
+            <Project><ItemGroup><PackageReference Include="AWSSDK.SQS" Version="4.0.0" /><Using Include="Amazon.SQS" /></ItemGroup></Project>
+            """;
+        var code = $$"""
+            class Pump(Dispatcher dispatcher) : BackgroundService
+            {
+                protected override async Task ExecuteAsync(CancellationToken stop)
+                {
+                    while (!stop.IsCancellationRequested) await dispatcher.RunAsync();
+                }
+            }
+
+            class Dispatcher(IAmazonSQS queue, Weather weather)
+            {
+                public async Task RunAsync() { await queue.{{call}}; await HandleAsync(); }
+
+                public async Task HandleAsync()
+                {
+                    try { await weather.NowAsync(); }
+                    catch (Exception e) { Console.WriteLine(e); }
+                }
+            }
+            """;
+
+        var project = await SampleWebApp.ReadAsync(
+            "services.AddSingleton<IAmazonSQS>(new AmazonSQSClient()).AddSingleton<Dispatcher>().AddHostedService<Pump>();",
+            """app.MapGet("/", (Dispatcher dispatcher) => dispatcher.HandleAsync());""",
+            code,
+            ("Directory.Build.props", Package)
+        );
+
+        Assert.Equal(expected, GetStrength("background Pump"));
+        Assert.Equal(DependencyStrength.Soft, GetStrength("GET /"));
+
+        DependencyStrength GetStrength(string entryName) =>
+            project
+                .Entries.Single(entry => entry.Name == entryName)
+                .Needs.Single(need => need.Dependency == "code:Harbour/Weather")
+                .Level;
     }
 
     [Fact]

@@ -55,6 +55,10 @@ internal sealed class ClientConnection(IReadOnlyList<RemoteDependency> candidate
     /// <summary>Returns the placeholder object that represents all clients of a type that use this connection.</summary>
     public Instance GetClient(ClosedType? type) =>
         _clients.GetOrAdd(type?.Id ?? -1, _ => new(type) { Connection = this, IsPlaceholder = true });
+
+    /// <summary>Returns true if the model of the client lists a method as one that waits for messages.</summary>
+    public bool IsReceiveMethod(string name) =>
+        Candidates.Any(candidate => candidate.Library?.RemoteCalls?.ReceiveMethodNames.Contains(name) == true);
 }
 
 /// <summary>Represents a call that leaves the process.</summary>

@@ -27,8 +27,8 @@ internal sealed record Instance(ClosedType? Type) : Value
     public bool IsSingleton { get; init; }
 
     /// <summary>
-    /// True for a hosted service, job or consumer. If such an object catches an exception and only logs it, its work is still not
-    /// done, so the call counts as failed.
+    /// True for a hosted service, a job, or an object that receives messages. If such an object catches an exception and only logs
+    /// it, its work is still not done, so the call counts as failed.
     /// </summary>
     public bool IsWorker { get; set; }
 
