@@ -47,10 +47,6 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
 
     public ImmutableArray<CodeDependency> Dependencies => _dependencies.Dependencies;
 
-    /// <summary>A hash of the dependencies and models that a call graph receives from this project.</summary>
-    public string DependencyFingerprint =>
-        Fingerprints.HashTexts([Fingerprints.HashModel(_dependencies), .. Models.Custom.Select(library => library.Definition)]);
-
     public ImmutableArray<StateHolder> State => _ruleResult.State;
 
     /// <summary>The entry points of the program and their dependencies.</summary>
@@ -193,6 +189,10 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
     /// <summary>Returns <see cref="Dependencies"/> in the form that a call graph requires.</summary>
     public IEnumerable<RemoteDependency> GetRemoteDependencies(CancellationToken cancellationToken) =>
         Dependencies.IsEmpty ? [] : RemoteDependencyFinder.FindInProject(File, GetRefinedFacts(cancellationToken), Dependencies);
+
+    /// <summary>Hashes the dependencies and models that a call graph receives from this project.</summary>
+    public string HashCallGraphInputs() =>
+        Fingerprints.HashTexts([Fingerprints.HashModel(_dependencies), .. Models.Custom.Select(library => library.Definition)]);
 
     private CompilationFacts GetRefinedFacts(CancellationToken cancellationToken) =>
         FactSummaries.ApplyChanges(_analyzer!.GetFacts(cancellationToken), Facts);

@@ -41,6 +41,6 @@ internal sealed record ProgramSource(
             projects[0].File.LogicalName,
             root.GetRelativePath(projects[0].File.Path),
             Fingerprints.HashCompilation(projects[0].Compilation!),
-            .. projects.Select(project => project.DependencyFingerprint),
+            .. projects.Select(project => project.HashCallGraphInputs()),
         ]);
 }
