@@ -205,6 +205,7 @@ internal static class EntryDependencyCollector
         if (
             outage.IsFailure
             || outage.Effect == Outage.Crashed
+            || (outage.Effect == Outage.MessageDropped && isWorker)
             || (outage.Effect == Outage.Abandoned && (isWorker || outage.MaxStrength == CallDependencyStrength.Unknown))
         )
         {

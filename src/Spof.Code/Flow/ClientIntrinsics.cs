@@ -458,7 +458,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
         HttpClientIntrinsics.RunMessageHandlers(connection, scope);
         if (connection.IsReceiveMethod(call.Name) && scope.Node.Context?.This is Instance consumer)
         {
-            consumer.IsWorker = true;
+            consumer.ReceivesMessages = true;
         }
 
         if (call.Callback is not null && !IsJobEnqueueCall(call))

@@ -1,8 +1,9 @@
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
-/// Defines the limits that make the interpreter terminate. Exceeding a limit loses precision or yields an unknown result, but
-/// never drops a call. To "widen" a value is to replace it with a less precise one, so that more calls share a calling context.
+/// Defines the limits that make the interpreter terminate. Exceeding a limit loses precision or yields an unknown result. It
+/// must not drop a call; docs/code-analysis.md lists a known exception.
+/// To "widen" a value is to replace it with a less precise one, so that more calls share a calling context.
 /// </summary>
 internal static class InterpreterLimits
 {

@@ -102,6 +102,7 @@ public sealed class ClientModelTests
 
         Assert.Equal(expected, GetStrength("background Pump"));
         Assert.Equal(DependencyStrength.Soft, GetStrength("GET /"));
+        Assert.DoesNotContain(project.Entries.SelectMany(entry => entry.Needs), need => need.IsFireAndForget);
 
         DependencyStrength GetStrength(string entryName) =>
             project

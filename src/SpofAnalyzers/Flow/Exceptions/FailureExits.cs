@@ -41,6 +41,11 @@ internal static class FailureExits
         var certainFailure = new FailureOutcome(failure, continues.Not());
         var possibleFailure = new FailureOutcome(failure, continues.And(mayFail)) { UnknownReason = undecidedReason };
         var fallback = scenario.IsAbandoned ? Outage.Abandoned : GetFallback(normalExits);
+        if (scenario.IsMessageDropped && fallback == Outage.Handled)
+        {
+            fallback = Outage.MessageDropped;
+        }
+
         var handledFailure = new FailureOutcome(fallback, continues.And(mayFail.Not()));
         return [certainFailure, possibleFailure, handledFailure];
     }

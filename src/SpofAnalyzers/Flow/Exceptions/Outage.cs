@@ -16,6 +16,9 @@ internal sealed record Outage(RemoteDependency? Dependency, string? Route, Value
     /// <summary>The node completes, but its background work is not done.</summary>
     public static Value Abandoned { get; } = new MarkerValue(nameof(Abandoned));
 
+    /// <summary>An object that receives messages only logs the failure. A worker then loses its work, but a route continues.</summary>
+    public static Value MessageDropped { get; } = new MarkerValue(nameof(MessageDropped));
+
     /// <summary>An unhandled exception ends the process. No caller can catch it.</summary>
     public static Value Crashed { get; } = new MarkerValue(nameof(Crashed));
 

@@ -127,6 +127,7 @@ internal sealed partial class BodyInterpreter
             if (catches != false)
             {
                 _scenario!.IsAbandoned |= _context.This is Instance { IsWorker: true } && !HasFallbackValue(handler);
+                _scenario.IsMessageDropped |= _context.This is Instance { ReceivesMessages: true } && !HasFallbackValue(handler);
                 if (_scenario.IsAbandoned && ReplacesDefaultValue(_scenario.Start.Operation, state))
                 {
                     _scenario.UnknownReason ??= "a default value may be used instead of its result";

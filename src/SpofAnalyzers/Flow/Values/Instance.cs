@@ -27,10 +27,13 @@ internal sealed record Instance(ClosedType? Type) : Value
     public bool IsSingleton { get; init; }
 
     /// <summary>
-    /// True for a hosted service, a job, or an object that receives messages. If such an object catches an exception and only logs
-    /// it, its work is still not done, so the call counts as failed.
+    /// True for a hosted service, job or consumer. If such an object catches an exception and only logs it, its work is still not
+    /// done, so the call counts as failed.
     /// </summary>
     public bool IsWorker { get; set; }
+
+    /// <summary>True if one of its methods waits for messages from a broker. Routes can use the same object to send.</summary>
+    public bool ReceivesMessages { get; set; }
 
     /// <summary>
     /// True if the object keeps its identity when it is passed to a method, as a service from the container does. Other objects
