@@ -312,6 +312,8 @@ internal sealed class CodeAnalysisRun
                 _projects[project.Path].IsServerCode = true;
             }
         }
+
+        ApplicationRuleRunner.AssignProjects(order, _projects, _options);
     }
 
     private void ExtractFacts(ProjectDependencyOrder order)

@@ -66,6 +66,9 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
     /// <summary>True when a web or worker project is this project or references it.</summary>
     public bool IsServerCode { get; set; }
 
+    /// <summary>Runs the rules on this project together with its only host or its own libraries; null if it has none.</summary>
+    public ApplicationRuleRunner? Application { get; set; }
+
     /// <summary>
     /// False for tests, and for an AppHost whose Aspire.Hosting reference, which its rules require, is missing.
     /// </summary>
@@ -137,7 +140,7 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
             concurrentBuild: false,
             nullableContextOptions: File.IsNullable ? NullableContextOptions.Enable : NullableContextOptions.Disable
         );
-        return options.WithSyntaxTreeOptionsProvider(AnalyzerConfig?.Severities);
+        return options.WithSyntaxTreeOptionsProvider(AnalyzerConfig?.Settings.Severities);
     }
 
     /// <summary>Returns the analyzer of an earlier scan if its inputs are the same; otherwise, a new one.</summary>

@@ -26,17 +26,17 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
     /// <summary>The cached searches of the extraction, which are kept until the rules have used them.</summary>
     private FactContext? _context;
 
-    public FactOptions Options => LazyInitializer.EnsureInitialized(ref field, ReadFactOptions);
+    public FactOptions Options => LazyInitializer.EnsureInitialized(ref field, () => ReadFactOptions(project, scanOptions, []));
 
     /// <summary>A hash of everything that the analysis reads.</summary>
     public string Fingerprint =>
         field ??= Fingerprints.HashTexts([
-            HashSettings(),
+            HashAllSettings(),
             .. consumers.Prepend(_compilation).Select(Fingerprints.HashCompilation),
         ]);
 
     /// <summary>Returns the same inputs with compilations compared by identity, because facts refer to their syntax trees.</summary>
-    public object?[] GetInputs() => [HashSettings(), _compilation, .. consumers];
+    public object?[] GetInputs() => [HashAllSettings(), _compilation, .. consumers];
 
     /// <summary>Returns the facts that the call graph requires.</summary>
     public CompilationFacts GetFacts(CancellationToken cancellationToken)
@@ -63,12 +63,15 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
     /// <summary>Runs only the rules that need no facts, on one file.</summary>
     public ProjectRuleResult AnalyzeFile(SyntaxTree tree, CancellationToken cancellationToken)
     {
-        var context = CreateContext();
+        var context = project.Application?.CreateContext() ?? CreateContext();
         var findings = CatalogRuleRunner.AnalyzeFiles(context, [tree], [], cancellationToken);
         return MapFindings(findings, context, cancellationToken).Result;
     }
 
-    private string HashSettings()
+    private string HashAllSettings() => HashSettings(project, scanOptions) + project.Application?.SettingsHash;
+
+    /// <summary>Hashes everything that the analysis of a project reads besides the compilations.</summary>
+    public static string HashSettings(ProjectAnalysisState project, CodeReaderOptions scanOptions)
     {
         IEnumerable<string>[] settings =
         [
@@ -102,7 +105,14 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
         var trees = project.Sources.HandwrittenTrees;
         var facts = extracted with { State = StateFactExtractor.Extract(context, trees, cancellationToken) };
         var configurationPaths = project.Configuration.Texts.Select(t => t.Path);
-        var findings = CatalogRuleRunner.AnalyzeCompilation(context, facts, trees, configurationPaths, cancellationToken);
+        var application = project.Application;
+        var factFindings = CatalogRuleRunner.AnalyzeFacts(
+            context.WithConfiguration(application?.Configuration ?? context.Configuration),
+            facts
+        );
+        var fileFindings = application?.GetFindings(_compilation, cancellationToken)
+            ?? CatalogRuleRunner.AnalyzeFiles(context, trees, configurationPaths, cancellationToken);
+        var findings = factFindings.Concat(fileFindings);
         var (result, reported) = MapFindings(findings, context, cancellationToken);
         return new(result with { State = FactMapper.MapStateHolders(facts, project.File) }, reported);
     }
@@ -118,7 +128,12 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
         };
     }
 
-    private FactOptions ReadFactOptions()
+    /// <summary>Reads the options of a project, extended by those of the libraries that are analyzed with it.</summary>
+    public static FactOptions ReadFactOptions(
+        ProjectAnalysisState project,
+        CodeReaderOptions scanOptions,
+        IEnumerable<ProjectAnalysisState> libraries
+    )
     {
         var options = FactOptions.Default with
         {
@@ -126,10 +141,13 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
             ResilienceMethods = scanOptions.ResilienceMethods,
             ApplicationKind = FactMapper.GetApplicationKind(project.File.Kind, project.IsServerCode),
         };
-        if (project.AnalyzerConfig is { } config)
+        foreach (var source in libraries.Append(project))
         {
-            var reader = new OptionReader(config.Options, project.Sources.HandwrittenTrees.FirstOrDefault());
-            options = FactOptionsReader.Read(reader, project.Catalogs.Catalogs, options);
+            if (source.AnalyzerConfig is { } config)
+            {
+                var reader = new OptionReader(config.Settings.Options, source.Sources.HandwrittenTrees.FirstOrDefault());
+                options = FactOptionsReader.Read(reader, source.Catalogs.Catalogs, options);
+            }
         }
 
         // The configuration files of the requested environment are never ignored.

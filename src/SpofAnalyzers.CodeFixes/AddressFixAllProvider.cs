@@ -25,10 +25,19 @@ internal sealed class AddressFixAllProvider : FixAllProvider
         var isKnownKey = equivalenceKey is AddressMovePlanner.MoveToSettingsTitle or AddressMovePlanner.KeepAsDefaultTitle;
         var title = isKnownKey ? equivalenceKey : null;
         var solution = fixAllContext.Solution;
+        var plannersByHosts = new Dictionary<string, AddressMovePlanner>();
         foreach (var projectDiagnostics in diagnosticsByProject)
         {
             var project = fixAllContext.Solution.GetProject(projectDiagnostics.Key)!;
-            var planner = await CreatePlannerAsync(project, cancellationToken).ConfigureAwait(false);
+            var hosts = await HostProjects.FindAsync(project, cancellationToken).ConfigureAwait(false);
+            var hostsKey = string.Join(" ", hosts.Select(host => host.Id.Id));
+            if (!plannersByHosts.TryGetValue(hostsKey, out var planner))
+            {
+                planner = await CreatePlannerAsync([.. hosts.Select(host => solution.GetProject(host.Id)!)], cancellationToken)
+                    .ConfigureAwait(false);
+                plannersByHosts.Add(hostsKey, planner);
+            }
+
             var diagnosticsByDocument = projectDiagnostics
                 .ToLookup(p => p.Document!.Id, p => p.Diagnostic)
                 .OrderBy(d => project.GetDocument(d.Key)!.Name, StringComparer.Ordinal);
@@ -49,7 +58,7 @@ internal sealed class AddressFixAllProvider : FixAllProvider
                 solution = solution.WithDocumentSyntaxRoot(documentDiagnostics.Key, changedRoot);
             }
 
-            solution = ApplySettingsChanges(solution, project, planner);
+            solution = ApplySettingsChanges(solution, hosts[0], planner);
         }
 
         if (solution == fixAllContext.Solution)
@@ -61,14 +70,18 @@ internal sealed class AddressFixAllProvider : FixAllProvider
         return CodeAction.Create(actionTitle, _ => Task.FromResult(solution), equivalenceKey: actionTitle);
     }
 
-    /// <summary>Creates a planner for the project, with no moves planned yet.</summary>
-    public static async Task<AddressMovePlanner> CreatePlannerAsync(Project project, CancellationToken cancellationToken)
+    /// <summary>Creates a planner for code that the specified programs run, with no moves planned yet.</summary>
+    public static async Task<AddressMovePlanner> CreatePlannerAsync(List<Project> hosts, CancellationToken cancellationToken)
     {
-        var settingsFile = AppSettingsEditor.FindSettingsDocument(project);
+        // With several hosts, the address stays in the code as their common default.
+        var settingsFile = hosts is [var host] ? AppSettingsEditor.FindSettingsDocument(host) : null;
         var settingsText = settingsFile is null ? null : await settingsFile.GetTextAsync(cancellationToken).ConfigureAwait(false);
-        var canChangeSettings = AppSettingsEditor.CanChangeSettings(project);
-        var reservedKeys = await AppSettingsEditor.GetReservedKeysAsync(project, cancellationToken).ConfigureAwait(false);
-        return new(settingsText, canChangeSettings, reservedKeys);
+        var canChangeSettings = AppSettingsEditor.CanChangeSettings(hosts[0]);
+        var reservedKeys = await AppSettingsEditor
+            .GetReservedKeysAsync(hosts, settingsFile, cancellationToken)
+            .ConfigureAwait(false);
+        var compilation = await hosts[0].GetCompilationAsync(cancellationToken).ConfigureAwait(false);
+        return new(settingsText, canChangeSettings, reservedKeys, compilation);
     }
 
     /// <summary>Returns the solution with the moved addresses written to the project's <c>appsettings.json</c>.</summary>

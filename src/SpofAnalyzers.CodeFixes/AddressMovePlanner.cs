@@ -12,7 +12,13 @@ namespace SpofAnalyzers.CodeFixes;
 /// <param name="reservedKeys">
 /// Keys that must not be used, because another settings file sets them, or this file does in the form <c>"Section:Name"</c>.
 /// </param>
-internal sealed class AddressMovePlanner(SourceText? settings, bool canChangeSettings, IEnumerable<string> reservedKeys)
+/// <param name="host">The compilation of the program that has the file, or null.</param>
+internal sealed class AddressMovePlanner(
+    SourceText? settings,
+    bool canChangeSettings,
+    IEnumerable<string> reservedKeys,
+    Compilation? host = null
+)
 {
     public const string MoveToSettingsTitle = "Move the address to appsettings.json";
 
@@ -43,7 +49,7 @@ internal sealed class AddressMovePlanner(SourceText? settings, bool canChangeSet
             return null;
         }
 
-        if (!diagnostic.Properties.TryGetValue("host", out var host) || host is null)
+        if (!diagnostic.Properties.TryGetValue("host", out var hostName) || hostName is null)
         {
             return null;
         }
@@ -60,10 +66,14 @@ internal sealed class AddressMovePlanner(SourceText? settings, bool canChangeSet
 
         var text = literal.Token.ValueText;
         var section = ChooseSectionName(text, diagnostic);
-        var name = CreateSettingName(host, text);
+        var name = CreateSettingName(hostName, text);
 
         // A connection string with a password belongs in a secret store, not in a file in the repository.
-        var canMove = canChangeSettings && SettingsText is not null && !MayHoldSecret(text);
+        var canMove =
+            canChangeSettings
+            && SettingsText is not null
+            && !MayHoldSecret(text)
+            && !uses.Expressions.Any(MayReadSectionOfOtherProject);
         var addedSetting = canMove
             ? AppSettingsEditor.AddSetting(SettingsText!, section, name, text, _valuesByReservedKey)
             : null;
@@ -91,6 +101,16 @@ internal sealed class AddressMovePlanner(SourceText? settings, bool canChangeSet
         );
         return new(fixTitle, readsWithDefault, UnusedDeclaration: null);
     }
+
+    /// <summary>Returns true if another project passes a section to the enclosing method, which would not find a new key.</summary>
+    private bool MayReadSectionOfOtherProject(ExpressionSyntax usage) =>
+        host is not null
+        && usage.FirstAncestorOrSelf<MethodDeclarationSyntax>() is { } method
+        && host.References.OfType<CompilationReference>()
+            .Select(reference => reference.Compilation)
+            .Append(host)
+            .Where(caller => !caller.ContainsSyntaxTree(usage.SyntaxTree))
+            .Any(caller => RootConfigurationDetector.IsPassedSectionByAnyCaller(method.Identifier.ValueText, caller));
 
     /// <summary>
     /// Returns true if the address may contain a secret, such as an API key. Any query value or long path segment with a digit can

@@ -20,15 +20,20 @@ internal static class AppSettingsEditor
     /// Returns the keys that a new setting must avoid: all keys of other files, such as <c>appsettings.Production.json</c>, and the
     /// top-level names in <c>appsettings.json</c>, which can be full keys like <c>"Endpoints:Orders"</c>.
     /// </summary>
-    public static async Task<List<string>> GetReservedKeysAsync(Project project, CancellationToken cancellationToken)
+    public static async Task<List<string>> GetReservedKeysAsync(
+        IEnumerable<Project> hosts,
+        TextDocument? settingsFile,
+        CancellationToken cancellationToken
+    )
     {
         var keys = new List<string>();
-        foreach (var file in project.AdditionalDocuments.Where(d => d.Name.EndsWith(".json", StringComparison.OrdinalIgnoreCase)))
+        var files = hosts.SelectMany(host => host.AdditionalDocuments);
+        foreach (var file in files.Where(d => d.Name.EndsWith(".json", StringComparison.OrdinalIgnoreCase)))
         {
             var text = await file.GetTextAsync(cancellationToken).ConfigureAwait(false);
             if (JsonReader.Parse(text.ToString()).Root is { Kind: JsonKind.Object } root)
             {
-                var isBase = file == FindSettingsDocument(project);
+                var isBase = file == settingsFile;
                 keys.AddRange(
                     isBase
                         ? root.Members.Select(member => member.Name)

@@ -28,7 +28,10 @@ internal static class ConnectionStringSettingsFix
         var project = context.Document.Project;
         var solution = project.Solution;
         string? title = null;
-        foreach (var file in project.AdditionalDocuments)
+        var paths = diagnostic.AdditionalLocations.Select(location => location.GetLineSpan().Path).ToList();
+        foreach (
+            var file in solution.Projects.SelectMany(p => p.AdditionalDocuments).Where(file => paths.Contains(file.FilePath!))
+        )
         {
             var text = await file.GetTextAsync(context.CancellationToken).ConfigureAwait(false);
             var changes = new List<TextChange>();

@@ -15,6 +15,8 @@ public sealed class CriticalStateCodeFix() : SpofCodeFix(RuleIds.CriticalState)
     private const string Title = "Store the entries in IDistributedCache";
     private const string CacheNamespace = "Microsoft.Extensions.Caching.Distributed";
 
+    private static readonly string[] RequiredTypes = [CacheNamespace + ".IDistributedCache", "System.Text.Json.JsonSerializer"];
+
     protected override async Task RegisterFixesForDiagnosticAsync(
         CodeFixContext context,
         Diagnostic diagnostic,
@@ -38,6 +40,12 @@ public sealed class CriticalStateCodeFix() : SpofCodeFix(RuleIds.CriticalState)
 
         var model = await context.Document.GetSemanticModelAsync(cancellationToken).ConfigureAwait(false);
         if (model?.GetDeclaredSymbol(variable, cancellationToken) is not IFieldSymbol field)
+        {
+            return;
+        }
+
+        // The host can have a shared cache whose interface this library does not reference.
+        if (Array.Exists(RequiredTypes, name => model.Compilation.GetTypeByMetadataName(name) is null))
         {
             return;
         }

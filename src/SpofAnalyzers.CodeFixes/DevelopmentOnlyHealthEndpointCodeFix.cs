@@ -20,7 +20,10 @@ public sealed class DevelopmentOnlyHealthEndpointCodeFix() : SpofCodeFix(RuleIds
     )
     {
         // The diagnostic's location is the mapping, and its first additional location is the condition.
-        if (diagnostic.AdditionalLocations.FirstOrDefault() is not { } conditionLocation)
+        if (
+            diagnostic.AdditionalLocations.FirstOrDefault() is not { } conditionLocation
+            || conditionLocation.SourceTree != root.SyntaxTree
+        )
         {
             return Task.CompletedTask;
         }

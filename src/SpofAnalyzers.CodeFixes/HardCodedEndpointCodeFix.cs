@@ -19,15 +19,15 @@ public sealed class HardCodedEndpointCodeFix() : SpofCodeFix(RuleIds.HardCodedEn
         SyntaxNode node
     )
     {
-        var project = context.Document.Project;
-        var planner = await AddressFixAllProvider.CreatePlannerAsync(project, context.CancellationToken).ConfigureAwait(false);
+        var hosts = await HostProjects.FindAsync(context.Document.Project, context.CancellationToken).ConfigureAwait(false);
+        var planner = await AddressFixAllProvider.CreatePlannerAsync(hosts, context.CancellationToken).ConfigureAwait(false);
         if (
             await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is { } model
             && planner.PlanMove(diagnostic, node, model) is { } move
         )
         {
             var solution = context.Document.WithSyntaxRoot(AddressMove.Apply(root, [move])).Project.Solution;
-            var changed = AddressFixAllProvider.ApplySettingsChanges(solution, project, planner);
+            var changed = AddressFixAllProvider.ApplySettingsChanges(solution, hosts[0], planner);
             context.RegisterCodeFix(CodeAction.Create(move.Title, _ => Task.FromResult(changed), move.Title), diagnostic);
         }
     }

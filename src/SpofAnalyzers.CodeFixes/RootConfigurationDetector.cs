@@ -1,3 +1,5 @@
+using SpofAnalyzers.Code;
+
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
@@ -12,7 +14,7 @@ internal static class RootConfigurationDetector
         if (variable is IParameterSymbol parameter)
         {
             return parameter.NullableAnnotation != NullableAnnotation.Annotated
-                && !IsPassedSectionByAnyCaller(parameter, compilation);
+                && !IsPassedSectionByAnyCaller(parameter.ContainingSymbol.Name, compilation);
         }
 
         var declaration = variable.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax();
@@ -40,11 +42,11 @@ internal static class RootConfigurationDetector
             && !assignments.Exists(assignment => ContainsGetSectionCall(assignment) || IsAssignedAfterMethodCall(assignment));
     }
 
-    private static bool IsPassedSectionByAnyCaller(IParameterSymbol parameter, Compilation compilation) =>
-        compilation
-            .SyntaxTrees.SelectMany(tree => tree.GetRoot().DescendantNodes())
-            .OfType<InvocationExpressionSyntax>()
-            .Where(call => GetName(call.Expression) == parameter.ContainingSymbol.Name)
+    /// <summary>Returns true if a compilation passes a configuration section to a method of this name.</summary>
+    public static bool IsPassedSectionByAnyCaller(string method, Compilation compilation) =>
+        FileWordFilter
+            .FindFiles(compilation, method, CancellationToken.None)
+            .SelectMany(tree => SyntaxNameIndex.Get(tree, CancellationToken.None).GetCalls(method))
             .Any(call => ContainsGetSectionCall(call.ArgumentList));
 
     private static bool IsAssignmentTo(AssignmentExpressionSyntax assignment, ISymbol variable) =>

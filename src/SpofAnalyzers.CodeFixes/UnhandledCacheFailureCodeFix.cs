@@ -97,7 +97,10 @@ public sealed class UnhandledCacheFailureCodeFix() : SpofCodeFix(RuleIds.Unhandl
 
     private static ExpressionStatementSyntax? FindCacheWrite(Diagnostic diagnostic, SyntaxNode root)
     {
-        if (diagnostic.AdditionalLocations is not [var dataSourceLocation, var writeLocation, ..])
+        if (
+            diagnostic.AdditionalLocations is not [var dataSourceLocation, var writeLocation, ..]
+            || writeLocation.SourceTree != root.SyntaxTree
+        )
         {
             return null;
         }

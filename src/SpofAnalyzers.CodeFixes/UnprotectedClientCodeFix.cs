@@ -91,7 +91,10 @@ public sealed class UnprotectedClientCodeFix() : SpofCodeFix(RuleIds.Unprotected
     /// <summary>Offers to register a client after the <c>AddHttpClient()</c> statement that registers the factory.</summary>
     private static async Task RegisterNewRegistrationAsync(CodeFixContext context, Diagnostic diagnostic, string clientName)
     {
-        foreach (var document in context.Document.Project.Documents)
+        var projects = await HostProjects
+            .FindApplicationAsync(context.Document.Project, context.CancellationToken)
+            .ConfigureAwait(false);
+        foreach (var document in projects.SelectMany(project => project.Documents))
         {
             var root = await document.GetSyntaxRootAsync(context.CancellationToken).ConfigureAwait(false);
             if (root?.DescendantNodes().OfType<ExpressionStatementSyntax>().FirstOrDefault(RegistersFactory) is not { } statement)

@@ -11,7 +11,7 @@ using Microsoft.CodeAnalysis.Text;
 namespace SpofAnalyzers.LanguageServer;
 
 /// <summary>
-/// Represents a project that is open in an editor. Analyzers and fixes come from the project's references, and document text
+/// Represents a project or solution that is open in an editor. Analyzers and fixes come from its references, and document text
 /// comes from the editor.
 /// </summary>
 internal sealed class OpenProject : IDisposable
@@ -19,20 +19,25 @@ internal sealed class OpenProject : IDisposable
     private readonly MSBuildWorkspace _workspace;
     private readonly ImmutableArray<DiagnosticAnalyzer> _analyzers;
     private readonly ImmutableArray<CodeFixProvider> _fixes;
-    private Project _project;
+    private Solution _solution;
 
     private OpenProject(MSBuildWorkspace workspace, Project project)
     {
         _workspace = workspace;
-        _project = project;
+        _solution = project.Solution;
         _analyzers = [.. project.AnalyzerReferences.SelectMany(r => r.GetAnalyzers(LanguageNames.CSharp))];
         _fixes = [.. project.AnalyzerReferences.OfType<AnalyzerFileReference>().SelectMany(GetCodeFixProviders)];
     }
 
-    /// <param name="folder">A folder that contains one restored project.</param>
+    /// <param name="folder">A folder that contains one restored solution or project.</param>
     public static async Task<OpenProject> LoadAsync(string folder)
     {
         var workspace = MSBuildWorkspace.Create();
+        if (Directory.GetFiles(folder, "*.slnx") is [var solution])
+        {
+            return new OpenProject(workspace, (await workspace.OpenSolutionAsync(solution)).Projects.First());
+        }
+
         return new OpenProject(workspace, await workspace.OpenProjectAsync(Directory.GetFiles(folder, "*.csproj").Single()));
     }
 
@@ -40,7 +45,7 @@ internal sealed class OpenProject : IDisposable
 
     /// <summary>Uses the editor's text for the document instead of the file on disk.</summary>
     public void Open(string path, string text) =>
-        _project = _project.Solution.WithDocumentText(GetDocument(path).Id, SourceText.From(text)).GetProject(_project.Id)!;
+        _solution = _solution.WithDocumentText(GetDocument(path).Id, SourceText.From(text));
 
     public async Task<JsonArray> GetDiagnosticsAsync(string path)
     {
@@ -81,17 +86,26 @@ internal sealed class OpenProject : IDisposable
     )
     {
         var operations = await action.GetOperationsAsync(CancellationToken.None);
-        var changed = operations.OfType<ApplyChangesOperation>().Single().ChangedSolution.GetDocument(document.Id)!;
-        var edits = (await changed.GetTextAsync()).GetTextChanges(text).Select(c => Lsp.CreateEdit(c, text));
+        var solution = document.Project.Solution;
+        var changed = operations.OfType<ApplyChangesOperation>().Single().ChangedSolution;
+        var changes = new JsonObject();
+        var projects = changed.GetChanges(solution).GetProjectChanges();
+        foreach (var id in projects.SelectMany(p => p.GetChangedDocuments().Concat(p.GetChangedAdditionalDocuments())))
+        {
+            var file = solution.GetDocument(id) ?? solution.GetAdditionalDocument(id)!;
+            var before = await file.GetTextAsync();
+            var after = await (changed.GetDocument(id) ?? changed.GetAdditionalDocument(id)!).GetTextAsync();
+            changes[new Uri(file.FilePath!).AbsoluteUri] = new JsonArray([
+                .. after.GetTextChanges(before).Select(c => Lsp.CreateEdit(c, before)),
+            ]);
+        }
+
         return new JsonObject
         {
             ["title"] = action.Title,
             ["kind"] = "quickfix",
             ["diagnostics"] = new JsonArray(Lsp.CreateDiagnostic(diagnostic, text)),
-            ["edit"] = new JsonObject
-            {
-                ["changes"] = new JsonObject { [new Uri(document.FilePath!).AbsoluteUri] = new JsonArray([.. edits]) },
-            },
+            ["edit"] = new JsonObject { ["changes"] = changes },
         };
     }
 
@@ -108,7 +122,7 @@ internal sealed class OpenProject : IDisposable
         return found.Where(d => !d.IsSuppressed && d.Severity != DiagnosticSeverity.Hidden);
     }
 
-    private Document GetDocument(string path) => _project.Documents.Single(d => d.FilePath == path);
+    private Document GetDocument(string path) => _solution.Projects.SelectMany(p => p.Documents).First(d => d.FilePath == path);
 
     private static IEnumerable<CodeFixProvider> GetCodeFixProviders(AnalyzerFileReference reference) =>
         GetLoadableTypes(reference.GetAssembly())

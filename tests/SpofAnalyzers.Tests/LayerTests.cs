@@ -18,6 +18,7 @@ public sealed partial class LayerTests
         "Clients",
         "Health",
         "Facts",
+        "Projects",
         "Rules",
     ];
 

@@ -35,8 +35,7 @@ internal sealed class AnalyzerConfigFiles(ScanRoot root, Func<string, bool> isEx
             )
             .ToArray();
         return new ProjectAnalyzerConfig(
-            root,
-            [.. readResults.Select(r => r.Config).OfType<AnalyzerConfig>()],
+            new([.. readResults.Select(r => r.Config).OfType<AnalyzerConfig>()], path => ScanRoot.Combine(root.Folder, path)),
             [.. readResults.Select(r => r.Gap).OfType<Gap>()]
         )
         {

@@ -5,6 +5,7 @@ using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Text;
 using Spof.Code.Caching;
 using Spof.Code.Projects;
+using SpofAnalyzers.Code;
 
 namespace Spof.Code.Sources;
 
@@ -161,7 +162,7 @@ internal sealed class ProjectSourceParser(ScanRoot root, ScanBudget budget, Comp
                 return new ParsedSource(Tree: null, IsGenerated: false, tooDeep);
             }
 
-            return new ParsedSource(tree, SourceFileReader.IsGenerated(relative, text), FindFirstSyntaxError(tree));
+            return new ParsedSource(tree, GeneratedCode.IsGeneratedFile(relative, text), FindFirstSyntaxError(tree));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
         {

@@ -30,7 +30,7 @@ internal sealed partial class ClientCollector
         }
 
         var calls = Callers.Get(_context).FindInvocations(helper, _cancellationToken).ToList();
-        return calls.TrueForAll(call => _context.Compilation.ContainsSyntaxTree(call.Syntax.SyntaxTree)) ? calls : [];
+        return calls.TrueForAll(call => _context.Sources.IsAnalyzed(call.Syntax.SyntaxTree)) ? calls : [];
     }
 
     private void VisitRegistration(ClientRegistration registration)

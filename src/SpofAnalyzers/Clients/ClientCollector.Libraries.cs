@@ -28,8 +28,7 @@ internal sealed partial class ClientCollector
             .Concat(requestingTrees)
             .Select(_context.Sources.FindContainingCompilation)
             .OfType<Compilation>()
-            .Where(c => c != _context.Compilation)
-            .Distinct()
+            .Except(_context.Sources.AnalyzedCompilations)
             .ToList();
         foreach (var tree in libraries.SelectMany(l => l.SyntaxTrees))
         {

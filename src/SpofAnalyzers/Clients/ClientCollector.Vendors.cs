@@ -71,9 +71,7 @@ internal sealed partial class ClientCollector
                 .Any(file => file.Names.GetObjectCreations(file.Name).Count > 0);
 
         IEnumerable<(SyntaxNameIndex Names, string Name)> FindFilesMentioning(IEnumerable<string> names) =>
-            from tree in _context.Compilation.SyntaxTrees.Concat(
-                _context.Sources.OtherCompilations.SelectMany(o => o.SyntaxTrees)
-            )
+            from tree in _context.Trees.Concat(_context.Sources.OtherCompilations.SelectMany(o => o.SyntaxTrees))
             from name in names
             where FileWordFilter.Get(tree, _cancellationToken).MayMention(name)
             select (SyntaxNameIndex.Get(tree, _cancellationToken), name);

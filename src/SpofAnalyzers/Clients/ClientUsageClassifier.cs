@@ -28,7 +28,8 @@ internal sealed class ClientUsageClassifier(
         if (
             !builder.CanTrackUsage
             || requestedNames.MayInclude(builder.Name)
-            || ClientTypeReferences.IsAnyReferenced(builder.TypeNames, context.Compilation.SyntaxTrees, cancellationToken)
+            || ClientTypeReferences.IsAnyReferenced(builder.TypeNames, context.Trees, cancellationToken)
+            || builder.Types.Exists(HasCallersWithoutSource)
         )
         {
             return ClientUse.Used;
@@ -37,13 +38,17 @@ internal sealed class ClientUsageClassifier(
         return IsPrivateToCompilation(builder) ? ClientUse.Unused : ClientUse.UnusedInThisCompilation;
     }
 
+    private bool HasCallersWithoutSource(INamedTypeSymbol type) =>
+        context.Sources.IsAnalyzed(type.ContainingAssembly)
+        && LibraryUsage.HasCallersWithoutSource(type.ContainingAssembly, context.Compilation);
+
     /// <summary>Returns true if the client's types are declared in this compilation and no other assembly can use them.</summary>
     private bool IsPrivateToCompilation(ClientFactBuilder builder) =>
         builder.Types.Count > 0 && builder.Types.TrueForAll(IsPrivateToCompilation);
 
     private bool IsPrivateToCompilation(INamedTypeSymbol type)
     {
-        if (!SymbolEqualityComparer.Default.Equals(type.ContainingAssembly, context.Compilation.Assembly))
+        if (!context.Sources.IsAnalyzed(type.ContainingAssembly))
         {
             return false;
         }

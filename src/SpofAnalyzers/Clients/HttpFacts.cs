@@ -1,3 +1,5 @@
+using SpofAnalyzers.Resilience;
+
 namespace SpofAnalyzers.Clients;
 
 /// <summary>Finds and caches the HTTP and gRPC clients of a compilation.</summary>
@@ -47,6 +49,19 @@ internal static class HttpFacts
         return location is null ? [] : GetAllClients(context, cancellationToken).GetClientsCreatedAt(location);
     }
 
+    /// <summary>Returns the clients that a file registers or constructs. Other files are searched only if it may have any.</summary>
+    public static IEnumerable<ClientFact> GetClientsCreatedIn(
+        SyntaxTree tree,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var mentions = HttpMentions.Get(tree, HttpClientAliases.Get(context, cancellationToken), cancellationToken);
+        return mentions is { Registrations: [], Constructions: [], Calls: [] }
+            ? []
+            : GetAllClients(context, cancellationToken).All.Where(client => client.Location.SourceTree == tree);
+    }
+
     /// <summary>Returns the clients in all non-generated files. The result is cached per context.</summary>
     public static ClientSet GetAllClients(FactContext context, CancellationToken cancellationToken)
     {
@@ -55,7 +70,7 @@ internal static class HttpFacts
         {
             if (cache.Clients is null)
             {
-                SyntaxTree[] trees = [.. context.Compilation.SyntaxTrees.Where(context.IsNonGenerated)];
+                SyntaxTree[] trees = [.. context.Trees.Where(context.IsNonGenerated)];
                 var clients = new ClientCollector(context, trees, cancellationToken).CollectClients(includeVendorSdks: false);
                 cache.Clients = CreateClientSet(clients, context, trees);
             }

@@ -52,7 +52,7 @@ internal sealed class UnconfiguredClients(FactContext context, CancellationToken
 
         if (
             !parameter.GetAttributes().IsEmpty
-            || !context.Compilation.ContainsSyntaxTree(client.Syntax.SyntaxTree)
+            || !context.Sources.IsAnalyzed(client.Syntax.SyntaxTree)
             || !AreAllRegistrationsKnown()
             || ReadDefaultClient().IsPresentOrUnknown
         )

@@ -8,8 +8,6 @@ namespace SpofAnalyzers.Code;
 /// </summary>
 internal sealed class FactContext
 {
-    private static readonly string[] GeneratedSuffixes = [".g.cs", ".designer.cs", ".generated.cs", ".g.i.cs"];
-
     private readonly ConcurrentDictionary<string, INamedTypeSymbol?> _types = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<Type, object> _caches = new();
     private readonly ConcurrentDictionary<SyntaxTree, SemanticModel> _models = new();
@@ -23,20 +21,25 @@ internal sealed class FactContext
     /// <param name="sameProcessCompilations">
     /// For a library, the compilations that may run in its process; see <see cref="RelatedCompilations"/>.
     /// </param>
+    /// <param name="libraries">For a host, the libraries whose code is analyzed together with its own.</param>
     public FactContext(
         Compilation compilation,
         ConfigurationView configuration,
         FactOptions options,
-        IReadOnlyCollection<Compilation>? sameProcessCompilations = null
+        IReadOnlyCollection<Compilation>? sameProcessCompilations = null,
+        IReadOnlyList<Compilation>? libraries = null
     )
     {
         Compilation = compilation;
         Configuration = configuration;
         Options = options;
+        Sources = new RelatedCompilations(compilation, sameProcessCompilations ?? [], libraries ?? []);
         _referencedAssemblies = new(() =>
-            new(compilation.ReferencedAssemblyNames.Select(a => a.Name), StringComparer.OrdinalIgnoreCase)
+            new(
+                Sources.AnalyzedCompilations.SelectMany(c => c.ReferencedAssemblyNames).Select(a => a.Name),
+                StringComparer.OrdinalIgnoreCase
+            )
         );
-        Sources = new RelatedCompilations(compilation, sameProcessCompilations ?? []);
         _root = this;
     }
 
@@ -56,7 +59,11 @@ internal sealed class FactContext
         Arguments = arguments;
     }
 
+    /// <summary>The analyzed project, or the host of the analyzed libraries. To search the code, use <see cref="Trees"/>.</summary>
     public Compilation Compilation { get; }
+
+    /// <summary>The files of all analyzed projects, including generated ones.</summary>
+    public IReadOnlyList<SyntaxTree> Trees => Sources.AnalyzedTrees;
 
     /// <summary>The related compilations whose source code can be analyzed together with this one.</summary>
     public RelatedCompilations Sources { get; }
@@ -67,7 +74,7 @@ internal sealed class FactContext
     /// <summary>
     /// The values of <c>appsettings*.json</c> and <c>*.settings*.json</c>; empty if no such files were provided.
     /// </summary>
-    public ConfigurationView Configuration { get; }
+    public ConfigurationView Configuration { get; private init; }
 
     public FactOptions Options { get; }
 
@@ -88,9 +95,9 @@ internal sealed class FactContext
 
     /// <summary>Returns false for a generated file, from which no facts are extracted.</summary>
     public bool IsNonGenerated(SyntaxTree tree) =>
-        _root.NonGeneratedTrees is { } nonGeneratedTrees && Compilation.ContainsSyntaxTree(tree)
+        _root.NonGeneratedTrees is { } nonGeneratedTrees && Sources.IsAnalyzed(tree)
             ? nonGeneratedTrees.Contains(tree)
-            : !Array.Exists(GeneratedSuffixes, suffix => tree.FilePath.EndsWith(suffix, StringComparison.OrdinalIgnoreCase));
+            : !GeneratedCode.HasGeneratedName(tree.FilePath);
 
     /// <summary>Returns the major version of a library at run time.</summary>
     /// <remarks>
@@ -148,9 +155,15 @@ internal sealed class FactContext
     /// <summary>Returns a context that shares these caches and binds parameters to the arguments of a call path.</summary>
     public FactContext WithArguments(ArgumentBindings arguments) => new(this, arguments);
 
+    /// <summary>Returns a context that shares these caches and has other configuration values, such as those of a host.</summary>
+    public FactContext WithConfiguration(ConfigurationView configuration) =>
+        new(this, Arguments) { Configuration = configuration };
+
     /// <summary>Compares a type by name only, because another project may reference a different version of its library.</summary>
     internal bool IsSameTypeInOtherProject(ITypeSymbol type, string metadataName) =>
-        Sources.OtherCompilations.Count > 0 && type is not INamedTypeSymbol { Arity: > 0 } && type.HasFullName(metadataName);
+        Sources.AnalyzedCompilations.Count + Sources.OtherCompilations.Count > 1
+        && metadataName.EndsWith(type.MetadataName, StringComparison.Ordinal)
+        && type.HasFullName(metadataName.Split('`')[0]);
 
     /// <summary>The number of files whose semantic model was requested. Tests use it to check the cost of a search.</summary>
     public int SemanticModelCount => _models.Count;

@@ -12,6 +12,7 @@ internal sealed class RelatedCompilations
 
     private readonly Compilation _compilation;
     private readonly Lazy<Compilation[]> _others;
+    private readonly Lazy<Compilation[]> _referenced;
     private readonly Lazy<Compilation[]> _referencing;
 
     /// <summary>Creates the set of compilations that are related to one compilation.</summary>
@@ -19,25 +20,37 @@ internal sealed class RelatedCompilations
     /// <param name="sameProcessCompilations">
     /// All source compilations that may run in one process with a library; empty for an executable, or if they are unknown.
     /// </param>
-    public RelatedCompilations(Compilation compilation, IReadOnlyCollection<Compilation> sameProcessCompilations)
+    /// <param name="libraries">The referenced compilations whose code is analyzed as if it were in <paramref name="compilation"/>.</param>
+    public RelatedCompilations(
+        Compilation compilation,
+        IReadOnlyCollection<Compilation> sameProcessCompilations,
+        IReadOnlyList<Compilation> libraries
+    )
     {
         _compilation = compilation;
-        _others = new(() =>
-            [.. sameProcessCompilations.Concat(GetReferencedCompilations(compilation)).Where(c => c != compilation).Distinct()]
-        );
+        AnalyzedCompilations = [.. libraries, compilation];
+        AnalyzedTrees = [.. AnalyzedCompilations.SelectMany(c => c.SyntaxTrees).Distinct()];
+        _referenced = new(() => [.. GetReferencedCompilations(compilation).Except(libraries)]);
+        _others = new(() => [.. sameProcessCompilations.Concat(ReferencedCompilations).Except(AnalyzedCompilations)]);
         _referencing = new(() =>
             [.. sameProcessCompilations.Where(c => c != compilation && GetReferencedCompilations(c).Contains(compilation))]
         );
     }
 
-    /// <summary>All related compilations except the analyzed one.</summary>
+    /// <summary>The compilations that the rules treat as one program: any libraries, and then the project that references them.</summary>
+    public IReadOnlyList<Compilation> AnalyzedCompilations { get; }
+
+    /// <summary>The files of <see cref="AnalyzedCompilations"/>, including generated ones.</summary>
+    public IReadOnlyList<SyntaxTree> AnalyzedTrees { get; }
+
+    /// <summary>All related compilations except the analyzed ones.</summary>
     public IReadOnlyList<Compilation> OtherCompilations => _others.Value;
 
-    /// <summary>The analyzed compilation, followed by all related ones.</summary>
-    public IEnumerable<Compilation> AllCompilations => OtherCompilations.Prepend(_compilation);
+    /// <summary>The analyzed compilations, followed by all related ones.</summary>
+    public IEnumerable<Compilation> AllCompilations => AnalyzedCompilations.Concat(OtherCompilations);
 
-    /// <summary>The compilations that the analyzed one references.</summary>
-    public IReadOnlyCollection<Compilation> ReferencedCompilations => GetReferencedCompilations(_compilation);
+    /// <summary>The referenced compilations that are not analyzed themselves.</summary>
+    public IReadOnlyCollection<Compilation> ReferencedCompilations => _referenced.Value;
 
     /// <summary>The compilations that reference the analyzed one; empty if the creator of this object supplied none.</summary>
     public IReadOnlyList<Compilation> ReferencingCompilations => _referencing.Value;
@@ -47,6 +60,13 @@ internal sealed class RelatedCompilations
         ReferencingCompilations.Count > 0
         || _compilation.Options.OutputKind is OutputKind.ConsoleApplication or OutputKind.WindowsApplication;
 
+    /// <summary>Returns true if one of the analyzed compilations contains the file.</summary>
+    public bool IsAnalyzed(SyntaxTree tree) => AnalyzedCompilations.Any(c => c.ContainsSyntaxTree(tree));
+
+    /// <summary>Returns true if one of the analyzed compilations produces the assembly.</summary>
+    public bool IsAnalyzed(IAssemblySymbol? assembly) =>
+        AnalyzedCompilations.Any(c => assembly is { Locations: [{ IsInSource: true }, ..] } && c.AssemblyName == assembly.Name);
+
     /// <summary>Returns the compilation that contains a file, or null if there is none.</summary>
     public Compilation? FindContainingCompilation(SyntaxTree tree)
     {
@@ -55,7 +75,7 @@ internal sealed class RelatedCompilations
             return _compilation;
         }
 
-        foreach (var other in OtherCompilations)
+        foreach (var other in AllCompilations)
         {
             if (other.ContainsSyntaxTree(tree))
             {
@@ -67,7 +87,7 @@ internal sealed class RelatedCompilations
     }
 
     /// <summary>
-    /// Returns the compilation that declares a symbol and those that reference it, with the analyzed one first.
+    /// Returns the compilation that declares a symbol and those that reference it, with the analyzed ones first.
     /// </summary>
     public IEnumerable<Compilation> GetCompilationsThatCanReference(ISymbol symbol)
     {
@@ -76,22 +96,10 @@ internal sealed class RelatedCompilations
             || FindContainingCompilation(symbol.DeclaringSyntaxReferences[0].SyntaxTree) is not { } owner
         )
         {
-            yield return _compilation;
-            yield break;
+            return AnalyzedCompilations;
         }
 
-        if (owner == _compilation || GetReferencedCompilations(_compilation).Contains(owner))
-        {
-            yield return _compilation;
-        }
-
-        foreach (var other in OtherCompilations)
-        {
-            if (other == owner || GetReferencedCompilations(other).Contains(owner))
-            {
-                yield return other;
-            }
-        }
+        return AllCompilations.Where(c => c == owner || GetReferencedCompilations(c).Contains(owner));
     }
 
     /// <summary>Returns the shared semantic model of a file.</summary>

@@ -118,7 +118,5 @@ internal static class ClientConnections
     ) =>
         argument.Value.UnwrapConversionsAndAwaits().Type is { } type
         && ClientAddressResolver.IsConnectionSettingsType(type, context.Options.Models)
-        && context.Compilation.SyntaxTrees.Any(t =>
-            SyntaxNameIndex.Get(t, cancellationToken).GetObjectCreations(type.Name).Count > 0
-        );
+        && context.Trees.Any(t => SyntaxNameIndex.Get(t, cancellationToken).GetObjectCreations(type.Name).Count > 0);
 }

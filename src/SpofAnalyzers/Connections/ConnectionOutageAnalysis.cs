@@ -126,7 +126,7 @@ internal sealed class ConnectionOutageAnalysis
     private IEnumerable<SyntaxTree> GetTreesInSearchOrder(string[] receivers, CancellationToken cancellationToken)
     {
         return _context
-            .Compilation.SyntaxTrees.OrderBy(tree => CanMentionReceiver(tree) ? 0 : 1)
+            .Trees.OrderBy(tree => CanMentionReceiver(tree) ? 0 : 1)
             .Concat(_context.Sources.OtherCompilations.SelectMany(o => o.SyntaxTrees).Where(CanMentionReceiver));
 
         bool CanMentionReceiver(SyntaxTree tree) =>

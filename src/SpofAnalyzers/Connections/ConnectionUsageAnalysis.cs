@@ -40,18 +40,15 @@ internal sealed class ConnectionUsageAnalysis(
         // Skip a referenced project that stubs the client library: its declarations are not uses.
         var client = (operation as IInvocationOperation)?.TargetMethod.ContainingAssembly ?? operation.Type?.ContainingAssembly;
         var libraries = context
-            .Compilation.References.OfType<CompilationReference>()
-            .Select(r => r.Compilation)
-            .Where(c => c.AssemblyName != client?.Name)
+            .Sources.ReferencedCompilations.Where(c => c.AssemblyName != client?.Name)
             .SelectMany(c => c.SyntaxTrees);
         var mentions = context
-            .Compilation.SyntaxTrees.Concat(libraries)
+            .Trees.Concat(libraries)
             .SelectMany(t => FindTypeReferences(types, t, context.Options.Models, cancellationToken))
             .ToArray();
         return mentions.Length > 0
             && Array.TrueForAll(mentions, m =>
-                context.Compilation.ContainsSyntaxTree(m.SyntaxTree)
-                && GatewayEndpoints.IsInsideEndpoint(m, context, cancellationToken)
+                context.Sources.IsAnalyzed(m.SyntaxTree) && GatewayEndpoints.IsInsideEndpoint(m, context, cancellationToken)
             );
     }
 
@@ -79,10 +76,7 @@ internal sealed class ConnectionUsageAnalysis(
 
     private ConnectionFact MarkUnusedIfUnreferenced(ConnectionFact fact, IReadOnlyCollection<string>? types)
     {
-        if (
-            types is null
-            || IsAnyTypeReferenced(types, context.Compilation.SyntaxTrees, context.Options.Models, cancellationToken)
-        )
+        if (types is null || IsAnyTypeReferenced(types, context.Trees, context.Options.Models, cancellationToken))
         {
             return fact;
         }

@@ -26,9 +26,6 @@ internal sealed record EndpointSink(
 /// <summary>Finds the operations that pass an address to an API that connects to it.</summary>
 internal static class EndpointSinks
 {
-    /// <summary>Caches sinks, because several rules query the same operation and tracing its address is expensive.</summary>
-    private static readonly ConditionalWeakTable<IOperation, EndpointSink> SinkCache = new();
-
     /// <summary>Returns the sink for the operation, or null if the operation does not pass an address to a client.</summary>
     public static EndpointSink? FindSink(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         operation switch
@@ -169,7 +166,7 @@ internal static class EndpointSinks
         CancellationToken cancellationToken
     )
     {
-        if (SinkCache.TryGetValue(operation, out var cached))
+        if (GetSinkCache(context).TryGetValue(operation, out var cached))
         {
             return cached;
         }
@@ -186,6 +183,10 @@ internal static class EndpointSinks
                 DefaultAddressGuards.RunsOnlyIfUnset(operation) || DefaultAddressGuards.MayBeOverwritten(operation),
             Api = api,
         };
-        return SinkCache.GetValue(operation, _ => sink);
+        return GetSinkCache(context).GetValue(operation, _ => sink);
     }
+
+    /// <summary>Caches sinks, because several rules query the same operation and tracing its address is expensive.</summary>
+    private static ConditionalWeakTable<IOperation, EndpointSink> GetSinkCache(FactContext context) =>
+        context.GetOrCreate(_ => new ConditionalWeakTable<IOperation, EndpointSink>());
 }

@@ -87,7 +87,7 @@ internal sealed class ExecutionStrategyScopes
         CancellationToken cancellationToken
     ) =>
         [
-            .. from tree in context.Compilation.SyntaxTrees
+            .. from tree in context.Trees
             from call in methods.SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls)
             let operation = context.GetSemanticModel(tree).GetOperation(call, cancellationToken) as IInvocationOperation
             where operation is not null
@@ -124,7 +124,7 @@ internal sealed class ExecutionStrategyScopes
     {
         var owners = delegates
             .Select(d => (d as IParameterReferenceOperation)?.Parameter.ContainingSymbol)
-            .Distinct(SymbolEqualityComparer.Default)
+            .Distinct(CrossCompilationSymbolComparer.Instance)
             .ToArray();
         if (owners is not [IMethodSymbol { MethodKind: MethodKind.Ordinary, IsOverride: false } method])
         {

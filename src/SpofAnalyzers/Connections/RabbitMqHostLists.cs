@@ -13,7 +13,7 @@ internal sealed class RabbitMqHostLists
     private RabbitMqHostLists(FactContext context, CancellationToken cancellationToken) =>
         IsAnyUsed =
             CompilationIdentifiers.Get(context).Contains("EndpointResolverFactory", cancellationToken)
-            || context.Compilation.SyntaxTrees.Any(tree => ConnectsWithHostList(tree, context, cancellationToken));
+            || context.Trees.Any(tree => ConnectsWithHostList(tree, context, cancellationToken));
 
     /// <summary>True if any connection receives a list of brokers or an endpoint resolver.</summary>
     public bool IsAnyUsed { get; }

@@ -3,13 +3,15 @@ namespace SpofAnalyzers.Connections;
 /// <summary>Finds the EF Core <c>DbContext</c> types whose registration in this compilation enables retries.</summary>
 internal sealed class RetryingDbContexts
 {
-    private readonly Dictionary<INamedTypeSymbol, ImmutableArray<Location>> _retryLocations = new(SymbolEqualityComparer.Default);
-    private readonly HashSet<INamedTypeSymbol> _conditionallyRetryingTypes = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<INamedTypeSymbol, ImmutableArray<Location>> _retryLocations = new(
+        CrossCompilationSymbolComparer.Instance
+    );
+    private readonly HashSet<INamedTypeSymbol> _conditionallyRetryingTypes = new(CrossCompilationSymbolComparer.Instance);
     private readonly bool _hasOneContext;
 
     private RetryingDbContexts(FactContext context, CancellationToken cancellationToken)
     {
-        foreach (var tree in context.Compilation.SyntaxTrees)
+        foreach (var tree in context.Trees)
         {
             var names = SyntaxNameIndex.Get(tree, cancellationToken);
             var calls = names
@@ -52,8 +54,8 @@ internal sealed class RetryingDbContexts
 
     private static int CountDeclaredDbContexts(FactContext context, CancellationToken cancellationToken)
     {
-        var found = new HashSet<ISymbol>(SymbolEqualityComparer.Default);
-        foreach (var tree in context.Compilation.SyntaxTrees)
+        var found = new HashSet<ISymbol>(CrossCompilationSymbolComparer.Instance);
+        foreach (var tree in context.Trees)
         {
             var nodes = tree.GetRoot(cancellationToken).DescendantNodes(n => n is not BaseMethodDeclarationSyntax);
             foreach (var declaration in nodes.OfType<ClassDeclarationSyntax>())

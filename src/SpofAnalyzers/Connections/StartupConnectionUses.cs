@@ -9,7 +9,7 @@ internal sealed class StartupConnectionUses
 
     private StartupConnectionUses(FactContext context, CancellationToken cancellationToken)
     {
-        foreach (var tree in context.Compilation.SyntaxTrees)
+        foreach (var tree in context.Trees)
         {
             var names = SyntaxNameIndex.Get(tree, cancellationToken);
             foreach (var name in new[] { "Migrate", "MigrateAsync", "EnsureCreated", "EnsureCreatedAsync" })

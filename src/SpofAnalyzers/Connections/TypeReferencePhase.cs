@@ -28,16 +28,14 @@ internal static class TypeReferencePhase
             return null;
         }
 
-        var referencedProjectTrees = context
-            .Compilation.References.OfType<CompilationReference>()
-            .SelectMany(r => r.Compilation.SyntaxTrees);
+        var referencedProjectTrees = context.Sources.ReferencedCompilations.SelectMany(c => c.SyntaxTrees);
         if (referencedProjectTrees.SelectMany(t => FindTypeReferences(names, t, cancellationToken)).Any())
         {
             return null;
         }
 
         var isUsedByHostedService = false;
-        var mentions = context.Compilation.SyntaxTrees.SelectMany(t => FindTypeReferences(names, t, cancellationToken));
+        var mentions = context.Trees.SelectMany(t => FindTypeReferences(names, t, cancellationToken));
         foreach (var mention in mentions)
         {
             if (IsInHostedService(mention, context, cancellationToken))

@@ -12,7 +12,7 @@ internal sealed class UnusedClassFinder(FactContext context, IReadOnlyList<Synta
     public string? FindUnusedContainingClass(SyntaxNode node)
     {
         var isLibrary = context.Compilation.Options.OutputKind == OutputKind.DynamicallyLinkedLibrary;
-        if (isLibrary || !context.Compilation.ContainsSyntaxTree(node.SyntaxTree))
+        if (isLibrary || !context.Sources.IsAnalyzed(node.SyntaxTree))
         {
             return null;
         }

@@ -25,7 +25,7 @@ internal static class CustomHealthEndpoints
 
     /// <summary>Returns true if the code may have a custom health endpoint that is also available in production.</summary>
     public static bool MayExist(FactContext context, CancellationToken cancellationToken) =>
-        context.Compilation.SyntaxTrees.Any(tree => MayExistInFile(tree, context, cancellationToken));
+        context.Trees.Any(tree => MayExistInFile(tree, context, cancellationToken));
 
     private static bool MayExistInFile(SyntaxTree tree, FactContext context, CancellationToken cancellationToken)
     {
@@ -128,5 +128,5 @@ internal static class CustomHealthEndpoints
         argument is LiteralExpressionSyntax literal && HealthPath.IsHealthCheckPath(literal.Token.ValueText);
 
     private static bool IsDeclaredInThisProject(IMethodSymbol method, FactContext context) =>
-        SymbolEqualityComparer.Default.Equals(method.ContainingAssembly, context.Compilation.Assembly);
+        context.Sources.IsAnalyzed(method.ContainingAssembly);
 }

@@ -26,7 +26,7 @@ internal static class DependencyHealthChecks
     /// </summary>
     public static IInvocationOperation? FindFirst(FactContext context, CancellationToken cancellationToken)
     {
-        foreach (var tree in context.Compilation.SyntaxTrees)
+        foreach (var tree in context.Trees)
         {
             // Checks are chained to AddHealthChecks, or added to a builder parameter whose type is named in the file.
             var wordFilter = FileWordFilter.Get(tree, cancellationToken);

@@ -72,7 +72,7 @@ internal static class ExternalEndpointSetup
 
     public static bool ExistsInProject(FactContext context, CancellationToken cancellationToken)
     {
-        foreach (var tree in context.Compilation.SyntaxTrees)
+        foreach (var tree in context.Trees)
         {
             if (!WebStartupTypeNames.Any(FileWordFilter.Get(tree, cancellationToken).MayMention))
             {
@@ -119,7 +119,7 @@ internal static class ExternalEndpointSetup
         }
 
         var assembly = method.ContainingAssembly;
-        if (assembly is null || SymbolEqualityComparer.Default.Equals(assembly, context.Compilation.Assembly))
+        if (assembly is null || context.Sources.IsAnalyzed(assembly))
         {
             return false;
         }

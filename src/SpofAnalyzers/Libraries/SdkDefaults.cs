@@ -16,7 +16,7 @@ internal sealed record SdkDefaults(string MeasuredVersion, int Retries, params s
     public bool AreInEffect(FactContext context, CancellationToken cancellationToken)
     {
         var otherTrees = context.Sources.OtherCompilations.SelectMany(compilation => compilation.SyntaxTrees);
-        return !context.Compilation.SyntaxTrees.Concat(otherTrees).Any(MayOverrideDefaults);
+        return !context.Trees.Concat(otherTrees).Any(MayOverrideDefaults);
 
         bool MayOverrideDefaults(SyntaxTree tree) =>
             Array.Exists(OverridingNames, name => FileWordFilter.Get(tree, cancellationToken).MayMention(name));

@@ -13,7 +13,7 @@ internal sealed class HttpClientAliases
     private HttpClientAliases(FactContext context, CancellationToken cancellationToken)
     {
         var candidateTrees = context
-            .Sources.ReferencedCompilations.Append(context.Compilation)
+            .Sources.ReferencedCompilations.Concat(context.Sources.AnalyzedCompilations)
             .SelectMany(compilation => compilation.SyntaxTrees)
             .Where(tree => FileWordFilter.Get(tree, cancellationToken).MayMention(HttpClientTypeName));
         foreach (var tree in candidateTrees)

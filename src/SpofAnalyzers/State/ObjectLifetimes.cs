@@ -28,8 +28,8 @@ internal sealed class ObjectLifetimes
 
     /// <summary>Returns the expressions in this compilation that create a type of this name.</summary>
     public IEnumerable<SyntaxNode> FindCreations(INamedTypeSymbol type, CancellationToken cancellationToken) =>
-        FileWordFilter
-            .FindFiles(_context.Compilation, type.Name, cancellationToken)
+        _context
+            .Sources.AnalyzedCompilations.SelectMany(c => FileWordFilter.FindFiles(c, type.Name, cancellationToken))
             .SelectMany(tree => SyntaxNameIndex.Get(tree, cancellationToken).GetObjectCreations(type.Name));
 
     private static bool IsMiddleware(INamedTypeSymbol type) =>
@@ -121,9 +121,13 @@ internal sealed class ObjectLifetimes
 
     private HashSet<ISymbol> FindSingletons(Compilation compilation, CancellationToken cancellationToken)
     {
-        var registrations = ServiceRegistrations
-            .FindAll(compilation, _context, cancellationToken)
-            .Concat(ServiceRegistrations.FindSingletonsOfHelpers(compilation, _context, cancellationToken))
+        // The analyzed projects share one container, so a registration in one can replace a registration in another.
+        var projects = compilation == _context.Compilation ? _context.Sources.AnalyzedCompilations : [compilation];
+        var registrations = projects
+            .SelectMany(project => ServiceRegistrations.FindAll(project, _context, cancellationToken))
+            .Concat(
+                projects.SelectMany(project => ServiceRegistrations.FindSingletonsOfHelpers(project, _context, cancellationToken))
+            )
             .ToList();
         var implementationsByService = registrations
             .Where(r => r.Service is not null)

@@ -17,6 +17,7 @@ public sealed class ContentTests(PackedPackage package)
             SpofAnalyzers.nuspec
             analyzers/dotnet/cs/SpofAnalyzers.CodeFixes.dll
             analyzers/dotnet/cs/SpofAnalyzers.dll
+            build/SpofAnalyzers.Applications.targets
             build/SpofAnalyzers.props
             build/SpofAnalyzers.targets
             build/presets/default.globalconfig
@@ -25,9 +26,11 @@ public sealed class ContentTests(PackedPackage package)
             build/presets/recommended.globalconfig
             build/presets/strict-errors.globalconfig
             build/presets/strict.globalconfig
+            buildMultiTargeting/SpofAnalyzers.targets
             buildTransitive/SpofAnalyzers.props
             buildTransitive/SpofAnalyzers.targets
             icon.png
+            tasks/SpofAnalyzers.Tasks.dll
             """
     )]
     [InlineData(

@@ -12,7 +12,8 @@ public sealed class ReferenceDirectionTests
     {
         ["SpofAnalyzers"] = [],
         ["SpofAnalyzers.CodeFixes"] = ["SpofAnalyzers"],
-        ["SpofAnalyzers.Package"] = ["SpofAnalyzers", "SpofAnalyzers.CodeFixes"],
+        ["SpofAnalyzers.Tasks"] = [],
+        ["SpofAnalyzers.Package"] = ["SpofAnalyzers", "SpofAnalyzers.CodeFixes", "SpofAnalyzers.Tasks"],
         ["SpofAnalyzers.Annotations"] = [],
         ["Spof.Model"] = [],
         ["Spof.Files"] = ["Spof.Model"],

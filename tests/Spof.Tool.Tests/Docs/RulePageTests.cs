@@ -97,7 +97,8 @@ public sealed partial class RulePageTests
     [Fact]
     public void A_page_states_whether_an_editor_shows_the_rule_while_typing()
     {
-        Assert.All(Analyzers, a =>
+        // ApplicationAnalyzer reports in both ways. LayeredEditorTests checks what it reports while the user types.
+        Assert.All(Analyzers.Where(a => a is not ApplicationAnalyzer), a =>
             Assert.All(a.SupportedDiagnostics, d =>
                 Assert.Equal(
                     ReportsAtCompilationEnd(a.GetType()) ? "only in a build" : "yes",

@@ -181,6 +181,7 @@ internal sealed class RuleTest
             .Append(Analyzer)
             .SelectMany(a => a.SupportedDiagnostics)
             .Where(d => !d.IsEnabledByDefault)
+            .Distinct()
             .Select(d => KeyValuePair.Create(d.Id, ReportDiagnostic.Info));
 
     /// <summary>

@@ -238,6 +238,11 @@ public sealed class DatabaseWithoutRetryRuleTests
 
     [Theory]
     [InlineData("host.StopApplication();", "UseSqlServer")]
+    [InlineData(
+        "} void Execute(DbContext db, IHostApplicationLifetime host) { Run(db, host); host.StopApplication();",
+        "UseSqlServer"
+    )]
+    [InlineData("} void OnDisconnect(IHostApplicationLifetime host) { host.StopApplication();", "[|UseSqlServer|]")]
     [InlineData("", "[|UseSqlServer|]")]
     public Task A_program_that_migrates_is_exempt_only_if_it_then_stops(string stop, string provider) =>
         CreateRuleTest()

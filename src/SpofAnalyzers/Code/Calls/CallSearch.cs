@@ -11,7 +11,7 @@ internal static class CallSearch
         CancellationToken cancellationToken
     )
     {
-        foreach (var tree in context.Compilation.SyntaxTrees)
+        foreach (var tree in context.Trees)
         {
             if (!FileWordFilter.Get(tree, cancellationToken).MayMention(name))
             {
@@ -42,17 +42,15 @@ internal static class CallSearch
 
     /// <summary>Returns true if any call has a method name that matches a predicate. The check is syntactic.</summary>
     public static bool HasCallWithName(Func<string, bool> predicate, FactContext context, CancellationToken cancellationToken) =>
-        context.Compilation.SyntaxTrees.Any(tree => SyntaxNameIndex.Get(tree, cancellationToken).CallNames.Any(predicate));
+        context.Trees.Any(tree => SyntaxNameIndex.Get(tree, cancellationToken).CallNames.Any(predicate));
 
     /// <summary>Returns true if any file uses one of the names as an identifier. The check is syntactic.</summary>
     public static bool ContainsAnyIdentifier(FactContext context, CancellationToken cancellationToken, params string[] names) =>
-        names.Any(name =>
-            context.Compilation.SyntaxTrees.Any(tree => IdentifierSearch.FindIdentifiers(name, tree, cancellationToken).Any())
-        );
+        names.Any(name => context.Trees.Any(tree => IdentifierSearch.FindIdentifiers(name, tree, cancellationToken).Any()));
 
     /// <summary>Returns true if any file contains a word, even in a string. Punctuation such as a dot separates words.</summary>
     public static bool ContainsWord(string word, FactContext context, CancellationToken cancellationToken) =>
-        context.Compilation.SyntaxTrees.Any(tree =>
+        context.Trees.Any(tree =>
             FileWordFilter.Get(tree, cancellationToken).MayMention(word)
             && tree.GetText(cancellationToken).ToString().IndexOf(word, StringComparison.Ordinal) >= 0
         );

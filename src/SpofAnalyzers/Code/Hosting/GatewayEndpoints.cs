@@ -24,7 +24,7 @@ internal static class GatewayEndpoints
 
     public static bool IsGateway(FactContext context, CancellationToken cancellationToken) =>
         context.Compilation.Options.OutputKind != OutputKind.DynamicallyLinkedLibrary
-        && context.Compilation.SyntaxTrees.Any(t =>
+        && context.Trees.Any(t =>
             FileWordFilter.Get(t, cancellationToken).MayMention(MapReverseProxyMethodName)
             && SyntaxNameIndex.Get(t, cancellationToken).GetCalls(MapReverseProxyMethodName).Count > 0
         );

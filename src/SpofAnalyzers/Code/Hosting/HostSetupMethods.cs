@@ -77,7 +77,7 @@ internal sealed class HostSetupMethods
         CancellationToken cancellationToken
     )
     {
-        var seen = new HashSet<IAssemblySymbol>(SymbolEqualityComparer.Default) { _context.Compilation.Assembly };
+        var seen = new HashSet<IAssemblySymbol>(SymbolEqualityComparer.Default);
         var pending = new Queue<IAssemblySymbol>(
             GetMethods(cancellationToken).Select(m => m.ContainingAssembly).Where(a => a is not null)
         );
@@ -85,7 +85,12 @@ internal sealed class HostSetupMethods
         {
             var assembly = pending.Dequeue();
             // The feature's own library is skipped, because direct calls to it are recognized by their method names.
-            if (!seen.Add(assembly) || IsFrameworkAssembly(assembly.Name) || IsFeatureAssembly(assembly.Name))
+            if (
+                !seen.Add(assembly)
+                || _context.Sources.IsAnalyzed(assembly)
+                || IsFrameworkAssembly(assembly.Name)
+                || IsFeatureAssembly(assembly.Name)
+            )
             {
                 continue;
             }
@@ -123,7 +128,7 @@ internal sealed class HostSetupMethods
     private IReadOnlyCollection<IMethodSymbol> FindSetupMethods(CancellationToken cancellationToken)
     {
         var methods = new HashSet<IMethodSymbol>(SymbolEqualityComparer.Default);
-        foreach (var tree in _context.Compilation.SyntaxTrees)
+        foreach (var tree in _context.Trees)
         {
             var wordFilter = FileWordFilter.Get(tree, cancellationToken);
             if (!StartupCodeIdentifiers.Any(wordFilter.MayMention))

@@ -5,9 +5,9 @@ internal sealed class ImportedNamespaces
 {
     private readonly HashSet<string> _globalUsings = new(StringComparer.Ordinal);
 
-    private ImportedNamespaces(Compilation compilation)
+    private ImportedNamespaces(IEnumerable<SyntaxTree> trees)
     {
-        foreach (var tree in compilation.SyntaxTrees)
+        foreach (var tree in trees)
         {
             if (tree.GetRoot() is CompilationUnitSyntax unit)
             {
@@ -19,7 +19,7 @@ internal sealed class ImportedNamespaces
         }
     }
 
-    public static ImportedNamespaces Get(FactContext context) => context.GetOrCreate(c => new ImportedNamespaces(c.Compilation));
+    public static ImportedNamespaces Get(FactContext context) => context.GetOrCreate(c => new ImportedNamespaces(c.Trees));
 
     /// <summary>Returns true if a namespace is imported at a node by a global or local directive, or contains the node.</summary>
     public bool IsImported(string namespaceName, SyntaxNode node) =>

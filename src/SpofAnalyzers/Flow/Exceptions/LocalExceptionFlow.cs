@@ -92,7 +92,7 @@ internal sealed class LocalExceptionFlow
         {
             _call = call;
             var mayBind = true;
-            var program = new SourceProgram([context.Compilation, .. context.Sources.OtherCompilations], cancellationToken)
+            var program = new SourceProgram([.. context.Sources.AllCompilations], cancellationToken)
             {
                 MayBind = () => mayBind && (_graph?.Depth ?? 0) < FlowLimits.MaxHelperDepth,
             };

@@ -171,8 +171,7 @@ internal sealed partial class AddressTracer
             var placeholderIndex = format.IndexOf('{');
             var constantPrefix = placeholderIndex < 0 ? format : format.Substring(0, placeholderIndex);
             var source =
-                FindConstantInitializer(first) is { } declared
-                && _context.Compilation.ContainsSyntaxTree(declared.Syntax.SyntaxTree)
+                FindConstantInitializer(first) is { } declared && _context.Sources.IsAnalyzed(declared.Syntax.SyntaxTree)
                     ? declared
                     : call;
             return arguments.Length > 1

@@ -53,7 +53,7 @@ internal sealed partial class AddressTracer
             return CreateLiteralAddress(constant, use);
         }
 
-        if (_context.Compilation.ContainsSyntaxTree(declaration.Syntax.SyntaxTree))
+        if (_context.Sources.IsAnalyzed(declaration.Syntax.SyntaxTree))
         {
             return CreateLiteralAddress(constant, declaration);
         }

@@ -79,7 +79,7 @@ internal sealed class Callees
     public FlowSearch<string> SearchCalledMethodNames(IEnumerable<string> names, CancellationToken cancellationToken)
     {
         var methods = _context
-            .Compilation.SyntaxTrees.SelectMany(t => SyntaxNameIndex.Get(t, cancellationToken).Methods)
+            .Trees.SelectMany(t => SyntaxNameIndex.Get(t, cancellationToken).Methods)
             .ToLookup(m => m.Identifier.ValueText);
         return new(names, name =>
             methods[name]

@@ -111,8 +111,11 @@ internal static class CodePhase
         && (type.AllInterfaces.Any(i => i.Name == "IHostedService") || type.BaseType?.Name is "BackgroundService");
 
     /// <summary>Returns true for the simple name of a type that only setup code works with.</summary>
-    public static bool IsSetupType(string name) =>
-        HostTypes.Contains(name) || name is "IEndpointRouteBuilder" or "ModelBuilder" or "IMvcBuilder" or "ContainerBuilder";
+    public static bool IsSetupType(string name) => SetupTypeNames.Contains(name);
+
+    /// <summary>The simple names for which <see cref="IsSetupType"/> returns true.</summary>
+    public static IReadOnlyCollection<string> SetupTypeNames { get; } =
+    [.. HostTypes, "IEndpointRouteBuilder", "ModelBuilder", "IMvcBuilder", "ContainerBuilder"];
 
     /// <summary>Returns the phase if the enclosing code alone determines it, or null if it depends on the callers.</summary>
     private static UsePhase? GetPhaseFromLocation(IOperation site, FactContext context, CancellationToken cancellationToken)

@@ -43,7 +43,7 @@ internal sealed class OptionCallbacks
     {
         ISimpleAssignmentOperation? onlyAssignment = null;
         var assignments = _context
-            .Compilation.SyntaxTrees.SelectMany(tree => IdentifierSearch.FindIdentifiers(property.Name, tree, cancellationToken))
+            .Trees.SelectMany(tree => IdentifierSearch.FindIdentifiers(property.Name, tree, cancellationToken))
             .Select(GetAssignmentToName)
             .OfType<AssignmentExpressionSyntax>();
         foreach (var syntax in assignments)

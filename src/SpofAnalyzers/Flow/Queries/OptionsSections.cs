@@ -38,7 +38,7 @@ internal sealed class OptionsSections
     {
         _context = context;
         var genericBinderNames = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var tree in context.Compilation.SyntaxTrees)
+        foreach (var tree in context.Trees)
         {
             foreach (var call in FindCandidateBindingCalls(tree, cancellationToken))
             {
@@ -88,7 +88,7 @@ internal sealed class OptionsSections
 
     private void AddSectionsNamedAfterTypes(HashSet<string> genericBinderNames, CancellationToken cancellationToken)
     {
-        var binderCalls = _context.Compilation.SyntaxTrees.SelectMany(tree =>
+        var binderCalls = _context.Trees.SelectMany(tree =>
             genericBinderNames.SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls)
         );
         foreach (var call in binderCalls)
@@ -177,7 +177,7 @@ internal sealed class OptionsSections
         (string? Section, Location Location)? found = null;
         var candidateCalls = _context
             .Sources.GetCompilationsThatCanReference(type)
-            .Where(compilation => compilation != _context.Compilation)
+            .Except(_context.Sources.AnalyzedCompilations)
             .SelectMany(compilation => compilation.SyntaxTrees)
             .Where(tree => FileWordFilter.Get(tree, cancellationToken).MayMention(type.Name))
             .SelectMany(tree => FindCandidateBindingCalls(tree, cancellationToken))

@@ -80,7 +80,7 @@ internal static class ServiceRegistrations
         CancellationToken cancellationToken
     ) =>
         context
-            .Compilation.SyntaxTrees.SelectMany(tree => IdentifierSearch.FindIdentifiers(service, tree, cancellationToken))
+            .Trees.SelectMany(tree => IdentifierSearch.FindIdentifiers(service, tree, cancellationToken))
             .Select(FindImplementationName)
             .OfType<string>();
 

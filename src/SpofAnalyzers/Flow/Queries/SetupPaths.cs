@@ -107,7 +107,7 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
         var paths = new List<SetupPath>();
         foreach (var call in Callers.Get(context).FindInvocations(method, cancellationToken))
         {
-            if (context.Compilation.ContainsSyntaxTree(call.Syntax.SyntaxTree))
+            if (context.Sources.IsAnalyzed(call.Syntax.SyntaxTree))
             {
                 paths.Add(new SetupPath(call, ArgumentBindings.None.WithCall(call), DevelopmentOnlyCode.IsDevelopmentOnly(call)));
             }

@@ -124,7 +124,7 @@ internal sealed class DevelopmentOnlyHealthEndpointRule() : OperationRule(Rule)
         method.GetReceiverParameter() is not null
         && method.GetDeclaringClass()
             is { Name: "Extensions", ContainingNamespace: { Name: "Hosting", ContainingNamespace.Name: "Extensions" } }
-        && !SymbolEqualityComparer.Default.Equals(method.ContainingAssembly, context.Compilation.Assembly);
+        && !context.Sources.IsAnalyzed(method.ContainingAssembly);
 
     /// <summary>
     /// Returns true if the method maps a health endpoint outside any check for Development. Only syntax is used, because the

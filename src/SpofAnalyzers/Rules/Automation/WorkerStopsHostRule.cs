@@ -63,7 +63,11 @@ internal sealed class WorkerStopsHostRule() : TypeRule(Rule)
 
         RuleFinding Report(IInvocationOperation failed, string fix, string problem, string consequence) =>
             CreateFinding(type.Locations[0], fix, type.Name, failed.TargetMethod.Name, problem, consequence)
-                .WithAdditionalLocations(failed.GetNameLocation());
+                .WithAdditionalLocations(failed.GetNameLocation())
+                .WithCaveat(
+                    "the analyzed host does not register the worker",
+                    LibraryUsage.IsUnusedByHost(type.Locations[0], context, cancellationToken)
+                );
     }
 
     /// <summary>
@@ -72,7 +76,7 @@ internal sealed class WorkerStopsHostRule() : TypeRule(Rule)
     private static bool ServesRequests(FactContext context, CancellationToken cancellationToken) =>
         context.Options.IsServerLibrary
         || context
-            .Sources.ReferencingCompilations.Prepend(context.Compilation)
+            .Sources.ReferencingCompilations.Concat(context.Sources.AnalyzedCompilations)
             .SelectMany(c => c.SyntaxTrees)
             .Any(t => WebHostTypeNames.Any(n => IdentifierSearch.FindIdentifiers(n, t, cancellationToken).Any()));
 }

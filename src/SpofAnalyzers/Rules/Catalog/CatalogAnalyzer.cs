@@ -20,7 +20,11 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
 
     private protected sealed override void RegisterActions(CompilationStartAnalysisContext context, FactContext facts)
     {
-        var rules = _rules.Where(r => r.AppliesTo(facts) && r.HasTriggerAssembly(facts)).ToArray();
+        // ApplicationAnalyzer analyzes the code of an application. Configuration files do not depend on other projects.
+        var isAnalyzedAlone = ProjectScope.Get(context.Compilation, context.Options)?.IsAnalyzedAlone ?? true;
+        var rules = _rules
+            .Where(r => (isAnalyzedAlone || r is SettingsRule) && r.AppliesTo(facts) && r.HasTriggerAssembly(facts))
+            .ToArray();
         var factRules = rules.OfType<FactRule>().ToArray();
         if (factRules.Length > 0)
         {
@@ -66,6 +70,7 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
                 Report(
                     table.SettingsRules.SelectMany(r => r.AnalyzeSettings(c.AdditionalFile.Path, facts)),
                     facts,
+                    c.Options,
                     c.ReportDiagnostic
                 )
             );
@@ -77,7 +82,7 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
         var report = context.ReportDiagnostic;
         foreach (var rule in rules)
         {
-            Report(rule.AnalyzeOperation(context.Operation, facts, context.CancellationToken), facts, report);
+            Report(rule.AnalyzeOperation(context.Operation, facts, context.CancellationToken), facts, context.Options, report);
         }
     }
 
@@ -88,6 +93,7 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
             Report(
                 rule.AnalyzeType((INamedTypeSymbol)context.Symbol, facts, context.CancellationToken),
                 facts,
+                context.Options,
                 context.ReportDiagnostic
             );
         }
@@ -106,7 +112,7 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
         if (context.Symbol is INamedTypeSymbol { TypeKind: TypeKind.Class } type)
         {
             var findings = table.GetRulesForType(type).Select(rule => rule.AnalyzeType(type, facts, context.CancellationToken));
-            Report(findings, facts, context.ReportDiagnostic);
+            Report(findings, facts, context.Options, context.ReportDiagnostic);
         }
     }
 
@@ -117,17 +123,24 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
             Report(
                 rules.Select(r => r.AnalyzeOperation(context.Operation, facts, context.CancellationToken)),
                 facts,
+                context.Options,
                 context.ReportDiagnostic
             );
         }
     }
 
-    private static void Report(IEnumerable<RuleFinding?> findings, FactContext facts, Action<Diagnostic> report)
+    private static void Report(
+        IEnumerable<RuleFinding?> findings,
+        FactContext facts,
+        AnalyzerOptions options,
+        Action<Diagnostic> report
+    )
     {
         foreach (var finding in findings)
         {
             if (finding?.RelocateInto(facts.Compilation) is { DependsOnDeployment: false } relocated)
             {
+                ProjectScope.Get(facts.Compilation, options)?.RecordReported(relocated);
                 report(relocated.ToDiagnostic(facts.Compilation));
             }
         }

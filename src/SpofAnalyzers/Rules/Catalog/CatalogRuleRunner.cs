@@ -3,39 +3,34 @@ using SpofAnalyzers.Facts;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// Runs the rule catalog over a whole compilation for the <c>spof</c> tool. Only syntax that matches a rule by name is analyzed
-/// semantically.
+/// Runs the rule catalog for the <c>spof</c> tool, and on the files of an application. Only syntax that matches a rule by name
+/// is analyzed semantically.
 /// </summary>
 internal static class CatalogRuleRunner
 {
-    /// <summary>Returns the findings of all applicable rules.</summary>
+    /// <summary>Returns the findings of the rules that analyze the extracted facts of a whole compilation.</summary>
+    public static IEnumerable<RuleFinding> AnalyzeFacts(FactContext context, CompilationFacts facts) =>
+        RuleCatalog
+            .All.OfType<FactRule>()
+            .Where(rule => IsEnabled(rule, context) && rule.AppliesTo(context))
+            .SelectMany(rule => rule.AnalyzeFacts(facts, context));
+
+    /// <summary>Returns the findings that the code of one file causes. Facts are extracted on demand.</summary>
+    public static IEnumerable<RuleFinding> AnalyzeFile(
+        FactContext context,
+        SyntaxTree tree,
+        CancellationToken cancellationToken
+    ) =>
+        context
+            .GetOrCreate(CreateRuleTable)
+            .FactRules.SelectMany(rule => rule.AnalyzeFile(tree, context, cancellationToken))
+            .Concat(AnalyzeFiles(context, [tree], [], cancellationToken));
+
+    /// <summary>Returns the findings of the rules that need no facts about the whole compilation.</summary>
     /// <param name="context">The compilation and its options.</param>
-    /// <param name="facts">The dependencies and state that were extracted from the compilation.</param>
     /// <param name="trees">The files to analyze. The caller excludes generated files.</param>
     /// <param name="settingsPaths">The paths of the configuration files.</param>
     /// <param name="cancellationToken">Cancels the analysis.</param>
-    public static IEnumerable<RuleFinding> AnalyzeCompilation(
-        FactContext context,
-        CompilationFacts facts,
-        IReadOnlyList<SyntaxTree> trees,
-        IEnumerable<string> settingsPaths,
-        CancellationToken cancellationToken
-    )
-    {
-        var factRules = RuleCatalog.All.OfType<FactRule>().Where(rule => IsEnabled(rule, context) && rule.AppliesTo(context));
-        foreach (var finding in factRules.SelectMany(rule => rule.AnalyzeFacts(facts, context)))
-        {
-            yield return finding;
-        }
-
-        foreach (var finding in AnalyzeFiles(context, trees, settingsPaths, cancellationToken))
-        {
-            yield return finding;
-        }
-    }
-
-    /// <summary>Returns the findings of the rules that need no facts about the whole compilation.</summary>
-    /// <inheritdoc cref="AnalyzeCompilation" path="/param"/>
     public static IEnumerable<RuleFinding> AnalyzeFiles(
         FactContext context,
         IReadOnlyList<SyntaxTree> trees,
@@ -43,12 +38,7 @@ internal static class CatalogRuleRunner
         CancellationToken cancellationToken
     )
     {
-        var activeRules = RuleCatalog.All.Where(rule =>
-            rule.AppliesTo(context)
-            && (rule.IsEnabledForMultipleReplicas || IsEnabled(rule, context))
-            && rule.HasTriggerAssembly(context)
-        );
-        var table = new RuleTable([.. activeRules], context.Options.Models);
+        var table = context.GetOrCreate(CreateRuleTable);
         foreach (var tree in trees)
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -72,16 +62,24 @@ internal static class CatalogRuleRunner
         }
     }
 
-    /// <summary>Returns true if the rule is enabled by default, or if the configuration of the compilation enables it.</summary>
-    private static bool IsEnabled(CodeRule rule, FactContext context)
+    private static RuleTable CreateRuleTable(FactContext context)
     {
-        if (rule.Descriptor.IsEnabledByDefault)
-        {
-            return true;
-        }
+        var activeRules = RuleCatalog.All.Where(rule =>
+            rule.AppliesTo(context)
+            && (rule.IsEnabledForMultipleReplicas || IsEnabled(rule, context))
+            && rule.HasTriggerAssembly(context)
+        );
+        return new([.. activeRules], context.Options.Models);
+    }
 
-        var id = rule.Descriptor.Id;
-        var options = context.Compilation.Options;
+    /// <summary>Returns true if the rule is enabled by default, or if the configuration of an analyzed project enables it.</summary>
+    private static bool IsEnabled(CodeRule rule, FactContext context) =>
+        rule.Descriptor.IsEnabledByDefault
+        || context.Sources.AnalyzedCompilations.Any(compilation => IsEnabledByConfiguration(rule.Descriptor.Id, compilation));
+
+    private static bool IsEnabledByConfiguration(string id, Compilation compilation)
+    {
+        var options = compilation.Options;
         if (options.SpecificDiagnosticOptions.TryGetValue(id, out var severity) && IsReported(severity))
         {
             return true;
@@ -99,7 +97,7 @@ internal static class CatalogRuleRunner
             return true;
         }
 
-        return context.Compilation.SyntaxTrees.Any(tree =>
+        return compilation.SyntaxTrees.Any(tree =>
             provider.TryGetDiagnosticValue(tree, id, CancellationToken.None, out var treeSeverity) && IsReported(treeSeverity)
         );
     }
@@ -148,6 +146,19 @@ internal static class CatalogRuleRunner
                 .SelectMany(pair => findNodes(pair.Key).Select(node => (node, pair.Value)));
     }
 
+    /// <summary>Matches each <c>new(…)</c> whose type only the compiler knows, such as one that is assigned to a field.</summary>
+    private static IEnumerable<(ExpressionSyntax Node, OperationRule[] Rules)> FindTargetTypedCreations(
+        RuleTable table,
+        SyntaxTree tree,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        from ExpressionSyntax creation in SyntaxNameIndex.Get(tree, cancellationToken).GetObjectCreations(name: "")
+        where table.HasCreationRules
+        let type = context.GetSemanticModel(tree).GetTypeInfo(creation, cancellationToken).Type
+        where type is not null
+        select (creation, table.GetRulesForCreation(type.Name));
+
     private static IEnumerable<RuleFinding> AnalyzeOperations(
         RuleTable table,
         SyntaxTree tree,
@@ -155,7 +166,8 @@ internal static class CatalogRuleRunner
         CancellationToken cancellationToken
     )
     {
-        var matches = FindNodesMatchingRules(table, SyntaxNameIndex.Get(tree, cancellationToken));
+        var matches = FindNodesMatchingRules(table, SyntaxNameIndex.Get(tree, cancellationToken))
+            .Concat(FindTargetTypedCreations(table, tree, context, cancellationToken));
         foreach (var (node, rules) in matches.OrderBy(match => match.Node.SpanStart))
         {
             var applicableRules = Array.FindAll(rules, rule => rule.MayApplyToNode(node, context, cancellationToken));

@@ -109,12 +109,19 @@ internal abstract class SettingsRule(DiagnosticDescriptor descriptor) : CodeRule
 
 /// <summary>
 /// Represents a rule that analyzes facts: the clients, connections and state that were extracted from the code. The <c>spof</c>
-/// tool passes the facts of a whole compilation. The compiler and the IDE pass each operation or type instead.
+/// tool passes the facts of a whole compilation. The compiler and the IDE pass each file, operation or type instead.
 /// </summary>
 internal abstract class FactRule(DiagnosticDescriptor descriptor) : CodeRule(descriptor)
 {
     /// <summary>Returns the findings for a whole compilation, in the order of the facts.</summary>
     public abstract IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context);
+
+    /// <summary>Returns the findings for the facts of one file of an application.</summary>
+    public abstract IEnumerable<RuleFinding> AnalyzeFile(
+        SyntaxTree tree,
+        FactContext context,
+        CancellationToken cancellationToken
+    );
 
     /// <summary>Returns the findings for the facts of one invocation, object creation or assignment.</summary>
     public virtual IEnumerable<RuleFinding> AnalyzeOperation(

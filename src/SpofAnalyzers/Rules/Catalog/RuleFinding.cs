@@ -35,6 +35,9 @@ internal sealed record RuleFinding(
     /// <summary>The severity of the rule, or Info if the finding has a caveat. Rules do not set it.</summary>
     public DiagnosticSeverity Severity => EffectiveSeverity ?? (Caveat is null ? Rule.DefaultSeverity : DiagnosticSeverity.Info);
 
+    /// <summary>The hosts in which the finding occurs, if its library has several; otherwise empty.</summary>
+    public IReadOnlyList<string> HostNames { get; init; } = [];
+
     /// <summary>The connection whose connection string a deployment may override, or null if there is none.</summary>
     public (ConnectionUse Use, AddressFact Address)? Connection { get; init; }
 
@@ -102,21 +105,33 @@ internal sealed record RuleFinding(
             ? ""
             : DiagnosticMessageFormatter.Format(Rule.MessageFormat.ToString(CultureInfo.InvariantCulture), Arguments);
 
+    /// <summary>Returns a text that is equal for the same finding in different compilations.</summary>
+    public string FormatKey() => $"{Rule.Id} {Severity} {Location.GetLineSpan()} {FormatMessage()}";
+
     public Diagnostic ToDiagnostic(Compilation compilation) =>
+        CreateDiagnostic(compilation, Rule.IsEnabledByDefault, Rule.CustomTags);
+
+    /// <summary>Creates a diagnostic that the settings of the reporting project cannot change or suppress.</summary>
+    public Diagnostic ToFinalDiagnostic(Compilation compilation) =>
+        CreateDiagnostic(compilation, isEnabled: true, [WellKnownDiagnosticTags.NotConfigurable]);
+
+    private string FormatHostNames() => HostNames.Count == 0 ? "" : $" Affects '{string.Join("', '", HostNames)}'.";
+
+    private Diagnostic CreateDiagnostic(Compilation compilation, bool isEnabled, IEnumerable<string> tags) =>
         Diagnostic.Create(
             Rule.Id,
             Rule.Category,
-            FormatMessage(),
+            FormatMessage() + FormatHostNames(),
             Severity,
             Rule.DefaultSeverity,
-            Rule.IsEnabledByDefault,
+            isEnabled,
             warningLevel: Severity == DiagnosticSeverity.Error ? 0 : 1,
             Rule.Title,
             Rule.Description,
             Rule.HelpLinkUri,
             Location,
             AdditionalLocations.Where(l => ContainsLocation(compilation, l)),
-            Rule.CustomTags,
+            tags,
             Properties
         );
 

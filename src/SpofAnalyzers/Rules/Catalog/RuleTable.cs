@@ -15,8 +15,11 @@ internal sealed class RuleTable
         _creations = IndexByName(operations, r => r.CreatedTypeNames.Union(r.GetModeledCreations(models)));
         _assignments = IndexByName(operations, r => r.AssignedMemberNames.Union(r.GetModeledAssignments(models)));
         _rulesByBaseType = IndexByName(rules.OfType<TypeRule>(), r => r.BaseTypeNames);
+        FactRules = [.. rules.OfType<FactRule>()];
         SettingsRules = [.. rules.OfType<SettingsRule>()];
     }
+
+    public IReadOnlyList<FactRule> FactRules { get; }
 
     public IReadOnlyList<SettingsRule> SettingsRules { get; }
 

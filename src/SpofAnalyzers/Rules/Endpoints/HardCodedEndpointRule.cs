@@ -25,6 +25,24 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
     public override IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context) =>
         FindFirstPerHost(facts.Sinks, context);
 
+    public override IEnumerable<RuleFinding> AnalyzeFile(
+        SyntaxTree tree,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        // A URL in this file can reach a sink in another project.
+        var hasUrl = tree.GetText(cancellationToken).ToString().Contains("\"http");
+        if (!hasUrl && !FindFirstPerHost(EndpointSinks.Extract(context, [tree], cancellationToken), context).Any())
+        {
+            return [];
+        }
+
+        return GetAllFindings(context, cancellationToken)
+            .BySink.SelectMany(findings => findings)
+            .Where(finding => finding.Location.SourceTree == tree || finding.AdditionalLocations[0].SourceTree == tree);
+    }
+
     public override IEnumerable<RuleFinding> AnalyzeOperation(
         IOperation operation,
         FactContext context,
@@ -39,13 +57,15 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
             return [];
         }
 
-        var all = context.GetOrCreate(c =>
+        return GetAllFindings(context, cancellationToken).BySink[sink.Location];
+    }
+
+    private static HostFindings GetAllFindings(FactContext context, CancellationToken cancellationToken) =>
+        context.GetOrCreate(c =>
         {
-            var sinks = EndpointSinks.Extract(c, [.. c.Compilation.SyntaxTrees.Where(c.IsNonGenerated)], cancellationToken);
+            var sinks = EndpointSinks.Extract(c, [.. c.Trees.Where(c.IsNonGenerated)], cancellationToken);
             return new HostFindings(FindFirstPerHost(sinks, c).ToLookup(finding => finding.AdditionalLocations[0]));
         });
-        return all.BySink[sink.Location];
-    }
 
     private static IEnumerable<RuleFinding> FindFirstPerHost(IEnumerable<EndpointSink> sinks, FactContext context) =>
         from sink in sinks

@@ -30,7 +30,7 @@ internal sealed class PollyWrappedSdkIndex
     private static PollyWrappedSdkIndex Build(FactContext context, CancellationToken cancellationToken)
     {
         var index = new PollyWrappedSdkIndex();
-        foreach (var tree in context.Compilation.SyntaxTrees)
+        foreach (var tree in context.Trees)
         {
             var wordFilter = FileWordFilter.Get(tree, cancellationToken);
             var executeCalls = ExecuteMethodNames

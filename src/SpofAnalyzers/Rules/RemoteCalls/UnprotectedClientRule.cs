@@ -36,6 +36,12 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
     public override IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context) =>
         AnalyzeClients(facts.Clients.Where(c => c.IsAnalyzedByRules), context, CancellationToken.None);
 
+    public override IEnumerable<RuleFinding> AnalyzeFile(
+        SyntaxTree tree,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) => AnalyzeClients(HttpFacts.GetClientsCreatedIn(tree, context, cancellationToken), context, cancellationToken);
+
     public override IEnumerable<RuleFinding> AnalyzeOperation(
         IOperation operation,
         FactContext context,
@@ -43,13 +49,19 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
     ) => AnalyzeClients(HttpFacts.GetClientsCreatedBy(operation, context, cancellationToken), context, cancellationToken);
 
     /// <summary>Returns the finding for a call whose failure reaches its caller, or null if its destination is exempt.</summary>
-    private RuleFinding? AnalyzeCall(ClientFact client, ClientCallSite call, FactContext context)
+    private RuleFinding? AnalyzeCall(
+        ClientFact client,
+        ClientCallSite call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
+        var mayBeProtected = MayBeProtectedByReferencingApp(client, context, cancellationToken);
         var action = DescribeRecommendedAction(client);
         if (ThirdPartyDestination.FindForCall(client, call, context) is { } thirdParty)
         {
             var name = thirdParty.Host is { } host ? $"'{host}'" : thirdParty.Description;
-            return CreateClientFinding(client, call, name, action + " and a fallback", ThirdPartyFixText, context)
+            return CreateClientFinding(client, call, name, action + " and a fallback", ThirdPartyFixText, mayBeProtected)
                 .WithProperty("isThirdParty", "true")
                 .WithProperty("host", thirdParty.Host)
                 .WithProperty("category", thirdParty.Category);
@@ -57,7 +69,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
 
         var fix = client.IsGrpc ? GrpcFixText : HttpFixText;
         return call.IsFailurePropagated && DescribeService(call.GetEffectiveAddress(client), context) is { } service
-            ? CreateClientFinding(client, call, service, action, fix, context)
+            ? CreateClientFinding(client, call, service, action, fix, mayBeProtected)
             : null;
     }
 
@@ -96,14 +108,14 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         string destination,
         string action,
         string fix,
-        FactContext context
+        bool mayBeProtected
     )
     {
         var consequence =
             call.BypassedTryStatements.Count > 0
                 ? $"The catch around {call.Method} misses {call.Failure.FirstExceptionName}"
                 : "An outage fails the call";
-        var scopeQualifier = MayBeProtectedByReferencingApp(client, context) ? " in this project" : "";
+        var scopeQualifier = mayBeProtected ? " in this project" : "";
         var dependencyKind = client.IsGrpc ? "grpc" : "http";
         var readsOnly = client.Calls.All(c => !c.IsUnsafeHttpMethod) ? "true" : "false";
         var hasLongTimeout = HasLongTimeout(client) ? "true" : "false";
@@ -118,10 +130,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
             .WithProperty("unregisteredName", client.UnregisteredName)
             .WithProperty("readsOnly", readsOnly)
             .WithProperty("hasLongTimeout", hasLongTimeout);
-        return finding.WithCaveat(
-            "the program that uses this library may add resilience",
-            MayBeProtectedByReferencingApp(client, context)
-        );
+        return finding.WithCaveat("the program that uses this library may add resilience", mayBeProtected);
     }
 
     /// <summary>Returns true if the code may allow a call more time than the standard handler does.</summary>
@@ -141,8 +150,11 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         };
 
     /// <summary>Returns true if an application that references this library may add resilience to the client.</summary>
-    private static bool MayBeProtectedByReferencingApp(ClientFact client, FactContext context) =>
-        client.IsUsingFactoryDefaults && context.Options.IsServerLibrary;
+    private static bool MayBeProtectedByReferencingApp(
+        ClientFact client,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) => client.IsUsingFactoryDefaults && LibraryUsage.IsHostUnknown(client.Location, context, cancellationToken);
 
     private IEnumerable<RuleFinding> AnalyzeClients(
         IEnumerable<ClientFact> clients,
@@ -152,7 +164,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         from client in clients
         let call = FindUnprotectedCall(client, context, cancellationToken)
         where call is not null && !RepeatsEarlierClient(client, call, context, cancellationToken)
-        let finding = AnalyzeCall(client, call, context)
+        let finding = AnalyzeCall(client, call, context, cancellationToken)
         where finding is not null
         select finding;
 
@@ -182,7 +194,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         CancellationToken cancellationToken
     )
     {
-        if (client.IsDevelopmentOnly || client.Use == ClientUse.Unused || client.Resilience.IsPresentOrUnknown)
+        if (client.IsDevelopmentOnly || client.Resilience.IsPresentOrUnknown || IsUnused(client, context, cancellationToken))
         {
             return null;
         }
@@ -196,6 +208,26 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
             .Calls.Where(IsUnprotectedCall)
             .OrderBy(call => ThirdPartyDestination.FindForCall(client, call, context) is null)
             .FirstOrDefault(call => !IsOnlyForMonitoring(call, context, cancellationToken));
+    }
+
+    /// <summary>Returns true for a typed client that no project of the program refers to.</summary>
+    private static bool IsUnused(ClientFact client, FactContext context, CancellationToken cancellationToken)
+    {
+        if (
+            client is not { Use: ClientUse.UnusedInThisCompilation, Kind: ClientKind.Typed, IsGrpc: false }
+            || !context.Sources.HasAllCallers
+        )
+        {
+            return client.Use == ClientUse.Unused;
+        }
+
+        var otherTrees = context.Sources.OtherCompilations.SelectMany(compilation => compilation.SyntaxTrees);
+
+        // A package can use a client through an interface of its own.
+        var isDeclaredInSource = client.TypeNames.All(name =>
+            context.Sources.AllCompilations.Any(c => c.ContainsSymbolsWithName(name, SymbolFilter.Type, cancellationToken))
+        );
+        return isDeclaredInSource && !ClientTypeReferences.IsAnyReferenced(client.TypeNames, otherTrees, cancellationToken);
     }
 
     /// <summary>Returns true if only health checks and log sinks make the call. They are expected to fail with its server.</summary>

@@ -37,7 +37,7 @@ internal static class CacheRegistrationAnalysis
     /// </summary>
     public static bool MayHaveSharedCache(FactContext context, CancellationToken cancellationToken) =>
         CallSearch.HasCallWithName(IsSharedCacheMethodName, context, cancellationToken)
-        || context.Compilation.SyntaxTrees.Any(t =>
+        || context.Trees.Any(t =>
             IsImplementedOrRegistered(DistributedCaches.InterfaceName, t, cancellationToken)
             || IsImplementedOrRegistered("ISessionStore", t, cancellationToken)
         )
@@ -113,7 +113,7 @@ internal static class CacheRegistrationAnalysis
     )
     {
         var sharedCacheCalls = context
-            .Compilation.SyntaxTrees.Select(t => SyntaxNameIndex.Get(t, cancellationToken))
+            .Trees.Select(t => SyntaxNameIndex.Get(t, cancellationToken))
             .SelectMany(names => names.CallNames.Where(IsSharedCacheMethodName).SelectMany(names.GetCalls))
             .ToList();
         if (RegistrationConditions.IsInNonProductionBranch(memoryCacheCall))

@@ -180,7 +180,7 @@ internal sealed class InMemorySagaRule() : OperationRule(Rule)
         FactContext context,
         CancellationToken cancellationToken
     ) =>
-        context.Compilation.SyntaxTrees.Sum(t =>
+        context.Trees.Sum(t =>
         {
             var names = SyntaxNameIndex.Get(t, cancellationToken);
             return names

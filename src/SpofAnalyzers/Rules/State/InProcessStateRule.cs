@@ -11,6 +11,19 @@ internal abstract class InProcessStateRule(DiagnosticDescriptor descriptor) : Fa
     public override IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context) =>
         facts.State.Select(fact => AnalyzeState(fact, context)).OfType<RuleFinding>();
 
+    public override IEnumerable<RuleFinding> AnalyzeFile(
+        SyntaxTree tree,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        tree.GetRoot(cancellationToken)
+            .DescendantNodesAndSelf(node =>
+                node is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax or TypeDeclarationSyntax
+            )
+            .Select(node => GetDeclaredClass(node, context, cancellationToken))
+            .OfType<INamedTypeSymbol>()
+            .SelectMany(type => AnalyzeType(type, context, cancellationToken));
+
     public override IEnumerable<RuleFinding> AnalyzeType(
         INamedTypeSymbol type,
         FactContext context,
@@ -40,4 +53,20 @@ internal abstract class InProcessStateRule(DiagnosticDescriptor descriptor) : Fa
             .WithProperty("stateShape", fact.Memory.Shape.ToString().ToLowerInvariant());
         return isCertain ? finding : finding.WithCaveat("no request is known to write it");
     }
+
+    /// <summary>Returns the class that a node declares, which is <c>Program</c> for a file with top-level statements.</summary>
+    private static INamedTypeSymbol? GetDeclaredClass(
+        SyntaxNode node,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        node switch
+        {
+            TypeDeclarationSyntax type => context.GetSemanticModel(node.SyntaxTree).GetDeclaredSymbol(type, cancellationToken),
+            CompilationUnitSyntax { Members: [GlobalStatementSyntax, ..] } file => context
+                .GetSemanticModel(node.SyntaxTree)
+                .GetDeclaredSymbol(file, cancellationToken)
+                ?.ContainingType,
+            _ => null,
+        };
 }

@@ -94,8 +94,7 @@ internal sealed class MissingBackplaneRule() : OperationRule(Rule)
             ["AddStackExchangeRedis", "AddAzureSignalR", "HubLifetimeManager"],
             cancellationToken
         );
-        return mayBeConfiguredElsewhere
-            || context.Compilation.SyntaxTrees.Any(t => HasUnresolvedBuilderExtension(t, context, cancellationToken));
+        return mayBeConfiguredElsewhere || context.Trees.Any(t => HasUnresolvedBuilderExtension(t, context, cancellationToken));
     }
 
     private static bool MayAddBackplane(IMethodSymbol method)
@@ -145,7 +144,7 @@ internal sealed class MissingBackplaneRule() : OperationRule(Rule)
     private static bool AreHubMessagesSentToCallerOnly(FactContext context, CancellationToken cancellationToken)
     {
         var hasHub = false;
-        foreach (var tree in context.Compilation.SyntaxTrees)
+        foreach (var tree in context.Trees)
         {
             var maySendToOtherClients =
                 IdentifierSearch.FindIdentifiers("IHubContext", tree, cancellationToken).Any()

@@ -104,7 +104,7 @@ internal static class OrleansDevelopmentProviders
     )
     {
         var name = GetProviderName(call);
-        var calledNames = context.Compilation.SyntaxTrees.SelectMany(t => SyntaxNameIndex.Get(t, cancellationToken).CallNames);
+        var calledNames = context.Trees.SelectMany(t => SyntaxNameIndex.Get(t, cancellationToken).CallNames);
         var productionMethodNames = calledNames.Distinct(StringComparer.Ordinal).Where(provider.IsProductionMethodName).ToArray();
         var productionCalls = productionMethodNames.SelectMany(n => CallSearch.FindCallsByName(n, context, cancellationToken));
         return productionCalls.Any(other => GetProviderName(other) is not { } otherName || name is null || otherName == name);

@@ -120,7 +120,7 @@ internal sealed class ConflictingFailoverSettingsRule() : OperationRule(Rule)
             return false;
         }
 
-        var builderCreations = context.Compilation.SyntaxTrees.SelectMany(tree =>
+        var builderCreations = context.Trees.SelectMany(tree =>
             SyntaxNameIndex.Get(tree, cancellationToken).GetObjectCreations("NpgsqlConnectionStringBuilder")
         );
         return builderCreations.All(creation =>
@@ -260,8 +260,7 @@ internal sealed class ConflictingFailoverSettingsRule() : OperationRule(Rule)
 
             IEnumerable<SyntaxNode> FindMentions(string name) =>
                 context
-                    .Sources.OtherCompilations.Prepend(context.Compilation)
-                    .SelectMany(c => c.SyntaxTrees)
+                    .Sources.AllCompilations.SelectMany(c => c.SyntaxTrees)
                     .SelectMany(tree => IdentifierSearch.FindIdentifiers(name, tree, cancellationToken));
         }
 

@@ -19,7 +19,10 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (DatabaseWithoutRetryRule.IsMigrationProject(context) || FindConnection(operation, context, cancellationToken) is null)
+        if (
+            FindConnection(operation, context, cancellationToken) is null
+            || MigrationPrograms.IsMigrationProgram(context, cancellationToken)
+        )
         {
             return null;
         }
@@ -57,7 +60,7 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
 
         // The callers of a library may retry.
         var isMinor =
-            context.Options.IsServerLibrary
+            LibraryUsage.IsHostUnknown(operation.Syntax.GetLocation(), context, cancellationToken)
             || (
                 fact.Address is { Source: AddressSource.Literal, Text: { } text }
                 && DatabaseWithoutRetryRule.IsTemplateOrLocalDatabase(text, fact.Address, fact.Server)
@@ -122,7 +125,7 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
         var connections =
             from compilation in context
                 .Sources.ReferencedCompilations.OrderBy(c => c.AssemblyName, StringComparer.Ordinal)
-                .Append(context.Compilation)
+                .Concat(context.Sources.AnalyzedCompilations)
             from tree in compilation.SyntaxTrees.Where(context.IsNonGenerated)
             where typeNames.Concat(methodNames).Any(FileWordFilter.Get(tree, cancellationToken).MayMention)
             from node in ConnectionExtractor.FindCandidates(tree, models, cancellationToken)
@@ -139,7 +142,7 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
             where !providers.Exists(provider => IsCoveredBy(provider, connection, context, cancellationToken))
             where
                 !MayBeRetried(connection, context, cancellationToken) && RunsWhileServing(connection, context, cancellationToken)
-            orderby compilation == context.Compilation, fact.Address.Key is null, !connection.IsDataSource
+            orderby context.Sources.IsAnalyzed(tree), fact.Address.Key is null, !connection.IsDataSource
             select connection;
         return [.. connections];
     }

@@ -33,6 +33,17 @@ internal sealed class DatabaseWithoutFailoverRule() : FactRule(Rule)
     public override IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context) =>
         facts.Connections.Where(c => !c.IsMatchedByName).Select(c => AnalyzeConnection(c, context)).OfType<RuleFinding>();
 
+    public override IEnumerable<RuleFinding> AnalyzeFile(
+        SyntaxTree tree,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        ConnectionExtractor
+            .FindCandidates(tree, context.Options.Models, cancellationToken)
+            .Select(node => SourceOperations.Get(context).GetOperation(node, cancellationToken))
+            .OfType<IOperation>()
+            .SelectMany(operation => AnalyzeOperation(operation, context, cancellationToken));
+
     public override IEnumerable<RuleFinding> AnalyzeOperation(
         IOperation operation,
         FactContext context,

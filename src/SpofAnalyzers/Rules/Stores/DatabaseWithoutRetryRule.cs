@@ -77,7 +77,7 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
     {
         if (
             DevelopmentOnlyCode.IsDevelopmentOnly(operation)
-            || IsMigrationProject(context)
+            || MigrationPrograms.IsMigrationProgram(context, cancellationToken)
             || MayEnableRetriesGlobally(context, cancellationToken)
         )
         {
@@ -268,16 +268,4 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
     public static bool HasConnectionStringOrDataSource(IInvocationOperation call) =>
         (call.Arguments.FindArgument("connectionString") ?? call.Arguments.FindArgument("dataSource"))
             is { ConstantValue: not { HasValue: true, Value: null } };
-
-    /// <summary>Returns true for a program that migrates a database and exits. It needs no retries, because it is restarted when it fails.</summary>
-    public static bool IsMigrationProject(FactContext context)
-    {
-        var isProgram = context.Compilation.Options.OutputKind == OutputKind.ConsoleApplication;
-        var neverRunsHost = isProgram && Uses("Build") && !Uses("Run", "RunAsync", "Start", "StartAsync");
-        return (neverRunsHost || Uses("StopApplication"))
-            && Uses("Migrate", "MigrateAsync", "EnsureCreated", "EnsureCreatedAsync", "PerformUpgrade")
-            && !Uses("MapControllers", "MapGet", "MapPost", "MapRazorPages");
-
-        bool Uses(params string[] methods) => CompilationIdentifiers.Get(context).ContainsAny(methods, CancellationToken.None);
-    }
 }

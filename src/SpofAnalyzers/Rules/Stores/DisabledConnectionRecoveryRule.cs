@@ -69,7 +69,7 @@ internal sealed class DisabledConnectionRecoveryRule() : OperationRule(Rule)
     ) =>
         OpensConnection(settingFile, cancellationToken)
             ? [settingFile]
-            : context.Compilation.SyntaxTrees.Where(t => OpensConnection(t, cancellationToken));
+            : context.Trees.Where(t => OpensConnection(t, cancellationToken));
 
     private static bool OpensConnection(SyntaxTree tree, CancellationToken cancellationToken) =>
         CreateConnectionMethodNames.Any(FileWordFilter.Get(tree, cancellationToken).MayMention)

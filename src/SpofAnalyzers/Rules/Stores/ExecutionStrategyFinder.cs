@@ -71,7 +71,7 @@ internal static class ExecutionStrategyFinder
                 && ConnectionNames.FindDbContextType(providerCall ?? strategy, context) is { } otherType
             )
             {
-                return SymbolEqualityComparer.Default.Equals(dbContextType, otherType);
+                return CrossCompilationSymbolComparer.Instance.Equals(dbContextType, otherType);
             }
 
             return strategy.GetRootOperation().Syntax == call.GetRootOperation().Syntax;

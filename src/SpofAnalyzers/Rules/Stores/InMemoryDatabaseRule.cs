@@ -61,7 +61,7 @@ internal sealed class InMemoryDatabaseRule() : OperationRule(Rule)
             return false;
         }
 
-        return !context.Compilation.SyntaxTrees.Any(MentionsTypeOutsideItsDeclaration);
+        return !context.Trees.Any(MentionsTypeOutsideItsDeclaration);
 
         bool MentionsTypeOutsideItsDeclaration(SyntaxTree tree)
         {

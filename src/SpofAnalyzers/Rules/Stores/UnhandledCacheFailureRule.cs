@@ -41,7 +41,9 @@ internal sealed class UnhandledCacheFailureRule() : OperationRule(Rule)
         ];
 
     public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
-        CacheInterfaceNames.Append("GetDatabase").Any(FileWordFilter.Get(node.SyntaxTree, cancellationToken).MayMention);
+        context
+            .GetOrCreate(c => FindCacheNames(c, cancellationToken))
+            .Names.Any(FileWordFilter.Get(node.SyntaxTree, cancellationToken).MayMention);
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
@@ -107,8 +109,9 @@ internal sealed class UnhandledCacheFailureRule() : OperationRule(Rule)
         bool CatchesCacheException(ICatchClauseOperation clause)
         {
             var exceptionNames = CallFailureMode.GetForServerCall(read, context).Exceptions;
+            var compilation = context.GetSemanticModel(read.Syntax.SyntaxTree).Compilation;
             return exceptionNames.Any(name =>
-                context.Compilation.HasImplicitConversion(context.GetTypeByMetadataName(name), clause.ExceptionType)
+                compilation.HasImplicitConversion(compilation.GetTypeByMetadataName(name), clause.ExceptionType)
             );
         }
     }
@@ -176,4 +179,24 @@ internal sealed class UnhandledCacheFailureRule() : OperationRule(Rule)
             read,
             CallFailureMode.GetForServerCall(read, context)
         );
+
+    /// <summary>Returns the words that a file with a cache call contains: a cache type, or a cache member of another file.</summary>
+    private static CacheNames FindCacheNames(FactContext context, CancellationToken cancellationToken)
+    {
+        var members =
+            from typeName in CacheInterfaceNames
+            from tree in context.Trees
+            from mention in IdentifierSearch.FindIdentifiers(typeName, tree, cancellationToken)
+            let member = mention.FirstAncestorOrSelf<MemberDeclarationSyntax>()
+            where member?.Modifiers.Any(SyntaxKind.PrivateKeyword) == false
+            select member switch
+            {
+                FieldDeclarationSyntax field => field.Declaration.Variables[0].Identifier.ValueText,
+                PropertyDeclarationSyntax property => property.Identifier.ValueText,
+                _ => typeName,
+            };
+        return new([.. CacheInterfaceNames.Append("GetDatabase").Union(members)]);
+    }
+
+    private sealed record CacheNames(string[] Names);
 }

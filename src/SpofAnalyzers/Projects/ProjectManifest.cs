@@ -1,0 +1,143 @@
+namespace SpofAnalyzers.Projects;
+
+/// <summary>Specifies who reports the findings in a project's files.</summary>
+internal enum ProjectRole
+{
+    /// <summary>The project reports its own findings, if any. Tests, tools and client applications have this role.</summary>
+    Standalone,
+
+    /// <summary>The hosts of the library report its findings. Without a host, the library does.</summary>
+    Library,
+
+    /// <summary>A web application or worker, which reports its own findings and those of its libraries.</summary>
+    Host,
+}
+
+/// <summary>An assembly that a project is compiled against.</summary>
+/// <param name="Path">The full path of the assembly.</param>
+/// <param name="Aliases">The extern aliases, separated by commas; empty if there are none.</param>
+/// <param name="IsProject">True if a project of the build produces the assembly.</param>
+/// <param name="ManifestPath">The manifest of that project; empty if it does not use the analyzer package.</param>
+internal sealed record ManifestReference(string Path, string Aliases = "", bool IsProject = false, string ManifestPath = "");
+
+/// <summary>
+/// Lists the compiler inputs of one project and target framework. It has full paths and compiler switches, but no file content.
+/// </summary>
+/// <remarks>Each line of the file has a key and its values, separated by tabs.</remarks>
+internal sealed record ProjectManifest
+{
+    public const string FileName = "spof.manifest";
+
+    /// <summary>The last line. A truncated file, or a file in another format, does not have it.</summary>
+    private const string Trailer = "format\t1";
+
+    public required string ManifestPath { get; init; }
+
+    public required string ProjectPath { get; init; }
+
+    public required string AssemblyName { get; init; }
+
+    public required ProjectRole Role { get; init; }
+
+    /// <summary>The folder of the project's <see cref="HostRegistry"/>.</summary>
+    public required string RegistryFolder { get; init; }
+
+    /// <summary>The compiled assembly. Its timestamp changes whenever the project is compiled.</summary>
+    public string OutputPath { get; init; } = "";
+
+    /// <summary>The compiler switches that affect binding or severities, such as <c>/nowarn:SPOF1001</c>.</summary>
+    public IReadOnlyList<string> Switches { get; init; } = [];
+
+    public IReadOnlyList<string> Sources { get; init; } = [];
+
+    public IReadOnlyList<string> AnalyzerConfigs { get; init; } = [];
+
+    public IReadOnlyList<string> AdditionalFiles { get; init; } = [];
+
+    public IReadOnlyList<ManifestReference> References { get; init; } = [];
+
+    /// <summary>Returns the manifest in a file, or null if the file is missing or damaged.</summary>
+    public static ProjectManifest? Read(string path)
+    {
+        if (BuildFiles.ReadText(path) is not { } text || !text.EndsWith(Trailer, StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        var lines = text.Split('\n').Select(line => line.Split('\t')).ToLookup(fields => fields[0]);
+        if (
+            lines["project"].FirstOrDefault() is not [_, var project, var name, var roleName, var registry, var output]
+            || !Enum.TryParse<ProjectRole>(roleName, out var role)
+        )
+        {
+            return null;
+        }
+
+        return new()
+        {
+            ManifestPath = path,
+            ProjectPath = project,
+            AssemblyName = name,
+            Role = role,
+            RegistryFolder = registry,
+            OutputPath = output,
+            Switches = GetValues("switch"),
+            Sources = GetValues("source"),
+            AnalyzerConfigs = GetValues("config"),
+            AdditionalFiles = GetValues("additional"),
+            References = [.. lines["reference"].Select(ParseReference).OfType<ManifestReference>()],
+        };
+
+        string[] GetValues(string key) => [.. lines[key].SelectMany(fields => fields.Skip(1))];
+    }
+
+    /// <summary>Writes the manifest if it has changed. Returns false if the file cannot be written.</summary>
+    public bool Write()
+    {
+        string[] lines =
+        [
+            $"project\t{ProjectPath}\t{AssemblyName}\t{Role}\t{RegistryFolder}\t{OutputPath}",
+            .. Switches.Select(value => $"switch\t{value}"),
+            .. Sources.Select(path => $"source\t{path}"),
+            .. AnalyzerConfigs.Select(path => $"config\t{path}"),
+            .. AdditionalFiles.Select(path => $"additional\t{path}"),
+            .. References.Select(r => $"reference\t{r.Path}\t{r.Aliases}\t{r.IsProject}\t{r.ManifestPath}"),
+            Trailer,
+        ];
+        return BuildFiles.WriteIfChanged(ManifestPath, string.Join("\n", lines));
+    }
+
+    /// <summary>Returns the direct and indirect project references that have a manifest. Each follows its own references.</summary>
+    /// <param name="read">Returns the manifest at a path, or null.</param>
+    public List<ProjectManifest> ReadReferencedProjects(Func<string, ProjectManifest?> read)
+    {
+        // The first manifest of a project is used, so that the direct reference selects one of several target frameworks.
+        var byFileName = new Dictionary<string, ProjectManifest?>(StringComparer.OrdinalIgnoreCase);
+        var visited = new HashSet<string> { ProjectPath };
+        var sorted = new List<ProjectManifest>();
+        VisitReferences(this);
+        return sorted;
+
+        void VisitReferences(ProjectManifest project)
+        {
+            var references = project
+                .References.Where(reference => reference.ManifestPath.Length > 0)
+                .Select(reference => byFileName.GetOrAdd(Path.GetFileName(reference.Path), _ => read(reference.ManifestPath)))
+                .OfType<ProjectManifest>()
+                .ToList();
+            foreach (var referenced in references)
+            {
+                if (visited.Add(referenced.ProjectPath))
+                {
+                    VisitReferences(referenced);
+                    sorted.Add(referenced);
+                }
+            }
+        }
+    }
+
+    private static ManifestReference? ParseReference(string[] fields) =>
+        fields is [_, var path, var aliases, var isProject, var manifest]
+            ? new(path, aliases, isProject == bool.TrueString, manifest)
+            : null;
+}

@@ -1,0 +1,146 @@
+using static Spof.EndToEnd.Tests.Packaging.LayeredSolution;
+
+namespace Spof.EndToEnd.Tests.Packaging;
+
+/// <summary>A real build reports the findings of libraries with the facts of their hosts.</summary>
+public sealed class LayeredBuildTests(PackedPackage package)
+{
+    [Fact]
+    public async Task A_host_without_a_solution_reports_its_libraries_and_follows_edits_in_each_project()
+    {
+        using var solution = new LayeredSolution(package);
+        Assert.Equal([StateWarning, ClientWarning, AddressWarning], await solution.GetWarningsAsync("Web"));
+
+        solution.Replace("Infrastructure/Code.cs", "AddSingleton", "AddScoped");
+        Assert.Equal([ClientWarning, AddressWarning], await solution.GetWarningsAsync("Web"));
+
+        solution.ProtectClients("Web");
+        Assert.Equal([AddressWarning], await solution.GetWarningsAsync("Web"));
+    }
+
+    [Fact]
+    public async Task A_library_that_is_built_alone_uses_its_host_once_that_was_built()
+    {
+        using var solution = new LayeredSolution(package);
+        Assert.Equal([AddressWarning], await solution.GetWarningsAsync("Infrastructure"));
+
+        await solution.GetWarningsAsync("Web");
+        solution.Replace("Infrastructure/Code.cs", "harborbank", "riverbank");
+        Assert.Equal([ClientWarning, AddressWarning], await solution.GetWarningsAsync("Infrastructure"));
+    }
+
+    [Fact]
+    public async Task A_parallel_build_with_two_hosts_reports_once_and_names_the_unprotected_host()
+    {
+        using var solution = new LayeredSolution(package, "<UseArtifactsOutput>true</UseArtifactsOutput>");
+        solution.AddHost("Portal");
+        solution.ProtectClients("Web");
+        solution.WriteSolutionFile();
+
+        var build = await solution.BuildAsync("-m:2");
+
+        Assert.Equal([StateWarning, ClientWarning, AddressWarning], GetDiagnostics(build));
+        Assert.Matches(@"SPOF3001: .* Affects 'Portal'\.", build.Output);
+    }
+
+    [Fact]
+    public async Task A_host_with_two_frameworks_prevents_a_warning_that_tests_and_tools_do_not_cause()
+    {
+        using var solution = new LayeredSolution(package);
+        solution.Replace(
+            "Web/Web.csproj",
+            "<TargetFramework>net10.0</TargetFramework>",
+            "<TargetFrameworks>net10.0;net10.0-windows</TargetFrameworks>"
+        );
+        solution.ProtectClients("Web");
+        solution.AddHost("Checks");
+        solution.SetProperty("Checks", "IsTestProject", "true");
+        solution.AddProject(
+            "Import",
+            "Microsoft.NET.Sdk",
+            "Setup.AddInfrastructure(null, null); System.Console.Write(typeof(Rates));",
+            FormatReference("Infrastructure")
+        );
+        solution.SetProperty("Import", "OutputType", "Exe");
+        solution.WriteSolutionFile();
+
+        var build = await solution.BuildAsync();
+
+        Assert.Equal([StateWarning, AddressWarning], GetDiagnostics(build));
+        Assert.Matches(@"SPOF1001: .*Web\.csproj", build.Output);
+    }
+
+    [Fact]
+    public async Task The_project_that_has_the_file_selects_the_severity()
+    {
+        using var solution = new LayeredSolution(package);
+        solution.SetProperty("Core", "TreatWarningsAsErrors", "true");
+        solution.SetProperty("Infrastructure", "NoWarn", "$(NoWarn);SPOF1001");
+        solution.SetProperty("Web", "NoWarn", "$(NoWarn);SPOF3001;SPOF4001");
+
+        DotNetResult[] builds = [await solution.BuildAsync("Web"), await solution.BuildAsync("Web")];
+
+        Assert.All(builds, build => Assert.Equal(["Core/Code.cs:3 error SPOF4001", ClientWarning], GetDiagnostics(build)));
+        Assert.All(builds, build => Assert.NotEqual(0, build.ExitCode));
+        Assert.Equal(["Core/Code.cs:3 error SPOF4001"], GetDiagnostics(await solution.BuildAsync("Core")));
+    }
+
+    [Fact]
+    public async Task A_library_does_not_wait_for_a_host_that_a_solution_filter_omits()
+    {
+        using var solution = new LayeredSolution(package);
+        solution.WriteSolutionFile();
+        solution.Write(
+            "Part.slnf",
+            """{ "solution": { "path": "All.slnx", "projects": ["Infrastructure/Infrastructure.csproj"] } }"""
+        );
+        await solution.RunAsync("restore", "All.slnx");
+
+        Assert.Equal([AddressWarning], await solution.GetWarningsAsync("Part.slnf"));
+    }
+
+    [Fact]
+    public async Task A_project_without_the_package_can_call_the_setup_of_a_library()
+    {
+        using var solution = new LayeredSolution(package);
+        const string Code =
+            "public static class Glue { public static void Add(Rates rates) => Setup.AddInfrastructure(null, null); }";
+        solution.AddProject(
+            "Glue",
+            "Microsoft.NET.Sdk",
+            Code,
+            FormatReference("Infrastructure") + """<PackageReference Remove="SpofAnalyzers" />"""
+        );
+        solution.AddProject("Web", "Microsoft.NET.Sdk.Web", "Glue.Add(null);", FormatReference("Glue"));
+
+        Assert.Contains(ClientWarning, await solution.GetWarningsAsync("Web"));
+    }
+
+    [Fact]
+    public async Task A_build_changes_no_output_copies_no_secret_and_repairs_damaged_files()
+    {
+        using var solution = new LayeredSolution(package);
+        await solution.GetWarningsAsync("Web");
+        var assemblies = ReadAssemblies();
+        var timestamps = GetTimestamps();
+        var ownFiles = FindFiles("spof.*").Concat(FindFiles("*.host")).ToList();
+        Assert.NotEmpty(ownFiles);
+        Assert.All(ownFiles, path => Assert.Matches(@"[\\/]obj[\\/]", path));
+        Assert.All(ownFiles, path => Assert.DoesNotMatch($"{Secret}|harborbank", File.ReadAllText(path)));
+
+        Assert.Empty(await solution.GetWarningsAsync("Web"));
+        Assert.Equal(timestamps, GetTimestamps());
+
+        ownFiles.ForEach(path => File.WriteAllText(path, "damaged"));
+        Assert.Equal([StateWarning, ClientWarning, AddressWarning], await solution.GetWarningsAsync("Web"));
+
+        solution.Replace("Directory.Build.props", "PrivateAssets=\"all\"", "Condition=\"false\"");
+        Assert.Empty(await solution.GetWarningsAsync("Web", "-t:Rebuild"));
+        Assert.Equal(assemblies, ReadAssemblies());
+
+        string[] FindFiles(string pattern) =>
+            [.. Directory.GetFiles(solution.Root, pattern, SearchOption.AllDirectories).Order(StringComparer.Ordinal)];
+        DateTime[] GetTimestamps() => [.. FindFiles("*.dll").Concat(FindFiles("spof.*")).Select(File.GetLastWriteTimeUtc)];
+        byte[][] ReadAssemblies() => [.. FindFiles("Web.dll").Concat(FindFiles("Infrastructure.dll")).Select(File.ReadAllBytes)];
+    }
+}

@@ -1,0 +1,51 @@
+namespace Spof.EndToEnd.Tests.Packaging;
+
+/// <summary>After one build, a Roslyn workspace shows and fixes the findings in the files of libraries.</summary>
+public sealed class LayeredEditorTests(PackedPackage package)
+{
+    private const string Setup = "Infrastructure/Code.cs";
+    private const string Settings = "Web/appsettings.json";
+
+    [Fact]
+    public async Task A_library_has_the_squiggle_until_its_fix_is_typed()
+    {
+        using var solution = new LayeredSolution(package);
+        solution.WriteSolutionFile();
+        await solution.GetWarningsAsync();
+        await using var editor = await Editor.OpenAsync(solution.Root, solution.Packages);
+        Assert.Single(await editor.GetSquigglesAsync(solution["Core/Code.cs"], "SPOF4001"));
+        Assert.Empty(await editor.GetSquigglesAsync(solution["Web/Code.cs"], "SPOF3001"));
+
+        var text = "// An unrelated edit\n" + solution.Read(Setup);
+        await editor.TypeAsync(solution[Setup], text);
+        var client = Assert.Single(await editor.GetSquigglesAsync(solution[Setup], "SPOF3001"));
+        Assert.Equal("AddHttpClient<Rates>", Editor.GetTextInRange(text, client["range"]!));
+        Assert.Equal(2, (int)client["severity"]!);
+
+        var addHandler = (await editor.GetFixesAsync(solution[Setup], client))[0];
+        text = Editor.Apply(text, Editor.GetEdits(addHandler, solution[Setup]));
+        await editor.TypeAsync(solution[Setup], text);
+        Assert.Empty(await editor.GetSquigglesAsync(solution[Setup], "SPOF3001"));
+
+        var address = Assert.Single(await editor.GetSquigglesAsync(solution[Setup], "SPOF1001"));
+        var move = Assert.Single(await editor.GetFixesAsync(solution[Setup], address));
+        solution.Write(Setup, Editor.Apply(text, Editor.GetEdits(move, solution[Setup])));
+        solution.Write(Settings, Editor.Apply(solution.Read(Settings), Editor.GetEdits(move, solution[Settings])));
+        Assert.Contains("https://rates.harborbank.net/", solution.Read(Settings), StringComparison.Ordinal);
+        Assert.Equal([LayeredSolution.StateWarning], await solution.GetWarningsAsync());
+    }
+
+    [Fact]
+    public async Task Dotnet_format_fixes_a_library()
+    {
+        using var solution = new LayeredSolution(package);
+        solution.WriteSolutionFile();
+        await solution.GetWarningsAsync();
+
+        var format = await solution.RunAsync("format", "analyzers", "--no-restore", "--diagnostics", "SPOF1001", "SPOF3001");
+
+        Assert.True(format.ExitCode == 0, format.Output);
+        Assert.Contains("https://rates.harborbank.net/", solution.Read(Settings), StringComparison.Ordinal);
+        Assert.Equal([LayeredSolution.StateWarning], await solution.GetWarningsAsync());
+    }
+}
