@@ -42,9 +42,12 @@ public sealed class FragileShopTests
     {
         using var repository = CopySample();
         var model = await repository.ReadAsync();
-        Assert.Equal(["Catalogue", "Inventory", "Notifier", "Orders", "Storefront"], model.Projects.Select(p => p.AssemblyName));
         Assert.Equal(
-            [ProjectKind.Web, ProjectKind.Web, ProjectKind.Worker, ProjectKind.Web, ProjectKind.Web],
+            ["Catalogue", "Inventory.Infrastructure", "Inventory", "Notifier", "Orders", "Storefront"],
+            model.Projects.Select(p => p.AssemblyName)
+        );
+        Assert.Equal(
+            [ProjectKind.Web, ProjectKind.Library, ProjectKind.Web, ProjectKind.Worker, ProjectKind.Web, ProjectKind.Web],
             model.Projects.Select(p => p.Kind)
         );
         Assert.All(model.Projects, p => Assert.Empty(p.Load.PackagesMissing));
@@ -54,7 +57,7 @@ public sealed class FragileShopTests
 
     [Theory]
     [InlineData("Catalogue")]
-    [InlineData("Inventory")]
+    [InlineData("Inventory.Infrastructure")]
     [InlineData("Notifier")]
     [InlineData("Orders")]
     [InlineData("Storefront")]

@@ -2,8 +2,10 @@ FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 WORKDIR /shop
 COPY Directory.Build.props Directory.Build.targets Directory.Packages.props ./
 COPY src/Inventory/Inventory.csproj src/Inventory/
+COPY src/Inventory.Infrastructure/Inventory.Infrastructure.csproj src/Inventory.Infrastructure/
 RUN dotnet restore src/Inventory/Inventory.csproj
 COPY src/Inventory/ src/Inventory/
+COPY src/Inventory.Infrastructure/ src/Inventory.Infrastructure/
 RUN dotnet publish src/Inventory/Inventory.csproj --no-restore -c Release -o /app
 
 FROM mcr.microsoft.com/dotnet/aspnet:10.0

@@ -1,14 +1,12 @@
 using Inventory;
 using Microsoft.AspNetCore.Diagnostics.HealthChecks;
-using Npgsql;
 
 var builder = WebApplication.CreateBuilder(args);
 
 var database = Environment.GetEnvironmentVariable("INVENTORY_DATABASE")
     ?? throw new InvalidOperationException("INVENTORY_DATABASE is not set.");
 
-builder.Services.AddSingleton(_ => NpgsqlDataSource.Create(database));
-builder.Services.AddSingleton<Stock>();
+builder.Services.AddStock(database);
 builder.Services.AddHealthChecks();
 builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromSeconds(30));
 
