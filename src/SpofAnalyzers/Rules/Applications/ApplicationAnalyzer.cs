@@ -33,17 +33,18 @@ public sealed class ApplicationAnalyzer : DiagnosticAnalyzer
             GeneratedSources.Save(manifest, context.Compilation, context.CancellationToken);
         }
 
-        if (scope is { HasApplications: false, IsAnalyzedAlone: false })
+        if (scope.IsLeftToHosts)
         {
             new HostRegistry(manifest.RegistryFolder).SetPendingReport();
+            return;
         }
 
-        if (scope is { HasApplications: true, IsBuild: true } && manifest.Role == ProjectRole.Host)
+        if (scope.IsBuild && scope.IsHostOfLibraries)
         {
             context.RegisterCompilationEndAction(end => ReportLibraries(scope, end));
         }
 
-        if (scope is not { HasApplications: true, IsAnalyzedAlone: false })
+        if (scope.IsAnalyzedAlone)
         {
             return;
         }
@@ -131,7 +132,9 @@ public sealed class ApplicationAnalyzer : DiagnosticAnalyzer
         CancellationToken cancellationToken
     ) =>
         from application in scope.GetApplications(cancellationToken)
-        from tree in application.Projects.First(project => project.Manifest == scope.Project.Manifest).Compilation.SyntaxTrees
+        from project in application.Projects
+        where project.Manifest == scope.Project.Manifest
+        from tree in project.Compilation.SyntaxTrees
         where tree.FilePath == path
         from finding in application.AnalyzeFile(tree, cancellationToken)
         where finding.Location.SourceTree == tree

@@ -49,8 +49,11 @@ internal sealed class ProjectScope
     /// <summary>True if no application reports the findings in the project's code.</summary>
     public bool IsAnalyzedAlone { get; }
 
-    /// <summary>False for a project without a host, and for a library whose host is compiled later in the same build.</summary>
-    public bool HasApplications => _hosts.Count > 0;
+    /// <summary>True for a library whose host is compiled later in the same build.</summary>
+    public bool IsLeftToHosts => !IsAnalyzedAlone && _hosts.Count == 0;
+
+    /// <summary>True for a host that references other projects with the analyzers.</summary>
+    public bool IsHostOfLibraries => _hosts.Contains(Project.Manifest);
 
     /// <summary>Returns the scope, or null if the project has no usable manifest and is therefore analyzed alone.</summary>
     public static ProjectScope? Get(Compilation compilation, AnalyzerOptions options)
