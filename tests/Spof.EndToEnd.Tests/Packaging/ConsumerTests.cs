@@ -76,9 +76,15 @@ public sealed class ConsumerTests(ConsumerBuild build)
     }
 
     [Fact]
-    public void Only_configuration_files_and_catalogs_are_added_and_each_only_once() =>
+    public void Only_configuration_files_catalogs_and_the_manifest_are_added_and_each_only_once() =>
         Assert.Equal(
-            ["OwnAdditionalFile.settings.json", "appsettings.Production.json", "appsettings.json", "spof.catalogue.json"],
+            [
+                "OwnAdditionalFile.settings.json",
+                "appsettings.Production.json",
+                "appsettings.json",
+                "spof.catalogue.json",
+                "spof.manifest",
+            ],
             File.ReadAllLines(Path.Combine(build.Root, "OwnAdditionalFile", "additional.txt")).Order(StringComparer.Ordinal)
         );
 
