@@ -93,7 +93,11 @@ public sealed class WriteSpofManifest : SpofTask
 
     private static ManifestReference CreateReference(ITaskItem item) =>
         new(
-            item.GetMetadata("FullPath"),
+            // A reference assembly does not list the libraries that only method bodies use.
+            item.GetMetadata("OriginalPath")
+                is { Length: > 0 } implementation
+                ? implementation
+                : item.GetMetadata("FullPath"),
             item.GetMetadata("Aliases"),
             IsProject: item.GetMetadata("ReferenceSourceTarget") == "ProjectReference",
             item.GetMetadata("SpofManifest")
