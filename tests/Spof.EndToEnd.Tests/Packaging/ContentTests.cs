@@ -76,7 +76,7 @@ public sealed class ContentTests(PackedPackage package)
     [Theory]
     [InlineData(
         "SpofAnalyzers.dll",
-        "Microsoft.CodeAnalysis 4.8.0.0, Microsoft.CodeAnalysis.CSharp 4.8.0.0, System.Collections.Immutable 7.0.0.0, System.Memory 4.0.1.2, netstandard 2.0.0.0"
+        "Microsoft.CodeAnalysis 4.8.0.0, Microsoft.CodeAnalysis.CSharp 4.8.0.0, System.Collections.Immutable 7.0.0.0, System.Memory 4.0.1.2, netstandard 2.0.0.0, System.Reflection.Metadata 7.0.0.0"
     )]
     [InlineData(
         "SpofAnalyzers.CodeFixes.dll",
