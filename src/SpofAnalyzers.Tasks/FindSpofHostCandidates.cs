@@ -17,45 +17,39 @@ public sealed class FindSpofHostCandidates : SpofTask
     /// <summary>The XML of MSBuild's <c>CurrentSolutionConfigurationContents</c>; empty unless a solution is built.</summary>
     public string SolutionConfiguration { get; set; } = "";
 
-    /// <summary>The full path of the solution, if one is built.</summary>
-    public string SolutionPath { get; set; } = "";
-
     /// <summary>The folder in which the build was started.</summary>
     public string StartupFolder { get; set; } = "";
 
-    /// <summary>The full paths of the project's references. They are used if no solution is built.</summary>
+    /// <summary>The full paths of the project's references.</summary>
     public string[] ProjectReferences { get; set; } = [];
 
     /// <summary>The candidates. Their <c>AdditionalProperties</c> select the configuration that the solution builds.</summary>
     [Output]
     public ITaskItem[] Candidates { get; private set; } = [];
 
-    protected override void Run() =>
-        Candidates =
-            SolutionConfiguration.Length == 0
-                ? [.. ProjectReferences.Where(MayBeHost).Select(CreateItem)]
-                : GetOrCreateForBuild<ITaskItem[]>(SolutionConfiguration, () => [.. FindInSolution()])!;
+    protected override void Run() => Candidates = [.. ProjectReferences.Where(MayBeHost).Select(CreateItem), .. FindInSolution()];
 
     private static bool MayBeHost(string path) =>
         path.EndsWith(".csproj", StringComparison.OrdinalIgnoreCase) && ExecutableMarker.IsMatch(BuildFiles.ReadText(path) ?? "");
 
     private IEnumerable<ITaskItem> FindInSolution()
     {
-        var filters = BuildFiles.Try(() => SolutionFilters.ReadPossibleFilters(SolutionPath, StartupFolder)) ?? [];
-        foreach (var project in XElement.Parse(SolutionConfiguration).Elements("ProjectConfiguration"))
+        if (SolutionConfiguration.Length == 0)
         {
-            var isSkipped = string.Equals(
-                (string?)project.Attribute("BuildProjectInSolution"),
-                "false",
-                StringComparison.OrdinalIgnoreCase
-            );
-            if (
-                !isSkipped
-                && (string?)project.Attribute("AbsolutePath") is { } path
-                && project.Value.Trim().Split('|') is [var configuration, var platform]
-                && filters.TrueForAll(filter => SolutionFilters.NamesFile(filter, path))
-                && MayBeHost(path)
+            yield break;
+        }
+
+        var configurations = XElement
+            .Parse(SolutionConfiguration)
+            .Elements("ProjectConfiguration")
+            .Where(project =>
+                !"false".Equals((string?)project.Attribute("BuildProjectInSolution"), StringComparison.OrdinalIgnoreCase)
             )
+            .ToLookup(project => (string?)project.Attribute("AbsolutePath") ?? "", project => project.Value.Trim());
+        var projects = configurations.Select(project => project.Key);
+        foreach (var path in BuildCommand.SelectCompiledProjects(projects, Environment.GetCommandLineArgs(), StartupFolder))
+        {
+            if (MayBeHost(path) && configurations[path].First().Split('|') is [var configuration, var platform])
             {
                 var item = CreateItem(path);
                 item.SetMetadata("AdditionalProperties", $"Configuration={configuration};Platform={platform}");

@@ -28,6 +28,9 @@ public sealed class WriteSpofManifest : SpofTask
 
     public ITaskItem[] Sources { get; set; } = [];
 
+    /// <summary>The analyzer assemblies that the compiler will load.</summary>
+    public ITaskItem[] Analyzers { get; set; } = [];
+
     public ITaskItem[] AnalyzerConfigs { get; set; } = [];
 
     public ITaskItem[] AdditionalFiles { get; set; } = [];
@@ -63,6 +66,7 @@ public sealed class WriteSpofManifest : SpofTask
         {
             var libraries = manifest.ReadReferencedProjects(ProjectManifest.Read);
             LibraryOutputs = [.. libraries.Select(library => library.OutputPath).Where(File.Exists).Select(CreateItem)];
+            LogUnanalyzedCode(manifest, libraries);
         }
         else if (manifest.Role == ProjectRole.Library)
         {
@@ -74,6 +78,35 @@ public sealed class WriteSpofManifest : SpofTask
                 BuildFiles.Try(() => File.SetLastWriteTimeUtc(ManifestPath, DateTime.UtcNow));
                 registry.ClearPendingReport();
             }
+        }
+    }
+
+    /// <summary>Names the code that a host cannot analyze. A missing file is no warning, because it must not fail the build.</summary>
+    private void LogUnanalyzedCode(ProjectManifest host, List<ProjectManifest> libraries)
+    {
+        var hasAnalyzers = Array.Exists(Analyzers, analyzer => analyzer.GetMetadata("Filename") == nameof(SpofAnalyzers));
+        if (!hasAnalyzers && libraries.Exists(library => library.Role == ProjectRole.Library))
+        {
+            Log.LogWarning(
+                "SpofAnalyzers does not check the libraries of '{0}', because that project removes the analyzers. Set SpofIsHost to false there.",
+                AssemblyName
+            );
+        }
+
+        var unreadable =
+            from reference in host.References
+            where
+                reference.ManifestPath.Length > 0 && !libraries.Exists(library => library.ManifestPath == reference.ManifestPath)
+            select reference.ManifestPath;
+        var missing = libraries.SelectMany(library => library.Sources.Where(path => !File.Exists(path)).Take(1));
+        foreach (var path in IsWritten ? unreadable.Concat(missing) : [ManifestPath])
+        {
+            Log.LogMessage(
+                MessageImportance.High,
+                "SpofAnalyzers cannot check all libraries of '{0}', because '{1}' is missing or damaged. Rebuild the solution.",
+                AssemblyName,
+                path
+            );
         }
     }
 

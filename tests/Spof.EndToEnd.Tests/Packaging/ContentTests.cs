@@ -20,6 +20,7 @@ public sealed class ContentTests(PackedPackage package)
             build/SpofAnalyzers.Applications.targets
             build/SpofAnalyzers.props
             build/SpofAnalyzers.targets
+            build/dirs.proj
             build/presets/default.globalconfig
             build/presets/minimal.globalconfig
             build/presets/none.globalconfig

@@ -41,6 +41,7 @@ public sealed class LayeredBuildTests(PackedPackage package)
 
         Assert.Equal([StateWarning, ClientWarning, AddressWarning], GetDiagnostics(build));
         Assert.Matches(@"SPOF3001: .* Affects 'Portal'\.", build.Output);
+        Assert.Matches(@"SPOF1001: .*(Web|Portal)\.csproj", build.Output);
     }
 
     [Fact]
@@ -86,17 +87,29 @@ public sealed class LayeredBuildTests(PackedPackage package)
     }
 
     [Fact]
-    public async Task A_library_does_not_wait_for_a_host_that_a_solution_filter_omits()
+    public async Task A_library_does_not_wait_for_a_host_that_the_command_omits()
     {
         using var solution = new LayeredSolution(package);
         solution.WriteSolutionFile();
         solution.Write(
-            "Part.slnf",
-            """{ "solution": { "path": "All.slnx", "projects": ["Infrastructure/Infrastructure.csproj"] } }"""
+            "eng/filters/Part.slnf",
+            """{ "solution": { "path": "../../All.slnx", "projects": ["Infrastructure/Infrastructure.csproj"] } }"""
         );
-        await solution.RunAsync("restore", "All.slnx");
+        Assert.Equal([AddressWarning], await solution.GetWarningsAsync("-t:Infrastructure"));
 
-        Assert.Equal([AddressWarning], await solution.GetWarningsAsync("Part.slnf"));
+        solution.Replace("Infrastructure/Code.cs", "harborbank", "riverbank");
+        Assert.Equal([AddressWarning], await solution.GetWarningsAsync("eng/filters/Part.slnf", "-m:2"));
+    }
+
+    [Fact]
+    public async Task A_host_that_removes_the_analyzers_says_that_its_libraries_are_not_checked()
+    {
+        using var solution = new LayeredSolution(package);
+        const string Target =
+            """<Target Name="Skip" AfterTargets="ResolveReferences"><ItemGroup><Analyzer Remove="@(Analyzer)" /></ItemGroup></Target>""";
+        solution.Replace("Web/Web.csproj", "</Project>", Target + "</Project>");
+
+        Assert.Matches("warning .*does not check the libraries of 'Web'", (await solution.BuildAsync("Web")).Output);
     }
 
     [Fact]
@@ -132,6 +145,9 @@ public sealed class LayeredBuildTests(PackedPackage package)
         Assert.Equal(timestamps, GetTimestamps());
 
         ownFiles.ForEach(path => File.WriteAllText(path, "damaged"));
+        var hostOnly = await solution.BuildAsync("Web", "-p:BuildProjectReferences=false", "-warnAsError");
+        Assert.True(hostOnly.ExitCode == 0, hostOnly.Output);
+        Assert.Matches("cannot check all libraries of 'Web', because .*Infrastructure", hostOnly.Output);
         Assert.Equal([StateWarning, ClientWarning, AddressWarning], await solution.GetWarningsAsync("Web"));
 
         solution.Replace("Directory.Build.props", "PrivateAssets=\"all\"", "Condition=\"false\"");
