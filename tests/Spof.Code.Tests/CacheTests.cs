@@ -109,6 +109,44 @@ public sealed class CacheTests
     }
 
     [Fact]
+    public async Task An_edit_of_the_settings_of_a_host_changes_the_findings_in_its_library()
+    {
+        const string Library = """
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+              <ItemGroup>
+                <FrameworkReference Include="Microsoft.AspNetCore.App" />
+                <PackageReference Include="Npgsql" Version="9.0.0" />
+              </ItemGroup>
+            </Project>
+            """;
+        const string Orders = """
+            public class Orders(Microsoft.Extensions.Configuration.IConfiguration configuration)
+            {
+                public void Open() => new Npgsql.NpgsqlConnection(configuration["Orders"]).Open();
+            }
+            """;
+        const string Reference = """<ItemGroup><ProjectReference Include="../Data/Data.csproj" /></ItemGroup></Project>""";
+        using var repository = CreateShop()
+            .AddFile("Shop/Shop.csproj", Project.Replace("</Project>", Reference, StringComparison.Ordinal))
+            .AddFile("Shop/appsettings.json", """{ "Orders": "Host=10.20.4.17" }""")
+            .AddFile("Data/Data.csproj", Library)
+            .AddFile("Data/Orders.cs", Orders);
+        Assert.Contains("single database host '10.20.4.17'", Serialize(await ReadAsync(repository)), StringComparison.Ordinal);
+
+        repository.AddFile(
+            "Shop/appsettings.json",
+            """{ "Orders": "Host=10.20.4.17,10.20.4.18;Target Session Attributes=primary" }"""
+        );
+
+        Assert.DoesNotContain(
+            "single database host '10.20.4.17'",
+            Serialize(await ReadAsync(repository)),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public async Task The_result_for_an_earlier_version_is_found_again()
     {
         using var repository = CreateShop();

@@ -33,19 +33,9 @@ internal sealed class UnusedClassFinder(FactContext context, IReadOnlyList<Synta
         return isUnused ? type.Name : null;
     }
 
-    private static bool IsUndiscoverableByFrameworks(INamedTypeSymbol type)
-    {
-        var isPlainClass = type is { IsStatic: false, BaseType.SpecialType: SpecialType.System_Object, Interfaces.IsEmpty: true };
-        if (!isPlainClass || type.Name.EndsWith("Controller", StringComparison.Ordinal))
-        {
-            return false;
-        }
-
-        if (!type.GetAttributes().IsEmpty)
-        {
-            return false;
-        }
-
-        return type.GetMembers().All(m => m.GetAttributes().IsEmpty && m is not IMethodSymbol { Name: "Main" or "<Main>$" });
-    }
+    private bool IsUndiscoverableByFrameworks(INamedTypeSymbol type) =>
+        type is { IsStatic: false, BaseType.SpecialType: SpecialType.System_Object, Interfaces.IsEmpty: true }
+        && type.GetAttributes().IsEmpty
+        && !LibraryUsage.IsFoundByConvention(type, context)
+        && !type.GetMembers().Any(member => member is IMethodSymbol { Name: "Main" or "<Main>$" });
 }

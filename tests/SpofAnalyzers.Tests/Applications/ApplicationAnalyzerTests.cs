@@ -131,6 +131,43 @@ public sealed class ApplicationAnalyzerTests : IDisposable
     }
 
     [Theory]
+    [InlineData("RatesHandler", "HandleAsync", true)]
+    [InlineData("RatesController", "GetAsync", true)]
+    [InlineData("RatesHandler", "GetAsync", false)]
+    public async Task A_host_uses_a_class_that_a_framework_finds_by_its_name(string name, string method, bool isReported)
+    {
+        var library = $$"""
+            public class {{name}}(IHttpClientFactory factory)
+            {
+                public Task<string> {{method}}(int day) => factory.CreateClient("rates").GetStringAsync("today");
+            }
+            """;
+        _test.Add("Library", ProjectRole.Library, library);
+        AddHost("");
+
+        Assert.Equal(isReported, await WarnsAsync("SPOF3001"));
+    }
+
+    [Fact]
+    public async Task A_library_does_not_name_a_host_that_does_not_use_the_class()
+    {
+        const string Library = """
+            public class Rates
+            {
+                public Task<string> GetAsync() => new HttpClient().GetStringAsync("https://rates.harborbank.net/");
+            }
+            """;
+        _test.Add("Library", ProjectRole.Library, Library);
+        _test.Add("Admin", ProjectRole.Host, FormatHost("", ""));
+        AddHost("builder.Services.AddScoped<Rates>();");
+        await _test.BuildAsync("Admin");
+        await _test.BuildAsync("Web");
+
+        var warning = Assert.Single(await _test.BuildAsync("Library"), d => d.Id == "SPOF1001");
+        Assert.EndsWith(" Affects 'Web'.", warning.GetMessage(CultureInfo.InvariantCulture), StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("Host=10.20.4.17", true)]
     [InlineData("Host=10.20.4.17,10.20.4.18;Target Session Attributes=primary", false)]
     public async Task The_settings_of_the_host_decide_a_connection_in_a_library(string connectionString, bool isReported)

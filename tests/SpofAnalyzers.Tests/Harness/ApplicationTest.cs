@@ -10,7 +10,7 @@ namespace SpofAnalyzers.Tests.Harness;
 /// <summary>Writes projects and their manifests to a temporary folder, as a build does, and runs all analyzers on one of them.</summary>
 internal sealed class ApplicationTest : IDisposable
 {
-    private static readonly ImmutableArray<DiagnosticAnalyzer> Analyzers =
+    public static readonly ImmutableArray<DiagnosticAnalyzer> Analyzers =
     [
         new DefaultRulesAnalyzer(),
         new FactRulesAnalyzer(),

@@ -32,6 +32,7 @@ internal static class LibraryUsage
                 node.AncestorsAndSelf().OfType<TypeDeclarationSyntax>().LastOrDefault() is not { } declaration
                 || context.GetSemanticModel(node.SyntaxTree).GetDeclaredSymbol(declaration, cancellationToken) is not { } type
                 || IsDiscoverable(type)
+                || IsFoundByConvention(type, context)
                 || HasCallersWithoutSource(type.ContainingAssembly, context.Compilation)
             )
             {
@@ -61,6 +62,18 @@ internal static class LibraryUsage
         !type.GetAttributes().IsEmpty
         || GetSupertypes(type).Any(supertype => supertype.DeclaringSyntaxReferences.IsEmpty)
         || type.GetTypeMembers().Any(IsDiscoverable);
+
+    /// <summary>Returns true if a framework may find a class by its name or by the attributes of its members.</summary>
+    public static bool IsFoundByConvention(INamedTypeSymbol type, FactContext context)
+    {
+        var handlerSuffixes =
+            from library in context.Options.Models.Libraries
+            where library.ConventionBus?.HandlerMethods.Intersect(type.MemberNames).Any() == true
+            from suffix in library.ConventionBus!.HandlerSuffixes
+            select suffix;
+        return handlerSuffixes.Append("Controller").Any(suffix => type.Name.EndsWith(suffix, StringComparison.Ordinal))
+            || type.GetMembers().Any(member => !member.GetAttributes().IsEmpty);
+    }
 
     private static IEnumerable<string> GetNamesThatReach(INamedTypeSymbol type, TypeDeclarationSyntax declaration)
     {
