@@ -4,6 +4,7 @@ import csv
 import dataclasses
 import difflib
 import io
+import itertools
 
 from .findings import compare_findings
 from .tables import RATINGS
@@ -57,6 +58,8 @@ def print_ratings(rule_ids, results, ratings):
     _print_table(["Rule", "Repositories", "Notes", "Warnings", "Act", "Minor", "False", "Unrated", "Precision"], rows)
     silent_rules = [rule for rule in rule_ids if rule not in found_rules]
     print(f"Rules without a finding ({len(silent_rules)} of {len(rule_ids)}): {', '.join(silent_rules)}\n")
+    verdicts = collections.Counter(verdict for result in scanned.values() for verdict in result.verdicts)
+    _print_table(["Verdict of the call graph", "Findings about clients"], verdicts.most_common())
 
     messages = {finding.rating_key: finding.message for finding in findings if finding.is_warning}
     _print_csv("Unrated warnings", [[*key, "?", message] for key, message in messages.items() if key not in ratings])
@@ -80,6 +83,22 @@ def print_screens(results):
     for checkout, result in results.items():
         print(f"### {checkout.label}\n")
         _print_block("text", (result.screen or result.failure).splitlines())
+
+
+def print_trials(trials):
+    """Prints how many scans with a hidden input make no new claim, and the first new claim of each kind for the others."""
+    failed = [trial for trial in trials if trial.violations]
+    all_clears = sum(any(violation.is_all_clear for violation in trial.violations) for trial in failed)
+    print("# Hidden inputs\n")
+    print(f"{len(trials) - len(failed)} of {len(trials)} trials make no new claim. Trials with a false all-clear: {all_clears}.\n")
+    counts, failures = (collections.Counter(trial.omission.kind for trial in group) for group in (trials, failed))
+    _print_table(["Hidden", "Trials", "Failed"], [[kind, count, failures[kind]] for kind, count in sorted(counts.items())])
+    rows = []
+    for trial in failed:
+        for kind, violations in itertools.groupby(trial.violations, lambda violation: violation.kind):
+            subjects = [violation.subject for violation in violations]
+            rows.append([trial.root.name, f"{trial.omission.kind} {trial.omission.name}", kind, len(subjects), subjects[0]])
+    _print_table(["System", "Hidden", "Claim", "Count", "Example"], sorted(rows))
 
 
 def _print_comparison(title, all_pairs, ratings):

@@ -32,6 +32,7 @@ class Result:
     coverage: float | None = None
     document_hash: str = ""
     missing_packages: int = 0
+    verdicts: list[str] = dataclasses.field(default_factory=list)
     findings: list[Finding] = dataclasses.field(default_factory=list)
 
     @property
@@ -79,6 +80,7 @@ class Scan:
             return dataclasses.replace(
                 result,
                 findings=read_findings(self._checkout.repository.name, document),
+                verdicts=[verdict for item in document["findings"] if (verdict := item.get("properties", {}).get("callGraph"))],
                 coverage=document["coverage"].get("share"),
                 document_hash=hashlib.sha256(text).hexdigest(),
                 missing_packages=len({package for project in document["projects"] for package in project["load"]["packagesMissing"]}),

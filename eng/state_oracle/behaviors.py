@@ -33,7 +33,7 @@ READ_FILE = "if (!File.Exists($path)) MISS; var value = $load;"
 
 
 def choose_behavior(random, is_harmless):
-    choices = [_choose_cache] * 7 + [_choose_pool] if is_harmless else [_choose_state] * 8
+    choices = [_choose_cache] * 5 + [_choose_pool, _choose_scratch, _choose_token] if is_harmless else [_choose_state] * 7 + [_choose_callback]
     return _choose_queue(random, is_harmless) if random.random() < 0.16 else random.choice(choices)(random)
 
 
@@ -64,6 +64,25 @@ def _choose_cache(random):
     # A record is written only once, so that no copy of it can become stale.
     write = f"if (!File.Exists($path)) {{ $save; {put if kind == 'write-through' else ''} }}"
     return Behavior(kind, container.type, write, read, "", container.creation)
+
+
+def _choose_scratch(random):
+    container, fill, item = random.choice([
+        ("List<$T>", "$m.Clear(); $m.Add(value);", "$m[0]"),
+        ("Dictionary<$K, $T>", "$m[id] = value;", "$m[id]"),
+    ])
+    return Behavior("scratch data", container, f"lock ($m) {{ {fill} Files.Write($path, {item}); }}", f"{READ_FILE} HIT(value);")
+
+
+def _choose_token(random):
+    fetch = random.choice(["if ($m != null) HIT($m); %s $m = $load; HIT($m);", "if ($m == null) { %s $m = $load; } HIT($m);"])
+    read = fetch % "if (!File.Exists($path)) MISS;"
+    return Behavior("value that is fetched again", SCALAR.type, "if (!File.Exists($path)) $save;", read, "", SCALAR.creation)
+
+
+def _choose_callback(random):
+    read = random.choice(["if ($m.TryGetValue(id, out var found)) HIT(found());", "if ($m.ContainsKey(id)) HIT($m[id].Invoke());"])
+    return Behavior("callback that a route calls", "ConcurrentDictionary<$K, Func<$T>>", "$m[id] = () => value;", f"{read} MISS;")
 
 
 def _choose_pool(random):

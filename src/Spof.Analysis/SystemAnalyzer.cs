@@ -20,14 +20,15 @@ public static class SystemAnalyzer
     /// <exception cref="OperationCanceledException"><paramref name="cancellation"/> was canceled.</exception>
     public static Assessment Analyze(SystemModel system, AnalysisOptions options, CancellationToken cancellation) =>
         InternalErrors.RunPhase("analyzing the system", () =>
-            CheckedInLocations.Apply(AnalyzeTargets(DeploymentFindingRefiner.Refine(system), options, cancellation))
+            CheckedInLocations.Apply(AnalyzeTargets(RefineCodeFindings(system), options, cancellation))
         );
 
     /// <summary>
     /// Runs the first step of <see cref="Analyze"/>, which applies the deployed programs to the code findings. Call it earlier
     /// to free the memory of their declarations.
     /// </summary>
-    public static SystemModel RefineCodeFindings(SystemModel system) => DeploymentFindingRefiner.Refine(system);
+    public static SystemModel RefineCodeFindings(SystemModel system) =>
+        CodeWitnesses.RemoveUnusedCode(DeploymentFindingRefiner.Refine(system));
 
     private static Assessment AnalyzeTargets(SystemModel system, AnalysisOptions options, CancellationToken cancellation)
     {

@@ -81,8 +81,9 @@ internal sealed class CodeAnalysisRun
         _cache.DeleteExpiredEntries();
 
         var projectsByPath = _projects.Values.OrderBy(r => r.File.Path, StringComparer.Ordinal);
+        var pathsWithFindings = _projects.Values.SelectMany(project => project.GetPathsWithFindings()).ToHashSet();
         var codeProjects = _projects
-            .Values.Select(r => CreateCodeProject(r, discovery))
+            .Values.Select(r => CreateCodeProject(r, discovery, pathsWithFindings))
             .OrderBy(p => p.Path, StringComparer.Ordinal);
         return new CodeModel
         {
@@ -358,7 +359,6 @@ internal sealed class CodeAnalysisRun
         }
 
         ForEachLargestFirst(work, item => item.FileCount, item => item.Run());
-        programs.ForEach(program => program.RemoveUnusedClientFindings());
 
         void AnalyzeProgram(ProjectAnalysisState program)
         {
@@ -495,7 +495,11 @@ internal sealed class CodeAnalysisRun
         }
     }
 
-    private CodeProject CreateCodeProject(ProjectAnalysisState project, ProjectDiscovery discovery) =>
+    private CodeProject CreateCodeProject(
+        ProjectAnalysisState project,
+        ProjectDiscovery discovery,
+        HashSet<string> pathsWithFindings
+    ) =>
         new()
         {
             Id = NodeId.FormatCode(project.File.LogicalName),
@@ -519,6 +523,7 @@ internal sealed class CodeAnalysisRun
                 .AddRange(project.EntryPointAnalysis.Dependencies),
             SupersededDependencies = project.EntryPointAnalysis.SupersededDependencies,
             ConditionalDependencies = project.EntryPointAnalysis.ConditionalDependencies,
+            ReachedCode = project.EntryPointAnalysis.ReachedCode.LimitTo(pathsWithFindings),
             State = project.State,
             Entries = project.EntryPointAnalysis.Entries,
             Messages = project.EntryPointAnalysis.Messages,

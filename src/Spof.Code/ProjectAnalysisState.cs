@@ -200,36 +200,17 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
     private CompilationFacts GetRefinedFacts(CancellationToken cancellationToken) =>
         FactSummaries.ApplyChanges(_analyzer!.GetFacts(cancellationToken), Facts);
 
+    public IEnumerable<string> GetPathsWithFindings() =>
+        Findings
+            .Concat(DeferredFindings.Select(deferred => deferred.Finding))
+            .SelectMany(finding => finding.Evidence)
+            .Concat(State.SelectMany(state => state.Evidence))
+            .Select(evidence => evidence.At.Path);
+
     /// <summary>Removes findings that other projects refute, including those that depend on the deployment.</summary>
     public void RemoveFindings(Predicate<CodeFinding> isRefuted)
     {
         Findings = Findings.RemoveAll(isRefuted);
         DeferredFindings = DeferredFindings.RemoveAll(deferred => isRefuted(deferred.Finding));
-    }
-
-    /// <summary>
-    /// Removes the findings about clients that no entry point of this program calls, because a shared library can register
-    /// clients for other programs. Call it after the entry points are analyzed.
-    /// </summary>
-    public void RemoveUnusedClientFindings()
-    {
-        if (
-            EntryPointAnalysis.Entries.All(e => e.Kind == EntryKind.Startup)
-            || EntryPointAnalysis.Entries.Any(e => !e.Unknowns.IsEmpty)
-        )
-        {
-            return;
-        }
-
-        var usedDependencyIds = EntryPointAnalysis.Entries.SelectMany(e => e.Needs).Select(n => n.Dependency).ToHashSet();
-        var unusedClientNames = Facts
-            .Clients.Where(c =>
-                c.HasExternalRegistration && !Dependencies.Any(d => d.Name == c.Name && usedDependencyIds.Contains(d.Id))
-            )
-            .Select(c => c.Name)
-            .ToHashSet();
-        Findings = Findings.RemoveAll(f =>
-            f.Properties.TryGetValue("clientName", out var client) && unusedClientNames.Contains(client)
-        );
     }
 }

@@ -47,11 +47,13 @@ public static class Linker
         // A target counts as production if the user selects it explicitly or disables the minimum coverage.
         var isProduction = selection.Stated.IsSpecified || options.Settings.MinimumCoverage <= 0;
         var manifestGaps = isProduction ? [] : manifests.Gaps.Select(selection.DowngradeIfOutOfScope);
+        var mayBeDeployedElsewhere =
+            options.IsFragment || (manifests.Targets.Any(t => t.IsCloud) && !manifests.Targets.Any(t => t.IsStartedByPipeline));
         var analyzedTargets = selection.AnalyzedDeployments.Select(f =>
             targets.Link(f.Target, TargetRole.Analyzed) with
             {
                 UnreadProductionFormat = f.FindUnreadProductionFormat(manifestGaps),
-                IsUnpublished = !isProduction && (f.Target.IsUnpublished || (options.IsFragment && f.IsDevelopmentCompose)),
+                IsUnpublished = !isProduction && (f.Target.IsUnpublished || (mayBeDeployedElsewhere && f.IsDevelopmentCompose)),
             }
         );
         var forwardingTargets = manifests

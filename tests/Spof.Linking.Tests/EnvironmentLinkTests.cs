@@ -33,11 +33,11 @@ public sealed class EnvironmentLinkTests
         Assert.Single(target.Dependencies, d => d.Targets.Contains(Orders.Id)).Strength;
 
     [Theory]
-    [InlineData("ORDERS_URL", "http://orders/api", DependencyStrength.Hard)]
+    [InlineData("ORDERS_URL", "http://orders/api", DependencyStrength.Unknown)]
     [InlineData("OrdersUrlHC", "http://orders/api", DependencyStrength.Soft)]
     [InlineData("ORDERS_URL", "http://orders/hc", DependencyStrength.Soft)]
     [InlineData("HealthChecksUI__HealthChecks__0__Uri", "http://orders/status", DependencyStrength.Soft)]
-    [InlineData("HealthRecords__Url", "http://orders/records", DependencyStrength.Hard)]
+    [InlineData("HealthRecords__Url", "http://orders/records", DependencyStrength.Unknown)]
     public void A_health_check_of_another_service_is_a_soft_dependency(string key, string value, DependencyStrength expected) =>
         Assert.Equal(expected, GetStrength(LinkWithVariable(TestModels.CreateSetting(key, value), projects: Front)));
 
@@ -95,7 +95,7 @@ public sealed class EnvironmentLinkTests
     [Theory]
     [InlineData("datalust/seq:2024", DependencyStrength.Soft)]
     [InlineData("otel/opentelemetry-collector-contrib:0.100.0", DependencyStrength.Soft)]
-    [InlineData("acme/seqs:1", DependencyStrength.Hard)]
+    [InlineData("acme/seqs:1", DependencyStrength.Unknown)]
     public void A_log_or_trace_collector_is_not_a_hard_dependency(string image, DependencyStrength expected) =>
         Assert.Equal(
             expected,
@@ -126,10 +126,7 @@ public sealed class EnvironmentLinkTests
                 )
             );
 
-        var target = TestModels.Link(
-            TestModels.CreateCluster([.. fronts, orders], [TestModels.CreateService("orders", orders)]),
-            Front
-        );
+        var target = TestModels.Link(TestModels.CreateCluster([.. fronts, orders], [TestModels.CreateService("orders", orders)]));
 
         var edges = target.Dependencies.Where(d => d.Targets.Contains(orders.Id)).ToArray();
         Assert.Equal(takers, edges.Length);
@@ -145,15 +142,14 @@ public sealed class EnvironmentLinkTests
     }
 
     [Theory]
-    [InlineData(0, 0, false, DependencyStrength.Unknown)]
-    [InlineData(1, 0, false, DependencyStrength.Hard)] // a call that nobody understood may use it
-    [InlineData(0, 1, false, DependencyStrength.Hard)] // so may a package
-    [InlineData(0, 0, true, DependencyStrength.Hard)] // and it may be the address that was not found
+    [InlineData(0, 0, false)]
+    [InlineData(1, 0, false)]
+    [InlineData(0, 1, false)]
+    [InlineData(0, 0, true)]
     public void A_variable_that_the_analyzed_code_does_not_use_has_unknown_strength(
         int unknownCalls,
         int packagesMissing,
-        bool lacksAddress,
-        DependencyStrength expected
+        bool lacksAddress
     )
     {
         var orders = Orders with { Containers = [TestModels.CreateContainer("orders", "acme/orders:1")] };
@@ -180,7 +176,7 @@ public sealed class EnvironmentLinkTests
             project
         );
 
-        Assert.Equal(expected, GetStrength(target));
+        Assert.Equal(DependencyStrength.Unknown, GetStrength(target));
     }
 
     [Theory]

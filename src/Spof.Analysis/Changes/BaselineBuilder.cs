@@ -84,8 +84,27 @@ public static class BaselineBuilder
             )
             {
                 DependencyCount = int.TryParse(checkedDependencies, out var count) ? count : containerCount,
+                StateCount = int.TryParse(
+                    finding.Properties.GetValueOrDefault(InMemoryStateRule.StateCountProperty),
+                    out var stores
+                )
+                    ? stores
+                    : null,
+                Client = IdentifyClient(finding),
             };
         }
+    }
+
+    private static string? IdentifyClient(Finding finding)
+    {
+        var properties = finding.Properties;
+        var destination = properties.GetValueOrDefault("configKey")
+            ?? properties.GetValueOrDefault("host")
+            ?? properties.GetValueOrDefault("service")
+            ?? finding.PrimaryEvidence?.At.Path;
+        return properties.ContainsKey("clientName") && properties.TryGetValue("project", out var project)
+            ? $"{project} {destination}"
+            : null;
     }
 
     private static BaselineTarget DescribeTarget(DeploymentTarget target) =>

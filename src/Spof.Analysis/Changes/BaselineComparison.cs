@@ -141,6 +141,8 @@ public sealed class BaselineComparison
         var matchedFingerprints = baselineByFingerprint.Values.Select(f => f.Fingerprint);
         var goneFindings = _baseline.Findings.ExceptBy(matchedFingerprints, f => f.Fingerprint).OrderByDescending(f => f.Level);
 
+        newErrorGaps = newErrorGaps.AddRange(FindHidingRequiredValues(goneFindings.Any()));
+
         // Components declared in an unreadable file would wrongly appear to be removed.
         var findingsAboutChange = newErrorGaps.IsEmpty
             ? ChangeFindings.Find(_current.System, _baseline, changes, goneFindings.Select(f => f.RuleId).ToHashSet())
@@ -187,6 +189,24 @@ public sealed class BaselineComparison
             && (finding.Acceptance is null || finding.IsAccepted);
     }
 
+    /// <summary>
+    /// Returns the values that a chart requires and newly lacks, if the result has lost something. Otherwise, such a value is
+    /// usually a new secret that the pipeline supplies.
+    /// </summary>
+    private IEnumerable<Gap> FindHidingRequiredValues(bool isFindingGone)
+    {
+        var missing = _current
+            .System.Gaps.Where(gap => gap.IsRequiredValue)
+            .ExceptBy(_baseline.Unread, gap => gap.Reason)
+            .ToList();
+        return missing.Count > 0 && (isFindingGone || CountFacts(BaselineBuilder.Build(_current)) < CountFacts(_baseline))
+            ? missing
+            : [];
+
+        static int CountFacts(Baseline state) =>
+            state.Components.Sum(c => 1 + c.Projects.Length + c.Dependencies - c.AssumedDependencies);
+    }
+
     private IEnumerable<string> FindUnreadEdits() =>
         _baseline.UnreadHashes is { } known
             ? BaselineBuilder
@@ -228,8 +248,8 @@ public sealed class BaselineComparison
     }
 
     /// <summary>
-    /// Maps the fingerprint of each current finding to its baseline finding. Fingerprints change when a folder or namespace is
-    /// renamed, so the remaining findings are matched by rule and name when that is unambiguous.
+    /// Maps the fingerprint of each current finding to its baseline finding. Fingerprints change when a folder, namespace or
+    /// client is renamed, so the remaining findings are matched by rule and name or destination when that is unambiguous.
     /// </summary>
     private Dictionary<string, BaselineFinding> MatchBaselineFindings()
     {
@@ -239,10 +259,12 @@ public sealed class BaselineComparison
             .ToDictionary(f => f.Fingerprint, StringComparer.Ordinal);
         var retainedTargetIds = _baseline.EntryPoints.Select(e => (string?)e.TargetId).Where(_targetIds.Contains).ToHashSet();
         var unmatchedBaselineFindings = _baseline
-            .Findings.Where(f => f.TargetId is not null && !_currentFindingsByFingerprint.ContainsKey(f.Fingerprint))
+            .Findings.Where(f =>
+                (f.TargetId ?? f.Client) is not null && !_currentFindingsByFingerprint.ContainsKey(f.Fingerprint)
+            )
             .ToLookup(GetFallbackMatchKey);
         var unmatchedCurrentFindings = _currentFindingsByFingerprint
-            .Values.Where(f => f.TargetId is not null && !baselineByFingerprint.ContainsKey(f.Fingerprint))
+            .Values.Where(f => (f.TargetId ?? f.Client) is not null && !baselineByFingerprint.ContainsKey(f.Fingerprint))
             .ToLookup(GetFallbackMatchKey);
         foreach (var currentGroup in unmatchedCurrentFindings)
         {
@@ -273,7 +295,7 @@ public sealed class BaselineComparison
             var isNamedAfterTarget =
                 finding.Class == FailureClass.Host
                 && finding.TargetId!.EndsWith($":{finding.NodeName}", StringComparison.Ordinal);
-            return (finding.RuleId, isNamedAfterTarget ? null : finding.NodeName, finding.Class, target);
+            return (finding.RuleId, isNamedAfterTarget ? null : finding.Client ?? finding.NodeName, finding.Class, target);
         }
     }
 
@@ -317,6 +339,7 @@ public sealed class BaselineComparison
             || affectsMoreEntryPoints
             || hasFewerInstances
             || current.DependencyCount > before.DependencyCount
+            || current.StateCount > (before.StateCount ?? 0)
         )
         {
             return FindingChangeKind.Worse;

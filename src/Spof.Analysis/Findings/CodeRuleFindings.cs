@@ -44,10 +44,15 @@ internal static class CodeRuleFindings
         }
 
         unmerged = unmerged.ConvertAll(code =>
-            mergedStates.Contains((code.RuleId, code.ProjectId)) ? code with { Mitigation = RepeatedStateReason } : code
+            mergedStates.Contains((code.RuleId, code.ProjectId)) && !code.Properties.ContainsKey("isLive")
+                ? code with
+                {
+                    Mitigation = RepeatedStateReason,
+                }
+                : code
         );
 
-        return findings.Concat(CreateStandaloneFindings(unmerged, new CodeFindingMitigations(system)));
+        return findings.Concat(CreateStandaloneFindings(unmerged, system));
 
         bool IsMinorThirdPartyAddress(CodeFinding code) =>
             code.Properties.ContainsKey("thirdPartyAddress")
@@ -114,18 +119,52 @@ internal static class CodeRuleFindings
     public static IEnumerable<string> GetThirdPartyIds(CodeFinding code) =>
         code.Properties.TryGetValue("host", out var host) ? [code.NodeId, NodeId.FormatHost(host)] : [code.NodeId];
 
-    private static IEnumerable<Finding> CreateStandaloneFindings(List<CodeFinding> findings, CodeFindingMitigations mitigations)
+    private static IEnumerable<Finding> CreateStandaloneFindings(List<CodeFinding> findings, SystemModel system)
     {
+        var witnesses = new CodeWitnesses(system);
+        var mitigations = new CodeFindingMitigations(system, witnesses);
         var groups = findings
             .GroupBy(f => (f.RuleId, GetSubjectId(f), f.ProjectId))
             .Select(g => g.OrderBy(f => f.Evidence.FirstOrDefault()?.At).ThenBy(f => f.Message, StringComparer.Ordinal));
         foreach (var group in groups)
         {
             var number = 0;
-            foreach (var finding in group.GroupBy(f => (f.Message, f.Level, f.Stated)).Select(CombineLocations))
+            foreach (var same in group.GroupBy(f => (f.Message, f.Level, f.Stated)))
             {
-                yield return CreateFinding(finding, SeverityPolicy.Decide(finding, mitigations), ++number);
+                var finding = CombineLocations(same);
+                var witness = same.Select(witnesses.Find).MinBy(candidate => candidate?.Verdict);
+                yield return AddWitness(
+                    CreateFinding(finding, SeverityPolicy.Decide(finding, witness, mitigations), ++number),
+                    witness
+                );
             }
+        }
+    }
+
+    private static Finding AddWitness(Finding finding, CodeWitness? witness) =>
+        witness is null
+            ? finding
+            : finding with
+            {
+                CallPath = witness.CallPath,
+                Rank = finding.Rank + (witness.CallPath is null ? 0 : FindingRanks.ConfirmationPoints),
+                Unknowns = [.. ListUnknowns(witness)],
+                Properties = finding.Properties.SetItem("callGraph", witness.Verdict.ToString().ToLowerInvariant()),
+            };
+
+    private static IEnumerable<UnknownFact> ListUnknowns(CodeWitness witness)
+    {
+        if (witness.Verdict == WitnessVerdict.Unconfirmed)
+        {
+            yield return new("affected routes", witness.Reason);
+        }
+
+        if (!witness.IsRefuted && !witness.UnreadPackages.IsEmpty)
+        {
+            yield return new(
+                "retries that a package adds",
+                $"the scan could not read {Phrases.FormatList(witness.UnreadPackages, maxShown: 3)}"
+            );
         }
     }
 

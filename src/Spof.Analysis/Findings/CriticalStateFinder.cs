@@ -27,7 +27,7 @@ internal sealed class CriticalStateFinder(IEnumerable<CodeProject> projects)
                     s.IsCritical
                     && (s.RegisteredBy.IsEmpty || projectsWithReferences.Any(p => s.RegisteredBy.Contains(p.AssemblyName)))
                 )
-                .DistinctBy(s => s.Id),
+                .DistinctBy(s => (s.Id, s.Name)),
         ];
     }
 

@@ -16,9 +16,10 @@ internal static class DeploymentFindingRefiner
             return system;
         }
 
+        var witnesses = new CodeWitnesses(system);
         return system with
         {
-            Targets = [.. system.Targets.Select(target => AddScaleOutBlockers(target, system))],
+            Targets = [.. system.Targets.Select(target => AddScaleOutBlockers(target, system, witnesses))],
             CodeFindings = [.. RefineFindings(system).Where(finding => !HasDeclaredFallback(finding, system))],
             ProgramDeployments = [],
             IdsWithDeclaredFallback = [],
@@ -68,7 +69,7 @@ internal static class DeploymentFindingRefiner
         return findingsFromCodeAlone.Concat(refined.DistinctBy(GetFindingKey));
     }
 
-    private static DeploymentTarget AddScaleOutBlockers(DeploymentTarget target, SystemModel system)
+    private static DeploymentTarget AddScaleOutBlockers(DeploymentTarget target, SystemModel system, CodeWitnesses witnesses)
     {
         var reported = system.CodeFindings.ToLookup(GetFindingKey);
         var blockers =
@@ -77,6 +78,7 @@ internal static class DeploymentFindingRefiner
             from configured in program.Findings
             where configured.Deferred is { WithSeveralInstances: not null, Finding.Stated: null }
             let finding = configured.Deferred.Finding
+            where witnesses.Find(finding) is not { IsRefuted: true }
             where
                 RefineFinding(configured, reported[GetFindingKey(finding)].FirstOrDefault(), program, minInstances: 2)
                     is { IsReplicated: true }
@@ -104,6 +106,7 @@ internal static class DeploymentFindingRefiner
             RuleIds.InMemorySession => new("the in-memory cache"),
             RuleIds.LocalDataProtectionKeys => new("the Data Protection keys"),
             RuleIds.MissingBackplane => new("the SignalR messages"),
+            RuleIds.CriticalState => new($"the messages for {type}"),
             RuleIds.InMemoryJobStore => new("the job schedule"),
             RuleIds.JobWithoutLeader => new(type, IsTimer: true),
             RuleIds.LocalFileStorage => new("the local files"),
@@ -228,7 +231,9 @@ internal static class DeploymentFindingRefiner
     {
         if (path is null)
         {
-            var isSingleHub = finding.RuleId == RuleIds.MissingBackplane && program.Component?.Instances.Max == 1;
+            var isSingleHub =
+                (finding.RuleId == RuleIds.MissingBackplane || finding.Properties.ContainsKey("isLive"))
+                && program.Component?.Instances.Max == 1;
             return isSingleHub ? "a single instance needs no backplane" : null;
         }
 

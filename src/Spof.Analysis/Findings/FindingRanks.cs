@@ -7,6 +7,9 @@ namespace Spof.Analysis.Findings;
 /// </summary>
 internal static class FindingRanks
 {
+    /// <summary>The points for a code finding that the call graph confirms. They exceed any difference in confidence.</summary>
+    public const double ConfirmationPoints = 4;
+
     public static double RankSystemFinding(
         FindingLevel severity,
         int tier,

@@ -14,6 +14,11 @@ internal sealed class InMemoryStateRule : ISystemRule
     /// <summary>The finding property that names the state that is kept in memory.</summary>
     public const string HeldStateProperty = "held";
 
+    /// <summary>The finding property that has the number of stores in memory.</summary>
+    public const string StateCountProperty = "heldCount";
+
+    private const string ShortLivedReason = "the state of the only instance expires within minutes";
+
     private readonly TargetAnalysis _analysis;
     private readonly DeploymentTarget _target;
     private readonly CriticalStateFinder _state;
@@ -44,7 +49,11 @@ internal sealed class InMemoryStateRule : ISystemRule
     public static IEnumerable<Finding> MergeWithSingleInstanceFindings(IReadOnlyCollection<Finding> findings)
     {
         var stateFindingsByNode = findings
-            .Where(f => f.RuleId == RuleIds.StateBlocksScaleOut && f.Properties["instances"] == "1")
+            .Where(f =>
+                f.RuleId == RuleIds.StateBlocksScaleOut
+                && f.Properties["instances"] == "1"
+                && !f.LevelReasons.Contains(ShortLivedReason)
+            )
             .ToDictionary(f => f.NodeId, StringComparer.Ordinal);
         var singleInstanceFindings = findings
             .Where(f =>
@@ -63,8 +72,20 @@ internal sealed class InMemoryStateRule : ISystemRule
         {
             Message = $"'{singleInstance.NodeName}' runs 1 instance and keeps state in memory.",
             Chain = [.. state.Chain.Concat(singleInstance.Chain).Distinct().OrderBy(e => e.Layer)],
-            Properties = singleInstance.Properties.SetItem(HeldStateProperty, state.Properties[HeldStateProperty]),
+            Properties = singleInstance
+                .Properties.SetItem(HeldStateProperty, state.Properties[HeldStateProperty])
+                .SetItem(StateCountProperty, state.Properties[StateCountProperty]),
         };
+
+    private static string DescribeProblem(Component component, StateHolder state, bool mayRunSeveralInstances)
+    {
+        var problem = mayRunSeveralInstances
+            ? $"'{component.Name}' runs {component.Instances} instances with in-memory state. Their results differ, and a failure loses"
+            : $"'{component.Name}' keeps state in memory. It cannot scale out, and a restart loses";
+        return state is { Writer: { } writer, Reader: { } reader }
+            ? $"{problem} what {writer} stores for {reader}."
+            : $"{problem} data.";
+    }
 
     private Finding CreateFinding(int componentIndex, Component component, StateHolder[] holders)
     {
@@ -81,14 +102,13 @@ internal sealed class InMemoryStateRule : ISystemRule
             .ToImmutableArray();
         var confidence = ConfidenceCalculator.GetChainConfidence(evidence);
         var mayRunSeveralInstances = component.Instances.Min > 1 || component.Instances.Max > 1;
+        var isLossSmall = component.Instances.Max == 1 && Array.TrueForAll(holders, holder => holder.IsShortLived);
         var names = Messages.FormatNames([.. holders.Select(h => h.Name)]);
         return new FindingDraft
         {
             RuleId = RuleIds.StateBlocksScaleOut,
-            Severity = new(FindingEffect.LostWork),
-            Message = mayRunSeveralInstances
-                ? $"'{component.Name}' runs {component.Instances} instances with in-memory state. Their results differ, and a failure loses data."
-                : $"'{component.Name}' keeps state in memory. It cannot scale out, and a restart loses the state.",
+            Severity = new(FindingEffect.LostWork) { Mitigation = isLossSmall ? ShortLivedReason : null },
+            Message = DescribeProblem(component, holders[0], mayRunSeveralInstances),
             NodeId = component.Id,
             NodeName = component.Name,
             Modes = modes,
@@ -101,6 +121,7 @@ internal sealed class InMemoryStateRule : ISystemRule
             Properties = ImmutableSortedDictionary<string, string>
                 .Empty.Add("class", "dataLoss")
                 .Add(HeldStateProperty, names)
+                .Add(StateCountProperty, $"{holders.Length}")
                 .Add("instances", component.Instances.ToString()),
         }.ToFinding(_analysis);
     }

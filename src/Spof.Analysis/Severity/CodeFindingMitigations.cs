@@ -4,34 +4,22 @@ using Spof.Text;
 namespace Spof.Analysis.Severity;
 
 /// <summary>Finds what limits the harm of a code finding in the scanned system.</summary>
-internal sealed class CodeFindingMitigations(SystemModel system)
+internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses witnesses)
 {
-    private readonly ILookup<string, EntryKind> _callerKindsByDependency = (
-        from target in system.Targets
-        where target is { Role: TargetRole.Analyzed, Kind.HasManifests: true }
-        from id in target.Components.SelectMany(c => c.Projects)
-        join project in system.Projects on id equals project.Id
-        from entry in project.Entries
-        from dependencyUse in entry.Needs
-        select (dependencyUse.Dependency, entry.Kind)
-    )
-        .Distinct()
-        .ToLookup(n => n.Dependency, n => n.Kind, StringComparer.Ordinal);
-
     private readonly HashSet<string> _undeployedProjectIds = FindUndeployedProjectIds(system);
 
     private readonly HashSet<string> _commandLineToolIds = FindCommandLineToolIds(system);
 
     /// <summary>Returns the mitigation as a clause, or null if there is none.</summary>
-    public string? Find(CodeFinding finding) =>
+    public string? Find(CodeFinding finding, CodeWitness? witness) =>
         finding.RuleId switch
         {
             _ when finding.Mitigation is { } mitigation => mitigation,
             _ when _undeployedProjectIds.Contains(finding.ProjectId) => "no program that runs in production contains this code",
             _ when _commandLineToolIds.Contains(finding.ProjectId) => "it is in a command-line tool beside the services",
-            RuleIds.UnprotectedClient when _callerKindsByDependency[finding.NodeId].ToArray() is [EntryKind.Background] =>
-                "only background work calls it",
-            RuleIds.UnprotectedClient when IsMarginalClient(finding) => MarginalUse.Reason,
+            RuleIds.UnprotectedClient
+                when MarginalUse.IsMarginal(finding.Properties.GetValueOrDefault("category"), [.. witness!.EntryCounts])
+                    && !new NodeId(finding.NodeId).IsHost => MarginalUse.Reason,
             RuleIds.UnprotectedClient when FindUnreadServiceDefaults(finding) is { } package =>
                 $"the package {package} was not read, and may add resilience to all clients",
             RuleIds.DatabaseWithoutRetry when IsRepeatedInProject(finding) =>
@@ -81,18 +69,6 @@ internal sealed class CodeFindingMitigations(SystemModel system)
             system.Projects.Where(p => ids.Contains(p.Id)).SelectMany(references.GetProjectAndReferences).Select(p => p.Id);
     }
 
-    private bool IsMarginalClient(CodeFinding finding)
-    {
-        var uses =
-            from program in system.AnalyzedTargets.SelectMany(target => target.Programs)
-            let requiring = program.Entries.Count(entry => entry.Needs.Any(IsRequiredUse))
-            where requiring > 0
-            select (requiring, program.Entries.Length);
-        return MarginalUse.IsMarginal(finding.Properties.GetValueOrDefault("category"), [.. uses]);
-
-        bool IsRequiredUse(ProgramEntryDependency use) => use.Dependency == finding.NodeId && use.Level > DependencyStrength.Soft;
-    }
-
     /// <summary>
     /// Returns a missing package of service defaults. The Aspire template of that name adds resilience to every HTTP client.
     /// </summary>
@@ -111,6 +87,7 @@ internal sealed class CodeFindingMitigations(SystemModel system)
             (other.RuleId, other.ProjectId, other.Level) == (finding.RuleId, finding.ProjectId, finding.Level)
             && other.Stated is null
             && IsAboutNamedClient(other)
+            && !witnesses.Find(other)!.IsRefuted
         );
 
     /// <summary>
@@ -125,6 +102,7 @@ internal sealed class CodeFindingMitigations(SystemModel system)
             && !_undeployedProjectIds.Contains(other.ProjectId)
             && !_commandLineToolIds.Contains(other.ProjectId)
             && (other.ProjectId == finding.ProjectId || SharesDatabase(finding, other))
+            && !witnesses.Find(other)!.IsRefuted
         );
 
     private bool SharesDatabase(CodeFinding one, CodeFinding other)

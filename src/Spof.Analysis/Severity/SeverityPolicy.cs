@@ -1,3 +1,5 @@
+using Spof.Analysis.Findings;
+
 namespace Spof.Analysis.Severity;
 
 /// <summary>
@@ -22,11 +24,17 @@ internal static class SeverityPolicy
     }
 
     /// <summary>Returns the level of a code finding, which starts with the severity that its analyzer reports.</summary>
-    public static SeverityDecision Decide(CodeFinding finding, CodeFindingMitigations mitigations)
+    public static SeverityDecision Decide(CodeFinding finding, CodeWitness? witness, CodeFindingMitigations mitigations)
     {
         if (finding.Properties.ContainsKey(CodeFinding.ConfiguredSeverityProperty))
         {
             return new(finding.Level, ["an .editorconfig or the project sets this severity"]);
+        }
+
+        var reported = new SeverityDecision(finding.Level, [finding.Caveat ?? "this is the default severity of the rule"]);
+        if (witness is { IsRefuted: true })
+        {
+            return reported.Limit(FindingLevel.Note, witness.Reason);
         }
 
         if (finding.IsReplicated)
@@ -34,8 +42,9 @@ internal static class SeverityPolicy
             return new(FindingLevel.Warning, ["several instances already run"]);
         }
 
-        var reported = new SeverityDecision(finding.Level, [finding.Caveat ?? "this is the default severity of the rule"]);
-        return finding.Level == FindingLevel.Warning ? reported.Limit(FindingLevel.Note, mitigations.Find(finding)) : reported;
+        return finding.Level == FindingLevel.Warning
+            ? reported.Limit(FindingLevel.Note, mitigations.Find(finding, witness))
+            : reported;
     }
 
     /// <summary>

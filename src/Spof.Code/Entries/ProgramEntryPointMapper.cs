@@ -75,6 +75,7 @@ internal static class ProgramEntryPointMapper
                     .OrderBy(entry => entry.Kind)
                     .ThenBy(entry => entry.Name, StringComparer.Ordinal),
             ],
+            ReachedCode = ReachedCodeMapper.Map(graph, results),
             WebServer = new WebServerReader(graph, results).Read(),
             UsesQuorumQueues = MessageFactFinder.HasQuorumQueueRequest(graph),
             Statistics = new(graph.ReachedBodies.Count(), graph.ContextCount, graph.StepCount, graph.FailurePassCount),
@@ -177,7 +178,7 @@ internal static class ProgramEntryPointMapper
             evidencePool.GetEvidence(result.Entry.Location),
             [
                 .. result.UnresolvedCalls.Select(call => new UnknownFact(
-                    "needs",
+                    call.Target == UnresolvedTarget.Any ? "needs" : UnknownFact.PackageCallSubject,
                     call.Reason,
                     evidencePool.GetEvidence(call.Location).At
                 )),

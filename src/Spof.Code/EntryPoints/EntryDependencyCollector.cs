@@ -22,7 +22,7 @@ internal static class EntryDependencyCollector
     {
         var hostCondition = entry.Scope.Graph.HostCondition;
         var candidates = new List<DependencyCandidate>();
-        var unresolved = new List<(string, SyntaxNode)>();
+        var unresolved = new List<(string, SyntaxNode, UnresolvedTarget Target)>();
         var outages = flow.GetOutages(entry.Scope.Node);
         foreach (var pair in outages)
         {
@@ -40,7 +40,7 @@ internal static class EntryDependencyCollector
             }
             else if (pair.Key.MaxStrength == CallDependencyStrength.Unknown && pair.Key.IsFailure)
             {
-                unresolved.Add((pair.Value.Reason!, pair.Value.Path!.Locations.Last()));
+                unresolved.Add((pair.Value.Reason!, pair.Value.Path!.Locations.Last(), pair.Key.Target));
             }
         }
 
@@ -76,6 +76,11 @@ internal static class EntryDependencyCollector
         if (entry.LibraryUses?.Node is { } libraryUses)
         {
             dependencies.AddRange(GetLibraryUses(entry, flow.GetOutages(libraryUses)));
+        }
+
+        if (dependencies.Count > 0)
+        {
+            unresolved.RemoveAll(call => call.Target == UnresolvedTarget.PackageHelper);
         }
 
         var strongestFirst = dependencies
@@ -220,6 +225,11 @@ internal static class EntryDependencyCollector
         if (outage.Effect == Outage.Abandoned)
         {
             return (CallDependencyStrength.Soft, ExceptionFlow.NotAwaitedReason);
+        }
+
+        if (entry.HasErrorResultFilter)
+        {
+            return (CallDependencyStrength.Unknown, "a filter may replace the fallback result with an error");
         }
 
         var exitsWithError = entry.Category == EntryKind.Startup && outage.Effect is Constant { Content: int and not 0 };

@@ -30,6 +30,7 @@ internal static class ProgramAnalysis
         );
         graph.Intrinsics.AddRange([
             views,
+            new MapperIntrinsics(graph),
             new UnregisteredClientIntrinsics(graph),
             new SdkClientIntrinsics(graph),
             new UnmodeledPackageIntrinsics(graph),
@@ -71,8 +72,21 @@ internal static class ProgramAnalysis
             .OfType<EntryPointAnalysisResult>()
             .ToList();
         var timeoutFlow = new ExceptionFlow(graph, OutageExceptions.CreateForTimeout) { IgnoresUnresolvedCalls = true };
-        return results.ConvertAll(result => MarkUnhandledTimeouts(result, timeoutFlow));
+        return results.ConvertAll(result => AddUnresolvedSetup(MarkUnhandledTimeouts(result, timeoutFlow), graph));
     }
+
+    /// <summary>Prevents the claim that startup or a health endpoint has no dependencies, if a missing package may add some.</summary>
+    private static EntryPointAnalysisResult AddUnresolvedSetup(EntryPointAnalysisResult result, CallGraph graph) =>
+        result is { Entry.Category: EntryKind.Startup or EntryKind.Health, Dependencies: [], UnresolvedCalls: [] }
+        && graph.UnresolvedSetupCall is { } call
+            ? result with
+            {
+                UnresolvedCalls =
+                [
+                    ("the setup methods of packages that were not found may add calls", call.Syntax, UnresolvedTarget.Package),
+                ],
+            }
+            : result;
 
     /// <summary>Marks the dependencies whose fallback handles a refused connection, but not a timeout.</summary>
     private static EntryPointAnalysisResult MarkUnhandledTimeouts(EntryPointAnalysisResult result, ExceptionFlow timeoutFlow)

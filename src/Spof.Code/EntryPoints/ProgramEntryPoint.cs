@@ -22,6 +22,9 @@ internal sealed record ProgramEntryPoint(EntryKind Category, string Name, CallSc
     /// <summary>True for a hosted service's <c>StartAsync</c>, which is an entry point only if it leaves work running.</summary>
     public bool IsHostedServiceStart { get; init; }
 
+    /// <summary>True if an MVC filter inspects the result, and can set an error status.</summary>
+    public bool HasErrorResultFilter { get; init; }
+
     /// <summary>The health checks that Aspire integrations add and that a setting can disable.</summary>
     public CallNode? AspireHealthChecks { get; init; }
 
@@ -81,5 +84,5 @@ internal sealed record EntryDependency(
 internal sealed record EntryPointAnalysisResult(
     ProgramEntryPoint Entry,
     IReadOnlyList<EntryDependency> Dependencies,
-    IReadOnlyList<(string Reason, SyntaxNode Location)> UnresolvedCalls
+    IReadOnlyList<(string Reason, SyntaxNode Location, UnresolvedTarget Target)> UnresolvedCalls
 );

@@ -74,6 +74,16 @@ internal static class UnreachedClassEntryPoints
             && (ExcludedBaseTypeNames.Contains(supertype.Name) || mediatorHandlerNames.Exists(supertype.HasName));
     }
 
+    /// <summary>Returns true if a class that has not been evaluated has a base type by which a library could find it.</summary>
+    public static bool MayLibraryCallOtherClasses(CallGraph graph) =>
+        graph.Types.SourceTypes.Any(type =>
+            type.IsConcrete
+            && !graph.ReachedTypes.Contains(type.Definition)
+            && type.Supertypes.Any(supertype =>
+                supertype is { IsSource: false, IsSystem: false } && !ExcludedBaseTypeNames.Contains(supertype.Name)
+            )
+        );
+
     private static bool IsFrameworkSetupCall(EvaluatedCall call) =>
         call.Kind == CallKind.Method
         && LibraryCalls.IsSetupMethodName(call.Name)

@@ -393,7 +393,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
             return false;
         }
 
-        if (BuildsQuery(call) || IsSettingsCall(call, type))
+        if (BuildsQuery(call) || BuildsClient(call) || IsSettingsCall(call, type))
         {
             return true;
         }
@@ -401,6 +401,11 @@ internal sealed class ClientIntrinsics : IIntrinsic
         var libraries = GetLibraries(connection, models);
         return libraries.Any(library => library.LocalMembers.Contains(call.Name) || library.BuilderMembers.Contains(call.Name));
     }
+
+    /// <summary>Returns true for a step of a fluent builder, such as <c>WithCredentials</c> or <c>Build</c>.</summary>
+    private static bool BuildsClient(EvaluatedCall call) =>
+        call is { Callback: null, Name: "Build" or ['W', 'i', 't', 'h', >= 'A' and <= 'Z', ..] }
+        && !TaskIntrinsics.IsAwaited(call.Syntax);
 
     private static bool BuildsQuery(EvaluatedCall call)
     {

@@ -26,10 +26,9 @@ internal sealed class DeadCode(CallGraph graph)
         return !graph.IsStepLimitExceeded
             && isReached.Count > 0
             && !isReached.Contains(true)
-            && !HasRefAliases(location.SourceTree!);
+            && !HasRefAliases(location.SourceTree!.GetRoot());
     }
 
-    // The interpreter does not follow a write through a ref local or a ref return.
-    private static bool HasRefAliases(SyntaxTree tree) =>
-        tree.GetRoot().DescendantNodes().Any(node => node is RefExpressionSyntax);
+    /// <summary>Returns true for code with a ref local or a ref return, because the interpreter does not follow writes through them.</summary>
+    public static bool HasRefAliases(SyntaxNode code) => code.DescendantNodes().Any(node => node is RefExpressionSyntax);
 }

@@ -390,7 +390,10 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
         {
             // The call is unresolved, so it may fail because of an unknown dependency.
             var failure = new ThrownException(ValueList<ClosedType>.Empty, IsOutage: true);
-            var unknownOutage = new Outage(Dependency: null, Route: null, failure, CallDependencyStrength.Unknown);
+            var unknownOutage = new Outage(Dependency: null, Route: null, failure, CallDependencyStrength.Unknown)
+            {
+                Target = edge.Target,
+            };
             return IgnoresUnresolvedCalls ? [] : [new(unknownOutage, new OutageDetails(Condition.True, Path: null, edge.Reason))];
         }
 

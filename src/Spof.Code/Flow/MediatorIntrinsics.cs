@@ -129,7 +129,13 @@ internal sealed class MediatorIntrinsics : IIntrinsic
         var type = (message as Instance)?.Type ?? staticType;
         if (type is not { IsSource: true })
         {
-            if (!call.Name.StartsWith("Publish", StringComparison.Ordinal))
+            var isNotification = call.Name.StartsWith("Publish", StringComparison.Ordinal);
+            if (type is { IsMissing: true } && (message is Instance { IsExact: true } || !isNotification))
+            {
+                scope.AddPackageCall($"the handler of '{type.Name}' may be in a package that was not found");
+            }
+
+            if (!isNotification)
             {
                 scope
                     .WithMaxStrength(CallDependencyStrength.Unknown, UnknownMessageReason)

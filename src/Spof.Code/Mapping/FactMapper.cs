@@ -42,7 +42,7 @@ internal static class FactMapper
                     NodeId.FormatCode(project.LogicalName, s.Owner.Name),
                     s.Memory.Name,
                     s.Memory.Type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat),
-                    s.Evidence.IsCertain,
+                    s.Evidence is { IsCertain: true, IsLive: false },
                     EvidenceMapper.ToEvidence(
                         s.Memory.Location,
                         s.Evidence.Write.GetNameLocation(),
@@ -51,6 +51,10 @@ internal static class FactMapper
                 )
                 {
                     RegisteredBy = [.. s.RegisteringAssemblies],
+                    IsAlternative = s.IsAlternative,
+                    Writer = s.Writer,
+                    Reader = s.Reader,
+                    IsShortLived = s.Evidence.IsShortLived,
                 })
                 .OrderBy(s => s.Name, StringComparer.Ordinal)
                 .ThenBy(s => s.Evidence.Length > 0 ? s.Evidence[0].At : null),

@@ -49,7 +49,6 @@ internal static class FactSummaries
         new(index, client.Name, [.. client.TypeNames], client.Use == ClientUse.UnusedInThisCompilation)
         {
             IsRegistered = client.IsRegistered,
-            HasExternalRegistration = client.ExternalRegistration is not null,
             CallLocations = [.. client.Calls.Select(call => call.Location.ToString())],
         };
 

@@ -34,8 +34,26 @@ public static class ConfiguredPrograms
                     .Select(providers.Apply)
                     .Select(e => ResolveConditionalDependencies(e, configuration)),
             ],
+            ReachedCode = EvaluateConditions(program.ReachedCode, configuration),
             Messages = [.. program.Messages.Select(message => ApplyConfiguredDestinationName(message, configuration))],
         };
+    }
+
+    private static ReachedCode EvaluateConditions(ReachedCode code, EffectiveConfiguration configuration)
+    {
+        return code with
+        {
+            RangesByPath = code.RangesByPath.ToDictionary(file => file.Key, file => ImmutableArray.CreateRange(file.Value, Mark)),
+        };
+
+        CodeRange Mark(CodeRange range) =>
+            range.When is { } when
+                ? range with
+                {
+                    IsDead = !CanAnyConditionHold(when, configuration),
+                    IsSelected = when.Any(condition => FindUnsatisfiedCondition(condition, configuration) is null),
+                }
+                : range;
     }
 
     /// <summary>Returns false if the configuration turns a route, consumer or job off.</summary>
@@ -228,7 +246,8 @@ public static class ConfiguredPrograms
             return configuration.HasUnknownSources ? null : true;
         }
 
-        var mayBeSetElsewhere = configuration.HasUnknownSources || (testsPresence && !configuration.IsComplete);
+        var mayBeInSecretStore = !configuration.IsComplete || Text.Redaction.IsSecretKey(condition.Key);
+        var mayBeSetElsewhere = configuration.HasUnknownSources || (testsPresence && mayBeInSecretStore);
         return mayBeSetElsewhere ? null : false;
     }
 

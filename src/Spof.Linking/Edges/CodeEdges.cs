@@ -262,6 +262,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         {
             From = component.Id,
             CodeDependencyIds = [dependency.Id],
+            Callers = dependency.Callers,
             Targets = linked.Targets,
             Strength = strength,
             Access = dependency.Access,

@@ -17,9 +17,7 @@ internal sealed class EntryDependencyResolver
     private readonly ProgramEntry[] _entries;
     private readonly ILookup<string, (ProgramEntry Entry, ProgramEntryDependency Need)> _usesByDependencyId;
 
-    /// <summary>
-    /// The technologies that routes and jobs call. If there are none, a package or the startup code does all the work.
-    /// </summary>
+    /// <summary>The technologies that routes and jobs call.</summary>
     private readonly HashSet<string> _calledTechnologies;
 
     public EntryDependencyResolver(CodeProject program, IEnumerable<CodeDependency> dependencies)
@@ -165,12 +163,15 @@ internal sealed class EntryDependencyResolver
                 return MarkAsUncalled(dependency);
             }
 
-            return _calledTechnologies.Count == 0 ? dependency : WeakenUnreached(dependency);
+            return hasWorkAfterStartup ? WeakenUnreached(dependency) : dependency;
         }
 
         var (_, strongest) = usesAfterStartup.MaxBy(n => n.Need.Level);
+        var areCallersKnown =
+            IsUsedOnlyByExplicitCalls(dependency) && !Array.Exists(uses, use => use.Entry.Kind == EntryKind.Other);
         return dependency with
         {
+            Callers = areCallersKnown ? ClientCallers.Known : ClientCallers.Any,
             Strength = ToEdgeStrength(strongest.Level),
             Phase = usesAfterStartup.Aggregate(dependency.Phase & UsagePhases.Startup, (sum, n) => sum | GetPhase(n.Entry.Kind)),
             Unknowns = strongest.Level == DependencyStrength.Unknown ? [CreateUnknownStrength(strongest)] : [],
@@ -189,18 +190,23 @@ internal sealed class EntryDependencyResolver
         || (dependency.Strength == DependencyStrength.Unknown && dependency.Technology != TechnologyIds.Grpc);
 
     /// <summary>
-    /// Weakens a dependency that no entry point calls. It becomes soft, or unknown if an unresolved call might still reach it.
+    /// Weakens a dependency that no entry point calls. No route needs it, unless an unresolved call of that route reaches it.
     /// </summary>
     private CodeDependency MarkAsUncalled(CodeDependency dependency)
     {
-        var unresolvedCall = _entries.SelectMany(e => e.Unknowns).FirstOrDefault();
+        var unresolvedCall = _entries.SelectMany(e => e.GetUnresolvedWork()).FirstOrDefault();
         if (unresolvedCall is null)
         {
-            return dependency with { Strength = DependencyStrength.Soft };
+            return dependency with { Strength = DependencyStrength.Soft, Phase = UsagePhases.Background };
         }
 
         var unknownStrength = unresolvedCall with { What = UnknownFact.StrengthSubject };
-        return dependency with { Strength = DependencyStrength.Unknown, Unknowns = [unknownStrength] };
+        return dependency with
+        {
+            Strength = DependencyStrength.Unknown,
+            Callers = ClientCallers.Unresolved,
+            Unknowns = [unknownStrength],
+        };
     }
 
     /// <summary>

@@ -45,6 +45,11 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
                 code.ConsumedKeys.Contains(variable.Key)
                 || code.ConsumedKeys.Contains(key)
                 || ConfigurationKey.IsNonEndpointKey(key)
+                || (
+                    code.HasAllAddresses
+                    && ConfigurationKey.IsLinkOrCallbackKey(key)
+                    && variable.Endpoints is [{ Scheme: "https" }]
+                )
             )
             {
                 continue;
@@ -148,14 +153,9 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
             return;
         }
 
-        var unknownReason = code.FullyAnalyzedProjectName is { } project
-            ? $"no known call of '{project}' uses '{variable.Key}'"
+        var unknownReason = code.HasProject
+            ? $"no known call of '{code.FullyAnalyzedProjectName ?? component.Name}' uses '{variable.Key}'"
             : FindUnknownStrengthReason(variable, linked);
-        if (unknownReason is null && MayBeUsedOnlyForHyperlinks(variable, code, linked))
-        {
-            unknownReason = $"all clients in '{component.Name}' have an address, so '{variable.Key}' may be used only for links";
-        }
-
         var isProxy = component.Kind is ComponentKind.Gateway or ComponentKind.LoadBalancer;
         var isCalledByUnreadCode = !code.HasProject && !isProxy && !IsStoreAddress(endpoints, linked);
         if (isCalledByUnreadCode && ConfigurationKey.IsLinkOrCallbackKey(variable.Key))
@@ -210,11 +210,6 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
             hosts.Find(word, workload.Scope) is not null || (ConfigurationKey.IsHostKey(variable.Key) && IsHostName(word));
         return isHost ? [new EndpointAddress(word.ToLowerInvariant())] : [];
     }
-
-    private bool MayBeUsedOnlyForHyperlinks(Setting variable, ContainerCodeSummary code, LinkedAddress linked) =>
-        code.HasAllAddresses
-        && !variable.Key.StartsWith("services__", StringComparison.OrdinalIgnoreCase)
-        && linked.Targets.All(id => !graph.FindComponent(id)!.Projects.IsEmpty);
 
     /// <summary>Returns true if the word can only be a host name, not a bind address, a number or a Boolean.</summary>
     private static bool IsHostName(string word) =>

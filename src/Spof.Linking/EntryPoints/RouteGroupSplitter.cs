@@ -278,7 +278,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
             route.Needs.Select(n =>
                 $"{n.Dependency}\0{(int)n.Level}\0{n.Route}\0{n.IsFireAndForget}{n.IsForwarded}{n.FailsOnTimeout}{n.Access}{n.TakesLock}"
             )
-        ) + (route.Unknowns.IsEmpty ? "" : "?");
+        ) + string.Concat(route.Unknowns.Select(call => call.What));
 
     public static bool IsRequestHandler(ProgramEntry entry) =>
         entry.Kind is EntryKind.Route or EntryKind.GrpcMethod or EntryKind.HubMethod or EntryKind.Other;
@@ -315,8 +315,13 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         [
             .. graph
                 .GetDependencies(program.Id)
-                .Where(d => (d.Phase & phase) != 0 && d.CodeDependencyIds.Any(usedDependencyIds.Contains)),
+                .Where(d =>
+                    (d.Phase & phase) != 0 && (d.CodeDependencyIds.Any(usedDependencyIds.Contains) || MayBeUnresolvedCall(d))
+                ),
         ];
+
+        bool MayBeUnresolvedCall(Dependency edge) =>
+            edge.Callers == ClientCallers.Unresolved && entries.Any(entry => !entry.Unknowns.IsEmpty);
     }
 
     private static HashSet<string> GetDependencyIds(
@@ -365,7 +370,12 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
 
         if (uses.Length == 0)
         {
-            if (route.Unknowns is not [var unresolvedCall, ..])
+            if (
+                route.Unknowns.FirstOrDefault(call =>
+                    call.What != UnknownFact.PackageCallSubject || edge.Callers != ClientCallers.Known
+                )
+                is not { } unresolvedCall
+            )
             {
                 return [];
             }

@@ -27,6 +27,7 @@ internal sealed class UnresolvedCalls
                         From = clients.Key.From,
                         Targets = [placeholder],
                         CodeDependencyIds = [client.Id],
+                        Callers = client.Callers,
                         Strength = client.AlternativeTo.IsEmpty ? CodeEdges.GetStrength(client) : DependencyStrength.Soft,
                         Phase = client.Phase,
                     }

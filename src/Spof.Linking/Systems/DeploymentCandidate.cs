@@ -225,7 +225,7 @@ internal sealed class DeploymentCandidate
     private int CountDevelopmentContainers() =>
         Target
             .Workloads.SelectMany(w => w.Containers)
-            .Count(c => new EffectiveConfiguration([], c, null).Environment == "Development");
+            .Count(c => EnvironmentNames.AreEquivalent(new EffectiveConfiguration([], c, null).Environment, "Development"));
 
     private bool IsOnManagedPlatform =>
         Target.Workloads.Any(w => w is { Containers.IsEmpty: false, Cloud.IsVirtualMachine: false });

@@ -80,6 +80,9 @@ internal sealed record ParameterSet(string? Variant, params IReadOnlyList<string
     /// <summary>Gets the names of the pipelines and scripts that deploy with this set, and do not only preview it.</summary>
     public IReadOnlyList<string> Pipelines { get; init; } = [];
 
+    /// <summary>Gets whether a pipeline takes the only parameter file from a secret, which can override any default.</summary>
+    public bool HasSecretFile { get; init; }
+
     /// <summary>Gets the Terraform workspace that a pipeline selects, or null.</summary>
     public string? Workspace { get; init; }
 
@@ -298,6 +301,15 @@ internal sealed partial class CloudDeployment(
     /// </summary>
     public Value ResolveDefaultValue(string name, Value defaultValue)
     {
+        if (parameters.HasSecretFile && !defaultValue.IsNull && !GetEnvironmentParameterRegex().IsMatch(name))
+        {
+            return evaluation.Symbols.GetOrCreateUnknown(
+                $"secret file {name}",
+                $"a secret of the pipeline may set '{name}'",
+                name
+            );
+        }
+
         var isEnvironmentChosen =
             (parameters.Variant is not null && (parameters.Paths.Count > 0 || !NamesAnalyzedEnvironment))
             || root.ExplicitParameterFiles is not null

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Spof.Manifests.Containers;
 using Spof.Manifests.Expressions;
 using Spof.Manifests.Pipelines;
 using Spof.Manifests.Scanning;
@@ -12,6 +13,8 @@ internal sealed partial class PipelineParameterReader(IReadOnlyList<CloudRootMod
 {
     private readonly Dictionary<PipelineJob, string> _selectedWorkspaces = [];
     private readonly Dictionary<CloudRootModule, HashSet<string>> _declaredNames = [];
+    private readonly List<(PipelineJob Job, string Name)> _secretFiles = [];
+    private bool _isSecretPiped;
 
     /// <summary>Returns one set for each deploy command, in the order in which the commands run.</summary>
     public ILookup<CloudRootModule, ParameterSet> ReadParameterSets() =>
@@ -30,6 +33,7 @@ internal sealed partial class PipelineParameterReader(IReadOnlyList<CloudRootMod
             _selectedWorkspaces[step.Job] = workspace;
         }
 
+        RecordSecretFile(step);
         if (DeployCommand.Parse(step) is not { } command)
         {
             return [];
@@ -37,6 +41,17 @@ internal sealed partial class PipelineParameterReader(IReadOnlyList<CloudRootMod
 
         var set = CreateParameterSet(step, command);
         return FindRoot(step, command, set) is { } root ? [(root, set)] : [];
+    }
+
+    /// <summary>Records the file to which a command writes a secret, directly or through a decoder.</summary>
+    private void RecordSecretFile(PipelineStep step)
+    {
+        var writesSecret = _isSecretPiped || (step.Words is ["echo" or "printf", .., var text] && PipelineTokens.IsSecret(text));
+        _isSecretPiped = writesSecret && step.Streams.Output == CommandStreams.Pipe;
+        if (writesSecret && step.Streams.Output is { } path and not CommandStreams.Pipe)
+        {
+            _secretFiles.Add((step.Job, RepositoryPath.GetFileName(path)));
+        }
     }
 
     private ParameterSet CreateParameterSet(PipelineStep step, DeployCommand command)
@@ -66,9 +81,17 @@ internal sealed partial class PipelineParameterReader(IReadOnlyList<CloudRootMod
         {
             Assignments = [.. assignments.Select(text => new Value(text, step.At))],
             Workspace = workspace is not null && PipelineTokens.IsKnown(workspace) ? workspace : null,
+            HasSecretFile = !paths.Any() && (files.Any(PipelineTokens.IsSecret) || _secretFiles.Exists(IsPassed)),
             Steps = [step],
             Pipelines = command.IsPreview ? [] : [step.Job.IsManual ? $"{step.Job.Pipeline} {step.Job.Name}" : step.Job.Pipeline],
         };
+
+        bool IsPassed((PipelineJob Job, string Name) secret) =>
+            secret.Job == step.Job
+            && (
+                files.Any(file => RepositoryPath.GetFileName(file.TrimStart('@')) == secret.Name)
+                || secret.Name.Contains(".tfvars", StringComparison.Ordinal)
+            );
     }
 
     private string? FindPath(PipelineStep step, string path) =>

@@ -1,4 +1,5 @@
 using Spof.Manifests.EnvFiles;
+using Spof.Manifests.Pipelines;
 using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Compose;
@@ -14,6 +15,7 @@ internal sealed class ComposeVariables(ManifestScanContext scanContext)
     private readonly Dictionary<string, IReadOnlyDictionary<string, EnvVariable>> _byFolder = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<string>> _envFiles = new(StringComparer.Ordinal);
     private IReadOnlyDictionary<string, EnvVariable>? _projectVariables;
+    private List<PipelineStep>? _startCommands;
 
     /// <summary>Reads the variables of the project's own folder.</summary>
     public void LoadProjectVariables(string folder) => _projectVariables = GetFolderVariables(folder);
@@ -23,7 +25,23 @@ internal sealed class ComposeVariables(ManifestScanContext scanContext)
 
     /// <summary>Returns the variable as seen by a file in the given folder, or null if it is not set.</summary>
     public EnvVariable? Find(string name, string folder) =>
-        _projectVariables?.GetValueOrDefault(name) ?? GetFolderVariables(folder).GetValueOrDefault(name);
+        FindPipelineSecret(name)
+        ?? _projectVariables?.GetValueOrDefault(name)
+        ?? GetFolderVariables(folder).GetValueOrDefault(name);
+
+    /// <summary>Returns a variable that a pipeline sets from a secret. It overrides the env files and any default.</summary>
+    private EnvVariable? FindPipelineSecret(string name)
+    {
+        _startCommands ??=
+        [
+            .. scanContext.Pipelines.Steps.Where(step =>
+                DeployedComposeFiles.IsStartCommand(step) && step.Job.MayDeployTo(scanContext.Environment)
+            ),
+        ];
+        return _startCommands.Find(step => PipelineTokens.IsSecret(step.Variables.GetValueOrDefault(name, ""))) is { } setter
+            ? new(name, $"${{{name}}}", $"a secret of the pipeline sets '{name}'", ComposeContext.CreateEvidence(setter.At, name))
+            : null;
+    }
 
     private IReadOnlyDictionary<string, EnvVariable> GetFolderVariables(string folder)
     {

@@ -50,6 +50,6 @@ internal static class DeployedComposeFiles
         return isSshTask ? step.FindInput("script", "inline", "commands", "command") : null;
     }
 
-    private static bool IsStartCommand(PipelineStep step) =>
+    public static bool IsStartCommand(PipelineStep step) =>
         step.Words is ["docker" or "docker-compose", ..] && step.Words.Any(word => word is "up" or "deploy");
 }

@@ -85,6 +85,11 @@ internal sealed class ContainerEnvironmentReader(ConfigurationValueLookup config
 
     private void ReadEnvFromSource(YamlNode source)
     {
+        if (source is EvaluatedScalar { Unknown: { } unknown })
+        {
+            _unknowns.Add(new UnknownFact(UnknownFact.EnvironmentSubject, unknown.Reason, source.At));
+        }
+
         var prefix = source["prefix"]?.Text ?? "";
         foreach (var (field, kind) in ((string, string)[])[("configMapRef", "ConfigMap"), ("secretRef", "Secret")])
         {

@@ -35,6 +35,10 @@ internal static partial class PipelineTokens
 
     public static bool IsKnown(string text) => !text.Contains("${", StringComparison.Ordinal);
 
+    /// <summary>Returns true if the whole text comes from a secret of the pipeline.</summary>
+    public static bool IsSecret(string text) =>
+        text.StartsWith("${secrets.", StringComparison.Ordinal) && Replace(text, "").Length == 0;
+
     public static IEnumerable<string> GetNames(string text) => GetTokenRegex().Matches(text).Select(m => m.Groups[1].Value);
 
     public static string Replace(string text, string replacement) => GetTokenRegex().Replace(text, _ => replacement);

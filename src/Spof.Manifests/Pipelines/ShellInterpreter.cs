@@ -170,7 +170,11 @@ internal sealed partial class ShellInterpreter
 
         switch (program.Split('(')[0].ToLowerInvariant())
         {
-            case "echo" or "printf" or "write-host" or "write-output":
+            // A command that prints only a secret is a step, because it can create a parameter file.
+            case "echo"
+            or "printf"
+            or "write-host"
+            or "write-output" when !PipelineTokens.IsSecret(arguments.LastOrDefault() ?? ""):
                 Export(string.Join(' ', arguments), allWords[^1]);
                 break;
             case "pushd" or "push-location":

@@ -70,6 +70,16 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
     /// </summary>
     public Dictionary<SourcePosition, string> MissingRequiredValues { get; } = [];
 
+    /// <summary>The names of the charts that are missing. Their named templates and default values are unknown, and no errors.</summary>
+    public HashSet<string> MissingCharts { get; } = [];
+
+    /// <summary>The first undefined template that the last rendering has called, as the error that Helm reports; or null.</summary>
+    public EvaluationException? UndefinedTemplate { get; private set; }
+
+    /// <summary>The value of a template or default of a missing chart.</summary>
+    public static Value MissingChartValue { get; } =
+        new((object)UnknownValueInfo.PlaceholderText) { Unknown = new("it comes from a chart that is not in the scanned files") };
+
     /// <summary>Returns whether a message says that a template calls a named template that is not defined.</summary>
     public static bool IsAboutUndefinedTemplate(string message) =>
         message.Contains("no template", StringComparison.Ordinal)
@@ -107,6 +117,7 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
         _includeDepth = 0;
         _expressionDepth = 0;
         _unknownCondition = null;
+        UndefinedTemplate = null;
         _isInTemplateFromValue = false;
         _isRenderingSecret = isSecret;
         _isGuardedByMissingValue = false;
@@ -425,14 +436,17 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
                     ?? CallHelmValuesMethod(call.Name, target)
                 ).WithUnknownReason(target.Unknown),
                 ({ Unknown: not null }, _, _) => target,
+                ({ IsNull: true }, _, _) when IsValueOfMissingChart(call.Target) => Value.Null.WithUnknownReason(
+                    MissingChartValue.Unknown
+                ),
                 ({ IsNull: true }, _, _) => call.Target is TemplateExpression.Call
                     ? throw new EvaluationException($"nil pointer evaluating interface {{}}.{MaskIfSecret(call.Name)}")
                     : target,
                 (not null, _, _) => throw new EvaluationException(
                     $"can't evaluate field {MaskIfSecret(call.Name)} in type {target.GetGoKind()}"
                 ),
-                (_, "include", [var name, _]) when !_templates.ContainsKey(name.Text ?? "") => throw new EvaluationException(
-                    $"no template \"{GetRedactedMessage(call.Arguments[0])}\" is defined"
+                (_, "include", [var name, _]) when !_templates.ContainsKey(name.Text ?? "") => RecordUndefinedTemplate(
+                    call.Arguments[0]
                 ),
                 (_, "include", [var name, var data]) => IncludeTemplate(name.Text ?? "", data),
                 (_, "tpl", [var text, var data]) => ExpandTemplateText(text, data, isFromValue: true),
@@ -456,6 +470,22 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
             "YAML" => _functions.Call("toYaml", [map]).Text + "\n",
             _ => Value.Null,
         };
+
+    private bool IsValueOfMissingChart(TemplateExpression? path) =>
+        path is TemplateExpression.Call field && (MissingCharts.Contains(field.Name) || IsValueOfMissingChart(field.Target));
+
+    private Value RecordUndefinedTemplate(TemplateExpression name)
+    {
+        if (MissingCharts.Count == 0 || _isInTemplateFromValue)
+        {
+            throw new EvaluationException(FormatMessage());
+        }
+
+        UndefinedTemplate ??= new(FormatMessage(), CurrentPosition);
+        return MissingChartValue;
+
+        string FormatMessage() => $"no template \"{GetRedactedMessage(name)}\" is defined";
+    }
 
     private Value RecordMissingRequiredValue(TemplateExpression message)
     {

@@ -297,6 +297,10 @@ public sealed record Finding
     /// <summary>The path of the failure: component ids from the failed component to an entry point.</summary>
     public ImmutableArray<string> Witness { get; init; } = [];
 
+    /// <summary>For a code finding that the call graph confirms, what fails and how it reaches the client; otherwise null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public FailingCallPath? CallPath { get; init; }
+
     /// <summary>The confidence in the evidence for the finding.</summary>
     public required Confidence Confidence { get; init; }
 

@@ -157,6 +157,12 @@ public sealed record BaselineFinding(
     /// The number of dependencies that fail a probe, or of single containers on a Compose host; otherwise null.
     /// </summary>
     public int? DependencyCount { get; init; }
+
+    /// <summary>The number of stores of critical state in the component's memory; null if the finding names none.</summary>
+    public int? StateCount { get; init; }
+
+    /// <summary>For a code finding about a client, its project and destination, which a rename keeps; otherwise null.</summary>
+    public string? Client { get; init; }
 }
 
 /// <summary>

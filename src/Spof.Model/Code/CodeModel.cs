@@ -88,6 +88,10 @@ public sealed record CodeProject
     /// <summary>The dependencies that the program registers only under some settings, and that no route or job calls.</summary>
     public ImmutableArray<ConditionalDependency> ConditionalDependencies { get; init; } = [];
 
+    /// <summary>The code that the program runs, limited to the files with findings. Used only to confirm those findings.</summary>
+    [JsonIgnore]
+    public ReachedCode ReachedCode { get; init; } = ReachedCode.Unknown;
+
     /// <summary>The in-process state that the project's code holds.</summary>
     public ImmutableArray<StateHolder> State { get; init; } = [];
 
@@ -277,6 +281,10 @@ public sealed record CodeDependency
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsDirect { get; init; }
 
+    /// <summary>The code that may call the client. Used only to build the graph.</summary>
+    [JsonIgnore]
+    public ClientCallers Callers { get; init; }
+
     /// <summary>The flaw in the code that causes the dependency; usually null. Used only to build the graph.</summary>
     [JsonIgnore]
     public Weakness? Weakness { get; init; }
@@ -305,6 +313,19 @@ public sealed record CodeDependency
 
     /// <summary>Relevant facts that the code does not show, such as the strength of an unused registration.</summary>
     public ImmutableArray<UnknownFact> Unknowns { get; init; } = [];
+}
+
+/// <summary>Specifies which code may call a client, besides the calls in the call graph.</summary>
+public enum ClientCallers
+{
+    /// <summary>A package may call it, for example after it has resolved the client from the container.</summary>
+    Any,
+
+    /// <summary>Only the program's own code calls it.</summary>
+    Known,
+
+    /// <summary>No call of it was found, so only an unresolved call can reach it.</summary>
+    Unresolved,
 }
 
 /// <summary>Specifies the source of an address in code.</summary>
@@ -461,7 +482,7 @@ public enum UsagePhases
 /// <param name="Id">The logical id: <c>code:&lt;assembly&gt;/&lt;type&gt;</c>.</param>
 /// <param name="Name">The type and member, such as <c>CartStore._carts</c>.</param>
 /// <param name="Description">A description of the content, such as "Dictionary&lt;string, Cart&gt;".</param>
-/// <param name="IsCritical">False if the code that writes the state has unknown callers.</param>
+/// <param name="IsCritical">False if no request is known to write the state, or if it cannot be moved to a store.</param>
 /// <param name="Evidence">The declaration, one write and one read.</param>
 public sealed record StateHolder(string Id, string Name, string Description, bool IsCritical, ImmutableArray<Evidence> Evidence)
 {
@@ -470,6 +491,20 @@ public sealed record StateHolder(string Id, string Name, string Description, boo
     /// includes one of them. If the list is empty, there is no such restriction.
     /// </summary>
     public ImmutableArray<string> RegisteredBy { get; init; } = [];
+
+    /// <summary>True if the state exists only if the settings of a deployment select its class instead of another.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsAlternative { get; init; }
+
+    /// <summary>A route or handler that writes the state; null if it is unknown.</summary>
+    public string? Writer { get; init; }
+
+    /// <summary>A route or handler that later reads the state; null if it is unknown.</summary>
+    public string? Reader { get; init; }
+
+    /// <summary>True if each entry expires within 30 minutes.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsShortLived { get; init; }
 }
 
 /// <summary>A finding of a code rule (SPOF1xxx to 5xxx).</summary>

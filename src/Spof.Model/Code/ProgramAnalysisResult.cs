@@ -37,6 +37,9 @@ public sealed record ProgramAnalysisResult
 
     public ImmutableArray<Gap> Gaps { get; init; } = [];
 
+    /// <summary>The code that the program runs.</summary>
+    public ReachedCode ReachedCode { get; init; } = ReachedCode.Unknown;
+
     /// <summary>The work that the analysis took; null if it did not run.</summary>
     public CallGraphStatistics? Statistics { get; init; }
 }

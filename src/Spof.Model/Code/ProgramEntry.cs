@@ -53,6 +53,12 @@ public sealed record ProgramEntry(
     /// </summary>
     public ImmutableArray<SettingCondition> When { get; init; } = [];
 
+    /// <summary>Returns the unresolved calls that may hide the work of a request, message or job.</summary>
+    public IEnumerable<UnknownFact> GetUnresolvedWork() =>
+        Unknowns.Where(call =>
+            Kind is not (EntryKind.Startup or EntryKind.Health) || call.What != UnknownFact.PackageCallSubject
+        );
+
     /// <summary>The text between a redacted name and the number that makes it unique.</summary>
     public const string NumberPrefix = " no. ";
 }

@@ -41,9 +41,6 @@ public sealed record ClientSummary(int Index, string Name, ImmutableArray<string
     /// <summary>True for a client that is registered with the client factory.</summary>
     public bool IsRegistered { get; init; }
 
-    /// <summary>True for a client whose registration is in a referenced project.</summary>
-    public bool HasExternalRegistration { get; init; }
-
     /// <summary>The file and span of each call of a client, as opaque text.</summary>
     public ImmutableArray<string> CallLocations { get; init; } = [];
 }

@@ -56,6 +56,10 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? FetchCommand { get; init; }
 
+    /// <summary>True if a chart requires a value that the scanned files do not set.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsRequiredValue { get; init; }
+
     /// <summary>A hash of the deployment text that was not read, which shows whether a change edits it; otherwise null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ContentHash { get; init; }
@@ -127,6 +131,9 @@ public sealed record UnknownFact(string What, string Reason, SourcePosition? At 
 {
     /// <summary>The <see cref="What"/> value for whether a dependency is hard or soft.</summary>
     public const string StrengthSubject = "strength";
+
+    /// <summary>The <see cref="What"/> value for the dependencies of a call into a package without a model.</summary>
+    public const string PackageCallSubject = "needs of a package";
 
     /// <summary>The <see cref="What"/> value for environment variables that a container imports as a list.</summary>
     public const string EnvironmentSubject = "environment";

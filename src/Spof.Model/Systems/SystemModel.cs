@@ -259,6 +259,10 @@ public sealed record Dependency
     [JsonIgnore]
     public bool IsForOwnEndpointsOnly { get; init; }
 
+    /// <inheritdoc cref="CodeDependency.Callers"/>
+    [JsonIgnore]
+    public ClientCallers Callers { get; init; }
+
     /// <summary>True if a variable of an OpenTelemetry exporter names the target. Used only to build the graph.</summary>
     [JsonIgnore]
     public bool IsTelemetry { get; init; }

@@ -51,6 +51,9 @@ internal static class ChangeText
                 $"{change.Now.Message} The probe checked only {Phrases.FormatCount(count, "dependency", "dependencies")} before.",
             { Kind: FindingChangeKind.Worse, Before.DependencyCount: { } count } when change.Now.Level == change.Before.Level =>
                 $"{change.Now.Message} The host had only {Phrases.FormatCount(count, "such container", "such containers")} before.",
+            { Kind: FindingChangeKind.Worse }
+                when change.Now.Level == change.Before!.Level && change.Now.Properties.TryGetValue("held", out var state) =>
+                $"{change.Now.Message} Its state is now {state}.",
             { Kind: FindingChangeKind.Worse } when change.Now.Level == change.Before!.Level =>
                 $"{change.Now.Message} It ran {change.Before.Instances} instances before.",
             { Kind: FindingChangeKind.Accepted, Now.Acceptance: { } acceptance } =>

@@ -33,7 +33,7 @@ internal sealed class SarifResultWriter(Utf8JsonWriter json, SarifLocationWriter
         json.WriteEndObject();
         json.WriteEndArray();
         WriteRelatedLocations(related);
-        WriteCodeFlow(finding);
+        WriteCodeFlow(finding.CallPath?.Steps ?? finding.Chain);
         WriteFix(finding.Edit);
         json.WriteStartObject("partialFingerprints");
         if (primary is not null && locationWriter.GetLineHash(primary.At) is { } hash)
@@ -119,9 +119,9 @@ internal sealed class SarifResultWriter(Utf8JsonWriter json, SarifLocationWriter
         json.WriteEndArray();
     }
 
-    private void WriteCodeFlow(Finding finding)
+    private void WriteCodeFlow(ImmutableArray<Evidence> steps)
     {
-        if (finding.Chain.Length < 2)
+        if (steps.Length < 2)
         {
             return;
         }
@@ -131,7 +131,7 @@ internal sealed class SarifResultWriter(Utf8JsonWriter json, SarifLocationWriter
         json.WriteStartArray("threadFlows");
         json.WriteStartObject();
         json.WriteStartArray("locations");
-        foreach (var step in finding.Chain.Take(50))
+        foreach (var step in steps.Take(50))
         {
             json.WriteStartObject();
             json.WriteStartObject("location");
@@ -161,7 +161,8 @@ internal sealed class SarifResultWriter(Utf8JsonWriter json, SarifLocationWriter
     private static string FormatMessage(Finding finding, Evidence[] related)
     {
         var chain = related.Select((e, i) => $"[{DisplayText.Describe(e.Layer)}]({i + 1})").ToArray();
-        return chain.Length == 0 ? Escape(finding.Message) : $"{Escape(finding.Message)} Evidence: {string.Join(" → ", chain)}.";
+        var message = Escape(finding.CallPath is { } path ? $"{finding.Message} {path.Describe()}." : finding.Message);
+        return chain.Length == 0 ? message : $"{message} Evidence: {string.Join(" → ", chain)}.";
     }
 
     private static string DescribeEvidence(Evidence evidence)

@@ -47,6 +47,7 @@ internal sealed class FindingList
             [
                 .. FormatTitle(finding, nameWidth, kindWidth),
                 .. WrappedText.Wrap(Indent, DescribeDetails(finding), _screen.Width),
+                .. finding.CallPath is { } path ? WrappedText.Wrap(Indent, DescribeCallPath(path), _screen.Width) : [],
             ];
             var footerLineCount = count + 1 < _findings.Count ? 1 : 0;
             if (_screen.CountRows([.. lines, .. block]) + footerLineCount > maxLines)
@@ -91,6 +92,13 @@ internal sealed class FindingList
 
         var title = $"{mark} {_screen.FormatBold(name)}" + (4 + name.Length + kind.Length <= _screen.Width ? $"  {kind}" : "");
         return [title, (Indent.Length + path.Length <= _screen.Width ? Indent : "") + _screen.FormatFaint(path)];
+    }
+
+    /// <summary>Returns what fails, with the two ends of the path. The details of the finding have all steps.</summary>
+    private static string DescribeCallPath(FailingCallPath path)
+    {
+        var ends = path.Steps.Take(1).Concat(path.Steps.TakeLast(1)).Select(step => step.At.ToString()).Distinct();
+        return $"{path.Describe()}: {string.Join(" -> ", ends)}";
     }
 
     /// <summary>Returns the impact and the fix in the most detailed form that fits on one line, or else on two.</summary>

@@ -50,6 +50,15 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
 
         var ownership = new OwnershipResolver(assessment.System);
         WriteSection("Evidence", finding.Chain.Select(evidence => DescribeEvidence(evidence, ownership)), wraps: false);
+        if (finding.CallPath is { } path)
+        {
+            WriteSection(
+                "Call path",
+                path.Steps.Select(step => DescribeEvidence(step, ownership)).Prepend(path.Describe()),
+                wraps: false
+            );
+        }
+
         WriteSection("Unknown", finding.Unknowns.Select(DisplayText.Describe));
         WriteSection("Fix", [finding.Fix]);
         WriteSection(

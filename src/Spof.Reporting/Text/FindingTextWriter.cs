@@ -38,6 +38,12 @@ internal sealed class FindingTextWriter(TextWriter output, Assessment assessment
             output.WriteWrapped("affects   ", ImpactText.ListServices(finding.Services, MaxServicesShown));
         }
 
+        if (finding.CallPath is { } path)
+        {
+            output.WriteWrapped("affects   ", path.Describe());
+            output.WriteWrapped("call path ", string.Join(" -> ", path.Steps.Select(step => step.At.ToString()).Distinct()));
+        }
+
         if (finding.CannotRestart is { Services: var names })
         {
             output.WriteWrapped("startup   ", $"{Phrases.FormatList(names, MaxServicesShown)} cannot restart");

@@ -36,7 +36,11 @@ internal sealed record CallFailureContext(
         var receiver = GetReceiverSymbol(call);
         return new CallFailureContext(
             protection.Outcome,
-            protection.HasRetryOrPipeline,
+            protection.HasRetryOrPipeline
+                || (
+                    protection.Outcome is CallOutcome.Propagates or CallOutcome.Rethrows
+                    && MessageRetries.IsInRetriedHandler(call, context, cancellationToken)
+                ),
             DescribeTryStatements(protection.EnclosingTryStatements),
             DescribeTryStatements(protection.FailedTryStatements)
         )

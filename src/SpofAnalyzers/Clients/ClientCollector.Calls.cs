@@ -32,7 +32,15 @@ internal sealed partial class ClientCollector
         var site = HttpCallReader.Read(call, _context, _cancellationToken);
         var receivers = FindReceivers(call.GetReceiver());
         var builders = receivers.SelectMany(FindClients).Distinct().ToList();
-        var isDefaultClient = builders.Count == 0 && receivers.Exists(_unconfiguredClients.IncludesInjected);
+        var isDefaultClient = builders switch
+        {
+            [] => receivers.Exists(_unconfiguredClients.IncludesInjected),
+
+            // The default client has no base address, so a program that relies on one does not use it.
+            [{ Kind: ClientKind.Typed, Resilience.IsPresentOrUnknown: true, Addresses.Count: 0 } typed] =>
+                _unconfiguredClients.IsBypassed(typed),
+            _ => false,
+        };
         if (isDefaultClient || (builders.Count == 0 && site.Address is not null))
         {
             builders = [GetOrAddClientOfUnknownOrigin(call, isDefaultClient)];

@@ -113,12 +113,7 @@ internal sealed partial class ClientCollector
     }
 
     /// <summary>Returns true if a call chain starts at an unresolved type named like a client of an imported library.</summary>
-    private static bool IsVendorCallByName(
-        Library library,
-        Vendor vendor,
-        InvocationExpressionSyntax call,
-        UnboundNameMatcher matcher
-    )
+    private bool IsVendorCallByName(Library library, Vendor vendor, InvocationExpressionSyntax call, UnboundNameMatcher matcher)
     {
         var chainRoot = call.Expression;
         while (chainRoot is MemberAccessExpressionSyntax { Expression: not ThisExpressionSyntax } or InvocationExpressionSyntax)
@@ -132,7 +127,18 @@ internal sealed partial class ClientCollector
         return chainRoot != call.Expression
             && type is not null
             && vendor.IsClientType(type)
-            && matcher.IsLibraryReferenced([], library.Namespaces, call);
+            && matcher.IsLibraryReferenced([], library.Namespaces, call)
+            && MustComeFromLibrary(type, library, call.SyntaxTree);
+    }
+
+    /// <summary>Returns false if another missing package of the file may declare an unresolved type.</summary>
+    private bool MustComeFromLibrary(string type, Library library, SyntaxTree file)
+    {
+        var root = library.Namespaces[0].Split('.')[0];
+        var missing = MissingImports
+            .Find(_context.GetSemanticModel(file))
+            .Where(name => !_context.Options.Models.IsLocalPackage(name));
+        return type.Contains(root) || missing.Select(name => name.Split('.')[0]).Distinct().SequenceEqual([root]);
     }
 
     private static string? GetUnresolvedTypeName(ExpressionSyntax expression, UnboundNameMatcher matcher)

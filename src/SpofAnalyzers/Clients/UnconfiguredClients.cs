@@ -73,6 +73,39 @@ internal sealed class UnconfiguredClients(FactContext context, CancellationToken
             && !GetRegistrations().Any(registration => MayRegisterName(registration, type.Name));
     }
 
+    /// <summary>Returns true if the program resolves the class of a typed client through an ordinary registration.</summary>
+    public bool IsBypassed(ClientFactBuilder client)
+    {
+        var registrations =
+            from lifetime in ServiceRegistrations.LifetimeNames
+            from type in client.Types
+            from tree in context.Trees
+            where FileWordFilter.Get(tree, cancellationToken).MayMention(type.Name)
+            from call in SyntaxNameIndex.Get(tree, cancellationToken).GetCalls("Add" + lifetime)
+            where call.ArgumentList.Arguments.Count == 0 && !RegistrationConditions.IsConditional(call)
+            let method = (
+                SourceOperations.Get(context).GetOperation(call, cancellationToken) as IInvocationOperation
+            )?.TargetMethod
+            where CrossCompilationSymbolComparer.Instance.Equals(method?.TypeArguments.LastOrDefault(), type)
+            select (Service: method!.TypeArguments[0], Call: call);
+        return registrations.Any(other => IsResolved(other.Service, other.Call)) && !ReadDefaultClient().IsPresentOrUnknown;
+
+        bool IsResolved(ITypeSymbol service, SyntaxNode call)
+        {
+            // The last registration of a service wins.
+            if (service.Name == client.Types[0].Name)
+            {
+                return call.SyntaxTree == client.Location.SourceTree
+                    && call.SpanStart > client.Location.SourceSpan.End
+                    && call.FirstAncestorOrSelf<MethodDeclarationSyntax>()?.Span.Contains(client.Location.SourceSpan) != false;
+            }
+
+            return context
+                .Trees.SelectMany(tree => IdentifierSearch.FindIdentifiers(service.Name, tree, cancellationToken))
+                .Any(name => name.Parent is ParameterSyntax);
+        }
+    }
+
     private bool AreAllRegistrationsKnown() =>
         context.Sources.HasAllCallers
         && !HostSetupMethods.Get(context).MayConfigureInReference(HandlerAssemblyNames, [], cancellationToken);

@@ -25,14 +25,43 @@ internal sealed class ClientAddressResolver(ClientApi api, FactContext context, 
 
     private AddressFact? ResolveFromSetupLambda(IArgumentOperation argument)
     {
+        if (
+            argument.Value is IDelegateCreationOperation
+            {
+                Target: IMethodReferenceOperation { Method: { Parameters: [.., var last] } setup }
+            }
+        )
+        {
+            return ResolveFromSetupMethod(setup, last.Type);
+        }
+
         if (ObjectPropertyValues.GetLambda(argument.Value) is not { Symbol.Parameters: [.., var options] } lambda)
         {
             return null;
         }
 
-        var settings = ObjectPropertyValues.FromLambdaParameter(lambda, options.Type.Name);
-        return ResolveFromSettings(settings) ?? ResolveFromBindCall(lambda);
+        var settings = ObjectPropertyValues.FromParameter(lambda, options.Type.Name);
+        return ResolveFromSettings(settings) ?? ResolveFromBindCall(lambda) ?? ResolveFromCallees(lambda, options.Type);
     }
+
+    /// <summary>Resolves the address that the methods which receive the options assign to them.</summary>
+    private AddressFact? ResolveFromCallees(IOperation function, ITypeSymbol options) =>
+        function
+            .Descendants()
+            .OfType<IInvocationOperation>()
+            .Where(call => call.Arguments.Any(argument => argument.Value.Type?.Name == options.Name))
+            .Select(call => ResolveFromSetupMethod(call.TargetMethod, options))
+            .FirstOrDefault(address => address is not null);
+
+    private AddressFact? ResolveFromSetupMethod(IMethodSymbol method, ITypeSymbol options) =>
+        Callees.Get(context).FindBody(method, cancellationToken) is { } body
+            ? _walk.Follow(
+                () =>
+                    ResolveFromSettings(ObjectPropertyValues.FromParameter(body, options.Name))
+                    ?? ResolveFromCallees(body, options),
+                null
+            )
+            : null;
 
     /// <summary>
     /// Returns true if the library models treat the creation of this settings type as a connection. A client that receives such

@@ -53,7 +53,7 @@ internal static class RedisConnections
     )
     {
         var type = lambda.Symbol.Parameters.LastOrDefault()?.Type.Name ?? "";
-        var settings = ObjectPropertyValues.FromLambdaParameter(lambda, type);
+        var settings = ObjectPropertyValues.FromParameter(lambda, type);
         AddFailoverOptions(settings, options);
         if (settings["ConfigurationOptions"] is { } configured)
         {

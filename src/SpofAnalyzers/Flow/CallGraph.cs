@@ -71,6 +71,9 @@ internal sealed class CallGraph
     /// <summary>True if the program has a <c>Main</c> method, and it reaches no call that starts a host.</summary>
     public bool IsHostStartMissing { get; set; }
 
+    /// <summary>The first call that passes the service collection or host builder to a missing package; null if there is none.</summary>
+    public EvaluatedCall? UnresolvedSetupCall { get; set; }
+
     /// <summary>True while a singleton service or a static member is initialized.</summary>
     public bool IsCreatingSingleton { get; private set; }
 

@@ -53,6 +53,9 @@ internal sealed record CallEdge(SyntaxNode Location, Condition Condition)
     /// <summary>The reason that the strength is limited, or that the call was not resolved.</summary>
     public string? Reason { get; init; }
 
+    /// <summary>For an unresolved call, where its target is.</summary>
+    public UnresolvedTarget Target { get; init; }
+
     public CallMode Mode { get; init; }
 }
 
@@ -143,4 +146,17 @@ internal sealed class CallNode(int id, CallingContext? context)
         public int GetHashCode(CallEdge edge) =>
             Hash.Combine(edge.Location.GetHashCode(), Hash.Combine(edge.Callee?.Id ?? 0, edge.Condition.GetHashCode()));
     }
+}
+
+/// <summary>Specifies what is known of the target of an unresolved call.</summary>
+internal enum UnresolvedTarget
+{
+    /// <summary>It can be the program's own code.</summary>
+    Any,
+
+    /// <summary>It is in a package, and may contact a server of its own.</summary>
+    Package,
+
+    /// <summary>It is in a missing package, and nothing suggests a server. It only prevents the claim that there is no dependency.</summary>
+    PackageHelper,
 }

@@ -20,6 +20,14 @@ internal sealed class StoredDelegates(CallGraph graph)
     /// <summary>Records the functions among the alternatives of a stored value.</summary>
     public void Add(string name, Value value)
     {
+        // The object that holds a collection of delegates can be widened to its type, which loses the elements.
+        if (
+            value is Instance { Elements: { } elements, Type.Arguments: [.., { Symbol.TypeKind: TypeKind.Delegate } elementType] }
+        )
+        {
+            elements.ForEach(element => Add(GetTypeStorageKey(elementType), element.Value));
+        }
+
         if (!EvaluatedCall.IsFunction(value))
         {
             return;

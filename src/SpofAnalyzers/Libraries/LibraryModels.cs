@@ -217,6 +217,10 @@ internal sealed class LibraryModels
             .SelectMany(library => library.LocalPackages)
             .Any(local => (id + ".").StartsWith(local + ".", StringComparison.OrdinalIgnoreCase));
 
+    /// <summary>Returns true if a model of local packages lists a service type of this simple name.</summary>
+    public bool IsLocalService(string? type) =>
+        Libraries.Any(library => library is { Server: null, LocalPackages.Length: > 0 } && library.Services.Contains(type));
+
     /// <summary>Returns true if a call on a type with this simple name still succeeds without its server, only slower.</summary>
     public bool IsDegradingCall(string type, string method) => ContainsCall(_degradingCalls, type, method);
 

@@ -84,6 +84,11 @@ internal sealed class BuilderChain
             case IInvalidOperation or { Kind: OperationKind.None } when MayAddResilienceInUnboundCalls(builder.Syntax):
                 CutShortAt(builder as IInvocationOperation ?? _origin);
                 break;
+
+            // The methods of a missing package may return the builder.
+            case { Kind: OperationKind.Invalid or OperationKind.None } unbound:
+                Follow(unbound);
+                break;
         }
     }
 
@@ -200,7 +205,7 @@ internal sealed class BuilderChain
             return;
         }
 
-        foreach (var call in Callers.Get(_context).FindInvocations(method, _cancellationToken))
+        foreach (var call in Callers.Get(_context).FindInvocations(method, _cancellationToken).Where(IsCallForThisClient))
         {
             var previousReturningCalls = _returningCalls;
             _returningCalls = previousReturningCalls.Add(call);
@@ -208,6 +213,13 @@ internal sealed class BuilderChain
             _returningCalls = previousReturningCalls;
         }
     }
+
+    /// <summary>Returns false for the call of a generic helper that registers another type of client.</summary>
+    private bool IsCallForThisClient(IInvocationOperation call) =>
+        _origin?.TargetMethod.TypeArguments is not [ITypeParameterSymbol parameter, ..]
+        || _context.Arguments.SubstituteTypeParameter(parameter) is not INamedTypeSymbol client
+        || ArgumentBindings.None.WithCall(call).SubstituteTypeParameter(parameter) is not INamedTypeSymbol other
+        || CrossCompilationSymbolComparer.Instance.Equals(client, other);
 
     private bool IsBuilder(ITypeSymbol? type) =>
         _context.IsOrInherits(type, "Microsoft.Extensions.DependencyInjection.IHttpClientBuilder")

@@ -95,7 +95,9 @@ internal static class LibrarySources
         }
 
         var isClient = IsClient(type, context);
-        if (isClient && MethodNameVerbs.IsReceiveMethod(method.Name))
+
+        // A method that extends a task reads the response to a request.
+        if (isClient && MethodNameVerbs.IsReceiveMethod(method.Name) && call.GetReceiver()?.Type?.Name != "Task")
         {
             return ValueSources.Message;
         }

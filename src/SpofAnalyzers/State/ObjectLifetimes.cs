@@ -7,7 +7,7 @@ internal sealed class ObjectLifetimes
 {
     private readonly object _gate = new();
     private readonly FactContext _context;
-    private readonly Dictionary<Compilation, HashSet<ISymbol>> _singletonsByCompilation = [];
+    private readonly Dictionary<Compilation, Singletons> _singletonsByCompilation = [];
     private readonly ConcurrentDictionary<ISymbol, bool> _isLongLived = new(SymbolEqualityComparer.Default);
 
     private ObjectLifetimes(FactContext context) => _context = context;
@@ -17,13 +17,23 @@ internal sealed class ObjectLifetimes
     /// <summary>Returns true if the type, or a type that derives from it, is registered as a singleton.</summary>
     public bool IsSingleton(INamedTypeSymbol type, CancellationToken cancellationToken) =>
         IsMarkedSingleton(type)
-        || GetSingletons(_context.Compilation, cancellationToken).Contains(type.OriginalDefinition)
+        || GetSingletons(_context.Compilation, cancellationToken).Certain.Contains(type.OriginalDefinition)
         || GetExternalRegisteringAssemblies(type, cancellationToken).Count > 0;
+
+    /// <summary>Returns true for one of several singletons that a condition selects for a service.</summary>
+    public bool IsAlternative(INamedTypeSymbol type, CancellationToken cancellationToken) =>
+        _context
+            .Sources.ReferencingCompilations.Prepend(_context.Compilation)
+            .Any(compilation => GetSingletons(compilation, cancellationToken).Alternatives.Contains(type.OriginalDefinition))
+        && !IsSingleton(type, cancellationToken);
 
     /// <summary>Returns true for a singleton, for middleware, and for a class that only long-lived variables are initialized with.</summary>
     public bool IsLongLived(INamedTypeSymbol type, CancellationToken cancellationToken) =>
         _isLongLived.GetOrAdd(type, _ =>
-            IsSingleton(type, cancellationToken) || IsMiddleware(type) || HasOnlyLongLivedInstances(type, cancellationToken)
+            IsSingleton(type, cancellationToken)
+            || IsAlternative(type, cancellationToken)
+            || IsMiddleware(type)
+            || HasOnlyLongLivedInstances(type, cancellationToken)
         );
 
     /// <summary>Returns the expressions in this compilation that create a type of this name.</summary>
@@ -57,7 +67,41 @@ internal sealed class ObjectLifetimes
         var creations = FindCreations(type, cancellationToken);
         return creations.Any()
             && creations.All(creation => InitializesLongLivedVariable(creation, cancellationToken))
-            && !ServiceRegistrations.IsRegistered(type, _context, cancellationToken);
+            && !ServiceRegistrations.IsRegistered(type, _context, cancellationToken)
+            && !creations.All(creation => IsDefaultValue(creation, cancellationToken));
+    }
+
+    /// <summary>Returns true for a static instance such as <c>Empty</c>, on which no code calls a method or changes a member.</summary>
+    private bool IsDefaultValue(SyntaxNode creation, CancellationToken cancellationToken)
+    {
+        if (
+            creation.Parent is not EqualsValueClauseSyntax { Parent: { } declaration }
+            || _context.GetSemanticModel(creation.SyntaxTree).GetDeclaredSymbol(declaration, cancellationToken)
+                is not { IsStatic: true } holder
+            || !_context.Sources.HasAllCallers
+        )
+        {
+            return false;
+        }
+
+        var flow = new ForwardFlow(_context, cancellationToken);
+        var uses = FlowSearch.CreateAcrossMethods(MemberUses.Get(_context).Find(holder, cancellationToken), GetNext);
+        return uses.Any(use =>
+                use.Parent
+                    is IInvocationOperation
+                        or IAssignmentOperation
+                        or IIncrementOrDecrementOperation
+                        or ISymbolInitializerOperation
+                        or IDelegateCreationOperation
+            ) == false;
+
+        IEnumerable<IOperation> GetNext(IOperation value) =>
+            value.Parent switch
+            {
+                IMemberReferenceOperation member => [member],
+                ICoalesceOperation or IConditionalOperation => [],
+                _ => flow.GetCopies(value),
+            };
     }
 
     private bool InitializesLongLivedVariable(SyntaxNode creation, CancellationToken cancellationToken)
@@ -96,7 +140,10 @@ internal sealed class ObjectLifetimes
     /// </summary>
     public IReadOnlyList<string> GetExternalRegisteringAssemblies(INamedTypeSymbol type, CancellationToken cancellationToken)
     {
-        if (IsMarkedSingleton(type) || GetSingletons(_context.Compilation, cancellationToken).Contains(type.OriginalDefinition))
+        if (
+            IsMarkedSingleton(type)
+            || GetSingletons(_context.Compilation, cancellationToken).Certain.Contains(type.OriginalDefinition)
+        )
         {
             return [];
         }
@@ -105,10 +152,10 @@ internal sealed class ObjectLifetimes
         return [.. registeringCompilations.Select(compilation => compilation.Assembly.Name)];
 
         bool RegistersTypeAsSingleton(Compilation compilation) =>
-            GetSingletons(compilation, cancellationToken).Contains(type.OriginalDefinition);
+            GetSingletons(compilation, cancellationToken).Certain.Contains(type.OriginalDefinition);
     }
 
-    private HashSet<ISymbol> GetSingletons(Compilation compilation, CancellationToken cancellationToken)
+    private Singletons GetSingletons(Compilation compilation, CancellationToken cancellationToken)
     {
         // Lazy<T> would cache the exception if the first caller is canceled, so a lock is used instead.
         lock (_gate)
@@ -119,7 +166,7 @@ internal sealed class ObjectLifetimes
         }
     }
 
-    private HashSet<ISymbol> FindSingletons(Compilation compilation, CancellationToken cancellationToken)
+    private Singletons FindSingletons(Compilation compilation, CancellationToken cancellationToken)
     {
         // The analyzed projects share one container, so a registration in one can replace a registration in another.
         var projects = compilation == _context.Compilation ? _context.Sources.AnalyzedCompilations : [compilation];
@@ -130,26 +177,23 @@ internal sealed class ObjectLifetimes
             )
             .ToList();
         var implementationsByService = registrations
-            .Where(r => r.Service is not null)
+            .Where(r => r is { Service: not null, IsOptIn: false })
             .ToLookup(
                 r => r.Service!,
                 r => r.Implementation,
                 (IEqualityComparer<INamedTypeSymbol>)SymbolEqualityComparer.Default
             );
-        var singletons = new HashSet<ISymbol>(CrossCompilationSymbolComparer.Instance);
-        foreach (var registration in registrations)
+        var singletons = new Singletons();
+        foreach (var registration in registrations.Where(r => r.IsSingleton))
         {
-            // Skip a conditional or TryAdd registration if the service has another implementation, because it may not be used.
             var mayBeReplaced =
                 registration is { Service: { } service }
                 && (registration.IsConditional || registration.IsTryAdd)
                 && implementationsByService[service]
                     .Any(other => !SymbolEqualityComparer.Default.Equals(other, registration.Implementation));
-            if (registration.IsSingleton && !mayBeReplaced)
-            {
-                singletons.Add(registration.Implementation.OriginalDefinition);
-                singletons.UnionWith(GetBaseTypes(registration.Implementation).Select(type => type.OriginalDefinition));
-            }
+            var types = mayBeReplaced || registration.IsOptIn ? singletons.Alternatives : singletons.Certain;
+            types.Add(registration.Implementation.OriginalDefinition);
+            types.UnionWith(GetBaseTypes(registration.Implementation).Select(type => type.OriginalDefinition));
         }
 
         return singletons;
@@ -178,4 +222,11 @@ internal sealed class ObjectLifetimes
     private static bool IsSingletonLifetime(TypedConstant value) =>
         value is { Kind: TypedConstantKind.Enum, Type: { Name: "ServiceLifetime" } type }
         && type.GetMembers("Singleton").OfType<IFieldSymbol>().Any(f => Equals(f.ConstantValue, value.Value));
+
+    private sealed class Singletons
+    {
+        public HashSet<ISymbol> Certain { get; } = new(CrossCompilationSymbolComparer.Instance);
+
+        public HashSet<ISymbol> Alternatives { get; } = new(CrossCompilationSymbolComparer.Instance);
+    }
 }

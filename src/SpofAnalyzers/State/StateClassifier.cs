@@ -6,7 +6,7 @@ namespace SpofAnalyzers.State;
 /// </summary>
 internal sealed class StateClassifier
 {
-    private const string GuardContent = "a guard against a second run";
+    private const string GuardEffect = "starts a second run";
 
     private readonly LongLivedMemory _memory;
     private readonly FactContext _context;
@@ -14,6 +14,7 @@ internal sealed class StateClassifier
     private readonly ValueOriginTracer _origins;
     private readonly WriteAnalysis _writes;
     private readonly ReadAnalysis _reads;
+    private readonly TransientMemory _transient;
 
     public StateClassifier(LongLivedMemory memory, FactContext context, CancellationToken cancellationToken)
     {
@@ -24,11 +25,56 @@ internal sealed class StateClassifier
         _origins = new(readSites.Contains, context, cancellationToken);
         var misses = new MissAnalysis(memory, _origins, context, cancellationToken);
         _writes = new(memory, _origins, misses, context, cancellationToken);
+        _transient = new(memory, context, cancellationToken);
         _reads = new(memory, misses, context, cancellationToken);
     }
 
     /// <summary>Returns the write and the read that make the memory critical, or null if it can be lost without harm.</summary>
     public StateEvidence? Classify()
+    {
+        if (FindEvidence() is not { } evidence || _transient.IsWorkerCursor())
+        {
+            return null;
+        }
+
+        return _transient.HoldsLiveObjects() && !_memory.Reads.Any(ReturnsDataOfEntry)
+            ? FindDirectSend(evidence)
+            : evidence with
+            {
+                IsShortLived = _transient.ExpiresWithinMinutes(),
+            };
+    }
+
+    /// <summary>Returns true if a route reads a value that an entry has besides its live object, such as the status of a job.</summary>
+    private bool ReturnsDataOfEntry(MemoryAccess read) =>
+        _reads.Reaches(read, value =>
+            value is IMemberReferenceOperation { Member.DeclaringSyntaxReferences.IsEmpty: false } member
+            && (member.Type?.IsValueType == true || member.Type?.SpecialType == SpecialType.System_String)
+            && _reads.Reaches(read with { Site = member }, IsResponseOrRecord)
+        );
+
+    /// <summary>Finds a route that uses the connection of another request. A broker, in contrast, can reach every instance.</summary>
+    private StateEvidence? FindDirectSend(StateEvidence evidence)
+    {
+        var send = _memory.Reads.FirstOrDefault(read =>
+            _reads.Reaches(read, IsSend) && !_transient.IsScratchRead(read) && RunsForRequest(read.Site)
+        );
+        return send is null ? null : evidence with { Read = send.Site, IsLive = true };
+    }
+
+    /// <summary>Returns true for a call that uses a connection, and does not only store, read or release it.</summary>
+    private static bool IsSend(IOperation value) =>
+        value switch
+        {
+            IInvocationOperation { TargetMethod.Name: "Dispose" or "DisposeAsync" or "Complete" or "TryComplete" } => false,
+            IInvocationOperation { TargetMethod: { ContainingType.Name: "ChannelWriter" } or { Name: "ForEach" } } => true,
+            IInvocationOperation call => !ContainerOperations.IsContainerOrChannelEnd(
+                call.GetReceiver()?.UnwrapConversions().Type
+            ),
+            _ => false,
+        };
+
+    private StateEvidence? FindEvidence()
     {
         if (!_memory.Reads.Any() || !CanHoldData() || DropsItems() || IsPerConnection())
         {
@@ -64,7 +110,8 @@ internal sealed class StateClassifier
         {
             var isCertain =
                 effect == WriteEffect.StoresRequestData || (effect == WriteEffect.StoresCallerData && IsServiceData(write));
-            if ((isCertain || !IsGeneralPurpose()) && _memory.Reads.FirstOrDefault(read => DependsOn(read, write)) is { } read)
+            var reads = _memory.Reads.OrderBy(read => AreInSameMember(read, write));
+            if ((isCertain || !IsGeneralPurpose()) && reads.FirstOrDefault(read => DependsOn(read, write)) is { } read)
             {
                 return new(write.Site, read.Site, isCertain);
             }
@@ -73,9 +120,10 @@ internal sealed class StateClassifier
         return null;
     }
 
-    /// <summary>Returns true for a collection that a service writes for its unknown callers. Static methods often run once, at startup.</summary>
+    /// <summary>Returns true for a collection that a library writes for its unknown hosts. Static methods often run once, at startup.</summary>
     private bool IsServiceData(MemoryAccess write) =>
         write.Site.SemanticModel?.GetEnclosingSymbol(write.Site.Syntax.SpanStart, _cancellationToken) is { IsStatic: false }
+        && !_context.Sources.HasAllCallers
         && !IsGeneralPurpose();
 
     /// <summary>Returns true if only the callers can show whether the memory is a cache, a setting or state.</summary>
@@ -103,7 +151,8 @@ internal sealed class StateClassifier
             (write.Kind == ContainerOperation.Update || value.Has(ValueSources.Previous))
             && value.Inputs.IsSubsetOf(_origins.Trace(write.Key).Inputs)
             && IsNumber(_memory.ElementType);
-        return _reads.HasEffect(read, isCount ? ReadEffects.Decision : ReadEffects.Decision | ReadEffects.Output);
+        return _reads.HasEffect(read, isCount ? ReadEffects.Decision : ReadEffects.Decision | ReadEffects.Output)
+            && (value.Has(ValueSources.Previous) || !_transient.IsScratchRead(read));
     }
 
     /// <summary>Finds a number that requests increment and hand out. Two instances issue the same numbers.</summary>
@@ -125,9 +174,7 @@ internal sealed class StateClassifier
                 && !_reads.Reaches(write, use => use is IBinaryOperation { OperatorKind: BinaryOperatorKind.Remainder })
                 && _reads.Reaches(write, IsResponseOrRecord)
             );
-        return increment is null
-            ? null
-            : new(increment.Site, increment.Site, IsCertain: true) { Content = "the last issued number" };
+        return increment is null ? null : new(increment.Site, increment.Site, IsCertain: true) { MissEffect = "repeats numbers" };
     }
 
     private static bool IsResponseOrRecord(IOperation value) =>
@@ -152,7 +199,7 @@ internal sealed class StateClassifier
                 value.UnwrapConversions() is IObjectCreationOperation { Arguments: [{ Value.ConstantValue.Value: 1 }, ..] }
             );
         return attempt is not null && isExclusive && !RefreshesMember(attempt) && RunsForRequest(attempt.Site)
-            ? new(attempt.Site, attempt.Site, IsCertain: true) { Content = GuardContent }
+            ? new(attempt.Site, attempt.Site, IsCertain: true) { MissEffect = GuardEffect }
             : null;
     }
 
@@ -197,7 +244,7 @@ internal sealed class StateClassifier
             && !tests.Exists(test => AreInSameMember(test, set) || AreInSameMember(test, clear))
             && RunsForRequest(clear.Site);
         return (isGuard || isSwitch) && !RefreshesMember(set) && RunsForRequest(set.Site)
-            ? new(set.Site, tests[0].Site, IsCertain: true) { Content = isGuard ? GuardContent : "a switch" }
+            ? new(set.Site, tests[0].Site, IsCertain: true) { MissEffect = isGuard ? GuardEffect : null }
             : null;
     }
 

@@ -22,8 +22,14 @@ internal enum StateShape
 /// <param name="IsCertain">False if the callers of the write are unknown, so that it may run only at startup.</param>
 internal sealed record StateEvidence(IOperation Write, IOperation Read, bool IsCertain)
 {
-    /// <summary>A description of the content for messages, or null if its type describes it.</summary>
-    public string? Content { get; init; }
+    /// <summary>What the reader does without the data, such as "repeats numbers"; null if it only misses the data.</summary>
+    public string? MissEffect { get; init; }
+
+    /// <summary>True for connections, callbacks and tasks, which cannot be moved to a store.</summary>
+    public bool IsLive { get; init; }
+
+    /// <summary>True if each entry expires within minutes.</summary>
+    public bool IsShortLived { get; init; }
 }
 
 /// <summary>Describes state that exists only in the memory of the process.</summary>
@@ -38,15 +44,17 @@ internal sealed record StateFact(INamedTypeSymbol Owner, LongLivedMemory Memory,
     /// </summary>
     public IReadOnlyList<string> RegisteringAssemblies { get; init; } = [];
 
+    /// <summary>True if a condition can select another class instead of the owner. Only a scan can decide that.</summary>
+    public bool IsAlternative { get; init; }
+
+    /// <summary>The name of a route or handler that writes the state.</summary>
+    public required string Writer { get; init; }
+
+    /// <summary>The name of a route or handler that reads the state, if possible another than the writer.</summary>
+    public required string Reader { get; init; }
+
     /// <summary>True for a queue whose items are taken out to be processed.</summary>
     public bool IsPendingWork =>
         Memory.Shape == StateShape.Queue
         && Memory.Accesses.Any(access => access.Kind == ContainerOperation.Remove || access.Site.Type?.Name == "ChannelReader");
-
-    /// <summary>The stored items, formatted for messages.</summary>
-    public string Content =>
-        Evidence.Content
-        ?? Memory
-            .ElementType.WithNullableAnnotation(NullableAnnotation.None)
-            .ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
 }

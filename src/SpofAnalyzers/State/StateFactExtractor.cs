@@ -85,7 +85,21 @@ internal static class StateFactExtractor
                 var assemblies = memory.Member is { IsStatic: false }
                     ? ObjectLifetimes.Get(context).GetExternalRegisteringAssemblies(owner, cancellationToken)
                     : [];
-                facts.Add(new(owner, memory, evidence) { RegisteringAssemblies = assemblies });
+                var writer = EntryPointNames.Find(evidence.Write, context, cancellationToken).First();
+                var reader = EntryPointNames
+                    .Find(evidence.Read, context, cancellationToken)
+                    .FirstOrDefault(name => name != writer);
+                facts.Add(
+                    new(owner, memory, evidence)
+                    {
+                        RegisteringAssemblies = assemblies,
+                        IsAlternative =
+                            memory.Member is { IsStatic: false }
+                            && ObjectLifetimes.Get(context).IsAlternative(owner, cancellationToken),
+                        Writer = writer,
+                        Reader = reader ?? writer,
+                    }
+                );
             }
         }
 

@@ -102,7 +102,13 @@ internal sealed class WriteAnalysis(
             return frame.IsOnMiss || (!isUpdate && IsCopy(frame) && misses.FollowsRead(site)) ? WriteEffect.Reloads : null;
         }
 
-        if (misses.RecordsCheck(site))
+        var isFetchedAgain =
+            frame.IsOnMiss
+            && !isUpdate
+            && memory.Shape == StateShape.Scalar
+            && write.Values is [IAwaitOperation]
+            && !value.Inputs.Any(input => input is IParameterSymbol);
+        if (isFetchedAgain || misses.RecordsCheck(site))
         {
             return WriteEffect.Reloads;
         }

@@ -201,6 +201,8 @@ internal static class ConfigurationKey
         return HasSegment(normalized, "Kestrel:Endpoints:")
             || HasSegment(normalized, "Cors:")
             || HasSegment(normalized, "CorsOptions:")
+            || HasSegment(normalized + ":", "Csp:")
+            || NameTokenizer.ToLowerAlphanumeric(normalized).IndexOf("contentsecuritypolicy", StringComparison.Ordinal) >= 0
             || HasSegment(normalized, "Contact:")
             || HasSegment(normalized, "License:")
             || (compactLeafName == "endpoint" && normalized.IndexOf("Rules:", StringComparison.OrdinalIgnoreCase) >= 0);

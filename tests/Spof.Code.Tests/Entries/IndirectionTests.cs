@@ -152,8 +152,9 @@ public sealed class IndirectionTests
     [Theory]
     [InlineData("await Ledger.BookAsync()", 1)]
     [InlineData("await new LedgerClient().BookAsync()", 1)]
-    [InlineData("await Task.FromResult(Ledger.Format())", 0)]
-    public async Task An_awaited_call_into_a_missing_package_is_unknown(string call, int expected)
+    [InlineData("await Task.FromResult(Ledger.Book())", 1)]
+    [InlineData("await Task.FromResult(Ledger.Name)", 0)]
+    public async Task A_call_into_a_missing_package_is_unknown(string call, int expected)
     {
         var project = await SampleWebApp.ReadAsync("", $"""app.MapGet("/", async () => {call});""", "");
 

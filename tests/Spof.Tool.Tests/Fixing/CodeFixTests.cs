@@ -80,7 +80,9 @@ public sealed class CodeFixTests
     [Fact]
     public async Task The_keys_are_shared_before_a_second_replica_runs()
     {
-        using var folder = Create($"{RedisCache}\n{Cookies}")
+        const string Route =
+            """app.MapGet("/", (Microsoft.Extensions.Caching.Distributed.IDistributedCache cache) => cache.Get("a"));""";
+        using var folder = Create($"{RedisCache}\n{Cookies}", Route)
             .Add("Web/appsettings.json", """{ "ConnectionStrings": { "Cache": "cache,abortConnect=false" } }""")
             .Add(
                 "cache.yaml",

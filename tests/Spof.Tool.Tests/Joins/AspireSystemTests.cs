@@ -17,7 +17,7 @@ public sealed class AspireSystemTests
         "",
         "hot"
     )]
-    [InlineData("""builder.AddKeyedRedisClient("hot"); builder.UseOrleans();""", "() => 1", "", "hot")]
+    [InlineData("""builder.AddKeyedRedisClient("hot"); builder.UseOrleans();""", "() => 1", "", "")]
     [InlineData("""builder.AddKeyedRedisClient("hot");""", "() => 1", "", "")]
     [InlineData("""builder.AddRedisOutputCache("hot");""", "() => 1", "", "")]
     [InlineData("""builder.AddRedisOutputCache("hot");""", "() => 1", "/health", "hot")]

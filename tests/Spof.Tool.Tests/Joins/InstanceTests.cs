@@ -452,11 +452,15 @@ public sealed class InstanceTests
         const string Project =
             """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>"""
             + """<ItemGroup><ProjectReference Include="../core/core.csproj" /></ItemGroup></Project>""";
+        const string Routes = """
+            app.MapPut("/", (Shelf shelf, int book, string reader) => shelf.Lend(book, reader));
+            app.MapDelete("/", (Shelf shelf, int book) => shelf.Return(book));
+            """;
         var scan = await new SmallSystem()
             .Deploy("desk", 2)
             .Deploy("post", 2)
-            .AddProgram("desk", $"builder.Services.{registration}<Shelf>();", Page)
-            .AddProgram("post", "", Page)
+            .AddProgram("desk", $"builder.Services.{registration}<Shelf>();", Routes)
+            .AddProgram("post", "builder.Services.AddScoped<Shelf>();", Routes)
             .AddFile("desk/desk.csproj", Project)
             .AddFile("post/post.csproj", Project)
             .AddFile(

@@ -72,8 +72,8 @@ internal static class CriticalStateCriticalCases
         ),
         new(
             "P03",
-            "session registry keyed by token, filled at login",
-            "SPOF4001 warning",
+            "session registry keyed by token, filled at login, without a caller",
+            "SPOF4001 info",
             """
             using System.Collections.Concurrent;
             using System.Security.Cryptography;
@@ -320,8 +320,8 @@ internal static class CriticalStateCriticalCases
         ),
         new(
             "P09",
-            "in-memory outbox repository registered for production",
-            "SPOF4001 warning",
+            "in-memory outbox repository registered for production, without a caller",
+            "SPOF4001 info",
             """
             using System.Collections.Concurrent;
 
@@ -372,8 +372,8 @@ internal static class CriticalStateCriticalCases
         ),
         new(
             "P11",
-            "presence map counted up and down",
-            "SPOF4001 warning",
+            "presence map counted up and down, without a caller",
+            "SPOF4001 info",
             """
             using System.Collections.Concurrent;
 
@@ -482,8 +482,8 @@ internal static class CriticalStateCriticalCases
         ),
         new(
             "P15",
-            "seats held for ten minutes",
-            "SPOF4001 warning",
+            "seats held for ten minutes, without a caller",
+            "SPOF4001 info",
             """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.TryAddSeatHolds();
@@ -559,8 +559,8 @@ internal static class CriticalStateCriticalCases
         ),
         new(
             "P17",
-            "game rooms",
-            "SPOF4001 warning",
+            "game rooms, without a caller",
+            "SPOF4001 info",
             """
             using System.Collections.Concurrent;
 
@@ -600,8 +600,8 @@ internal static class CriticalStateCriticalCases
         ),
         new(
             "P18",
-            "idempotency keys that reject duplicates",
-            "SPOF4001 warning",
+            "idempotency keys that reject duplicates, without a caller",
+            "SPOF4001 info",
             """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddSingleton<IdempotencyKeys>();
@@ -623,8 +623,8 @@ internal static class CriticalStateCriticalCases
         ),
         new(
             "P19",
-            "processed message ids of a consumer",
-            "SPOF4001 warning",
+            "processed message ids of a consumer, without a caller",
+            "SPOF4001 info",
             """
             using System.Collections.Concurrent;
 
@@ -680,8 +680,8 @@ internal static class CriticalStateCriticalCases
         ),
         new(
             "P20b",
-            "feature toggles as bare flags",
-            "SPOF4001 warning",
+            "feature toggles as bare flags, without a caller",
+            "SPOF4001 info",
             """
             using System.Collections.Concurrent;
 
@@ -701,8 +701,8 @@ internal static class CriticalStateCriticalCases
         ),
         new(
             "P21",
-            "scheduled reminders by due time",
-            "SPOF4001 warning",
+            "scheduled reminders by due time, without a caller",
+            "SPOF4001 info",
             """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddSingleton<ReminderBook>();
@@ -769,8 +769,8 @@ internal static class CriticalStateCriticalCases
         ),
         new(
             "P23",
-            "usage counters flushed every minute",
-            "SPOF4001 warning",
+            "usage counters flushed every minute, without a caller",
+            "SPOF4001 info",
             """
             using System.Collections.Concurrent;
 
@@ -908,8 +908,8 @@ internal static class CriticalStateCriticalCases
         ),
         new(
             "P27",
-            "refresh tokens in a singleton",
-            "SPOF4001 warning",
+            "refresh tokens in a singleton, without a caller",
+            "SPOF4001 info",
             """
             using System.Collections.Concurrent;
 
@@ -943,8 +943,8 @@ internal static class CriticalStateCriticalCases
         ),
         new(
             "P28",
-            "workflow instances",
-            "SPOF4001 warning",
+            "workflow instances, without a caller",
+            "SPOF4001 info",
             """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.Add(ServiceDescriptor.Singleton<IWorkflows, Workflows>());
@@ -1042,8 +1042,8 @@ internal static class CriticalStateCriticalCases
         ),
         new(
             "P31",
-            "per-card limit that is the only fraud limit",
-            "SPOF4001 warning",
+            "per-card limit that is the only fraud limit, without a caller",
+            "SPOF4001 info",
             """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddSingleton<FraudLimit>();

@@ -7,7 +7,10 @@ public sealed class CriticalStateRegistryTests
 {
     [Theory]
     [InlineData(true, "public void Join(string user, WebSocket socket) => _sockets[user] = socket;")]
-    [InlineData(false, "public WebSocket Join(string user) => _sockets.GetOrAdd(user, _ => new ClientWebSocket());")]
+    [InlineData(
+        false,
+        "public WebSocket Join(string user, WebSocket unused) => _sockets.GetOrAdd(user, _ => new ClientWebSocket());"
+    )]
     public async Task A_registry_of_connected_clients_is_a_warning_and_a_pool_is_not(bool isWarning, string insertion)
     {
         var found = await new RuleTest { Analyzer = new CriticalStateAnalyzer(), Rule = "SPOF4001" }.RunAsync(
@@ -16,6 +19,9 @@ public sealed class CriticalStateRegistryTests
             using System.Net.WebSockets;
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddSingleton<Sockets>();
+            var app = builder.Build();
+            app.MapGet("/", (Sockets sockets, string user, WebSocket socket) => { sockets.Join(user, socket); });
+            app.MapPost("/", (Sockets sockets, string user, byte[] data) => sockets.Send(user, data));
             public class Sockets
             {
                 private readonly ConcurrentDictionary<string, WebSocket> _sockets = new();

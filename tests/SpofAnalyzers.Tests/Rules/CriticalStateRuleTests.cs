@@ -1014,7 +1014,7 @@ public sealed class CriticalStateRuleTests
     // ---- the message --------------------------------------------------------------------------------------------------------------
 
     [Fact]
-    public async Task The_message_names_the_collection_the_element_and_both_locations()
+    public async Task The_message_names_the_collection_and_both_locations()
     {
         var found = Assert.Single(
             await new RuleTest { Analyzer = new CriticalStateAnalyzer() }.RunAsync(
@@ -1031,7 +1031,7 @@ public sealed class CriticalStateRuleTests
             )
         );
         Assert.Equal(
-            "'Book._orders' holds the only copy of its data (Order). A restart loses it. Other replicas do not see it. Move it to a shared store.",
+            "'Book._orders' holds the only copy of what Book.Place writes for Book.ReadOrders. Another or restarted replica misses it. Use a shared store.",
             found.GetMessage()
         );
         Assert.Equal(2, found.AdditionalLocations.Count);

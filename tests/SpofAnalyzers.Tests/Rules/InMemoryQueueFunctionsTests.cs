@@ -64,7 +64,7 @@ public sealed class InMemoryQueueFunctionsTests
         var found = Assert.Single(await Test.RunAsync(CreateProgram(handler)));
         Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
         Assert.StartsWith(
-            "'TaskQueue._work' queues Func<CancellationToken, ValueTask> in memory.",
+            "'TaskQueue._work' queues work of POST /orders in memory for",
             found.GetMessage(null),
             StringComparison.Ordinal
         );

@@ -50,7 +50,7 @@ public sealed class StateFactsTests
     {
         var fact = Assert.Single(StateCompilation.ExtractFacts(Store));
         Assert.Equal("OrderBook._orders", fact.Memory.Name);
-        Assert.Equal("Order", fact.Content);
+        Assert.Equal("Order", fact.Memory.ElementType.Name);
         Assert.Equal(StateShape.Map, fact.Memory.Shape);
         Assert.Equal(6, fact.Evidence.Write.Syntax.GetLocation().GetLineSpan().StartLinePosition.Line);
         Assert.Equal(8, fact.Evidence.Read.Syntax.GetLocation().GetLineSpan().StartLinePosition.Line);

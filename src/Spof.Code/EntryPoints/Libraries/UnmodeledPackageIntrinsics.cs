@@ -39,11 +39,17 @@ internal sealed class UnmodeledPackageIntrinsics(CallGraph graph) : IIntrinsic
             && _isUnknownByMethod.GetOrAdd(method.OriginalDefinition, _ => IsUnknown(method, type))
         )
         {
-            scope.AddUnresolvedCall($"'{type.Name}.{call.Name}' belongs to a package that uses the network and has no model");
+            scope.AddPackageCall($"'{type.Name}.{call.Name}' belongs to a package that uses the network and has no model");
+        }
+        else if (FindClientBehindAbstraction(call) is { } client)
+        {
+            scope.AddPackageCall(
+                $"'{client.Name}.{call.Name}' belongs to a package that uses the network, and no model describes it"
+            );
         }
         else if (call.Kind == CallKind.Method && LoadsUrl(call))
         {
-            scope.AddUnresolvedCall($"'{call.DeclaringType!.Name}.{call.Name}' receives a URL and has no model");
+            scope.AddPackageCall($"'{call.DeclaringType!.Name}.{call.Name}' receives a URL and has no model");
         }
 
         return null;
@@ -68,6 +74,33 @@ internal sealed class UnmodeledPackageIntrinsics(CallGraph graph) : IIntrinsic
     /// </summary>
     private static bool DescribesNamespace(string[] namespaces, ClosedType type) =>
         namespaces.Select(name => name.Split('.')[0]).Append("Microsoft").Any(type.IsInRootNamespace);
+
+    /// <summary>Returns the class of a package that implements an asynchronous method of .NET, as for <c>DbConnection</c>.</summary>
+    private ClosedType? FindClientBehindAbstraction(EvaluatedCall call)
+    {
+        if (
+            call
+            is not {
+                Kind: CallKind.Method,
+                Name: not "DisposeAsync",
+                Method: { } method,
+                ResultType: { } result,
+                Receiver: Instance { IsExact: true, Type: { IsSource: false, IsMissing: false } type }
+            }
+        )
+        {
+            return null;
+        }
+
+        var isAbstraction = IsKnownToBeLocal(method.ContainingAssembly.Name) || method.OverriddenMethod is not null;
+        return
+            TaskIntrinsics.IsAwaitable(result)
+            && isAbstraction
+            && type.Symbol.ContainingAssembly is { } assembly
+            && UsesNetwork(assembly)
+            ? type
+            : null;
+    }
 
     private bool IsUnknown(IMethodSymbol method, ClosedType type)
     {

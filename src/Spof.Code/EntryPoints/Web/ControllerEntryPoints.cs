@@ -125,7 +125,10 @@ internal sealed class ControllerEntryPoints(WebApplicationModel web)
             HandlerInvoker.CallWithInjection(controller, action, scope);
             _binding.AddToEntryPoint(scope, action);
             _filters.AddToEntryPoint(scope, controller, attributes);
-            yield return web.CreateEndpoint(EntryKind.Route, route, scope, routeMapping, attributes);
+            yield return web.CreateEndpoint(EntryKind.Route, route, scope, routeMapping, attributes) with
+            {
+                HasErrorResultFilter = _filters.HasErrorResultFilter(scope),
+            };
         }
     }
 

@@ -22,7 +22,19 @@ internal sealed class MvcFilters(CallGraph graph, string[] filterMethodNames)
         "OnResultExecutionAsync",
     ];
 
+    /// <summary>The filter methods that can see the result before it is sent.</summary>
+    private static readonly string[] ResultMethodNames =
+    [
+        "OnActionExecuted",
+        "OnActionExecutionAsync",
+        "OnPageHandlerExecuted",
+        "OnPageHandlerExecutionAsync",
+        "OnResultExecuting",
+        "OnResultExecutionAsync",
+    ];
+
     private readonly Dictionary<AttributeData, CallNode> _attributeFilters = [];
+    private readonly HashSet<CallNode> _errorResultFilters = [];
     private List<(EvaluatedCall Call, CallNode Node)>? _globalFilters;
 
     /// <summary>The filter methods that run around an action. Exception filters are omitted: they run after a failure.</summary>
@@ -51,10 +63,42 @@ internal sealed class MvcFilters(CallGraph graph, string[] filterMethodNames)
             (scope with { Location = call.NameSyntax }).WithCondition(call.Condition).AddEdge(node);
         }
 
-        HandlerInvoker.CallWithInjection(owner, scope with { IsFilter = true }, filterMethodNames);
+        CallFilterMethods(owner, scope with { IsFilter = true });
         foreach (var attribute in attributes.Where(IsFilter))
         {
             scope.AddEdge(_attributeFilters.GetOrAdd(attribute, CreateAttributeFilterNode));
+        }
+    }
+
+    /// <summary>Returns true if a filter that was added to an entry point inspects its result, and can set an error status.</summary>
+    public bool HasErrorResultFilter(CallScope scope) =>
+        _errorResultFilters.Contains(scope.Node)
+        || scope.Node.Edges.Any(edge => edge.Callee is { } filter && _errorResultFilters.Contains(filter));
+
+    /// <summary>Returns true for a method that reads the result of the action, and assigns a result or a status code.</summary>
+    private static bool ReplacesResult(ClosedMethod method)
+    {
+        var namesByIsAssigned = method
+            .Method.GetSyntax()
+            .DescendantNodes()
+            .OfType<MemberAccessExpressionSyntax>()
+            .ToLookup(
+                access => (access.Parent as AssignmentExpressionSyntax)?.Left == access,
+                access => access.Name.Identifier.ValueText
+            );
+        return namesByIsAssigned[false].Contains("Result")
+            && namesByIsAssigned[true].Any(name => name is "Result" or "StatusCode");
+    }
+
+    private void CallFilterMethods(Value filter, CallScope scope)
+    {
+        HandlerInvoker.CallWithInjection(filter, scope, filterMethodNames);
+        if (
+            filter is Instance { Type: { IsSource: true } type }
+            && ResultMethodNames.SelectMany(name => MemberLookup.FindByName(type, name)).Any(ReplacesResult)
+        )
+        {
+            _errorResultFilters.Add(scope.Node);
         }
     }
 
@@ -89,7 +133,7 @@ internal sealed class MvcFilters(CallGraph graph, string[] filterMethodNames)
 
     private void RunFilter(Value filter, CallScope scope)
     {
-        HandlerInvoker.CallWithInjection(filter, scope, filterMethodNames);
+        CallFilterMethods(filter, scope);
         if (filter is not Instance { Type: { } type } || type.FindLibraryType("IFilterFactory") is null)
         {
             return;
@@ -98,14 +142,14 @@ internal sealed class MvcFilters(CallGraph graph, string[] filterMethodNames)
         // A filter factory attribute either creates the filter or passes the filter's type to its base class.
         var creationScope = scope with { IsFilter = false };
         var createdFilter = creationScope.CallByName(filter, "CreateInstance");
-        HandlerInvoker.CallWithInjection(createdFilter, scope, filterMethodNames);
+        CallFilterMethods(createdFilter, scope);
         var baseTypeArguments = type
             .Supertypes.Where(supertype => !supertype.IsSource)
             .SelectMany(supertype => supertype.Arguments);
         var filterTypes = baseTypeArguments.Concat(GetTypesPassedToBase(type)).Where(candidate => candidate.IsSource);
         foreach (var filterType in filterTypes)
         {
-            HandlerInvoker.CallWithInjection(HandlerInvoker.CreateInstance(filterType, creationScope), scope, filterMethodNames);
+            CallFilterMethods(HandlerInvoker.CreateInstance(filterType, creationScope), scope);
         }
     }
 

@@ -46,7 +46,10 @@ internal static class RazorPageEntryPoints
 
                     filters.AddToEntryPoint(scope, instance, attributes);
                     entries.Add(
-                        web.CreateEndpoint(EntryKind.Route, name, scope, mapping, attributes, GetConventions(page, graph))
+                        web.CreateEndpoint(EntryKind.Route, name, scope, mapping, attributes, GetConventions(page, graph)) with
+                        {
+                            HasErrorResultFilter = filters.HasErrorResultFilter(scope),
+                        }
                     );
                 }
             }

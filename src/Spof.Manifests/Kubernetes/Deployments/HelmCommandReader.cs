@@ -115,7 +115,10 @@ internal sealed class HelmCommandReader(HelmCommand command, PipelineStep step, 
             var values = ApplySetOptions(
                 HelmValues.Merge(command.ValuesFiles.Select(word => ReadValues(word, resolution, rendering)))
             );
-            return new(name, ns is not null && PipelineTokens.IsKnown(ns) ? ns : null, values);
+            return new(name, ns is not null && PipelineTokens.IsKnown(ns) ? ns : null, values)
+            {
+                HasMissingValuesFile = !FindMissingFiles(resolution).All(IsSecretsFile),
+            };
         }
 
         string GetDefaultName(RenderContext rendering) =>
@@ -147,12 +150,15 @@ internal sealed class HelmCommandReader(HelmCommand command, PipelineStep step, 
             : Value.Null;
     }
 
+    private IEnumerable<string> FindMissingFiles(StepPathResolution resolution) =>
+        command.ValuesFiles.Where(word => !resolution.PathsByArgument.ContainsKey(word) && !IsHereDocument(word));
+
+    private static bool IsSecretsFile(string valuesFile) => valuesFile.Contains("secret", StringComparison.OrdinalIgnoreCase);
+
     private IEnumerable<Gap> FindGaps(StepPathResolution resolution)
     {
         // Pipelines often generate their secrets file, so a missing one is not an error.
-        var missingFilesByIsSecret = command
-            .ValuesFiles.Where(word => !resolution.PathsByArgument.ContainsKey(word) && !IsHereDocument(word))
-            .ToLookup(word => word.Contains("secret", StringComparison.OrdinalIgnoreCase));
+        var missingFilesByIsSecret = FindMissingFiles(resolution).ToLookup(IsSecretsFile);
         if (DescribeUnresolvedInput(missingFilesByIsSecret.Contains(false)) is { } reason)
         {
             yield return new Gap(

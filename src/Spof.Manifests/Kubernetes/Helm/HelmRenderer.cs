@@ -10,7 +10,11 @@ namespace Spof.Manifests.Kubernetes.Helm;
 /// <param name="Name">The name of the release.</param>
 /// <param name="Namespace">The namespace, or null if it is not specified.</param>
 /// <param name="Values">The values that override the chart's defaults.</param>
-internal sealed record HelmRelease(string Name, string? Namespace, Value Values);
+internal sealed record HelmRelease(string Name, string? Namespace, Value Values)
+{
+    /// <summary>True if the release also has a values file that is not in the scanned files.</summary>
+    public bool HasMissingValuesFile { get; init; }
+}
 
 /// <summary>Renders the objects of a release, as <c>helm install</c> would.</summary>
 internal sealed partial class HelmRenderer(HelmRelease release, RenderContext rendering)
@@ -56,11 +60,17 @@ internal sealed partial class HelmRenderer(HelmRelease release, RenderContext re
             rendering.RunStep(template.Start, () => Render(template));
         }
         InferWorkloadOfMissingLibrary(root);
+        if (release.HasMissingValuesFile)
+        {
+            MarkDefaultReplicasUnknown(folder);
+        }
+
         ReportWorkloadsWithoutValues(root, folder);
         rendering.Gaps.AddRange(
             _engine.MissingRequiredValues.Select(m => new Gap(m.Key, $"Helm: {m.Value.TrimEnd('.')}.")
             {
                 Deploys = _objects.Count == 0 ? "Helm" : null,
+                IsRequiredValue = true,
             })
         );
         rendering.Gaps.AddRange(
@@ -72,6 +82,19 @@ internal sealed partial class HelmRenderer(HelmRelease release, RenderContext re
         );
         rendering.Gaps.AddRange(_assumptionGaps);
         return KubernetesValueExtensions.ApplyDefaultNamespace(_objects, release.Namespace);
+    }
+
+    private void MarkDefaultReplicasUnknown(string folder)
+    {
+        var defaultsPath = RepositoryPath.Join(folder, "values.yaml");
+        foreach (var spec in _objects.Select(item => item["spec"]))
+        {
+            var key = spec["minReplicas"].IsNull ? "replicas" : "minReplicas";
+            if (spec[key].At?.ValuePosition?.Path == defaultsPath)
+            {
+                spec.Entries[key] = spec[key].WithUnknownReason(new("a values file that is not in the scanned files may set it"));
+            }
+        }
     }
 
     /// <summary>Reports a chart whose workloads exist only with values that the scanned files do not have.</summary>
@@ -115,9 +138,12 @@ internal sealed partial class HelmRenderer(HelmRelease release, RenderContext re
         var factory = new InferredObjectFactory(_missingDependencyNames[0], root.Name, release with { Values = root.Values });
         if (ApplicationValues.CreateObjects(factory).ToList() is [_, ..] inferred)
         {
-            _objects.InsertRange(0, inferred);
+            var hasAutoscaler = _objects.Exists(IsAutoscaler);
+            _objects.InsertRange(0, inferred.Where(item => !hasAutoscaler || !IsAutoscaler(item)));
             rendering.Gaps.RemoveAll(IsUndefinedTemplate);
         }
+
+        static bool IsAutoscaler(Value item) => item.ObjectKind == "HorizontalPodAutoscaler";
 
         static bool IsUndefinedTemplate(Gap gap) => gap.IsError && TemplateEngine.IsAboutUndefinedTemplate(gap.Reason);
     }
@@ -174,6 +200,7 @@ internal sealed partial class HelmRenderer(HelmRelease release, RenderContext re
             }
         );
         _missingDependencyNames.Add(name);
+        _engine.MissingCharts.Add(scope.Name);
         _objects.AddRange(MissingChartStubs.CreateObjects(name, scope.Name, release with { Values = scope.Values }));
         return Value.CreateMap(
             ("Values", scope.Values),
@@ -213,16 +240,44 @@ internal sealed partial class HelmRenderer(HelmRelease release, RenderContext re
             first += count;
             if (!string.IsNullOrWhiteSpace(text))
             {
-                rendering.RunStep(template.Start, () =>
-                    _objects.AddRange(
-                        YamlValueConverter
-                            .Parse(document, rendering.Budget)
-                            .SelectMany(o => rendering.ExtractObjectsAndChargeBudget(rendering.Budget.SpendOnTraversal(o)))
-                    )
-                );
+                rendering.RunStep(template.Start, () => AddObjects(document));
             }
         }
     }
+
+    /// <summary>Adds the objects of a document. What was rendered is kept, even if a missing template should add to it.</summary>
+    /// <exception cref="EvaluationException">The document is invalid, or a missing template leaves it incomplete.</exception>
+    private void AddObjects(Value document)
+    {
+        if (_engine.UndefinedTemplate is not { } undefined)
+        {
+            _objects.AddRange(ParseObjects(document));
+            return;
+        }
+
+        var output = new MissingTemplateOutput(document.Text!);
+        ILookup<bool, Value> objectsByIsUsable;
+        try
+        {
+            objectsByIsUsable = ParseObjects(document with { Data = output.Text })
+                .ToLookup(item => output.TryComplete(item, TemplateEngine.MissingChartValue.Unknown!));
+        }
+        catch (EvaluationException failure) when (!failure.IsFatal)
+        {
+            throw undefined;
+        }
+
+        _objects.AddRange(objectsByIsUsable[true]);
+        if (output.IsIncomplete || objectsByIsUsable.Contains(false))
+        {
+            throw undefined;
+        }
+    }
+
+    private IEnumerable<Value> ParseObjects(Value document) =>
+        YamlValueConverter
+            .Parse(document, rendering.Budget)
+            .SelectMany(o => rendering.ExtractObjectsAndChargeBudget(rendering.Budget.SpendOnTraversal(o)));
 
     private sealed record ChartTemplate(string Name, string Folder, string Text, SourcePosition Start, Value RootContext);
 }

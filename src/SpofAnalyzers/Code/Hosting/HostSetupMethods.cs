@@ -68,7 +68,14 @@ internal sealed class HostSetupMethods
         IReadOnlyList<string> assemblyNameParts,
         IReadOnlyList<string> identifiers,
         CancellationToken cancellationToken
-    ) => MayConfigureInReference(assemblyNameParts, identifiers, cancellationToken) || _hasUnboundSetupCall;
+    ) => MayConfigureInReference(assemblyNameParts, identifiers, cancellationToken) || CallsMissingPackage(cancellationToken);
+
+    /// <summary>Returns true if the startup code calls a method of a missing package that may register any service.</summary>
+    public bool CallsMissingPackage(CancellationToken cancellationToken)
+    {
+        GetMethods(cancellationToken);
+        return _hasUnboundSetupCall;
+    }
 
     /// <summary>Returns what <see cref="MayConfigureElsewhere"/> does, but ignores setup calls that do not bind.</summary>
     public bool MayConfigureInReference(

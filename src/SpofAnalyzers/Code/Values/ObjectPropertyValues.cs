@@ -51,11 +51,11 @@ internal sealed class ObjectPropertyValues
         return settings;
     }
 
-    /// <summary>Collects the assignments and calls that a lambda makes on its parameter of the named type.</summary>
-    public static ObjectPropertyValues FromLambdaParameter(IAnonymousFunctionOperation lambda, string parameterType)
+    /// <summary>Collects the assignments and calls that a lambda or method makes on its parameter of the named type.</summary>
+    public static ObjectPropertyValues FromParameter(IOperation function, string parameterType)
     {
         var settings = new ObjectPropertyValues();
-        settings.CollectAssignmentsAndCalls(lambda.Body, o =>
+        settings.CollectAssignmentsAndCalls(function, o =>
             Unwrap(o) is IParameterReferenceOperation parameter && parameter.Type?.Name == parameterType
         );
         return settings;

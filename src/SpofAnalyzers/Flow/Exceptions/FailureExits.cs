@@ -14,7 +14,7 @@ internal static class FailureExits
     {
         if (scenario.UnknownReason is { } reason)
         {
-            return [new(new ErrorValue(IsCausedByOutage: true), Condition.True) { UnknownReason = reason }];
+            return CreateUnknownOutcomes(node, Condition.True, reason);
         }
 
         var exits = scenario
@@ -47,7 +47,20 @@ internal static class FailureExits
         }
 
         var handledFailure = new FailureOutcome(fallback, continues.And(mayFail.Not()));
-        return [certainFailure, possibleFailure, handledFailure];
+        return scenario is { HiddenFailureReason: { } hidden, IsAbandoned: false } && fallback != Outage.MessageDropped
+            ? [certainFailure, possibleFailure, handledFailure, .. CreateUnknownOutcomes(node, handledFailure.Condition, hidden)]
+            : [certainFailure, possibleFailure, handledFailure];
+    }
+
+    /// <summary>Returns both ways to fail, because a caller that ignores the result or catches exceptions handles only one.</summary>
+    private static IEnumerable<FailureOutcome> CreateUnknownOutcomes(CallNode node, Condition condition, string reason)
+    {
+        Value[] effects =
+        [
+            new ErrorValue(IsCausedByOutage: true),
+            GetExitEffect(node, new(ValueList<ClosedType>.Empty, IsOutage: true)),
+        ];
+        return effects.Select(effect => new FailureOutcome(effect, condition) { UnknownReason = reason });
     }
 
     public static Value GetExitEffect(CallNode node, ThrownException exception)

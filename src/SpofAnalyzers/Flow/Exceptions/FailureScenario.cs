@@ -30,6 +30,9 @@ internal sealed class FailureScenario(FlowPoint start, Value effect, Func<List<C
     /// <summary>True if a background worker keeps running after the failure although it has not done its work.</summary>
     public bool IsAbandoned { get; set; }
 
+    /// <summary>The reason why the work may fail even if the body returns normally; null if there is none.</summary>
+    public string? HiddenFailureReason { get; set; }
+
     /// <summary>True if an object that receives messages catches the failure without a fallback value.</summary>
     public bool IsMessageDropped { get; set; }
 

@@ -28,6 +28,9 @@ internal sealed record Outage(RemoteDependency? Dependency, string? Route, Value
     /// <summary>What the failed call does with the data of its server.</summary>
     public StoreOperation Operation { get; init; } = StoreOperation.Write;
 
+    /// <inheritdoc cref="CallEdge.Target"/>
+    public UnresolvedTarget Target { get; init; }
+
     public bool IsFailure => Effect == Exited || ResultIntrinsics.IsError(Effect);
 
     /// <summary>Leaves out exceptions, which are expensive to hash and rarely the only difference.</summary>

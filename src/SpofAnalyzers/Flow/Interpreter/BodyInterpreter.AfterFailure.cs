@@ -154,7 +154,7 @@ internal sealed partial class BodyInterpreter
             _isContinuation = isContinuation,
             _failedTaskDepth = _failedTaskDepth + 1,
         };
-        if (!interpreter.TryEvaluate() || scenario.UnknownReason is not null)
+        if (!interpreter.TryEvaluate() || (scenario.UnknownReason ?? scenario.HiddenFailureReason) is not null)
         {
             return null;
         }

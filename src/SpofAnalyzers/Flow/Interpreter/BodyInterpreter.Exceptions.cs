@@ -301,6 +301,16 @@ internal sealed partial class BodyInterpreter
         }
     }
 
+    /// <summary>Records that a failed task is stored or yielded. The analysis does not follow it to the code that awaits it.</summary>
+    private void RecordStoredTask(Value task)
+    {
+        RecordDiscardedTask(task);
+        if (_scenario is { IsAbandoned: false } && FindFaultedResult(task) is not null)
+        {
+            _scenario.HiddenFailureReason = "its task is stored, and other code may await it";
+        }
+    }
+
     /// <summary>Evaluates a call that receives a failed task or sequence. Returns null for any other call.</summary>
     private Value? EvaluateCallWithFailedTask(EvaluatedCall call)
     {

@@ -150,6 +150,7 @@ internal sealed partial class BodyInterpreter
 
     private Value RecordYield(Value value)
     {
+        RecordStoredTask(value);
         _yieldedElements.Add(new(value, _state.Condition));
         return Value.Unknown;
     }
@@ -264,9 +265,28 @@ internal sealed partial class BodyInterpreter
         }
     }
 
+    /// <summary>Returns true for a status, or for a flag or text that a condition tests, which other code can see.</summary>
+    private bool IsVisibleStatus(EvaluatedCall access, Value value)
+    {
+        if (access is not { DeclaringType.IsSource: true, Receiver: { } owner })
+        {
+            return false;
+        }
+
+        var isOtherObject = owner.IsUnknown || !owner.Equals(_context.This);
+        var isPrivate = !isOtherObject && access.Member?.DeclaredAccessibility == Accessibility.Private;
+        return value switch
+        {
+            EnumMember when isOtherObject => true,
+            EnumMember or Constant { Content: bool or string } or TextValue or ErrorValue or ThrownException => !isPrivate
+                && _graph.Program.IsTested(access.Name),
+            _ => false,
+        };
+    }
+
     private Value WriteMember(IOperation target, EvaluatedCall access, Value value)
     {
-        RecordDiscardedTask(value);
+        RecordStoredTask(value);
         var isInitializer = target.Syntax.Parent?.Parent is InitializerExpressionSyntax;
         if (
             _hasFailed
@@ -276,6 +296,10 @@ internal sealed partial class BodyInterpreter
         )
         {
             ApplyAbort(new AbortedResult(new ErrorValue(IsCausedByOutage: false)));
+        }
+        else if (_hasFailed && !isInitializer && IsHandlingOutage(_state, _block) && IsVisibleStatus(access, value))
+        {
+            _scenario!.HiddenFailureReason = "its handler sets a status, which may mark the work as failed";
         }
 
         var call = access with

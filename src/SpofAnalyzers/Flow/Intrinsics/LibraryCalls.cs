@@ -279,6 +279,7 @@ internal static class LibraryCalls
             )
         )
         {
+            UnresolvedCalls.RecordSetupIfUnresolved(call, scope);
             return EvaluateSetup(call, scope);
         }
 

@@ -5,11 +5,8 @@ internal static class UnresolvedCalls
 {
     public static void RecordIfUnresolved(EvaluatedCall call, CallScope scope)
     {
-        if (
-            call.Receiver is { IsUnknown: true }
-            && call.ReceiverType is null
-            && (call.IsDynamic || TaskIntrinsics.IsAwaited(call.Syntax))
-        )
+        var isAwaited = TaskIntrinsics.IsAwaited(call.Syntax);
+        if (call is { Receiver.IsUnknown: true, ReceiverType: null } && (call.IsDynamic || isAwaited))
         {
             var uncertain = scope.WithMaxStrength(
                 CallDependencyStrength.Unknown,
@@ -17,51 +14,121 @@ internal static class UnresolvedCalls
             );
             scope.Graph.Dispatcher.Delegates.CallAllMethodsWithName(call, matchesArguments: true, uncertain);
         }
-        else if (call.ReceiverType is { IsSource: true } type && IsCompileError(call, type))
+
+        if (isAwaited && call.ReceiverType is { IsSource: true } type && FindMissingType(type) is null)
         {
             scope.AddUnresolvedCall($"the call of '{type.Name}.{call.Name}' could not be resolved");
         }
-        else if (FindUnresolvedReceiverType(call, scope) is { } service && TaskIntrinsics.IsAwaited(call.Syntax))
+        else if ((isAwaited || MayCallClient(call, scope)) && MayBelongToRemotePackage(call, scope))
         {
-            scope.AddUnresolvedCall($"'{service.Name}.{call.Name}' belongs to a package that was not found and has no model");
+            AddCallOfMissingPackage(call, scope);
+        }
+        else if (!scope.IsStartup && call.ReceiverType is { IsMissing: true } && ImportsRemotePackage(call, scope))
+        {
+            scope.AddPackageCall(DescribeMissingMethod(call), UnresolvedTarget.PackageHelper);
         }
     }
 
-    /// <summary>Returns the unresolved type or base type of a service, a new object or a static call; otherwise, null.</summary>
-    private static ClosedType? FindUnresolvedReceiverType(EvaluatedCall call, CallScope scope)
+    public static void RecordSetupIfUnresolved(EvaluatedCall call, CallScope scope)
     {
         if (
-            call.Receiver is Instance { Type.IsSource: true, IsPinned: true } service
-            && !service.Equals(scope.Node.Context?.This)
+            call is { IsBound: false, ReceiverType.Name: var receiver }
+            && scope.Graph.UnresolvedSetupCall is null
+            && (CodePhase.IsSetupType(receiver) || receiver == "IHealthChecksBuilder")
+            && scope.Graph.Framework.Models.GetMethodModels(call.Name).Length == 0
+            && ImportsRemotePackage(call, scope)
         )
         {
-            return service.Type.Supertypes.FirstOrDefault(type => type.IsMissing);
+            scope.Graph.UnresolvedSetupCall = call;
         }
-
-        if (call.Receiver is Instance { Type.IsMissing: true } instance)
-        {
-            return instance.IsPinned || instance.IsExact ? instance.Type : null;
-        }
-
-        // In a class with a missing base class, an unknown name is usually an inherited property.
-        var currentType = (scope.Node.Context?.This as Instance)?.Type;
-        if (currentType is not null && currentType.Supertypes.Any(type => type.IsMissing))
-        {
-            return null;
-        }
-
-        return IsCalledOnTypeName(call) && call.ReceiverType is { IsMissing: true } owner ? owner : null;
     }
 
-    private static bool IsCalledOnTypeName(EvaluatedCall call) =>
-        call.Syntax is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access }
-        && access.Expression is IdentifierNameSyntax name
-        && name.Identifier.ValueText == call.ReceiverType?.Name;
+    private static bool ImportsRemotePackage(EvaluatedCall call, CallScope scope) =>
+        FindModel(call, scope) is { } model && MissingImports.Find(model).Count > 0 && MayBelongToRemotePackage(call, scope);
 
-    /// <summary>
-    /// Returns true for an asynchronous method that the source does not declare. A synchronous one is usually an extension
-    /// method of a missing package, such as a mapper, or the output of a source generator.
-    /// </summary>
-    private static bool IsCompileError(EvaluatedCall call, ClosedType type) =>
-        TaskIntrinsics.IsAwaited(call.Syntax) && !type.Supertypes.Any(supertype => supertype.IsMissing);
+    private static string DescribeMissingMethod(EvaluatedCall call)
+    {
+        var name = FindMissingType(call.ReceiverType) is { } owner ? $"{owner.Name}.{call.Name}" : call.Name;
+        return $"'{name}' belongs to a package that was not found and has no model";
+    }
+
+    private static void AddCallOfMissingPackage(EvaluatedCall call, CallScope scope)
+    {
+        var reason = DescribeMissingMethod(call);
+
+        // A message that implements an interface of the package can lead back to a handler in the program.
+        if (
+            Array.Exists(call.Arguments, argument =>
+                argument.Type is { IsSource: true } type && FindMissingType(type) is not null
+            )
+        )
+        {
+            scope.AddUnresolvedCall(reason);
+        }
+        else
+        {
+            scope.AddPackageCall(reason);
+        }
+    }
+
+    private static ClosedType? FindMissingType(ClosedType? type) =>
+        type is { IsMissing: true } ? type : type?.Supertypes.FirstOrDefault(supertype => supertype.IsMissing);
+
+    /// <summary>Returns true for a synchronous call on a service whose class is missing, or on an object that has an address.</summary>
+    private static bool MayCallClient(EvaluatedCall call, CallScope scope)
+    {
+        if (
+            call.Name is nameof(ToString) or nameof(GetType) or nameof(IDisposable.Dispose)
+            || (call.ReceiverType is not null && FindMissingType(call.ReceiverType) is null)
+        )
+        {
+            return false;
+        }
+
+        var self = scope.Node.Context?.This;
+        return call.Receiver switch
+        {
+            Instance receiver when receiver.Equals(self) => false,
+            Instance { IsPinned: true } => true,
+            not Instance { IsExact: true } when self is Instance { IsPinned: true } && IsOnField(call, scope) => true,
+            _ => call.GetChain().Any(link => !link.IsBound && link.ArgumentValues.Any(MayBeAddress)),
+        };
+    }
+
+    private static bool IsOnField(EvaluatedCall call, CallScope scope) =>
+        call.Syntax is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access }
+        && FindModel(call, scope)?.GetSymbolInfo(access.Expression).Symbol is IFieldSymbol { IsStatic: false };
+
+    private static bool MayBeAddress(Value value) =>
+        value is Setting || (value.AsString is { } text && !text.Contains(" ") && text.IndexOfAny([':', '=']) > 0);
+
+    private static SemanticModel? FindModel(EvaluatedCall call, CallScope scope) =>
+        scope.Node.Context?.Body.Model is { } model && model.SyntaxTree == call.Syntax.SyntaxTree ? model : null;
+
+    /// <summary>Returns false if the method is known despite an unresolved argument, or if the file lacks only local packages.</summary>
+    private static bool MayBelongToRemotePackage(EvaluatedCall call, CallScope scope)
+    {
+        if (
+            call.IsDynamic
+            || call.Name is nameof(Action.Invoke) or "DisposeAsync"
+            || scope.Graph.Framework.Models.IsLocalService(call.ReceiverType?.Name)
+        )
+        {
+            return false;
+        }
+
+        if (FindModel(call, scope) is not { } model)
+        {
+            return true;
+        }
+
+        var isReceiverKnown = call.ReceiverType is not null && FindMissingType(call.ReceiverType) is null;
+        if (isReceiverKnown && !model.GetSymbolInfo(call.Syntax).CandidateSymbols.IsEmpty)
+        {
+            return false;
+        }
+
+        var imports = MissingImports.Find(model);
+        return imports.Count == 0 || !imports.All(scope.Graph.Framework.Models.IsLocalPackage);
+    }
 }

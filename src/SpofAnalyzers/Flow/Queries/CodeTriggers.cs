@@ -64,7 +64,11 @@ internal static class CodeTriggers
         CancellationToken cancellationToken
     )
     {
-        var paths = new FlowSearch<IOperation>([operation], FindCallers, FlowLimits.MaxBodies);
+        var paths = new FlowSearch<IOperation>(
+            [operation],
+            site => FindCallers(site, context, cancellationToken),
+            FlowLimits.MaxBodies
+        );
         foreach (var start in paths.GetLeaves())
         {
             yield return Find(start);
@@ -74,12 +78,17 @@ internal static class CodeTriggers
         {
             yield return null;
         }
-
-        IEnumerable<IOperation> FindCallers(IOperation site) =>
-            Find(site) is null && site.GetEnclosingMember() is { } member
-                ? MemberUses.Get(context).Find(member, cancellationToken)
-                : [];
     }
+
+    /// <summary>Returns the uses of the member that contains an operation; none if a framework runs that code.</summary>
+    public static IEnumerable<IOperation> FindCallers(
+        IOperation site,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        Find(site) is null && site.GetEnclosingMember() is { } member
+            ? MemberUses.Get(context).Find(member, cancellationToken)
+            : [];
 
     /// <summary>Returns the trigger of a lambda or method group, or null if the code that receives it does not show one.</summary>
     public static CodeTrigger? FindForCallback(IOperation callback)
@@ -92,7 +101,7 @@ internal static class CodeTriggers
             IInvocationOperation call when AddsRequestHandler(call.TargetMethod) => CodeTrigger.Request,
             IInvalidOperation { Syntax: InvocationExpressionSyntax call }
                 when IsRouteMethodName(SyntaxNameIndex.GetSimpleName(call)) => CodeTrigger.Request,
-            IInvocationOperation call when IsMonitoringCall(call) => CodeTrigger.Monitoring,
+            IInvocationOperation call when IsMonitoringCall(call) && !MayWrapWork(call.TargetMethod) => CodeTrigger.Monitoring,
             IObjectCreationOperation { Type.Name: "Timer" }
             or IEventAssignmentOperation { EventReference: IEventReferenceOperation { Event.ContainingType.Name: "Timer" } } =>
                 CodeTrigger.Worker,
@@ -112,6 +121,11 @@ internal static class CodeTriggers
     /// <summary>Returns true for a class that ASP.NET Core calls for requests, such as a controller, hub, page or component.</summary>
     public static bool IsRequestHandler(INamedTypeSymbol? type) =>
         type is not null && (type.IsInNamespace("Microsoft.AspNetCore") || IsRequestHandler(type.BaseType));
+
+    /// <summary>Returns true if a method may run a callback for its caller, for example to measure its duration.</summary>
+    private static bool MayWrapWork(IMethodSymbol method) =>
+        method.OriginalDefinition.ReturnType is ITypeParameterSymbol or { Name: "Task" or "ValueTask" }
+        || (method.ReturnsVoid && !method.DeclaringSyntaxReferences.IsEmpty);
 
     private static CodeTrigger? FindForMethod(IMethodSymbol method)
     {
@@ -161,7 +175,7 @@ internal static class CodeTriggers
         method.IsExtensionOn("IEndpointRouteBuilder")
         || (method.Name is "Use" or "Run" or "AddEndpointFilter" && method.ContainingType.IsInNamespace("Microsoft.AspNetCore"));
 
-    private static bool IsRouteMethodName(string? name) => name is "MapGet" or "MapPost" or "MapPut" or "MapPatch" or "MapDelete";
+    public static bool IsRouteMethodName(string? name) => name is "MapGet" or "MapPost" or "MapPut" or "MapPatch" or "MapDelete";
 
     private static bool IsMonitoringType(ITypeSymbol? type) =>
         (

@@ -26,6 +26,8 @@ internal sealed class OptionsSections
 
     private static readonly string[] BindingMethodNames = ["Configure", "Bind", "BindConfiguration", "Get"];
 
+    private static readonly string[] SectionMethodNames = ["GetSection", "GetRequiredSection"];
+
     private readonly FactContext _context;
     private readonly Dictionary<ITypeSymbol, (string? Section, Location Location)> _sections = new(
         CrossCompilationSymbolComparer.Instance!
@@ -55,6 +57,38 @@ internal sealed class OptionsSections
         }
 
         AddSectionsNamedAfterTypes(genericBinderNames, cancellationToken);
+        AddSectionsPassedToHelpers(cancellationToken);
+    }
+
+    /// <summary>Adds the bindings of calls such as <c>services.AddSettings&lt;T&gt;(configuration.GetSection("Mail"))</c>.</summary>
+    private void AddSectionsPassedToHelpers(CancellationToken cancellationToken)
+    {
+        var boundDirectly = new HashSet<ITypeSymbol>(_sections.Keys, _sections.Comparer);
+        var sections = _context.Trees.SelectMany(tree =>
+            SectionMethodNames.SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls)
+        );
+        foreach (var section in sections)
+        {
+            if (
+                section.Parent?.Parent is not ArgumentListSyntax { Arguments.Count: 1, Parent: InvocationExpressionSyntax call }
+                || call.Expression
+                    is not MemberAccessExpressionSyntax { Name: GenericNameSyntax { TypeArgumentList.Arguments: [var argument] } }
+            )
+            {
+                continue;
+            }
+
+            var model = _context.GetSemanticModel(call.SyntaxTree);
+            if (
+                model.GetTypeInfo(argument, cancellationToken).Type is INamedTypeSymbol { TypeKind: TypeKind.Class } type
+                && !boundDirectly.Contains(type)
+                && model.GetOperation(section, cancellationToken) is { } value
+                && new AddressTracer(_context, cancellationToken).ResolveSection(value) is { } name
+            )
+            {
+                _sections[type] = MergeBinding(name, call, GetSectionInThisProject(type));
+            }
+        }
     }
 
     /// <summary>

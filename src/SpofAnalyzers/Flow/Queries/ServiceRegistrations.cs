@@ -12,7 +12,11 @@ internal sealed record ServiceRegistration(
     bool IsSingleton,
     bool IsTryAdd,
     bool IsConditional
-);
+)
+{
+    /// <summary>True if the call runs only with an option that selects in-memory storage.</summary>
+    public bool IsOptIn { get; init; }
+}
 
 /// <summary>
 /// Finds the registrations of one compilation, in the container of the generic host or in Autofac. Facts and rules use it,
@@ -198,7 +202,7 @@ internal static class ServiceRegistrations
             return null;
         }
 
-        if (FindRegistrationCall(token.Parent, name) is not { } call || RegistrationConditions.IsGuardedByInMemoryOption(call))
+        if (FindRegistrationCall(token.Parent, name) is not { } call)
         {
             return null;
         }
@@ -222,13 +226,10 @@ internal static class ServiceRegistrations
         }
 
         var isTryAdd = name.StartsWith("Try", StringComparison.Ordinal);
-        return new ServiceRegistration(
-            service,
-            implementation,
-            isSingleton,
-            isTryAdd,
-            RegistrationConditions.IsConditional(call)
-        );
+        return new ServiceRegistration(service, implementation, isSingleton, isTryAdd, RegistrationConditions.IsConditional(call))
+        {
+            IsOptIn = RegistrationConditions.IsGuardedByInMemoryOption(call),
+        };
     }
 
     private static SyntaxNode? FindRegistrationCall(SyntaxNode? name, string nameText)

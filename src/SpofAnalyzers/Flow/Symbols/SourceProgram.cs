@@ -163,6 +163,22 @@ internal sealed class SourceProgram
                 is ConstructorDeclarationSyntax
         );
 
+    /// <summary>Returns true if the condition of a branch reads a member with this name from another object.</summary>
+    public bool IsTested(string name) =>
+        Compilations
+            .SelectMany(compilation => FileWordFilter.FindFiles(compilation, name, CancellationToken))
+            .SelectMany(tree => IdentifierSearch.FindIdentifiers(name, tree, CancellationToken))
+            .Where(use => use.Parent is MemberAccessExpressionSyntax or MemberBindingExpressionSyntax or NameColonSyntax)
+            .Any(use => use.Ancestors().Any(IsCondition));
+
+    private static bool IsCondition(SyntaxNode node) =>
+        node.Parent switch
+        {
+            IfStatementSyntax or SwitchStatementSyntax or SwitchExpressionSyntax => node is ExpressionSyntax,
+            ConditionalExpressionSyntax choice => choice.Condition == node,
+            _ => node is PatternSyntax,
+        };
+
     private IEnumerable<SyntaxNameIndex> GetIndexesOfFilesWith(string name) =>
         Compilations
             .SelectMany(compilation => FileWordFilter.FindFiles(compilation, name, CancellationToken))

@@ -70,6 +70,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         var fix = client.IsGrpc ? GrpcFixText : HttpFixText;
         return call.IsFailurePropagated && DescribeService(call.GetEffectiveAddress(client), context) is { } service
             ? CreateClientFinding(client, call, service, action, fix, mayBeProtected)
+                .WithProperty("service", service == UnknownService ? null : service)
             : null;
     }
 
@@ -128,6 +129,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
             .WithProperty("clientClass", GetImplementationName(client))
             .WithProperty("configKey", call.GetEffectiveAddress(client).Key)
             .WithProperty("unregisteredName", client.UnregisteredName)
+            .WithProperty("isRegisteredByLibrary", client.ExternalRegistration is null ? null : "true")
             .WithProperty("readsOnly", readsOnly)
             .WithProperty("hasLongTimeout", hasLongTimeout);
         return finding.WithCaveat("the program that uses this library may add resilience", mayBeProtected);

@@ -6,6 +6,8 @@ internal static class CacheRegistrationAnalysis
     public const string SessionExtensionsTypeName = "SessionServiceCollectionExtensions";
     public const string MemoryCacheExtensionsTypeName = "MemoryCacheServiceCollectionExtensions";
 
+    private static readonly string[] StoreInterfaceNames = [DistributedCaches.InterfaceName, "ISessionStore"];
+
     /// <summary>The cache registration methods that add no <c>IDistributedCache</c>, or only the in-memory one.</summary>
     private static readonly HashSet<string> NonSharedCacheMethodNames = new(StringComparer.Ordinal)
     {
@@ -32,29 +34,44 @@ internal static class CacheRegistrationAnalysis
     ];
 
     /// <summary>
-    /// Returns true if another cache or session store is registered, or may be registered in code that is not available. The
-    /// order of registrations does not matter.
+    /// Returns true if the program registers another cache or session store, or a restored package may. The order of
+    /// registrations does not matter.
     /// </summary>
-    public static bool MayHaveSharedCache(FactContext context, CancellationToken cancellationToken) =>
-        CallSearch.HasCallWithName(IsSharedCacheMethodName, context, cancellationToken)
-        || context.Trees.Any(t =>
-            IsImplementedOrRegistered(DistributedCaches.InterfaceName, t, cancellationToken)
-            || IsImplementedOrRegistered("ISessionStore", t, cancellationToken)
-        )
-        || HostSetupMethods
-            .Get(context)
-            .MayConfigureElsewhere(
-                ["Caching", "Cache"],
-                [
-                    DistributedCaches.InterfaceName,
-                    "ISessionStore",
-                    "AddStackExchangeRedisCache",
-                    "AddDistributedSqlServerCache",
-                    "AddRedisDistributedCache",
-                    "AddCosmosCache",
-                ],
-                cancellationToken
+    public static bool MayHaveSharedCache(FactContext context, CancellationToken cancellationToken)
+    {
+        var files = context
+            .Trees.Union(context.Sources.ReferencedCompilations.SelectMany(library => library.SyntaxTrees))
+            .ToList();
+        return files.Exists(file =>
+                Array.Exists(StoreInterfaceNames, name => IsImplementedOrRegistered(name, file, cancellationToken))
+            )
+            || files.SelectMany(file => FindSharedCacheCalls(file, context, cancellationToken)).Any(MayRun)
+            || HostSetupMethods.Get(context).MayConfigureInReference(["Caching", "Cache"], [], cancellationToken);
+
+        bool MayRun(SyntaxNode call) =>
+            !context.Sources.HasAllCallers
+            || context.Options.IsServerLibrary
+            || call.FirstAncestorOrSelf<MethodDeclarationSyntax>() is not { ParameterList.Parameters: [var first, ..] } method
+            || !first.Modifiers.Any(SyntaxKind.ThisKeyword)
+            || files.Exists(file => IdentifierSearch.FindIdentifiers(method.Identifier.ValueText, file, cancellationToken).Any());
+    }
+
+    /// <summary>Returns the calls that add a library's cache. For the program's own methods, their bodies decide.</summary>
+    private static IEnumerable<SyntaxNode> FindSharedCacheCalls(
+        SyntaxTree file,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var names = SyntaxNameIndex.Get(file, cancellationToken);
+        return names
+            .CallNames.Where(IsSharedCacheMethodName)
+            .SelectMany(names.GetCalls)
+            .Where(call =>
+                SourceOperations.Get(context).GetOperation(call, cancellationToken)
+                    is not IInvocationOperation { TargetMethod.DeclaringSyntaxReferences.IsEmpty: false }
             );
+    }
 
     /// <summary>Returns the call that registers the in-memory cache, or null if this project has none.</summary>
     public static IInvocationOperation? FindMemoryCacheRegistration(FactContext context, CancellationToken cancellationToken) =>

@@ -8,11 +8,14 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
     private const string FixText =
         "Move the state to a shared store (a database, a distributed cache or a broker), or make it possible to rebuild the state from one.";
 
+    private const string BackplaneFixText =
+        "Add a backplane: publish each message through a broker, and let every instance deliver it to its own connections.";
+
     private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         RuleIds.CriticalState,
         DiagnosticSeverity.Warning,
         "Singleton or static member holds critical state",
-        "'{0}' holds the only copy of its data ({1}). A restart loses it. Other replicas do not see it. Move it to a shared store.",
+        "'{0}' holds {1}. {2}. {3}.",
         "State in process memory is lost on restart and is not shared with other replicas. Store it in a database, a distributed cache or a broker."
     );
 
@@ -23,8 +26,30 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
             return null;
         }
 
+        if (fact.Evidence.IsLive)
+        {
+            return CreateBackplaneFinding(fact);
+        }
+
+        var consequence = $"Another or restarted replica {fact.Evidence.MissEffect ?? "misses it"}";
         var hasSharedCache = fact.Memory.Shape == StateShape.Map && HasSharedCache(context);
-        return CreateStateFinding(fact, FixText, fact.Content).WithProperty("hasSharedCache", hasSharedCache ? "true" : null);
+        return CreateStateFinding(
+                fact,
+                FixText,
+                $"the only copy of what {fact.Writer} writes for {fact.Reader}",
+                consequence,
+                "Use a shared store"
+            )
+            .WithProperty("hasSharedCache", hasSharedCache ? "true" : null);
+    }
+
+    private RuleFinding CreateBackplaneFinding(StateFact fact)
+    {
+        var content = $"connections or callbacks of {fact.Writer} for {fact.Reader}";
+
+        var finding = CreateStateFinding(fact, BackplaneFixText, content, "Other replicas cannot reach them", "Add a backplane")
+            .WithProperty("isLive", "true");
+        return fact.Evidence.IsCertain ? finding.WithMultiReplicaImpact("each reaches only its own") : finding;
     }
 
     /// <summary>

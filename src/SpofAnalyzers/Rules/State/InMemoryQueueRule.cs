@@ -17,5 +17,7 @@ internal sealed class InMemoryQueueRule() : InProcessStateRule(Rule)
     );
 
     protected override RuleFinding? AnalyzeState(StateFact fact, FactContext context) =>
-        fact.IsPendingWork ? CreateStateFinding(fact, FixText, $"queues {fact.Content} in memory") : null;
+        fact.IsPendingWork
+            ? CreateStateFinding(fact, FixText, $"queues work of {fact.Writer} in memory for {fact.Reader}")
+            : null;
 }

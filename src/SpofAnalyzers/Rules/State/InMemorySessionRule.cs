@@ -57,13 +57,14 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
             return null;
         }
 
+        var callsMissingPackage = HostSetupMethods.Get(context).CallsMissingPackage(cancellationToken);
         if (!isAddSessionCall)
         {
             var cacheFinding = CreateInMemoryCacheFinding(call, CacheEntriesText, qualifier: "") with
             {
                 Caveat = "no session is known to use the cache",
             };
-            return CacheRegistrationAnalysis.HoldsOnlyCopyOfData(context, cancellationToken)
+            return !callsMissingPackage && CacheRegistrationAnalysis.HoldsOnlyCopyOfData(context, cancellationToken)
                 ? cacheFinding.WithMultiReplicaImpact("each has different data")
                 : cacheFinding;
         }
@@ -73,11 +74,10 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
             return null;
         }
 
-        return CreateInMemoryCacheFinding(call, "sessions", $" (via '{memoryCacheCall.TargetMethod.Name}')") with
-        {
-            AdditionalLocations = ImmutableArray.Create(memoryCacheCall.GetNameLocation()),
-            Caveat = IsSessionUnused(context, cancellationToken) ? "no code is known to use the session" : null,
-        };
+        return CreateInMemoryCacheFinding(call, "sessions", $" (via '{memoryCacheCall.TargetMethod.Name}')")
+            .WithAdditionalLocations([memoryCacheCall.GetNameLocation()])
+            .WithCaveat("a package that was not restored may register a shared cache", callsMissingPackage)
+            .WithCaveat("no code is known to use the session", IsSessionUnused(context, cancellationToken));
     }
 
     private RuleFinding CreateConditionalCacheFinding(IInvocationOperation call, bool hasSession)

@@ -9,7 +9,7 @@ internal abstract class InProcessStateRule(DiagnosticDescriptor descriptor) : Fa
     public override bool AppliesTo(FactContext context) => StateFactExtractor.ShouldAnalyze(context);
 
     public override IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context) =>
-        facts.State.Select(fact => AnalyzeState(fact, context)).OfType<RuleFinding>();
+        facts.State.Where(fact => !fact.IsAlternative).Select(fact => AnalyzeState(fact, context)).OfType<RuleFinding>();
 
     public override IEnumerable<RuleFinding> AnalyzeFile(
         SyntaxTree tree,
@@ -37,8 +37,8 @@ internal abstract class InProcessStateRule(DiagnosticDescriptor descriptor) : Fa
     /// <summary>Returns the finding for the state, or null if another rule covers it.</summary>
     protected abstract RuleFinding? AnalyzeState(StateFact fact, FactContext context);
 
-    /// <summary>Creates a finding whose message arguments are the name of the memory and a description.</summary>
-    protected RuleFinding CreateStateFinding(StateFact fact, string fix, string description)
+    /// <summary>Creates a finding whose message arguments are the name of the memory and the details.</summary>
+    protected RuleFinding CreateStateFinding(StateFact fact, string fix, params string[] details)
     {
         var (write, read, isCertain) = fact.Evidence;
         Location[] related =
@@ -47,7 +47,7 @@ internal abstract class InProcessStateRule(DiagnosticDescriptor descriptor) : Fa
             read.GetNameLocation(),
             .. fact.Memory.Member?.Locations ?? ImmutableArray<Location>.Empty,
         ];
-        var finding = CreateFinding(fact.Memory.Location, fix, fact.Memory.Name, description)
+        var finding = CreateFinding(fact.Memory.Location, fix, [fact.Memory.Name, .. details])
             .WithAdditionalLocations([.. related.Where(location => location.IsInSource).Except([fact.Memory.Location])])
             .WithProperty("dependencyKind", "inProcessState")
             .WithProperty("stateShape", fact.Memory.Shape.ToString().ToLowerInvariant());

@@ -1,7 +1,6 @@
 using System.Text;
-using Spof.Text;
 
-namespace Spof.Code.Flow;
+namespace SpofAnalyzers.Flow;
 
 /// <summary>Builds the names of routes, such as <c>GET /orders/{id}</c>.</summary>
 internal static class RouteNames

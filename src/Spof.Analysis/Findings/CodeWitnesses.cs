@@ -1,0 +1,268 @@
+using Spof.Text;
+
+namespace Spof.Analysis.Findings;
+
+/// <summary>Specifies what the call graphs show about a code finding.</summary>
+internal enum WitnessVerdict
+{
+    /// <summary>A route, consumer or job requires the client, or the program runs the code.</summary>
+    Confirmed,
+
+    /// <summary>The call graphs neither confirm nor refute the finding.</summary>
+    Unconfirmed,
+
+    /// <summary>Only startup code, health checks or background loops require the client.</summary>
+    Limited,
+
+    /// <summary>No call of the client can fail its caller.</summary>
+    Handled,
+
+    /// <summary>No entry point calls the client or runs the code.</summary>
+    Unreached,
+}
+
+/// <summary>The verdict on a code finding, with its reason as a clause.</summary>
+internal sealed record CodeWitness(WitnessVerdict Verdict, string Reason)
+{
+    /// <summary>The path that confirms a finding about a failing call; otherwise null.</summary>
+    public FailingCallPath? CallPath { get; init; }
+
+    /// <summary>For each program, the number of entry points that may require the client, and the number of all.</summary>
+    public ImmutableArray<(int Requiring, int Total)> EntryCounts { get; init; } = [];
+
+    /// <summary>The missing packages of the programs. They may protect the client.</summary>
+    public ImmutableArray<string> UnreadPackages { get; init; } = [];
+
+    public bool IsRefuted => Verdict > WitnessVerdict.Unconfirmed;
+}
+
+/// <summary>Confirms or refutes code findings with the call graphs of the programs that run in production.</summary>
+internal sealed class CodeWitnesses
+{
+    /// <summary>The rules whose findings matter if their code runs at all.</summary>
+    private static readonly string[] SetupAndStateRuleIds =
+    [
+        RuleIds.CriticalState,
+        RuleIds.InMemoryQueue,
+        RuleIds.InMemorySession,
+        RuleIds.LocalDataProtectionKeys,
+        RuleIds.MissingBackplane,
+        RuleIds.InMemoryJobStore,
+        RuleIds.DevelopmentCluster,
+        RuleIds.InMemorySaga,
+        RuleIds.JobWithoutLeader,
+        RuleIds.LocalFileStorage,
+        RuleIds.RedisBlocksStartup,
+        RuleIds.WorkerStopsHost,
+    ];
+
+    private readonly ProjectReferenceGraph _references;
+    private readonly ILookup<string, CodeProject> _programsByProjectId;
+    private readonly HashSet<string> _pathsOverLimit;
+
+    public CodeWitnesses(SystemModel system)
+    {
+        _references = new(system.Projects);
+        _pathsOverLimit = [.. system.Gaps.Where(gap => gap.IsOverLimit).Select(gap => gap.At.Path)];
+        var unjoined = system.Projects.IntersectBy(system.UnjoinedPrograms.Select(program => program.From), project =>
+            project.Id
+        );
+        _programsByProjectId = system
+            .AnalyzedTargets.SelectMany(target => target.Programs)
+            .Concat(unjoined)
+            .SelectMany(_references.GetProjectAndReferences, (program, project) => (project.Id, Program: program))
+            .ToLookup(pair => pair.Id, pair => pair.Program, StringComparer.Ordinal);
+    }
+
+    /// <summary>Removes the state that no program uses, and the findings about clients that a library registers for other programs.</summary>
+    public static SystemModel RemoveUnusedCode(SystemModel system)
+    {
+        var witnesses = new CodeWitnesses(system);
+        return system with
+        {
+            Projects = [.. system.Projects.Select(RemoveUnusedState)],
+            CodeFindings = system.CodeFindings.RemoveAll(IsUnusedLibraryClient),
+        };
+
+        CodeProject RemoveUnusedState(CodeProject project) =>
+            project with
+            {
+                State = project.State.RemoveAll(state =>
+                    state.IsAlternative
+                        ? !witnesses.IsSelected(project.Id, state)
+                        : witnesses.FindExecution(project.Id, state.Evidence, isState: true).IsRefuted
+                ),
+            };
+
+        bool IsUnusedLibraryClient(CodeFinding finding) =>
+            IsRegisteredByLibrary(finding) && witnesses.Find(finding)?.Verdict == WitnessVerdict.Unreached;
+    }
+
+    /// <summary>Returns the verdict on a finding, or null if a call graph cannot decide its rule.</summary>
+    public CodeWitness? Find(CodeFinding finding) =>
+        finding.RuleId switch
+        {
+            RuleIds.UnprotectedClient or RuleIds.DatabaseWithoutRetry => FindFailingCall(finding),
+            var id when SetupAndStateRuleIds.Contains(id) => FindExecution(
+                finding.ProjectId,
+                finding.Evidence,
+                RuleIds.IsStateRule(id)
+            ),
+            _ when IsAboutHttpClient(finding) => FindAnyCall(finding),
+            _ => null,
+        };
+
+    private static bool IsAboutHttpClient(CodeFinding finding) =>
+        finding.Properties.ContainsKey("clientName")
+        && finding.Properties.GetValueOrDefault("dependencyKind") is "http" or "grpc";
+
+    private bool IsSelected(string projectId, StateHolder state) =>
+        _programsByProjectId[projectId]
+            .Any(program => state.Evidence.Any(item => program.ReachedCode.FindRange(item.At) is { IsSelected: true }));
+
+    /// <summary>Decides whether a program runs a setup call, or the write and the read of state.</summary>
+    private CodeWitness FindExecution(string projectId, IEnumerable<Evidence> evidence, bool isState)
+    {
+        var positions = evidence.Where(item => item.Layer == EvidenceLayer.Code).Select(item => item.At).ToList();
+        var statements = isState && positions is [_, .. { Count: > 0 } accesses] ? accesses : positions.Take(1);
+        var results = _programsByProjectId[projectId]
+            .Select(program => statements.Select(program.ReachedCode.GetReachability).Distinct().ToList())
+            .ToList();
+        if (results.Exists(result => result is [Reachability.Reached]))
+        {
+            return new(WitnessVerdict.Confirmed, "the program runs this code");
+        }
+
+        return results.Count > 0 && results.TrueForAll(result => result is [Reachability.Unreached])
+            ? new(WitnessVerdict.Unreached, "no program runs this code with the analyzed settings")
+            : new(WitnessVerdict.Unconfirmed, "the call graph does not contain all of this code, but a library may call it");
+    }
+
+    /// <summary>Decides a finding that matters even if the caller handles a failure, such as a missing timeout.</summary>
+    private CodeWitness FindAnyCall(CodeFinding finding)
+    {
+        var usages = _programsByProjectId[finding.ProjectId].Select(program => FindUsage(finding, program)).ToList();
+        return usages.Exists(usage => usage.Uses.Count > 0)
+            ? new(WitnessVerdict.Confirmed, "the program calls it")
+            : Decide(finding, usages);
+    }
+
+    private CodeWitness FindFailingCall(CodeFinding finding)
+    {
+        var usages = _programsByProjectId[finding.ProjectId].Select(program => FindUsage(finding, program)).ToList();
+        var packages = usages
+            .SelectMany(usage => _references.GetProjectAndReferences(usage.Program))
+            .SelectMany(project => project.Load.PackagesMissing);
+        return Decide(finding, usages) with
+        {
+            EntryCounts = [.. usages.Select(CountEntries).Where(count => count.Requiring > 0)],
+            UnreadPackages = [.. packages.Distinct()],
+        };
+    }
+
+    private static (int Requiring, int Total) CountEntries(ClientUsage usage) =>
+        (
+            usage.Uses.Where(use => use.Need.Level > DependencyStrength.Soft).DistinctBy(use => use.Entry.Name).Count(),
+            usage.Program.Entries.Length
+        );
+
+    /// <summary>Returns true for a finding at the call of a library's setup method, which can register several clients.</summary>
+    private static bool IsRegisteredByLibrary(CodeFinding finding) => finding.Properties.ContainsKey("isRegisteredByLibrary");
+
+    private static bool IsWork(ClientUse use) =>
+        use.Entry.Kind is not (EntryKind.Startup or EntryKind.Health or EntryKind.Background);
+
+    private ClientUsage FindUsage(CodeFinding finding, CodeProject program)
+    {
+        var position = finding.Evidence.FirstOrDefault()?.At;
+        var name = finding.Properties.GetValueOrDefault("clientName");
+        var clientId = NodeId.FormatCode(new NodeId(finding.ProjectId).Path, name);
+        var dependencies = _references.GetProjectAndReferences(program).SelectMany(project => project.Dependencies).ToList();
+        var matches = dependencies.FindAll(dependency =>
+            dependency.Evidence.Any(evidence => evidence.At == position)
+            && (!IsRegisteredByLibrary(finding) || dependency.Name == name)
+        );
+
+        // A client without a registration has one dependency for each address, whose ID extends that of the client.
+        var ids = (matches.Count > 0 ? matches : dependencies.FindAll(dependency => dependency.Id.Split('@')[0] == clientId))
+            .Select(dependency => dependency.Id)
+            .DefaultIfEmpty(clientId)
+            .ToHashSet(StringComparer.Ordinal);
+        var uses =
+            from entry in program.Entries
+            from need in entry.Needs
+            where ids.Contains(need.Dependency)
+            select new ClientUse(entry, need);
+        var isKnown = ids.Overlaps(dependencies.Select(dependency => dependency.Id).Concat(program.SupersededDependencies));
+        return new(program, isKnown, [.. uses]);
+    }
+
+    private CodeWitness Decide(CodeFinding finding, List<ClientUsage> usages)
+    {
+        var uses = usages.SelectMany(usage => usage.Uses).ToList();
+        var failing = uses.FindAll(use =>
+            use.Need is { Level: DependencyStrength.Hard, When: null } && (IsWork(use) || use.Need.EndsProcess)
+        );
+        if (failing.MinBy(use => (use.Entry.Kind, use.Need.Chain.Length)) is var (entry, need))
+        {
+            var count = failing.DistinctBy(use => (use.Entry.Name, use.Entry.At?.At)).Count();
+            var path = new FailingCallPath(entry.Name, count, need.Chain);
+            return new(WitnessVerdict.Confirmed, path.Describe()) { CallPath = path };
+        }
+
+        var doubts = usages
+            .Select(usage => FindDoubt(finding, usage, isCalled: uses.Count > 0))
+            .DefaultIfEmpty("no analyzed program contains this code");
+        if (doubts.OfType<string>().FirstOrDefault() is { } doubt)
+        {
+            return new(WitnessVerdict.Unconfirmed, doubt);
+        }
+
+        if (uses.Exists(use => use.Need.Level != DependencyStrength.Soft))
+        {
+            return new(WitnessVerdict.Limited, "only startup code, health checks or background work require it");
+        }
+
+        return uses is [var first, ..]
+            ? new(WitnessVerdict.Handled, first.Need.Reason ?? "its failure is handled")
+            : new(WitnessVerdict.Unreached, "no route, consumer or job calls it");
+    }
+
+    /// <summary>Returns why a program may require the client although no path shows it; null if it does not.</summary>
+    private string? FindDoubt(CodeFinding finding, ClientUsage usage, bool isCalled)
+    {
+        var program = usage.Program;
+        if (usage.Uses.Find(use => use.Need.Level > DependencyStrength.Soft && IsWork(use)) is { } possible)
+        {
+            return possible.Need.Reason ?? "it depends on the settings of the deployment";
+        }
+
+        if (
+            _pathsOverLimit.Contains(program.Path)
+            || program.Entries.All(entry => entry.Kind is EntryKind.Startup or EntryKind.Health)
+        )
+        {
+            return $"the entry points of '{program.AssemblyName}' are not all known";
+        }
+
+        if (!usage.IsClientKnown)
+        {
+            return "the call graph does not contain this client";
+        }
+
+        var isDatabase = finding.RuleId == RuleIds.DatabaseWithoutRetry;
+        if (isDatabase && usage.Uses.TrueForAll(use => use.Entry.Kind is EntryKind.Startup or EntryKind.Health))
+        {
+            return "no route or job is known to call it, but a library may";
+        }
+
+        // A package can get a database from the container, or run the code of a client that the program registers but never calls.
+        var mayPackageCallIt = isDatabase || (!isCalled && !IsRegisteredByLibrary(finding));
+        var unresolved = program.Entries.SelectMany(entry => entry.GetUnresolvedWork());
+        return unresolved.FirstOrDefault(call => mayPackageCallIt || call.What != UnknownFact.PackageCallSubject)?.Reason;
+    }
+
+    private sealed record ClientUse(ProgramEntry Entry, ProgramEntryDependency Need);
+
+    private sealed record ClientUsage(CodeProject Program, bool IsClientKnown, List<ClientUse> Uses);
+}

@@ -1,0 +1,43 @@
+namespace SpofAnalyzers.Resilience;
+
+/// <summary>Recognizes the message handlers that their bus calls again after a failure.</summary>
+internal static class MessageRetries
+{
+    private static readonly string[] MassTransitRetryMethodNames =
+    [
+        "UseMessageRetry",
+        "UseDelayedRedelivery",
+        "UseScheduledRedelivery",
+    ];
+
+    /// <remarks>NServiceBus retries by default, and MassTransit only if it is configured to.</remarks>
+    public static bool IsInRetriedHandler(IOperation call, FactContext context, CancellationToken cancellationToken) =>
+        call.GetEnclosingMember() switch
+        {
+            IMethodSymbol { Name: "Handle", Parameters: [_, { Type.Name: "IMessageHandlerContext" }] } => true,
+            IMethodSymbol { Name: "Consume", Parameters: [{ Type.Name: "ConsumeContext" }] } handler =>
+                MassTransitRetryMethodNames
+                    .SelectMany(name => CallSearch.FindCallsInProgram(name, context, cancellationToken))
+                    .Any(setup => AppliesTo(setup, handler.ContainingType)),
+            _ => false,
+        };
+
+    /// <summary>Returns false if the retry is in the definition, registration or endpoint of other consumers.</summary>
+    private static bool AppliesTo(IOperation setup, INamedTypeSymbol consumer)
+    {
+        var scope = setup
+            .Syntax.Ancestors()
+            .FirstOrDefault(node =>
+                node
+                    is ClassDeclarationSyntax
+                    {
+                        BaseList.Types: [{ Type: GenericNameSyntax { Identifier.ValueText: "ConsumerDefinition" } }, ..]
+                    }
+                || (
+                    node is InvocationExpressionSyntax outer
+                    && SyntaxNameIndex.GetSimpleName(outer) is "AddConsumer" or "ConfigureConsumer" or "ReceiveEndpoint"
+                )
+            );
+        return scope is null || scope.DescendantTokens().Any(token => token.ValueText == consumer.Name);
+    }
+}

@@ -1,0 +1,80 @@
+using Spof.Analysis;
+using Spof.Analysis.Changes;
+using Spof.Model;
+using Spof.Tool.Tests.Joins;
+
+namespace Spof.Tool.Tests.Changes;
+
+/// <summary>The gate tells a new problem from a renamed one, and a resolved problem from a hidden one.</summary>
+public sealed class FindingIdentityTests
+{
+    [Theory]
+    [InlineData("Carts", "Carts Holds", 1, GateOutcome.Failed)]
+    [InlineData("Carts", "Carts Holds", 2, GateOutcome.Failed)]
+    [InlineData("Carts", "Baskets", 2, GateOutcome.Passed)]
+    public async Task A_further_store_of_state_fails(string before, string after, int replicas, GateOutcome expected)
+    {
+        const string Store = """
+            var NAME = new Dictionary<string, string>();
+            app.MapPut("/NAME", (string id, string text) => { NAME[id] = text; });
+            app.MapGet("/NAME", (string id) => NAME[id]);
+            """;
+        Assert.Equal(expected, await EvaluateAsync(Create(before), Create(after)));
+
+        SmallSystem Create(string names) =>
+            new SmallSystem()
+                .AddProgram("desk", "", string.Join('\n', names.Split(' ').Select(name => Store.Replace("NAME", name))))
+                .Deploy("desk", replicas);
+    }
+
+    [Theory]
+    [InlineData("Stock:Url", GateOutcome.Passed)]
+    [InlineData("Prices:Url", GateOutcome.Failed)]
+    public async Task A_renamed_client_is_new_only_with_another_destination(string newKey, GateOutcome expected)
+    {
+        Assert.Equal(expected, await EvaluateAsync(Create("Stock", "Stock:Url"), Create("Inventory", newKey)));
+
+        static SmallSystem Create(string name, string key) =>
+            new SmallSystem().AddProgram(
+                "desk",
+                $"""builder.Services.AddHttpClient<{name}>(http => http.BaseAddress = new(builder.Configuration["{key}"]));""",
+                $"""app.MapGet("/", ({name} client) => client.GetAsync());""",
+                $$"""class {{name}}(HttpClient http) { public Task<string> GetAsync() => http.GetStringAsync("all"); }"""
+            );
+    }
+
+    [Theory]
+    [InlineData("token: abc", GateOutcome.Inconclusive)]
+    [InlineData("pay: https://api.stripe.com", GateOutcome.Passed)]
+    public async Task Deleting_a_required_value_does_not_resolve_a_finding(string remainingValues, GateOutcome expected)
+    {
+        const string Template = """
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: desk }
+            spec:
+              replicas: 2
+              template:
+                spec:
+                  containers:
+                    - name: main
+                      image: desk
+                      env:
+                        - { name: PAY, value: {{ required "Set pay" .Values.pay }} }
+                        - { name: TOKEN, value: {{ required "Set token" .Values.token }} }
+            """;
+        Assert.Equal(expected, await EvaluateAsync(Create("token: abc\npay: https://api.stripe.com"), Create(remainingValues)));
+
+        static SmallSystem Create(string values) =>
+            new SmallSystem()
+                .AddFile("chart/Chart.yaml", "{ apiVersion: v2, name: desk, version: 1.0.0 }")
+                .AddFile("chart/values.yaml", values)
+                .AddFile("chart/templates/desk.yaml", Template);
+    }
+
+    private static async Task<GateOutcome> EvaluateAsync(SmallSystem before, SmallSystem after)
+    {
+        var compared = BaselineComparison.Compare(await after.ScanAsync(), BaselineBuilder.Build(await before.ScanAsync()));
+        return QualityGate.Evaluate(compared with { MinimumCoverage = 0 }, FindingLevel.Warning, strict: false).Outcome;
+    }
+}

@@ -1,0 +1,362 @@
+using Spof.Model;
+
+namespace Spof.Tool.Tests.Joins;
+
+/// <summary>What a scan cannot read is unknown. It is neither required nor absent, and affects only its own routes.</summary>
+public sealed class MissingEvidenceTests
+{
+    private const string Plain = """app.MapGet("/plain", () => 1);""";
+    private const string MailClient =
+        """class Mail(HttpClient http) { public Task<string> SendAsync() => http.GetStringAsync("send"); }""";
+    private const string MailRoute = """app.MapGet("/mail", (Mail mail) => mail.SendAsync());""";
+
+    [Theory]
+    [InlineData("Acme", """async (Graph graph) => await graph.Users["a"].Get()""", true)]
+    [InlineData("Acme", "(ILedger ledger) => ledger.Count()", true)]
+    [InlineData("Acme", """() => new Ledger(app.Configuration["Ledger"]).Count()""", true)]
+    [InlineData("Acme", """() => Ledger.Connect("ledger:7000").Count()""", true)]
+    [InlineData("Acme", "() => Ledger.Count()", true)]
+    [InlineData("Acme", "() => new Ledger().Count()", true)]
+    [InlineData("Acme", "() => new Money(1).Amount", false)]
+    [InlineData("MediatR", "(ISender sender) => sender.Send(new Acme.GetOrders())", true)]
+    [InlineData("Acme", "(IMapper mapper) => mapper.Map<string>(1)", false)]
+    [InlineData("Sentry", "(IHub hub) => hub.FlushAsync()", false)]
+    public async Task A_call_into_a_missing_package_is_unknown(string package, string handler, bool isUnknown)
+    {
+        var system = new SmallSystem()
+            .AddProgram("desk", "", $"""app.MapGet("/", {handler});""", "", package + "@0.0.1")
+            .AddUsings("desk", package);
+
+        Assert.Equal(isUnknown, !(await GetRootRouteAsync(system)).Unknowns.IsEmpty);
+    }
+
+    [Theory]
+    [InlineData("Acme", true)]
+    [InlineData("Serilog", false)]
+    public async Task The_setup_of_a_missing_package_may_add_startup_work_and_health_checks(string package, bool isUnknown)
+    {
+        var system = new SmallSystem()
+            .AddProgram("desk", $"builder.Services.Add{package}();", Plain + """app.MapHealthChecks("/health");""")
+            .AddUsings("desk", package);
+
+        var entries = (await system.ScanAsync()).System.Projects[0].Entries.Where(entry => !entry.Unknowns.IsEmpty);
+
+        Assert.Equal(isUnknown ? [EntryKind.Startup, EntryKind.Health] : [], entries.Select(entry => entry.Kind));
+    }
+
+    [Fact]
+    public async Task A_missing_client_does_not_belong_to_another_vendor_of_its_file()
+    {
+        const string Route = """app.MapGet("/", (IVaultClient vault) => vault.Secrets.ReadAsync("door"));""";
+
+        var route = await GetRootRouteAsync(
+            new SmallSystem().AddProgram("desk", "", Route, "", "SendGrid").AddUsings("desk", "SendGrid", "Acme")
+        );
+
+        Assert.Equal((0, 1), (route.Needs.Length, route.Unknowns.Length));
+    }
+
+    [Theory]
+    [InlineData("public IEnumerator<Task> GetEnumerator() { yield return mail.SendAsync(); }")]
+    [InlineData(
+        "public Task Current { get; set; } public Batch GetEnumerator() => this; public bool MoveNext() { Current = mail.SendAsync(); return Random.Shared.Next() > 1; }"
+    )]
+    public async Task A_task_that_passes_through_an_enumerator_is_not_optional(string members)
+    {
+        const string Route = """app.MapGet("/", async (Mail mail) => { foreach (var task in new Batch(mail)) await task; });""";
+        var system = new SmallSystem().AddProgram(
+            "desk",
+            "builder.Services.AddHttpClient<Mail>();",
+            Route,
+            $"{MailClient} class Batch(Mail mail) {{ {members} }}"
+        );
+
+        Assert.Equal(DependencyStrength.Unknown, Assert.Single((await GetRootRouteAsync(system)).Needs).Level);
+    }
+
+    [Fact]
+    public async Task A_task_that_is_stored_and_also_returned_is_required()
+    {
+        const string Route = """app.MapGet("/", (Mail mail) => new Receipt(mail).GetAsync());""";
+        const string Receipt = "class Receipt(Mail mail) { Task _sent; public Task GetAsync() => _sent ??= mail.SendAsync(); }";
+        var system = new SmallSystem().AddProgram("desk", "builder.Services.AddHttpClient<Mail>();", Route, MailClient + Receipt);
+
+        Assert.Equal(DependencyStrength.Hard, Assert.Single((await GetRootRouteAsync(system)).Needs).Level);
+    }
+
+    [Theory]
+    [InlineData("job.Status = TaskStatus.Faulted;", DependencyStrength.Unknown)]
+    [InlineData("job.Status = TaskStatus.Faulted; throw;", DependencyStrength.Hard)]
+    [InlineData("job.Note = \"none\";", DependencyStrength.Unknown)]
+    [InlineData("job.Receipt = \"none\";", DependencyStrength.Soft)]
+    public async Task A_handler_that_only_sets_a_status_is_no_fallback(string handler, DependencyStrength expected)
+    {
+        var route =
+            $$"""app.MapGet("/", async (Mail mail, Job job) => { try { await mail.SendAsync(); } catch { {{handler}} } });""";
+        var system = new SmallSystem().AddProgram(
+            "desk",
+            "builder.Services.AddHttpClient<Mail>();",
+            route,
+            MailClient
+                + "class Job { public TaskStatus Status; public string Receipt, Note; static int Rate(Job job) => job.Note is null ? 200 : 500; }"
+        );
+
+        Assert.Equal(expected, Assert.Single((await GetRootRouteAsync(system)).Needs).Level);
+    }
+
+    [Theory]
+    [InlineData(
+        "if (context.Result is ObjectResult { Value: null }) context.Result = new StatusCodeResult(503);",
+        DependencyStrength.Unknown
+    )]
+    [InlineData("Console.WriteLine(context.Result);", DependencyStrength.Soft)]
+    public async Task A_result_filter_may_turn_a_fallback_into_an_error(string filter, DependencyStrength expected)
+    {
+        var types = $$"""
+            public {{MailClient}}
+            class Check : ResultFilterAttribute { public override void OnResultExecuting(ResultExecutingContext context) { {{filter}} } }
+            public class Letters(Mail mail) : ControllerBase
+            {
+                [Check, HttpGet("/")] public async Task<string> Get() { try { return await mail.SendAsync(); } catch { return null; } }
+            }
+            """;
+        var system = new SmallSystem()
+            .AddProgram("desk", "builder.Services.AddHttpClient<Mail>();", "app.MapControllers();", types)
+            .AddUsings("desk", "Microsoft.AspNetCore.Mvc", "Microsoft.AspNetCore.Mvc.Filters");
+
+        Assert.Equal(expected, Assert.Single((await GetRootRouteAsync(system)).Needs).Level);
+    }
+
+    [Theory]
+    [InlineData("Letter", 1)]
+    [InlineData("Folder", 1)]
+    [InlineData("Stamp", 0)]
+    public async Task A_mapping_may_call_the_resolvers_of_its_result(string result, int needs)
+    {
+        const string Types = """
+            record Letter; record Stamp; record Folder(List<Letter> Letters);
+            class Sender(Mail mail) : IValueResolver<int, Letter, string>
+            {
+                public string Resolve(int source, Letter letter, string member, ResolutionContext context) => mail.SendAsync().Result;
+            }
+            """;
+        var route = $"""app.MapGet("/", (IMapper mapper) => mapper.Map<{result}>(1));""";
+        var system = new SmallSystem()
+            .AddProgram("desk", "builder.Services.AddHttpClient<Mail>();", route, MailClient + Types, "AutoMapper")
+            .AddUsings("desk", "AutoMapper");
+
+        Assert.Equal(needs, (await GetRootRouteAsync(system)).Needs.Count(need => need.Level == DependencyStrength.Unknown));
+    }
+
+    [Fact]
+    public async Task Deeply_nested_delegates_are_not_lost_when_a_method_has_many_callers()
+    {
+        const string Plan =
+            "new() { Next = new() { Next = new() { Next = new() { Next = new() { Steps = [() => mail.SendAsync()] } } } } }";
+        const string Type = """
+            class Plan
+            {
+                public Plan Next;
+                public List<Func<Task>> Steps;
+                public static async Task Run(Plan plan) { foreach (var step in plan.Next.Next.Next.Next.Steps) await step(); }
+            }
+            """;
+        var routes = "a b c d e f g h ".Split(' ').Select(path => $"""app.MapGet("/{path}", (Mail mail) => Plan.Run({Plan}));""");
+        var system = new SmallSystem().AddProgram(
+            "desk",
+            "builder.Services.AddHttpClient<Mail>();",
+            string.Concat(routes),
+            MailClient + Type
+        );
+
+        Assert.Equal(DependencyStrength.Unknown, Assert.Single((await GetRootRouteAsync(system)).Needs).Level);
+    }
+
+    [Theory]
+    [InlineData("echo \"$SIZE\" > prod.tfvars; terraform apply -var-file prod.tfvars", null)]
+    [InlineData("echo \"$SIZE\" | base64 -d > terraform.tfvars; terraform apply", null)]
+    [InlineData("echo \"$SIZE\" > key.pem; terraform apply", 1)]
+    public async Task A_parameter_file_from_a_secret_may_override_any_default(string script, int? replicas)
+    {
+        const string Module = """
+            variable "size" { default = 1 }
+            resource "aws_ecs_service" "desk" { desired_count = var.size }
+            """;
+
+        Assert.Equal(replicas, await GetReplicasAfterPipelineAsync(new SmallSystem().AddFile("main.tf", Module), script));
+    }
+
+    [Theory]
+    [InlineData("SIZE", null)]
+    [InlineData("COUNT", 1)]
+    public async Task A_secret_of_the_pipeline_overrides_a_default_of_Compose(string variable, int? replicas)
+    {
+        var file = $$"""services: { desk: { image: desk, deploy: { replicas: "${{{variable}}:-1}" } } }""";
+
+        Assert.Equal(
+            replicas,
+            await GetReplicasAfterPipelineAsync(new SmallSystem().AddFile("compose.yml", file), "docker compose up")
+        );
+    }
+
+    [Theory]
+    [InlineData("-f generated.yaml", null)]
+    [InlineData("-f generated.yaml --set count=2", 2)]
+    [InlineData("", 1)]
+    public async Task A_missing_values_file_may_override_the_replicas_of_a_chart(string options, int? replicas)
+    {
+        const string Deployment = """
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: desk }
+            spec:
+              replicas: {{ .Values.count }}
+              template: { spec: { containers: [{ name: main, image: desk }] } }
+            """;
+        var system = new SmallSystem()
+            .AddFile("chart/Chart.yaml", "{ apiVersion: v2, name: desk, version: 1.0.0 }")
+            .AddFile("chart/values.yaml", "count: 1")
+            .AddFile("chart/templates/desk.yaml", Deployment);
+
+        Assert.Equal(replicas, await GetReplicasAfterPipelineAsync(system, $"helm upgrade desk chart {options}"));
+    }
+
+    [Fact]
+    public async Task A_package_can_bind_the_address_of_a_client_but_does_not_call_that_client()
+    {
+        const string Setup = """
+            builder.Services.AddSettings<MailOptions>(builder.Configuration.GetSection("Post"));
+            builder.Services.AddHttpClient<Mail>((services, http) => http.BaseAddress = new(services.GetRequiredService<MailOptions>().Url));
+            """;
+        var system = new SmallSystem()
+            .AddProgram(
+                "desk",
+                Setup,
+                MailRoute + """app.MapGet("/log", (ILog log) => log.WriteAsync());""",
+                MailClient + "class MailOptions { public string Url { get; set; } }",
+                "Acme"
+            )
+            .Deploy("desk", 2, SmallSystem.FormatVariable("Post__Url", "https://api.postmarkapp.com"));
+
+        var vendor = Assert.Single(await system.GetSinglePointsAsync());
+
+        Assert.Equal(["GET /mail"], vendor.Services.Single().Routes);
+        Assert.Empty(vendor.MayBeDown);
+    }
+
+    [Theory]
+    [InlineData("Post__Url", OutageCertainty.Possible)]
+    [InlineData("Help__Link", null)]
+    [InlineData("ContentSecurityPolicy__ConnectUrl", null)]
+    public async Task A_variable_without_a_reader_is_not_required(string name, OutageCertainty? expected)
+    {
+        var system = new SmallSystem()
+            .AddProgram("desk", "", Plain, "", "Acme")
+            .Deploy("desk", 2, SmallSystem.FormatVariable(name, "https://api.postmarkapp.com"));
+
+        Assert.Equal(expected, (await system.GetFindingAsync("SPOF7001"))?.Verdict);
+    }
+
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("""app.MapGet("/photo", (IMinioClient attic) => attic.StatObjectAsync(null));""", true)]
+    public async Task A_store_is_required_by_its_calls_and_not_by_building_its_client(string route, bool isRequired)
+    {
+        const string Setup =
+            """builder.Services.AddSingleton<IMinioClient>(new MinioClient().WithEndpoint("attic").WithSSL().Build());""";
+        var system = new SmallSystem()
+            .AddProgram("desk", Setup, Plain + route, "", "Minio@0.0.1")
+            .AddUsings("desk", "Minio")
+            .Deploy("desk", 2)
+            .Deploy("attic", 1, image: "minio/minio");
+
+        var impacts = (await system.GetSinglePointsAsync()).SelectMany(finding => finding.Services);
+
+        Assert.Equal(isRequired ? ["GET /photo"] : [], impacts.Select(impact => impact.Routes.SingleOrDefault()));
+    }
+
+    [Theory]
+    [InlineData("options => Describe(options)")]
+    [InlineData("Describe")]
+    public async Task A_method_can_set_the_address_of_an_identity_provider(string callback)
+    {
+        const string Package = "Microsoft.AspNetCore.Authentication.OpenIdConnect";
+        const string Method =
+            """void Describe(OpenIdConnectOptions target) => target.Authority = builder.Configuration["Login"];""";
+        var system = new SmallSystem()
+            .AddProgram("desk", $"builder.Services.AddAuthentication().AddOpenIdConnect({callback});", Plain, Method, Package)
+            .AddUsings("desk", Package);
+
+        Assert.Equal("Login", Assert.Single((await system.ScanAsync()).System.Projects[0].Dependencies).Address.Key);
+    }
+
+    [Theory]
+    [InlineData("replicas: 3", "affinity: {{- include \"common.affinity\" . | nindent 8 }}", 3, false)]
+    [InlineData("replicas: 3", "  env: {{- include \"common.variables\" . | nindent 8 }}", 3, false)]
+    [InlineData("replicas: {{ .Values.common.scale.count }}", "", null, false)]
+    [InlineData("{{- include \"common.scale\" . | nindent 2 }}", "", null, true)]
+    public async Task A_missing_chart_hides_only_its_own_fields(string spec, string pod, int? replicas, bool isIncomplete)
+    {
+        var template = $"""
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata:
+              name: desk
+            spec:
+              {spec}
+              template:
+                spec:
+                  containers:
+                  - name: main
+                    image: desk
+                  {pod}
+            """;
+        var assessment = await new SmallSystem()
+            .AddFile("chart/Chart.yaml", "{ apiVersion: v2, name: desk, version: 1.0.0, dependencies: [{ name: common }] }")
+            .AddFile("chart/values.yaml", "{ image: desk, replicaCount: 1 }")
+            .AddFile("chart/templates/desk.yaml", template)
+            .ScanAsync();
+
+        Assert.Equal(replicas, Assert.Single(assessment.System.Targets[0].Components).Instances.Min);
+        Assert.Equal(isIncomplete, assessment.System.Gaps.Any(gap => gap.IsError));
+    }
+
+    [Theory]
+    [InlineData(5, 1, FindingLevel.Note)]
+    [InlineData(5, 2, FindingLevel.Warning)]
+    [InlineData(600, 1, FindingLevel.Error)]
+    public async Task State_that_soon_expires_is_a_note_with_one_instance(int minutes, int replicas, FindingLevel expected)
+    {
+        var routes = $$"""
+            app.MapPut("/", (IMemoryCache cache, string id, string text) => { cache.Set(id, text, TimeSpan.FromMinutes({{minutes}})); });
+            app.MapGet("/", (IMemoryCache cache, string id) => cache.Get<string>(id));
+            """;
+        var system = new SmallSystem()
+            .AddProgram("desk", "", routes)
+            .AddUsings("desk", "Microsoft.Extensions.Caching.Memory")
+            .Deploy("desk", replicas);
+
+        Assert.Equal(
+            expected,
+            (await system.ScanAsync()).Findings.Single(finding => finding.Properties.ContainsKey("held")).Level
+        );
+    }
+
+    private static async Task<int?> GetReplicasAfterPipelineAsync(SmallSystem system, string script)
+    {
+        var workflow = $$$"""
+            on: push
+            jobs:
+              production:
+                steps:
+                - run: {{{script}}}
+                  env:
+                    SIZE: ${{ secrets.SIZE }}
+            """;
+        var assessment = await system.AddFile(".github/workflows/release.yml", workflow).ScanAsync();
+        return assessment.System.AnalyzedTargets.Single().Components.Single().Instances.Min;
+    }
+
+    private static async Task<ProgramEntry> GetRootRouteAsync(SmallSystem system) =>
+        (await system.ScanAsync()).System.Projects[0].Entries.Single(entry => entry.Name == "GET /");
+}

@@ -1,0 +1,127 @@
+using System.Globalization;
+using Microsoft.CodeAnalysis;
+using SpofAnalyzers.Rules;
+using SpofAnalyzers.Tests.Harness;
+
+namespace SpofAnalyzers.Tests.State;
+
+/// <summary>State is a warning only if a later request would notice its loss, and the message names both requests.</summary>
+public sealed class TransientMemoryTests
+{
+    private const string Routes = """
+        app.MapPut("/notes/{id}", (string id, Holder holder) => holder.Write(id));
+        app.MapGet("/notes", (string id, Holder holder) => holder.Read(id));
+        """;
+
+    private const string Notes =
+        "List<string> m = []; public void Write(string id) => m.Add(id); public object Read(string id) => m[0];";
+
+    [Fact]
+    public async Task The_message_names_the_writer_the_reader_and_the_effect() =>
+        Assert.Equal(
+            "'Holder.m' holds the only copy of what PUT /notes/{id} writes for GET /notes. Another or restarted replica misses it. Use a shared store.",
+            await FindWarningAsync(Routes, Notes)
+        );
+
+    [Fact]
+    public async Task Memory_that_no_request_of_a_program_writes_is_no_warning() =>
+        Assert.Null(await FindWarningAsync("", Notes));
+
+    [Theory]
+    [InlineData("string m", "m = id; Save();", "return id;", false)]
+    [InlineData("string m", "m = id; Save();", "Save(); return id;", true)]
+    [InlineData("string m", "if (id != null) { m = id; } Save();", "return id;", true)]
+    [InlineData("List<string> m = []", "m.Clear(); m.Add(id); Save();", "return id;", false)]
+    [InlineData("List<string> m = []", "m.Add(id); Save();", "return id;", true)]
+    public async Task Data_that_each_request_replaces_first_is_scratch_data(string field, string write, string read, bool isState)
+    {
+        var members = $$"""
+            {{field}};
+            public void Write(string id) { {{write}} }
+            public object Read(string id) { {{read}} }
+            void Save() => File.WriteAllText("out", $"{m[0]}");
+            """;
+        Assert.Equal(isState, await FindWarningAsync(Routes, members) is not null);
+    }
+
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("""app.MapGet("/", () => Feed.Last);""", true)]
+    public async Task The_cursor_of_a_worker_is_state_only_if_a_route_reads_it(string route, bool isState)
+    {
+        const string Worker = """
+            class Feed(ChannelReader<string> events) : BackgroundService
+            {
+                public static string Last;
+                protected override async Task ExecuteAsync(CancellationToken stop)
+                {
+                    while (true) { File.WriteAllText("out", Last); Last = await events.ReadAsync(); }
+                }
+            }
+            """;
+        Assert.Equal(isState, await FindWarningAsync(route + Worker, "") is not null);
+    }
+
+    [Theory]
+    [InlineData("(basket ?? Basket.Default)", false)]
+    [InlineData("Basket.Default", true)]
+    public async Task A_static_instance_is_state_only_if_requests_change_it(string receiver, bool isState)
+    {
+        var code = $$"""
+            app.MapPut("/", (Basket basket, string id) => {{receiver}}.Write(id));
+            app.MapPost("/", (Basket basket, string id) => {{receiver}}.Read(id));
+            class Basket { public static readonly Basket Default = new(); {{Notes}} }
+            """;
+        Assert.Equal(isState, await FindWarningAsync(code, "") is not null);
+    }
+
+    [Theory]
+    [InlineData("""app.MapPost("/send", (Holder holder, string id) => holder.SendAsync(id));""", true)]
+    [InlineData(
+        "class Feed(Holder holder) : BackgroundService { protected override Task ExecuteAsync(CancellationToken stop) => holder.SendAsync(\"a\"); }",
+        false
+    )]
+    public async Task Connections_need_a_backplane_only_if_a_route_sends_to_them(string sender, bool isReported)
+    {
+        const string Listen =
+            """app.MapGet("/listen", (Holder holder, string id, HttpResponse response) => holder.Add(id, response));""";
+        const string Members = """
+            Dictionary<string, HttpResponse> m = [];
+            public void Add(string id, HttpResponse response) => m[id] = response;
+            public async Task SendAsync(string id) => await m[id].WriteAsync("hello");
+            """;
+        const string Message =
+            "'Holder.m' holds connections or callbacks of GET /listen for POST /send. Other replicas cannot reach them. Add a backplane.";
+
+        Assert.Equal(isReported ? Message : null, await FindWarningAsync(Listen + sender, Members));
+    }
+
+    [Fact]
+    public async Task The_status_of_a_job_is_state_although_it_is_kept_with_a_task()
+    {
+        const string Members = """
+            record Job(string Status, Task Work);
+            Dictionary<string, Job> m = [];
+            public void Write(string id) => m[id] = new(id, Task.Delay(1));
+            public object Read(string id) => m[id].Status;
+            """;
+        Assert.EndsWith("Use a shared store.", await FindWarningAsync(Routes, Members), StringComparison.Ordinal);
+    }
+
+    private static async Task<string?> FindWarningAsync(string code, string members)
+    {
+        var found = await new RuleTest { Analyzer = new FactRulesAnalyzer() }.RunAsync(
+            $$"""
+            using System.Threading.Channels;
+            var builder = WebApplication.CreateBuilder(args);
+            builder.Services.AddSingleton<Holder>();
+            var app = builder.Build();
+            {{code}}
+            class Holder { {{members}} }
+            """
+        );
+        return found
+            .SingleOrDefault(d => d is { Id: "SPOF4001", Severity: DiagnosticSeverity.Warning })
+            ?.GetMessage(CultureInfo.InvariantCulture);
+    }
+}
