@@ -30,10 +30,13 @@ QUEUES = [
      "while (!token.IsCancellationRequested) { while ($m.TryDequeue(out var job)) { %s } await Task.Delay(200, token); }"),
 ]
 READ_FILE = "if (!File.Exists($path)) MISS; var value = $load;"
+POLL_FILES = """while (!token.IsCancellationRequested) { foreach (var file in Directory.GetFiles("$name")) { var id = $file_id;
+    try { %s } catch (Exception error) when (error is IOException or JsonException) { continue; } } await Task.Delay(200, token); }"""
 
 
 def choose_behavior(random, is_harmless):
-    choices = [_choose_cache] * 5 + [_choose_pool, _choose_scratch, _choose_token] if is_harmless else [_choose_state] * 7 + [_choose_callback]
+    harmless = [_choose_cache] * 5 + [_choose_pool, _choose_scratch, _choose_token, _choose_cursor, _choose_subscribers]
+    choices = harmless if is_harmless else [_choose_state] * 7 + [_choose_callback]
     return _choose_queue(random, is_harmless) if random.random() < 0.16 else random.choice(choices)(random)
 
 
@@ -83,6 +86,27 @@ def _choose_token(random):
 def _choose_callback(random):
     read = random.choice(["if ($m.TryGetValue(id, out var found)) HIT(found());", "if ($m.ContainsKey(id)) HIT($m[id].Invoke());"])
     return Behavior("callback that a route calls", "ConcurrentDictionary<$K, Func<$T>>", "$m[id] = () => value;", f"{read} MISS;")
+
+
+def _choose_cursor(random):
+    result = '$"$name/done/{id}"'
+    container, is_new, mark = random.choice([
+        ("List<$K>", "!$m.Contains(id)", "$m.Add(id);"),
+        ("Dictionary<$K, DateTime>", "!$m.ContainsKey(id)", "$m[id] = DateTime.UtcNow;"),
+    ])
+    worker = POLL_FILES % f"if ({is_new}) {{ Files.Write({result}, $load); {mark} }}"
+    return Behavior("cursor of a worker", container, "$save;", f"if (!File.Exists({result})) MISS; HIT(Files.Read({result}));", worker)
+
+
+def _choose_subscribers(random):
+    """A request waits for a message. The shared folder is the broker, from which the worker of each process receives."""
+    source, subscriber, send = random.choice([
+        ("TaskCompletionSource<$T>", "signal", "subscriber.TrySetResult"),
+        ("Action<$T>", "item => signal.TrySetResult(item)", "subscriber"),
+    ])
+    read = f"var signal = new TaskCompletionSource<$T>(); $m[id] = {subscriber}; if (!signal.Task.Wait(2000)) MISS; HIT(signal.Task.Result);"
+    worker = POLL_FILES % f"if ($m.TryRemove(id, out var subscriber)) {send}($load);"
+    return Behavior("subscribers that a broker feeds", f"ConcurrentDictionary<$K, {source}>", "$save;", read, worker)
 
 
 def _choose_pool(random):

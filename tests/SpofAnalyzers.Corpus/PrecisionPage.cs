@@ -27,6 +27,8 @@ internal static class PrecisionPage
         | 4 | Insights, MVP-Site, PSP, vh-bookings-api | 28 of 39 (72%) | 4 of 9 (44%) | 0 | OpenShift templates; an admin site rated as the primary service |
         | 5 | FoxIDs, GCGS-Central-Digital-Platform, OpenShock, Universalis | 34 of 39 (87%) | 26 of 62 (42%) | 0 | Terragrunt read with development values; operator tools behind a load balancer |
         | 6 | FilterLists, KISS-frontend, PlatformPlatform | 20 of 28 (71%) | 7 of 12 (58%) | 0 | an Aspire AppHost for developers taken for production; a registered client that is never used |
+        | 7 | alvtime, ECC-ECER, sara, stamp, Techinterview | not scored | 3 of 20 (15%); 2 false | not scored | sign-in and captcha calls that a user can repeat; a Compose file for developers |
+        | 8 | altinn-events, das-learning, GPITBuyingCatalogue, vh-user-api, wowthing-again | not scored | 4 of 15 (27%); 4 false | not scored | jobs that run again; retries of a message bus; a Compose file for developers |
 
         ## The first screen
 

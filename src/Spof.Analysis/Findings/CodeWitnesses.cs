@@ -74,7 +74,7 @@ internal sealed class CodeWitnesses
             .ToLookup(pair => pair.Id, pair => pair.Program, StringComparer.Ordinal);
     }
 
-    /// <summary>Removes the state that no program uses, and the findings about clients that a library registers for other programs.</summary>
+    /// <summary>Removes the state that no call graph confirms, and the findings about clients that a library registers for other programs.</summary>
     public static SystemModel RemoveUnusedCode(SystemModel system)
     {
         var witnesses = new CodeWitnesses(system);
@@ -87,11 +87,7 @@ internal sealed class CodeWitnesses
         CodeProject RemoveUnusedState(CodeProject project) =>
             project with
             {
-                State = project.State.RemoveAll(state =>
-                    state.IsAlternative
-                        ? !witnesses.IsSelected(project.Id, state)
-                        : witnesses.FindExecution(project.Id, state.Evidence, isState: true).IsRefuted
-                ),
+                State = project.State.RemoveAll(state => !witnesses.IsUsed(project.Id, state)),
             };
 
         bool IsUnusedLibraryClient(CodeFinding finding) =>
@@ -103,11 +99,7 @@ internal sealed class CodeWitnesses
         finding.RuleId switch
         {
             RuleIds.UnprotectedClient or RuleIds.DatabaseWithoutRetry => FindFailingCall(finding),
-            var id when SetupAndStateRuleIds.Contains(id) => FindExecution(
-                finding.ProjectId,
-                finding.Evidence,
-                RuleIds.IsStateRule(id)
-            ),
+            var id when SetupAndStateRuleIds.Contains(id) => FindExecution(finding),
             _ when IsAboutHttpClient(finding) => FindAnyCall(finding),
             _ => null,
         };
@@ -116,16 +108,33 @@ internal sealed class CodeWitnesses
         finding.Properties.ContainsKey("clientName")
         && finding.Properties.GetValueOrDefault("dependencyKind") is "http" or "grpc";
 
-    private bool IsSelected(string projectId, StateHolder state) =>
-        _programsByProjectId[projectId]
-            .Any(program => state.Evidence.Any(item => program.ReachedCode.FindRange(item.At) is { IsSelected: true }));
+    private bool IsUsed(string projectId, StateHolder state)
+    {
+        var programs = _programsByProjectId[projectId];
+        var ranges = programs.SelectMany(program =>
+            GetStatements(state.Evidence, isState: true).Select(program.ReachedCode.FindRange)
+        );
+        return state.IsAlternative
+            ? ranges.Any(range => range is { IsSelected: true })
+            : ranges.Any(range => range is { IsDead: false }) || !programs.Any() || programs.Any(HasUnknownEntries);
+    }
 
-    /// <summary>Decides whether a program runs a setup call, or the write and the read of state.</summary>
-    private CodeWitness FindExecution(string projectId, IEnumerable<Evidence> evidence, bool isState)
+    private bool HasUnknownEntries(CodeProject program) =>
+        _pathsOverLimit.Contains(program.Path)
+        || program.Entries.All(entry => entry.Kind is EntryKind.Startup or EntryKind.Health);
+
+    /// <summary>Returns the write and the read that follow the declaration of state, or else the first position.</summary>
+    private static IEnumerable<SourcePosition> GetStatements(IEnumerable<Evidence> evidence, bool isState)
     {
         var positions = evidence.Where(item => item.Layer == EvidenceLayer.Code).Select(item => item.At).ToList();
-        var statements = isState && positions is [_, .. { Count: > 0 } accesses] ? accesses : positions.Take(1);
-        var results = _programsByProjectId[projectId]
+        return isState && positions is [_, .. { Count: > 0 } accesses] ? accesses : positions.Take(1);
+    }
+
+    /// <summary>Decides whether a program runs a setup call, or the write and the read of state.</summary>
+    private CodeWitness FindExecution(CodeFinding finding)
+    {
+        var statements = GetStatements(finding.Evidence, RuleIds.IsStateRule(finding.RuleId));
+        var results = _programsByProjectId[finding.ProjectId]
             .Select(program => statements.Select(program.ReachedCode.GetReachability).Distinct().ToList())
             .ToList();
         if (results.Exists(result => result is [Reachability.Reached]))
@@ -237,10 +246,7 @@ internal sealed class CodeWitnesses
             return possible.Need.Reason ?? "it depends on the settings of the deployment";
         }
 
-        if (
-            _pathsOverLimit.Contains(program.Path)
-            || program.Entries.All(entry => entry.Kind is EntryKind.Startup or EntryKind.Health)
-        )
+        if (HasUnknownEntries(program))
         {
             return $"the entry points of '{program.AssemblyName}' are not all known";
         }

@@ -17,7 +17,7 @@ internal sealed class InMemoryStateRule : ISystemRule
     /// <summary>The finding property that has the number of stores in memory.</summary>
     public const string StateCountProperty = "heldCount";
 
-    private const string ShortLivedReason = "the state of the only instance expires within minutes";
+    private const string ShortLivedReason = "the state is short-lived, and no second instance is known";
 
     private readonly TargetAnalysis _analysis;
     private readonly DeploymentTarget _target;
@@ -102,7 +102,7 @@ internal sealed class InMemoryStateRule : ISystemRule
             .ToImmutableArray();
         var confidence = ConfidenceCalculator.GetChainConfidence(evidence);
         var mayRunSeveralInstances = component.Instances.Min > 1 || component.Instances.Max > 1;
-        var isLossSmall = component.Instances.Max == 1 && Array.TrueForAll(holders, holder => holder.IsShortLived);
+        var isLossSmall = !mayRunSeveralInstances && Array.TrueForAll(holders, holder => holder.IsShortLived);
         var names = Messages.FormatNames([.. holders.Select(h => h.Name)]);
         return new FindingDraft
         {

@@ -19,7 +19,7 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
             _ when _commandLineToolIds.Contains(finding.ProjectId) => "it is in a command-line tool beside the services",
             RuleIds.UnprotectedClient
                 when MarginalUse.IsMarginal(finding.Properties.GetValueOrDefault("category"), [.. witness!.EntryCounts])
-                    && !new NodeId(finding.NodeId).IsHost => MarginalUse.Reason,
+                    && !FailsWrite(finding, witness) => MarginalUse.Reason,
             RuleIds.UnprotectedClient when FindUnreadServiceDefaults(finding) is { } package =>
                 $"the package {package} was not read, and may add resilience to all clients",
             RuleIds.DatabaseWithoutRetry when IsRepeatedInProject(finding) =>
@@ -34,6 +34,11 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
             RuleIds.DevelopmentOnlyHealthEndpoint when finding.HasNoHttpProbe => "the deployment has no HTTP probe",
             _ => null,
         };
+
+    /// <summary>Returns true if a failure ends an action of a user, such as a purchase. One such route can be the primary function.</summary>
+    private static bool FailsWrite(CodeFinding finding, CodeWitness witness) =>
+        finding.Properties.GetValueOrDefault("readsOnly") != "true"
+        && witness.CallPath?.Entry.Split(' ')[0] is "POST" or "PUT" or "PATCH";
 
     /// <summary>
     /// Returns the console programs without background work, if only the code of a system with services is known.

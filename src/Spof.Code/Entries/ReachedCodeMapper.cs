@@ -1,7 +1,6 @@
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.FlowAnalysis;
 using Spof.Code.EntryPoints;
-using Spof.Code.Flow;
 using SpofAnalyzers.Flow;
 
 namespace Spof.Code.Entries;

@@ -413,7 +413,24 @@ internal sealed class ServiceResolver(CallGraph graph)
         type = registration.IsOpenGeneric ? graph.Types.CloseAs(type, service) ?? type : type;
         if (registration.HttpRegistrations is not { } http)
         {
-            return Construct(type, decorated is null ? registration.Arguments : [decorated], scope);
+            var constructed = Construct(type, decorated is null ? registration.Arguments : [decorated], scope);
+            if (!registration.IsSingleton && type.FindLibraryType(nameof(IAsyncDisposable)) is not null)
+            {
+                var disposal = scope.WithMaxStrength(
+                    CallDependencyStrength.Unknown,
+                    "it is called when the scope of the service ends"
+                );
+                foreach (
+                    var method in MemberLookup
+                        .GetMethods(type)
+                        .Where(candidate => candidate.Method.Name == nameof(IAsyncDisposable.DisposeAsync))
+                )
+                {
+                    disposal.CallMethod(constructed, method);
+                }
+            }
+
+            return constructed;
         }
 
         // Refit and gRPC generate the class, so the service itself is the client.

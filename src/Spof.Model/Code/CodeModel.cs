@@ -502,7 +502,7 @@ public sealed record StateHolder(string Id, string Name, string Description, boo
     /// <summary>A route or handler that later reads the state; null if it is unknown.</summary>
     public string? Reader { get; init; }
 
-    /// <summary>True if each entry expires within 30 minutes.</summary>
+    /// <summary>True if the data expires within 30 minutes, or ends with a connection or a run.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsShortLived { get; init; }
 }

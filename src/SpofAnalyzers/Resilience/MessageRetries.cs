@@ -10,7 +10,9 @@ internal static class MessageRetries
         "UseScheduledRedelivery",
     ];
 
-    /// <remarks>NServiceBus retries by default, and MassTransit only if it is configured to.</remarks>
+    private static readonly string[] WolverineRetryMethodNames = ["RetryWithCooldown", "ScheduleRetry"];
+
+    /// <remarks>NServiceBus retries by default. MassTransit and Wolverine count only if retries are configured.</remarks>
     public static bool IsInRetriedHandler(IOperation call, FactContext context, CancellationToken cancellationToken) =>
         call.GetEnclosingMember() switch
         {
@@ -19,6 +21,10 @@ internal static class MessageRetries
                 MassTransitRetryMethodNames
                     .SelectMany(name => CallSearch.FindCallsInProgram(name, context, cancellationToken))
                     .Any(setup => AppliesTo(setup, handler.ContainingType)),
+            IMethodSymbol { Name: "Handle" or "HandleAsync" or "Consume" or "ConsumeAsync" } handler
+                when LibraryUsage.IsFoundByConvention(handler.ContainingType, context) => WolverineRetryMethodNames.Any(name =>
+                CallSearch.FindCallsInProgram(name, context, cancellationToken).Any()
+            ),
             _ => false,
         };
 

@@ -32,7 +32,7 @@ internal sealed record MemoryAccess(IOperation Site, ContainerOperation Kind, IO
             IPropertyReferenceOperation { Arguments: [var index] } item => CreateForItem(item, index.Value),
             IArrayElementReferenceOperation { Indices: [var index, ..] } item when item.ArrayReference == reference =>
                 CreateForItem(item, index),
-            _ => new(reference, ContainerOperation.None, Key: null, []),
+            _ => FindUnboundInsertion(reference) ?? new(reference, ContainerOperation.None, Key: null, []),
         };
 
     /// <summary>Describes a call of a collection or memory cache method.</summary>
@@ -58,6 +58,26 @@ internal sealed record MemoryAccess(IOperation Site, ContainerOperation Kind, IO
             .Descendants()
             .OfType<IParameterReferenceOperation>()
             .Any(use => SymbolEqualityComparer.Default.Equals(use.Parameter, update.Symbol.Parameters[1]));
+
+    /// <summary>Describes an insertion into a map that does not bind, because its value uses a missing package.</summary>
+    private static MemoryAccess? FindUnboundInsertion(IOperation map)
+    {
+        var call = map.GetAncestors().Take(2).FirstOrDefault(outer => outer.Syntax == map.Syntax.Parent?.Parent);
+        if (
+            call is not IInvalidOperation { Syntax: InvocationExpressionSyntax syntax }
+            || call.ChildOperations.ToList() is not [_, var key, var value]
+        )
+        {
+            return null;
+        }
+
+        return SyntaxNameIndex.GetSimpleName(syntax) switch
+        {
+            "GetOrAdd" => new(call, ContainerOperation.GetOrAdd, key, [value]),
+            "Add" or "TryAdd" => new(call, ContainerOperation.Insert, key, [value]),
+            _ => null,
+        };
+    }
 
     private static MemoryAccess CreateForItem(IOperation item, IOperation key) =>
         FindAssignment(item, ContainerOperation.Insert, key) ?? new(item, ContainerOperation.None, key, []);

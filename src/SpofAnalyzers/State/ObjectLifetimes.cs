@@ -32,6 +32,7 @@ internal sealed class ObjectLifetimes
         _isLongLived.GetOrAdd(type, _ =>
             IsSingleton(type, cancellationToken)
             || IsAlternative(type, cancellationToken)
+            || GetSingletons(_context.Compilation, cancellationToken).Captive.Contains(type)
             || IsMiddleware(type)
             || HasOnlyLongLivedInstances(type, cancellationToken)
         );
@@ -196,6 +197,21 @@ internal sealed class ObjectLifetimes
             types.UnionWith(GetBaseTypes(registration.Implementation).Select(type => type.OriginalDefinition));
         }
 
+        // A transient service lives as long as the singleton that receives it.
+        var injected = singletons
+            .Certain.OfType<INamedTypeSymbol>()
+            .SelectMany(type => type.InstanceConstructors)
+            .SelectMany(constructor => constructor.Parameters)
+            .Select(parameter => parameter.Type)
+            .ToImmutableHashSet<ISymbol>(CrossCompilationSymbolComparer.Instance);
+        singletons.Captive.UnionWith(
+            registrations
+                .Where(r =>
+                    r is { IsSingleton: false, IsConditional: false, IsTryAdd: false }
+                    && injected.Contains(r.Service ?? r.Implementation)
+                )
+                .Select(r => r.Implementation)
+        );
         return singletons;
     }
 
@@ -226,6 +242,8 @@ internal sealed class ObjectLifetimes
     private sealed class Singletons
     {
         public HashSet<ISymbol> Certain { get; } = new(CrossCompilationSymbolComparer.Instance);
+
+        public HashSet<ISymbol> Captive { get; } = new(CrossCompilationSymbolComparer.Instance);
 
         public HashSet<ISymbol> Alternatives { get; } = new(CrossCompilationSymbolComparer.Instance);
     }

@@ -224,7 +224,13 @@ internal sealed class ReadAnalysis(
                 );
             var completesTask =
                 call.TargetMethod is { Name: "SetResult" or "TrySetResult", ContainingType.Name: "TaskCompletionSource" };
-            return storesArgument || completesTask ? new(call, ContainerOperation.Update, Key: null, call.Arguments) : null;
+            var fillsBuffer =
+                memory.Shape == StateShape.Map
+                && part.Type?.Name == "MemoryStream"
+                && call.TargetMethod.Name is "Write" or "WriteAsync";
+            return storesArgument || completesTask || fillsBuffer
+                ? new(call, ContainerOperation.Update, Key: null, call.Arguments)
+                : null;
         }
 
         var change = MemoryAccess.Create(part);

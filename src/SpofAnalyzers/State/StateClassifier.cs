@@ -37,12 +37,20 @@ internal sealed class StateClassifier
             return null;
         }
 
-        return _transient.HoldsLiveObjects() && !_memory.Reads.Any(ReturnsDataOfEntry)
-            ? FindDirectSend(evidence)
-            : evidence with
-            {
-                IsShortLived = _transient.ExpiresWithinMinutes(),
-            };
+        if (_transient.HoldsLiveObjects() && !_memory.Reads.Any(ReturnsDataOfEntry))
+        {
+            return FindDirectSend(evidence);
+        }
+
+        if (_transient.EndsWithConnection())
+        {
+            return RunsForRequest(evidence.Read) ? evidence with { IsShortLived = true } : null;
+        }
+
+        return evidence with
+        {
+            IsShortLived = evidence.MissEffect == GuardEffect || _transient.ExpiresWithinMinutes(),
+        };
     }
 
     /// <summary>Returns true if a route reads a value that an entry has besides its live object, such as the status of a job.</summary>
@@ -86,7 +94,8 @@ internal sealed class StateClassifier
         {
             if (item.Effect == WriteEffect.Reloads)
             {
-                return null;
+                // Loading restores only what has been saved.
+                return FindStoredData(GetEffects(_memory.Writes.Where(_writes.IsOnlyEffectOfRoute)));
             }
 
             effects.Add(item);

@@ -28,7 +28,7 @@ internal sealed record StateEvidence(IOperation Write, IOperation Read, bool IsC
     /// <summary>True for connections, callbacks and tasks, which cannot be moved to a store.</summary>
     public bool IsLive { get; init; }
 
-    /// <summary>True if each entry expires within minutes.</summary>
+    /// <summary>True if the data expires within minutes, or ends with a connection or a run.</summary>
     public bool IsShortLived { get; init; }
 }
 

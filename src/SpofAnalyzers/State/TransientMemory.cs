@@ -61,6 +61,15 @@ internal sealed class TransientMemory(LongLivedMemory memory, FactContext contex
     /// <summary>Returns true if every write gives its cache entry a constant lifetime of some minutes at most.</summary>
     public bool ExpiresWithinMinutes() => memory.CanExpire && memory.Writes.All(HasShortLifetime);
 
+    /// <summary>Returns true if entries are removed when a SignalR connection or a Blazor circuit ends.</summary>
+    public bool EndsWithConnection() =>
+        memory
+            .Accesses.Where(access => access.Kind == ContainerOperation.Remove)
+            .SelectMany(removal => FlowSearch.CreateAcrossMethods([removal.Site], FindCallers).GetLeaves())
+            .Any(site =>
+                site.GetEnclosingMember() is { IsOverride: true, Name: "OnDisconnectedAsync" or "OnCircuitClosedAsync" }
+            );
+
     private static bool IsPosition(ITypeSymbol type) => type.SpecialType == SpecialType.System_Int64 || type.Name == "Offset";
 
     private static bool IsLive(ITypeSymbol type) =>

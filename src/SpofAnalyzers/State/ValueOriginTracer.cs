@@ -77,9 +77,19 @@ internal sealed class ValueOriginTracer(
             IConditionalAccessOperation access => Trace(access.WhenNotNull),
             IConditionalOperation choice => Trace(choice.WhenTrue).Union(Trace(choice.WhenFalse)),
             ISimpleAssignmentOperation assignment => Trace(assignment.Value),
+            IInvalidOperation { Syntax: InvocationExpressionSyntax call } when IsStaticHelperCall(call, value) => Trace(
+                    value.ChildOperations
+                )
+                .With(ValueSources.Computed),
             IInvalidOperation { Syntax: InvocationExpressionSyntax } => Trace(value.ChildOperations).ToLoadedData(),
             _ => Trace(value.ChildOperations),
         };
+
+    /// <summary>Returns true for a synchronous call that starts at a missing type. If it resolved, it would count as a computation too.</summary>
+    private static bool IsStaticHelperCall(InvocationExpressionSyntax call, IOperation operation) =>
+        !call.Ancestors().OfType<AwaitExpressionSyntax>().Any()
+        && call.GetFirstToken().Parent is IdentifierNameSyntax { Parent: MemberAccessExpressionSyntax } start
+        && operation.SemanticModel!.GetSymbolInfo(start).Symbol is null;
 
     private ValueOrigin TraceMethodGroup(IMethodReferenceOperation group)
     {

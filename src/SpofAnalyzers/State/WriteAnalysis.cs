@@ -61,6 +61,28 @@ internal sealed class WriteAnalysis(
         }
     }
 
+    /// <summary>Returns true if only routes insert an entry, and no function on the way makes a call that could also save it.</summary>
+    public bool IsOnlyEffectOfRoute(MemoryAccess write)
+    {
+        if (write.Kind != ContainerOperation.Insert || memory.CanExpire || memory.Shape == StateShape.Queue)
+        {
+            return false;
+        }
+
+        var paths = FlowSearch.CreateAcrossMethods([write.Site], site =>
+            CodeTriggers.FindCallers(site, context, cancellationToken)
+        );
+        var sites = paths.GetNodes().ToList();
+        var otherCode = sites.SelectMany(site => site.GetEnclosingFunction().Descendants()).Except(sites);
+        return !paths.IsCutShort
+            && !otherCode.Any(MaySave)
+            && paths.GetLeaves().All(site => CodeTriggers.Find(site) == CodeTrigger.Request);
+
+        bool MaySave(IOperation code) =>
+            code is IInvalidOperation
+            || (code is IInvocationOperation call && LibrarySources.ClassifyCall(call, context) == ValueSources.Loaded);
+    }
+
     private Frame CreateFrame(IOperation site, ValueOrigin key, ValueOrigin value, bool isOnMiss) =>
         new(site, key, value) { IsOnMiss = isOnMiss || misses.ReplacesMissingValue(site) };
 
@@ -108,7 +130,7 @@ internal sealed class WriteAnalysis(
             && memory.Shape == StateShape.Scalar
             && write.Values is [IAwaitOperation]
             && !value.Inputs.Any(input => input is IParameterSymbol);
-        if (isFetchedAgain || misses.RecordsCheck(site))
+        if (isFetchedAgain || misses.RecordsCheck(site) || RecordsSetup(site))
         {
             return WriteEffect.Reloads;
         }
@@ -134,6 +156,14 @@ internal sealed class WriteAnalysis(
             ? WriteEffect.None
             : null;
     }
+
+    /// <summary>Returns true for a mark that only keeps an idempotent call from being repeated.</summary>
+    private bool RecordsSetup(IOperation write) =>
+        write.GetAncestors().OfType<IConditionalOperation>().FirstOrDefault() is { WhenFalse: null } guard
+        && memory.Reads.All(read => read.Site == write || guard.Condition.Syntax.Contains(read.Site.Syntax))
+        && Callees.GetCalls(guard.WhenTrue).Where(call => call != write).ToList()
+            is [{ TargetMethod: { DeclaringSyntaxReferences.IsEmpty: true, Name: var name } }]
+        && (name is "CreateDirectory" or "PutAsync" || name.Contains("IfNotExists"));
 
     /// <summary>Returns true for a time, or an expiring mark or count, that a function checks and renews. Its loss lifts a limit early.</summary>
     private bool IsThrottle(Frame frame, MemoryAccess write) =>

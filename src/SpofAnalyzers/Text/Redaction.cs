@@ -313,7 +313,7 @@ internal static class Redaction
 
         foreach (var word in words)
         {
-            if (SecretWords.Contains(word))
+            if (SecretWords.Contains(string.Concat(word.TakeWhile(char.IsLetter))))
             {
                 return true;
             }

@@ -18,7 +18,7 @@ public sealed class LayeredBuildTests(PackedPackage package)
         Assert.Equal([AddressWarning], await solution.GetWarningsAsync("Web"));
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_library_that_is_built_alone_uses_its_host_once_that_was_built()
     {
         using var solution = new LayeredSolution(package);
@@ -44,7 +44,7 @@ public sealed class LayeredBuildTests(PackedPackage package)
         Assert.Matches(@"SPOF1001: .*(Web|Portal)\.csproj", build.Output);
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_host_with_two_frameworks_prevents_a_warning_that_tests_and_tools_do_not_cause()
     {
         using var solution = new LayeredSolution(package);
@@ -71,7 +71,7 @@ public sealed class LayeredBuildTests(PackedPackage package)
         Assert.Matches(@"SPOF1001: .*Web\.csproj", build.Output);
     }
 
-    [Fact]
+    [LongFact]
     public async Task The_project_that_has_the_file_selects_the_severity()
     {
         using var solution = new LayeredSolution(package);
@@ -86,7 +86,7 @@ public sealed class LayeredBuildTests(PackedPackage package)
         Assert.Equal(["Core/Code.cs:3 error SPOF4001"], GetDiagnostics(await solution.BuildAsync("Core")));
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_library_does_not_wait_for_a_host_that_the_command_omits()
     {
         using var solution = new LayeredSolution(package);
@@ -101,7 +101,7 @@ public sealed class LayeredBuildTests(PackedPackage package)
         Assert.Equal([AddressWarning], await solution.GetWarningsAsync("eng/filters/Part.slnf", "-m:2"));
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_host_that_removes_the_analyzers_says_that_its_libraries_are_not_checked()
     {
         using var solution = new LayeredSolution(package);
@@ -112,7 +112,7 @@ public sealed class LayeredBuildTests(PackedPackage package)
         Assert.Matches("warning .*does not check the libraries of 'Web'", (await solution.BuildAsync("Web")).Output);
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_project_without_the_package_can_call_the_setup_of_a_library()
     {
         using var solution = new LayeredSolution(package);
@@ -129,7 +129,7 @@ public sealed class LayeredBuildTests(PackedPackage package)
         Assert.Contains(ClientWarning, await solution.GetWarningsAsync("Web"));
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_build_changes_no_output_copies_no_secret_and_repairs_damaged_files()
     {
         using var solution = new LayeredSolution(package);

@@ -35,7 +35,7 @@ public sealed class LayeredEditorTests(PackedPackage package)
         Assert.Equal([LayeredSolution.StateWarning], await solution.GetWarningsAsync());
     }
 
-    [Fact]
+    [LongFact]
     public async Task Dotnet_format_fixes_a_library()
     {
         using var solution = new LayeredSolution(package);

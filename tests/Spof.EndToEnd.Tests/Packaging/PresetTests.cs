@@ -16,6 +16,8 @@ public sealed class PresetTests(PackedPackage package)
         "SPOF2009",
         "SPOF3002",
         "SPOF3006",
+        "SPOF4001",
+        "SPOF4002",
         "SPOF4004",
         "SPOF5001",
         "SPOF5003",

@@ -296,7 +296,7 @@ public sealed class DeploymentTests
     [InlineData("helm upgrade a chart -f sites/$SITE.yaml", "a 2; k8s@us a 3")]
     [InlineData("helm upgrade a chart -f $VALUES --set count=2", "a 2, not analyzed")]
     [InlineData("helm upgrade a chart -f $TEMP/values.yaml", "a 1, not analyzed")]
-    [InlineData("helm upgrade a chart -f made.yaml", "a 1, not analyzed")]
+    [InlineData("helm upgrade a chart -f made.yaml", "a unknown, not analyzed")]
     [InlineData("helm upgrade a chart -n prod --set $ALL", "a 1, not analyzed")]
     [InlineData("helm upgrade a $CHART -n prod --set count=2", "a 2, not analyzed")]
     [InlineData("CHART=others/mailer\nhelm upgrade a $CHART -n prod --set count=2", "desk 1")]

@@ -342,6 +342,31 @@ public sealed class MissingEvidenceTests
         );
     }
 
+    [Theory]
+    [InlineData("errors.Add(error);", DependencyStrength.Unknown)]
+    [InlineData("Console.WriteLine(error);", DependencyStrength.Soft)]
+    public async Task A_stored_exception_may_be_thrown_later(string handler, DependencyStrength expected)
+    {
+        var route = $$"""
+            app.MapGet("/", async () =>
+            {
+                var errors = new List<Exception>();
+                await SendAsync(errors);
+                if (errors.Count > 0) throw new AggregateException(errors);
+            });
+            static async Task SendAsync(List<Exception> errors)
+            {
+                try { await new HttpClient().GetAsync("https://api.postmarkapp.com"); }
+                catch (Exception error) { {{handler}} }
+            }
+            """;
+
+        Assert.Equal(
+            expected,
+            (await GetRootRouteAsync(new SmallSystem().AddProgram("desk", "", route))).Needs.Max(need => need.Level)
+        );
+    }
+
     private static async Task<int?> GetReplicasAfterPipelineAsync(SmallSystem system, string script)
     {
         var workflow = $$$"""

@@ -25,8 +25,13 @@ public sealed class PlaceTests
         var place = PublicExampleRunner.All.Single(p => p.Rule + ": " + p.Title == title);
         var found = await PublicExampleRunner.RunAsync(place);
         Assert.True(
-            place.Now.SetEquals(found.Where(d => d.Severity == DiagnosticSeverity.Warning).Select(d => d.Id)),
+            place.Now.SetEquals(found.Where(IsWarning).Select(d => d.Id)),
             $"Should warn: {string.Join(' ', place.Now.Order())}\n{string.Join("\n", found)}"
         );
     }
+
+    /// <summary>The examples of SPOF4002 describe the recommended mode.</summary>
+    private static bool IsWarning(Diagnostic diagnostic) =>
+        diagnostic.Severity == DiagnosticSeverity.Warning
+        || (diagnostic.Id == "SPOF4002" && !diagnostic.Properties.ContainsKey("hasUnknownWriter"));
 }

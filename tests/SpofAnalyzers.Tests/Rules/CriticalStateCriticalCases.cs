@@ -446,7 +446,7 @@ internal static class CriticalStateCriticalCases
         new(
             "P14",
             "static flag that guards a job across requests",
-            "SPOF4001 warning",
+            "SPOF4001 info",
             """
             using Microsoft.AspNetCore.Mvc;
 

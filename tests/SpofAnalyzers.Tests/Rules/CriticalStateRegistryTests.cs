@@ -1,4 +1,3 @@
-using Microsoft.CodeAnalysis;
 using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Rules;
@@ -11,7 +10,7 @@ public sealed class CriticalStateRegistryTests
         false,
         "public WebSocket Join(string user, WebSocket unused) => _sockets.GetOrAdd(user, _ => new ClientWebSocket());"
     )]
-    public async Task A_registry_of_connected_clients_is_a_warning_and_a_pool_is_not(bool isWarning, string insertion)
+    public async Task A_registry_of_connected_clients_is_state_and_a_pool_is_not(bool isState, string insertion)
     {
         var found = await new RuleTest { Analyzer = new CriticalStateAnalyzer(), Rule = "SPOF4001" }.RunAsync(
             $$"""
@@ -31,6 +30,6 @@ public sealed class CriticalStateRegistryTests
             }
             """
         );
-        Assert.Equal(isWarning, found.Any(diagnostic => diagnostic.Severity == DiagnosticSeverity.Warning));
+        Assert.Equal(isState, found.Any(diagnostic => !diagnostic.Properties.ContainsKey("hasUnknownWriter")));
     }
 }

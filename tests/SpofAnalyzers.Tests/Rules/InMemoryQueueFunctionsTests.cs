@@ -1,4 +1,3 @@
-using Microsoft.CodeAnalysis;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -62,7 +61,7 @@ public sealed class InMemoryQueueFunctionsTests
     {
         await Test.VerifyAsync(CreateProgram(handler));
         var found = Assert.Single(await Test.RunAsync(CreateProgram(handler)));
-        Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
+        Assert.DoesNotContain("hasUnknownWriter", found.Properties.Keys);
         Assert.StartsWith(
             "'TaskQueue._work' queues work of POST /orders in memory for",
             found.GetMessage(null),

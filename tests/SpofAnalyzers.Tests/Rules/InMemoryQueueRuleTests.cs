@@ -1,4 +1,3 @@
-using Microsoft.CodeAnalysis;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -81,7 +80,7 @@ public sealed class InMemoryQueueRuleTests
         "_jobs.Enqueue(job)",
         "return _jobs.TryDequeue(out var job) ? job : null;"
     )]
-    public async Task An_in_memory_queue_drained_by_a_hosted_service_is_a_warning(
+    public async Task An_in_memory_queue_drained_by_a_hosted_service_is_reported(
         string item,
         string field,
         string put,
@@ -90,7 +89,7 @@ public sealed class InMemoryQueueRuleTests
     {
         await Test.VerifyAsync(CreateProgram(item, field, put, take), Worker);
         Assert.All(await Test.RunAsync(CreateProgram(item, field, put, take), Worker), d =>
-            Assert.Equal(DiagnosticSeverity.Warning, d.Severity)
+            Assert.DoesNotContain("hasUnknownWriter", d.Properties.Keys)
         );
     }
 

@@ -128,10 +128,11 @@ public sealed class LocalDataProtectionKeysRuleTests
                 (
                     "Shop.Defaults",
                     """
+                    using Microsoft.AspNetCore.DataProtection;
                     using Microsoft.Extensions.DependencyInjection;
                     public static class Defaults
                     {
-                        public static IServiceCollection AddDefaults(this IServiceCollection services) { services.AddDataProtection(); return services; }
+                        public static IServiceCollection AddDefaults(this IServiceCollection services) { services.AddDataProtection().PersistKeysToFileSystem(new("/keys")); return services; }
                     }
                     """
                 ),

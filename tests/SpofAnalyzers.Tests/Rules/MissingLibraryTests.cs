@@ -35,15 +35,8 @@ public sealed class MissingLibraryTests
     [InlineData("builder.Services.AddShopPlatform();")]
     [InlineData("builder.Host.UseShopPlatform();")]
     [InlineData("builder.AddShopPlatform(platform => platform.Name = \"orders\");")]
-    public Task An_unresolved_setup_method_may_register_a_cache_or_a_backplane(string setup) =>
-        Task.WhenAll(
-            VerifyAsync(
-                "SPOF4003",
-                setup + " builder.Services.AddControllersWithViews(); builder.Services.AddSession();",
-                "app.UseSession();"
-            ),
-            VerifyAsync("SPOF4005", setup + " builder.Services.AddSignalR();", "app.MapHub<Chat>(\"/chat\");")
-        );
+    public Task An_unresolved_setup_method_may_register_a_backplane(string setup) =>
+        VerifyAsync("SPOF4005", setup + " builder.Services.AddSignalR();", "app.MapHub<Chat>(\"/chat\");");
 
     [Theory]
     [InlineData("builder.Services.AddSwaggerGen();")]

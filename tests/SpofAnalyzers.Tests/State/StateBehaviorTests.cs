@@ -1,4 +1,3 @@
-using Microsoft.CodeAnalysis;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -179,6 +178,8 @@ public sealed class StateBehaviorTests
             "using System.Collections.Concurrent; using System.Threading.Tasks.Dataflow; using Microsoft.Extensions.Caching.Memory;"
                 + program
         );
-        return found.Count(diagnostic => diagnostic is { Id: "SPOF4001" or "SPOF4002", Severity: DiagnosticSeverity.Warning });
+        return found.Count(diagnostic =>
+            diagnostic.Id is "SPOF4001" or "SPOF4002" && !diagnostic.Properties.ContainsKey("hasUnknownWriter")
+        );
     }
 }

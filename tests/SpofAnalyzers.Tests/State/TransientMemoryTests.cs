@@ -1,5 +1,4 @@
 using System.Globalization;
-using Microsoft.CodeAnalysis;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -20,12 +19,12 @@ public sealed class TransientMemoryTests
     public async Task The_message_names_the_writer_the_reader_and_the_effect() =>
         Assert.Equal(
             "'Holder.m' holds the only copy of what PUT /notes/{id} writes for GET /notes. Another or restarted replica misses it. Use a shared store.",
-            await FindWarningAsync(Routes, Notes)
+            await FindMessageAsync(Routes, Notes)
         );
 
     [Fact]
     public async Task Memory_that_no_request_of_a_program_writes_is_no_warning() =>
-        Assert.Null(await FindWarningAsync("", Notes));
+        Assert.Null(await FindMessageAsync("", Notes));
 
     [Theory]
     [InlineData("string m", "m = id; Save();", "return id;", false)]
@@ -41,7 +40,7 @@ public sealed class TransientMemoryTests
             public object Read(string id) { {{read}} }
             void Save() => File.WriteAllText("out", $"{m[0]}");
             """;
-        Assert.Equal(isState, await FindWarningAsync(Routes, members) is not null);
+        Assert.Equal(isState, await FindMessageAsync(Routes, members) is not null);
     }
 
     [Theory]
@@ -59,7 +58,7 @@ public sealed class TransientMemoryTests
                 }
             }
             """;
-        Assert.Equal(isState, await FindWarningAsync(route + Worker, "") is not null);
+        Assert.Equal(isState, await FindMessageAsync(route + Worker, "") is not null);
     }
 
     [Theory]
@@ -72,7 +71,7 @@ public sealed class TransientMemoryTests
             app.MapPost("/", (Basket basket, string id) => {{receiver}}.Read(id));
             class Basket { public static readonly Basket Default = new(); {{Notes}} }
             """;
-        Assert.Equal(isState, await FindWarningAsync(code, "") is not null);
+        Assert.Equal(isState, await FindMessageAsync(code, "") is not null);
     }
 
     [Theory]
@@ -93,7 +92,7 @@ public sealed class TransientMemoryTests
         const string Message =
             "'Holder.m' holds connections or callbacks of GET /listen for POST /send. Other replicas cannot reach them. Add a backplane.";
 
-        Assert.Equal(isReported ? Message : null, await FindWarningAsync(Listen + sender, Members));
+        Assert.Equal(isReported ? Message : null, await FindMessageAsync(Listen + sender, Members));
     }
 
     [Fact]
@@ -105,10 +104,36 @@ public sealed class TransientMemoryTests
             public void Write(string id) => m[id] = new(id, Task.Delay(1));
             public object Read(string id) => m[id].Status;
             """;
-        Assert.EndsWith("Use a shared store.", await FindWarningAsync(Routes, Members), StringComparison.Ordinal);
+        Assert.EndsWith("Use a shared store.", await FindMessageAsync(Routes, Members), StringComparison.Ordinal);
     }
 
-    private static async Task<string?> FindWarningAsync(string code, string members)
+    [Theory]
+    [InlineData("override Task OnDisconnectedAsync", false)]
+    [InlineData("Task LeaveAsync", true)]
+    public async Task Entries_that_end_with_their_connection_are_not_state_if_only_a_worker_reads_them(
+        string removal,
+        bool isReported
+    )
+    {
+        var types = $$"""
+            class Chat(Holder holder) : Microsoft.AspNetCore.SignalR.Hub
+            {
+                public void Join(string room) => holder.Rooms[Context.ConnectionId] = room;
+                public {{removal}}(Exception? error) { holder.Rooms.Remove(Context.ConnectionId); return Task.CompletedTask; }
+            }
+            class Feed(Holder holder) : BackgroundService
+            {
+                protected override async Task ExecuteAsync(CancellationToken stop)
+                {
+                    foreach (var room in holder.Rooms.Values) await File.WriteAllTextAsync(room, "news", stop);
+                }
+            }
+            """;
+
+        Assert.Equal(isReported, await FindMessageAsync(types, "public Dictionary<string, string> Rooms = [];") is not null);
+    }
+
+    private static async Task<string?> FindMessageAsync(string code, string members)
     {
         var found = await new RuleTest { Analyzer = new FactRulesAnalyzer() }.RunAsync(
             $$"""
@@ -121,7 +146,7 @@ public sealed class TransientMemoryTests
             """
         );
         return found
-            .SingleOrDefault(d => d is { Id: "SPOF4001", Severity: DiagnosticSeverity.Warning })
+            .SingleOrDefault(d => d.Id == "SPOF4001" && !d.Properties.ContainsKey("hasUnknownWriter"))
             ?.GetMessage(CultureInfo.InvariantCulture);
     }
 }

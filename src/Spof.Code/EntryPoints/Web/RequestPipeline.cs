@@ -63,7 +63,11 @@ internal sealed class RequestPipeline(WebApplicationModel web)
         {
             _middleware ??=
             [
-                .. _graph.Log.Find("UseMiddleware", "Use").Select(CreateMiddleware).Where(step => step.Node.Edges.Count > 0),
+                .. _graph
+                    .Log.Find("UseMiddleware", "Use")
+                    .Select(CreateMiddleware)
+                    .Concat(FindPolicySteps())
+                    .Where(step => step.Node.Edges.Count > 0),
             ];
             steps = steps.Concat(_middleware.Where(step => IsOnBranchOfEntry(step.Call, entry)));
         }
@@ -147,6 +151,36 @@ internal sealed class RequestPipeline(WebApplicationModel web)
             HandlerInvoker.CreateSharedStep(_graph, call.NameSyntax, scope => RunMiddleware(call, scope)),
             condition
         );
+    }
+
+    /// <summary>Returns the code that selects the policy, the rate limit or the culture of a request.</summary>
+    private IEnumerable<PipelineStep> FindPolicySteps()
+    {
+        foreach (var call in _graph.Log.StartupCalls.ToList())
+        {
+            if (
+                call.Callback is Function selector
+                && (selector.Method.ReturnType.Name == "RateLimitPartition" || call.Name == "CustomRequestCultureProvider")
+            )
+            {
+                yield return CreateStep(call, scope => HandlerInvoker.InvokeWithInjection(selector, scope));
+            }
+            else if (
+                call.TypeArguments is [{ Name: "IAuthorizationPolicyProvider" or "ICorsPolicyProvider" }, { IsSource: true }]
+            )
+            {
+                yield return CreateStep(call, scope =>
+                    HandlerInvoker.CallWithInjection(GetOrCreateTargetObject(call, scope), scope, "GetPolicyAsync")
+                );
+            }
+        }
+
+        PipelineStep CreateStep(EvaluatedCall call, Action<CallScope> run) =>
+            new(
+                call,
+                HandlerInvoker.CreateSharedStep(_graph, call.NameSyntax, run),
+                call.Condition.And(CreateUnknownCondition(call))
+            );
     }
 
     private void RunMiddleware(EvaluatedCall call, CallScope scope)

@@ -117,7 +117,8 @@ internal sealed class HelmCommandReader(HelmCommand command, PipelineStep step, 
             );
             return new(name, ns is not null && PipelineTokens.IsKnown(ns) ? ns : null, values)
             {
-                HasMissingValuesFile = !FindMissingFiles(resolution).All(IsSecretsFile),
+                HasMissingValuesFile = FindMissingFiles(resolution)
+                    .Any(file => PipelineTokens.IsKnown(file) && !IsSecretsFile(file)),
             };
         }
 

@@ -84,6 +84,53 @@ internal sealed class HostSetupMethods
         CancellationToken cancellationToken
     )
     {
+        // The feature's own library is skipped, because direct calls to it are recognized by their method names.
+        return FindSetupAssemblies(IsFeatureAssembly, cancellationToken)
+            .Any(assembly =>
+                FindSource(assembly) is { } source
+                    ? source.SyntaxTrees.Any(tree =>
+                        identifiers.Any(name => IdentifierSearch.FindIdentifiers(name, tree, cancellationToken).Any())
+                    )
+                    : assembly
+                        .Modules.SelectMany(module => module.ReferencedAssemblies)
+                        .Any(other => IsFeatureAssembly(other.Name))
+            );
+
+        bool IsFeatureAssembly(string name) => assemblyNameParts.Any(part => name.IndexOf(part, StringComparison.Ordinal) >= 0);
+    }
+
+    /// <summary>Returns true if an assembly whose setup methods run calls a method with a prefix, or uses one of the types.</summary>
+    public bool IsUsedInReference(string methodPrefix, IReadOnlyList<string> typeNames, CancellationToken cancellationToken)
+    {
+        return FindSetupAssemblies(_ => false, cancellationToken)
+            .Any(assembly =>
+                FindSource(assembly) is { } source ? source.SyntaxTrees.Any(IsUsedInFile) : assembly.Modules.Any(IsUsedInModule)
+            );
+
+        bool IsUsedInFile(SyntaxTree tree) =>
+            typeNames.Any(name => IdentifierSearch.FindIdentifiers(name, tree, cancellationToken).Any())
+            || SyntaxNameIndex
+                .Get(tree, cancellationToken)
+                .CallNames.Any(name => name.StartsWith(methodPrefix, StringComparison.Ordinal));
+
+        bool IsUsedInModule(IModuleSymbol module) =>
+            module.GetMetadata()?.GetMetadataReader() is { } reader
+            && (
+                reader.TypeReferences.Any(type =>
+                    typeNames.Any(name => reader.StringComparer.Equals(reader.GetTypeReference(type).Name, name))
+                )
+                || reader.MemberReferences.Any(member =>
+                    reader.StringComparer.StartsWith(reader.GetMemberReference(member).Name, methodPrefix)
+                )
+            );
+    }
+
+    private Compilation? FindSource(IAssemblySymbol assembly) =>
+        (_context.Compilation.GetMetadataReference(assembly) as CompilationReference)?.Compilation;
+
+    /// <summary>Returns the other assemblies that declare the setup methods, and the assemblies that they reference.</summary>
+    private IEnumerable<IAssemblySymbol> FindSetupAssemblies(Func<string, bool> isSkipped, CancellationToken cancellationToken)
+    {
         var seen = new HashSet<IAssemblySymbol>(SymbolEqualityComparer.Default);
         var pending = new Queue<IAssemblySymbol>(
             GetMethods(cancellationToken).Select(m => m.ContainingAssembly).Where(a => a is not null)
@@ -91,40 +138,26 @@ internal sealed class HostSetupMethods
         while (pending.Count > 0)
         {
             var assembly = pending.Dequeue();
-            // The feature's own library is skipped, because direct calls to it are recognized by their method names.
             if (
                 !seen.Add(assembly)
                 || _context.Sources.IsAnalyzed(assembly)
                 || IsFrameworkAssembly(assembly.Name)
-                || IsFeatureAssembly(assembly.Name)
+                || isSkipped(assembly.Name)
             )
             {
                 continue;
             }
 
-            var source = (_context.Compilation.GetMetadataReference(assembly) as CompilationReference)?.Compilation;
-            var referenced = assembly.Modules.SelectMany(m => m.ReferencedAssemblySymbols);
-            var mayUseFeature = source is null
-                ? assembly.Modules.SelectMany(m => m.ReferencedAssemblies).Any(r => IsFeatureAssembly(r.Name))
-                : source.SyntaxTrees.Any(t => identifiers.Any(FileWordFilter.Get(t, cancellationToken).MayMention));
-            if (mayUseFeature)
-            {
-                return true;
-            }
+            yield return assembly;
 
             // A source project references every library that it could use, so only its project references are searched.
-            var assembliesToSearch = referenced.Where(r =>
-                source is null || _context.Compilation.GetMetadataReference(r) is CompilationReference
-            );
-            foreach (var next in assembliesToSearch)
+            var isPackage = FindSource(assembly) is null;
+            var referenced = assembly.Modules.SelectMany(module => module.ReferencedAssemblySymbols);
+            foreach (var next in referenced.Where(other => isPackage || FindSource(other) is not null))
             {
                 pending.Enqueue(next);
             }
         }
-
-        return false;
-
-        bool IsFeatureAssembly(string name) => assemblyNameParts.Any(l => name.IndexOf(l, StringComparison.Ordinal) >= 0);
     }
 
     private static bool IsFrameworkAssembly(string assembly) =>

@@ -32,11 +32,19 @@ internal sealed partial class BodyInterpreter
             return Value.Unknown;
         }
 
+        if (_hasFailed && PassesNullToFramework(call))
+        {
+            return ApplyEffect(
+                new ThrownException(new([_graph.Types.GetByName("System.ArgumentNullException")]), IsOutage: false)
+            );
+        }
+
         if (_hasFailed && call.Name == nameof(CancellationToken.IsCancellationRequested) && IsHandlingOutage(_state, _block))
         {
             return Value.False;
         }
 
+        RecordStoredException(operation);
         if ((EvaluateAfterFailure(call) ?? EvaluateCallWithFailedTask(call)) is { } resultAfterFailure)
         {
             return resultAfterFailure;
@@ -77,6 +85,19 @@ internal sealed partial class BodyInterpreter
 
         return ApplyAbort(_scenario is null ? result : ApplyFailure(edges, result));
     }
+
+    /// <summary>Returns true if a method of .NET receives null for a string that is not nullable.</summary>
+    private static bool PassesNullToFramework(EvaluatedCall call) =>
+        call.DeclaringType is { IsSystem: true }
+        && Array.Exists(call.Arguments, argument =>
+            argument.Value == Value.Null
+            && (argument.Operation?.Parent as IArgumentOperation)?.Parameter?.OriginalDefinition
+                is {
+                    RefKind: RefKind.None,
+                    Type.SpecialType: SpecialType.System_String,
+                    NullableAnnotation: NullableAnnotation.NotAnnotated
+                }
+        );
 
     private static bool IsNullDereference(EvaluatedCall call) =>
         call.Receiver == Value.Null

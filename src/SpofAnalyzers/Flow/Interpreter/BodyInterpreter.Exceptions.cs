@@ -133,6 +133,11 @@ internal sealed partial class BodyInterpreter
                     _scenario.UnknownReason ??= "a default value may be used instead of its result";
                 }
 
+                if (_context.IsFilter && !HasFallbackValue(handler) && SkipsRequestState(_scenario.Start.Operation.Syntax))
+                {
+                    _scenario.HiddenFailureReason = "the request continues without a value that the route may require";
+                }
+
                 worklist.Enqueue(-1, handler.FirstBlockOrdinal, state.Set(CaughtExceptionKey, thrown));
             }
 
@@ -143,6 +148,22 @@ internal sealed partial class BodyInterpreter
         }
 
         _scenario!.Exits.Add(new(thrown, state.Condition, _block));
+    }
+
+    /// <summary>Returns true if the rest of a try block sets the user, an item of the request, or a member that other code tests.</summary>
+    private bool SkipsRequestState(SyntaxNode failedCall)
+    {
+        var assignments = failedCall
+            .FirstAncestorOrSelf<TryStatementSyntax>()
+            ?.Block.DescendantNodes()
+            .OfType<AssignmentExpressionSyntax>()
+            ?? [];
+        return assignments
+            .Where(assignment => assignment.Span.End >= failedCall.Span.End)
+            .Select(assignment => (assignment.Left as ElementAccessExpressionSyntax)?.Expression ?? assignment.Left)
+            .OfType<MemberAccessExpressionSyntax>()
+            .Select(target => target.Name.Identifier.ValueText)
+            .Any(name => name is "User" or "Items" || (name != "Headers" && _graph.Program.IsTested(name)));
     }
 
     /// <summary>Returns true if a handler supplies a value, as opposed to only logging the failure or waiting.</summary>
@@ -224,6 +245,11 @@ internal sealed partial class BodyInterpreter
         {
             _scenario!.Exits.Add(new(new ErrorValue(isCausedByOutage), state.Condition, block));
             return;
+        }
+
+        if (value == Value.Null && _body.Method is { Name: "BindAsync", IsStatic: true })
+        {
+            _scenario!.HiddenFailureReason = "its parameter is then null, which fails the request unless it is optional";
         }
 
         var outcomes = state[AbortedKey].Map(aborted => aborted.IsUnknown ? value : aborted).GetAlternatives();
@@ -308,6 +334,28 @@ internal sealed partial class BodyInterpreter
         if (_scenario is { IsAbandoned: false } && FindFaultedResult(task) is not null)
         {
             _scenario.HiddenFailureReason = "its task is stored, and other code may await it";
+        }
+    }
+
+    /// <summary>Records that a handler adds its exception to a collection that outlives the function.</summary>
+    private void RecordStoredException(IOperation operation)
+    {
+        if (
+            _hasFailed
+            && operation
+                is IInvocationOperation
+                {
+                    TargetMethod.Name: "Add" or "Enqueue",
+                    Arguments: [{ Value.Type.Name: nameof(Exception) }]
+                } call
+            && !(
+                call.Instance is ILocalReferenceOperation list
+                && _context.Body.Syntax.Span.Contains(list.Local.Locations[0].SourceSpan)
+            )
+            && IsHandlingOutage(_state, _block)
+        )
+        {
+            _scenario!.HiddenFailureReason = "its handler stores the exception, and other code may throw it";
         }
     }
 

@@ -234,6 +234,11 @@ internal sealed partial class BodyInterpreter
             case ILocalReferenceOperation local:
                 return Store(local.Local, value);
             case IParameterReferenceOperation parameter:
+                if (parameter.Parameter.RefKind != RefKind.None)
+                {
+                    RecordStoredTask(value);
+                }
+
                 return Store(parameter.Parameter, value);
             case IDeclarationExpressionOperation declaration:
                 return Assign(declaration.Expression, value);

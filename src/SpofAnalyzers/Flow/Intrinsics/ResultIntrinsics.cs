@@ -19,9 +19,8 @@ internal sealed class ResultIntrinsics : IIntrinsic
         "Unauthorized",
         "Forbid",
         "ProblemDetails",
-        "BadRequestResult",
-        "BadRequestObjectResult",
-        "NotFoundResult",
+        "Challenge",
+        "NoResult",
         "Unhealthy",
     ];
 
@@ -155,10 +154,15 @@ internal sealed class ResultIntrinsics : IIntrinsic
 
     private static bool IsErrorResponse(EvaluatedCall call) =>
         ErrorResponseNames.Contains(call.Name)
+        || (call.Kind == CallKind.Construction && IsErrorResultClass(call))
         || IsFailureFactoryCall(call)
         || call is { Name: "ObjectResult", Arguments: [{ Value: ErrorValue }] }
         || HasErrorStatusArgument(call)
         || IsErrorViewOrRedirect(call);
+
+    private static bool IsErrorResultClass(EvaluatedCall creation) =>
+        creation is { Name: "ValidationResult", DeclaringType.IsSystem: true }
+        || ErrorResponseNames.Contains(RouteNames.RemoveSuffix(RouteNames.RemoveSuffix(creation.Name, "Result"), "Object"));
 
     private static bool IsFailureFactoryCall(EvaluatedCall call)
     {
@@ -203,7 +207,11 @@ internal sealed class ResultIntrinsics : IIntrinsic
             "ThrowError" => CreateException(),
             _ when EndsProcess(call) => new ErrorValue(IsCausedByOutage: false),
             "Abort" when call.ReceiverType?.Name == "HttpContext" => new ErrorValue(IsCausedByOutage: false),
-            "AddModelError" or "SendErrorsAsync" => new ErrorValue(IsCausedByOutage: false),
+            "ExecuteAsync" or "ExecuteResultAsync" when call.Receiver is ErrorValue error => error,
+            "Fail" when call.DeclaringType?.Name == "ResultContext" => new ErrorValue(IsCausedByOutage: false),
+            "AddModelError" or "SendErrorsAsync" or "RejectPrincipal" or "ForbidAsync" or "ChallengeAsync" => new ErrorValue(
+                IsCausedByOutage: false
+            ),
             _ => null,
         };
 

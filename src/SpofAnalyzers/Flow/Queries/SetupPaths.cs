@@ -168,11 +168,18 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
             return null;
         }
 
-        var isSetupMethod = HasSetupTypeParameter(method.ParameterList)
-            ? method.Modifiers.Any(SyntaxKind.StaticKeyword)
-            : HasSetupTypeParameter(method.GetExtensionBlockParameters());
+        var isSetupMethod =
+            HasSetupTypeParameter(method.ParameterList) || HasSetupTypeConstraint(method)
+                ? method.Modifiers.Any(SyntaxKind.StaticKeyword)
+                : HasSetupTypeParameter(method.GetExtensionBlockParameters());
         return isSetupMethod ? context.GetSemanticModel(method.SyntaxTree).GetDeclaredSymbol(method, cancellationToken) : null;
     }
+
+    private static bool HasSetupTypeConstraint(MethodDeclarationSyntax method) =>
+        method
+            .ConstraintClauses.SelectMany(clause => clause.Constraints)
+            .OfType<TypeConstraintSyntax>()
+            .Any(constraint => SetupTypeNames.Contains(SyntaxNameIndex.GetSimpleName(constraint.Type)));
 
     private static bool HasSetupTypeParameter(ParameterListSyntax? parameters) =>
         parameters?.Parameters.Any(p =>

@@ -31,6 +31,7 @@ internal abstract class InProcessStateRule(DiagnosticDescriptor descriptor) : Fa
     ) =>
         StateFactExtractor
             .ExtractFromType(type, context, cancellationToken)
+            .Where(fact => !fact.IsAlternative)
             .Select(fact => AnalyzeState(fact, context))
             .OfType<RuleFinding>();
 
@@ -51,7 +52,9 @@ internal abstract class InProcessStateRule(DiagnosticDescriptor descriptor) : Fa
             .WithAdditionalLocations([.. related.Where(location => location.IsInSource).Except([fact.Memory.Location])])
             .WithProperty("dependencyKind", "inProcessState")
             .WithProperty("stateShape", fact.Memory.Shape.ToString().ToLowerInvariant());
-        return isCertain ? finding : finding.WithCaveat("no request is known to write it");
+        return isCertain
+            ? finding.WithCaveat("a restart loses only short-lived data", fact.Evidence.IsShortLived)
+            : finding.WithCaveat("no request is known to write it").WithProperty("hasUnknownWriter", "true");
     }
 
     /// <summary>Returns the class that a node declares, which is <c>Program</c> for a file with top-level statements.</summary>

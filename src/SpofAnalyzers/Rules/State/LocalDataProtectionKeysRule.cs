@@ -275,11 +275,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
 
         return HostSetupMethods
             .Get(context)
-            .MayConfigureInReference(
-                ["DataProtection"],
-                ["AddDataProtection", "IXmlRepository", "XmlRepository", "KeyManagementOptions"],
-                cancellationToken
-            );
+            .IsUsedInReference("PersistKeysTo", ["IXmlRepository", "KeyManagementOptions"], cancellationToken);
     }
 
     /// <summary>Returns true if a feature of the program protects data with the keys.</summary>

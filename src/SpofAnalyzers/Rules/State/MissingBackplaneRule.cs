@@ -149,7 +149,7 @@ internal sealed class MissingBackplaneRule() : OperationRule(Rule)
             var maySendToOtherClients =
                 IdentifierSearch.FindIdentifiers("IHubContext", tree, cancellationToken).Any()
                 || IdentifierSearch.FindIdentifiers("Clients", tree, cancellationToken).Any(MayTargetOtherClients);
-            if (maySendToOtherClients)
+            if (maySendToOtherClients && !RelaysRedisChannel(tree, cancellationToken))
             {
                 return false;
             }
@@ -160,6 +160,19 @@ internal sealed class MissingBackplaneRule() : OperationRule(Rule)
         }
 
         return hasHub;
+    }
+
+    /// <summary>Returns true if a file sends only from subscriptions to Redis, which delivers each message to every replica.</summary>
+    private static bool RelaysRedisChannel(SyntaxTree tree, CancellationToken cancellationToken)
+    {
+        var sends = IdentifierSearch.FindIdentifiers("Clients", tree, cancellationToken).ToList();
+        return SyntaxNameIndex.Get(tree, cancellationToken).GetCalls("GetSubscriber").Count > 0
+            && sends.Count > 0
+            && sends.TrueForAll(send =>
+                send.Ancestors()
+                    .OfType<InvocationExpressionSyntax>()
+                    .Any(call => SyntaxNameIndex.GetSimpleName(call) is "OnMessage" or "Subscribe" or "SubscribeAsync")
+            );
     }
 
     /// <summary>
