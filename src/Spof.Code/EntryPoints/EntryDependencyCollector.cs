@@ -38,7 +38,7 @@ internal static class EntryDependencyCollector
             {
                 candidates.Add(ClassifyOutage(entry, pair.Key, pair.Value with { Condition = condition }));
             }
-            else if (pair.Key.MaxStrength == CallDependencyStrength.Unknown && pair.Key.IsFailure)
+            else if (pair.Key.MaxStrength == CallDependencyStrength.Unknown && AffectsEntry(pair.Key, entry))
             {
                 unresolved.Add((pair.Value.Reason!, pair.Value.Path!.Locations.Last(), pair.Key.Target));
             }
@@ -88,6 +88,9 @@ internal static class EntryDependencyCollector
             .ThenBy(dependency => dependency.Dependency.Id, StringComparer.Ordinal);
         return new(entry, [.. strongestFirst], [.. unresolved.Distinct()]);
     }
+
+    private static bool AffectsEntry(Outage outage, ProgramEntryPoint entry) =>
+        outage.IsFailure || (outage.LeavesWorkUndone && entry.Category.IsBackground());
 
     /// <summary>
     /// Makes the only server of a consumer a possible requirement, although a helper handles its failure: nothing else does the

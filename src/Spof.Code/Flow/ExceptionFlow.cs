@@ -265,8 +265,9 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
             details = details with { Reason = HandledReason };
         }
 
-        // An unresolved call matters only while its failure can still fail the caller.
-        var isRelevant = outage.Dependency is not null || outage.Effect is not MarkerValue || outage.IsFailure;
+        // An unresolved call matters only while its failure can still fail the caller or its work.
+        var isRelevant =
+            outage.Dependency is not null || outage.Effect is not MarkerValue || outage.IsFailure || outage.LeavesWorkUndone;
         if (isRelevant && !condition.IsFalse)
         {
             MergeOutage(summary, outage, details, condition);

@@ -151,12 +151,16 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         {
             var entries = configuration
                 .GetChildSettings("services:" + HostPortParser.RemoveEndpointName(endpoints[0].Host))
-                .Where(s => s.Endpoints.Length > 0)
+                .Where(s => s.Endpoints.Length > 0 || s.UnknownReason is not null)
                 .ToArray();
-            if (entries.Length > 0)
+            if (Array.Exists(entries, entry => !entry.Endpoints.IsEmpty))
             {
                 consumedKeys.UnionWith(entries.Select(e => e.Key));
-                endpoints = [.. entries.SelectMany(e => e.Endpoints).Distinct()];
+
+                // An unknown entry may be a second server, so the known entries alone would give a false result.
+                endpoints = Array.Exists(entries, entry => entry.Endpoints.IsEmpty)
+                    ? []
+                    : [.. entries.SelectMany(e => e.Endpoints).Distinct()];
                 evidenceChain = evidenceChain.AddRange(
                     entries.SelectMany(e => e.Evidence).Select(e => e with { Layer = EvidenceLayer.Config })
                 );

@@ -94,8 +94,7 @@ internal sealed class StateClassifier
         {
             if (item.Effect == WriteEffect.Reloads)
             {
-                // Loading restores only what has been saved.
-                return FindStoredData(GetEffects(_memory.Writes.Where(_writes.IsOnlyEffectOfRoute)));
+                return FindUnsavedData();
             }
 
             effects.Add(item);
@@ -106,6 +105,13 @@ internal sealed class StateClassifier
         var evidence = isRecomputed ? null : FindStoredData(effects) ?? FindSequence() ?? FindFlag() ?? FindSemaphoreGuard();
         return evidence is { IsCertain: true } ? evidence : FindStoredData(GetEffects(_reads.FindEntryWrites())) ?? evidence;
     }
+
+    /// <summary>Finds data that loading at startup or in a worker cannot restore. Memory that requests load is a cache.</summary>
+    private StateEvidence? FindUnsavedData() =>
+        FindStoredData(GetEffects(_memory.Writes.Where(_writes.IsOnlyEffectOfRoute))) is { } evidence
+        && !GetEffects(_memory.Writes).Any(item => item.Effect == WriteEffect.Reloads && RunsForRequest(item.Write.Site))
+            ? evidence
+            : null;
 
     private IEnumerable<(MemoryAccess Write, WriteEffect Effect)> GetEffects(IEnumerable<MemoryAccess> writes) =>
         writes.SelectMany(_writes.GetEffects, (write, effect) => (write, effect));

@@ -367,6 +367,49 @@ public sealed class MissingEvidenceTests
         );
     }
 
+    [Fact]
+    public async Task A_worker_that_only_logs_the_failure_of_a_missing_package_may_require_its_server()
+    {
+        const string Worker = """
+            class Grinder : BackgroundService
+            {
+                protected override async Task ExecuteAsync(CancellationToken stop)
+                {
+                    try { await new Acme.Chute().ListenAsync(stop); } catch (Exception error) { Console.WriteLine(error); }
+                }
+            }
+            """;
+        var assessment = await new SmallSystem()
+            .AddProgram("desk", "builder.Services.AddHostedService<Grinder>();", Plain, Worker, "Acme")
+            .ScanAsync();
+
+        Assert.NotEmpty(assessment.System.Projects[0].Entries.Single(entry => entry.Kind == EntryKind.Background).Unknowns);
+    }
+
+    [Theory]
+    [InlineData("value: 'http://stock-a'", true)]
+    [InlineData("valueFrom: { secretKeyRef: { name: hosts, key: second } }", false)]
+    public async Task An_unknown_entry_of_service_discovery_may_be_a_second_server(string second, bool isSinglePoint)
+    {
+        const string Setup = """
+            builder.Services.AddServiceDiscovery();
+            builder.Services.AddHttpClient("stock", http => http.BaseAddress = new Uri("http://stock")).AddServiceDiscovery();
+            """;
+        const string Route =
+            """app.MapGet("/", (IHttpClientFactory clients) => clients.CreateClient("stock").GetStringAsync("/"));""";
+        var variables =
+            $$"""env: [{ name: services__stock__http__0, value: 'http://stock-a' }, { name: services__stock__http__1, {{second}} }]""";
+        var system = new SmallSystem()
+            .AddProgram("desk", Setup, Route, "", "Microsoft.Extensions.ServiceDiscovery")
+            .Deploy("desk", 2, variables)
+            .Deploy("stock-a", 1);
+
+        Assert.Equal(
+            isSinglePoint,
+            (await system.GetSinglePointsAsync()).Any(finding => finding.Services.Any(service => service.Name == "desk"))
+        );
+    }
+
     private static async Task<int?> GetReplicasAfterPipelineAsync(SmallSystem system, string script)
     {
         var workflow = $$$"""

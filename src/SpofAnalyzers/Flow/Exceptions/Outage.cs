@@ -33,6 +33,9 @@ internal sealed record Outage(RemoteDependency? Dependency, string? Route, Value
 
     public bool IsFailure => Effect == Exited || ResultIntrinsics.IsError(Effect);
 
+    /// <summary>True if a worker or consumer continues without having done its work.</summary>
+    public bool LeavesWorkUndone => Effect == Abandoned || Effect == MessageDropped;
+
     /// <summary>Leaves out exceptions, which are expensive to hash and rarely the only difference.</summary>
     public override int GetHashCode() =>
         Hash.Combine(
