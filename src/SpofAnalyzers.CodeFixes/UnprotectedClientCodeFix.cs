@@ -22,7 +22,11 @@ public sealed class UnprotectedClientCodeFix() : SpofCodeFix(RuleIds.Unprotected
         SyntaxNode node
     )
     {
-        if (diagnostic.Properties.Contains("dependencyKind", "grpc") || diagnostic.Properties.Contains("hasLongTimeout", "true"))
+        if (
+            diagnostic.Properties.Contains("dependencyKind", "grpc")
+            || diagnostic.Properties.Contains("hasLongTimeout", "true")
+            || diagnostic.Properties.Contains("hasPipeline", "true")
+        )
         {
             return;
         }

@@ -87,7 +87,7 @@ internal sealed class CodeWitnesses
         CodeProject RemoveUnusedState(CodeProject project) =>
             project with
             {
-                State = project.State.RemoveAll(state => !witnesses.IsUsed(project.Id, state)),
+                State = [.. project.State.Select(state => witnesses.Confirm(project.Id, state)).OfType<StateHolder>()],
             };
 
         bool IsUnusedLibraryClient(CodeFinding finding) =>
@@ -108,15 +108,20 @@ internal sealed class CodeWitnesses
         finding.Properties.ContainsKey("clientName")
         && finding.Properties.GetValueOrDefault("dependencyKind") is "http" or "grpc";
 
-    private bool IsUsed(string projectId, StateHolder state)
+    /// <summary>Returns the state as the programs use it, or null if none is known to run its code.</summary>
+    private StateHolder? Confirm(string projectId, StateHolder state)
     {
         var programs = _programsByProjectId[projectId];
-        var ranges = programs.SelectMany(program =>
-            GetStatements(state.Evidence, isState: true).Select(program.ReachedCode.FindRange)
-        );
-        return state.IsAlternative
-            ? ranges.Any(range => range is { IsSelected: true })
-            : ranges.Any(range => range is { IsDead: false }) || !programs.Any() || programs.Any(HasUnknownEntries);
+        var ranges = programs
+            .SelectMany(program => GetStatements(state.Evidence, isState: true).Select(program.ReachedCode.FindRange))
+            .Where(range => range is { IsDead: false })
+            .ToList();
+        if (ranges.Count > 0)
+        {
+            return state with { IsAlternative = state.IsAlternative && !ranges.Exists(range => range!.IsSelected) };
+        }
+
+        return !state.IsAlternative && (!programs.Any() || programs.Any(HasUnknownEntries)) ? state : null;
     }
 
     private bool HasUnknownEntries(CodeProject program) =>

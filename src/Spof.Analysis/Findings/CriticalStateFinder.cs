@@ -1,3 +1,6 @@
+using System.Globalization;
+using Spof.Text;
+
 namespace Spof.Analysis.Findings;
 
 /// <summary>
@@ -8,6 +11,8 @@ internal sealed class CriticalStateFinder(IEnumerable<CodeProject> projects)
 {
     public const string SharedStateCaution =
         "Until the state is shared, two instances return different results. The shared store needs a standby too.";
+
+    private const string MoveStepFormat = "move {0} to a shared store";
 
     private readonly ILookup<string, CodeProject> _projectsById = projects.ToLookup(p => p.Id, StringComparer.Ordinal);
     private readonly ProjectReferenceGraph _projectReferences = new([.. projects]);
@@ -39,6 +44,7 @@ internal sealed class CriticalStateFinder(IEnumerable<CodeProject> projects)
         return
         [
             .. FindStateHolders(component)
+                .Where(s => !s.IsAlternative)
                 .Select(s => new ScaleOutBlocker(s.Name) { At = s.Evidence.FirstOrDefault()?.At })
                 .UnionBy(component.ScaleOutBlockers, blocker => blocker.Name)
                 .Concat(volume),
@@ -48,18 +54,19 @@ internal sealed class CriticalStateFinder(IEnumerable<CodeProject> projects)
     /// <summary>Returns the step that must precede a second instance, without a period; null when there is none.</summary>
     public string? DescribeFirstStep(Component component)
     {
-        var namesByIsTimer = GetScaleOutBlockers(component).ToLookup(b => b.IsTimer, b => b.Name);
-        var steps = new List<string>();
-        if (namesByIsTimer.Contains(false))
-        {
-            steps.Add($"move {Phrases.FormatList(namesByIsTimer[false], maxShown: 1)} to a shared store");
-        }
-
-        if (namesByIsTimer.Contains(true))
-        {
-            steps.Add($"guard the timer of {Phrases.FormatList(namesByIsTimer[true], maxShown: 1)} with a distributed lock");
-        }
-
+        var steps = GetScaleOutBlockers(component)
+            .GroupBy(GetStepFormat, blocker => blocker.Name)
+            .OrderByDescending(names => names.Key == MoveStepFormat)
+            .Select(names => string.Format(CultureInfo.InvariantCulture, names.Key, Phrases.FormatList(names, maxShown: 1)))
+            .ToList();
         return steps.Count == 0 ? null : Phrases.Capitalize(string.Join(" and ", steps));
     }
+
+    private static string GetStepFormat(ScaleOutBlocker blocker) =>
+        blocker switch
+        {
+            { IsTimer: true } => "guard the timer of {0} with a distributed lock",
+            { RuleId: RuleIds.MissingBackplane or RuleIds.CriticalState } => "add a backplane for {0}",
+            _ => MoveStepFormat,
+        };
 }

@@ -106,7 +106,7 @@ internal static class DeploymentFindingRefiner
             RuleIds.InMemorySession => new("the in-memory cache"),
             RuleIds.LocalDataProtectionKeys => new("the Data Protection keys"),
             RuleIds.MissingBackplane => new("the SignalR messages"),
-            RuleIds.CriticalState => new($"the messages for {type}"),
+            RuleIds.CriticalState => new($"the messages of {type}"),
             RuleIds.InMemoryJobStore => new("the job schedule"),
             RuleIds.JobWithoutLeader => new(type, IsTimer: true),
             RuleIds.LocalFileStorage => new("the local files"),
@@ -166,6 +166,11 @@ internal static class DeploymentFindingRefiner
     )
     {
         var (deferred, isActive, setting) = configured;
+        if (deferred.IsPreventedByCode)
+        {
+            return isActive == false ? deferred.Finding : null;
+        }
+
         if (AreKeysSharedByPlatform(deferred.Finding, program))
         {
             return null;

@@ -18,6 +18,7 @@ internal sealed class InMemoryStateRule : ISystemRule
     public const string StateCountProperty = "heldCount";
 
     private const string ShortLivedReason = "the state is short-lived, and no second instance is known";
+    private const string AlternativeReason = "it is unknown whether the deployment selects this class";
 
     private readonly TargetAnalysis _analysis;
     private readonly DeploymentTarget _target;
@@ -37,9 +38,12 @@ internal sealed class InMemoryStateRule : ISystemRule
         for (var c = 0; c < _analysis.Index.Components.Length; c++)
         {
             var component = _analysis.Index.Components[c];
-            if (_state.FindStateHolders(component) is { Length: > 0 } holders)
+            if (
+                _state.FindStateHolders(component).GroupBy(holder => holder.IsAlternative).MinBy(group => group.Key) is
+                { } holders
+            )
             {
-                yield return CreateFinding(c, component, holders);
+                yield return CreateFinding(c, component, [.. holders]);
             }
         }
     }
@@ -52,7 +56,7 @@ internal sealed class InMemoryStateRule : ISystemRule
             .Where(f =>
                 f.RuleId == RuleIds.StateBlocksScaleOut
                 && f.Properties["instances"] == "1"
-                && !f.LevelReasons.Contains(ShortLivedReason)
+                && !f.LevelReasons.Intersect([ShortLivedReason, AlternativeReason]).Any()
             )
             .ToDictionary(f => f.NodeId, StringComparer.Ordinal);
         var singleInstanceFindings = findings
@@ -79,6 +83,11 @@ internal sealed class InMemoryStateRule : ISystemRule
 
     private static string DescribeProblem(Component component, StateHolder state, bool mayRunSeveralInstances)
     {
+        if (state.IsAlternative)
+        {
+            return $"'{component.Name}' may keep state in memory, because an unknown setting can select {state.Name}.";
+        }
+
         var problem = mayRunSeveralInstances
             ? $"'{component.Name}' runs {component.Instances} instances with in-memory state. Their results differ, and a failure loses"
             : $"'{component.Name}' keeps state in memory. It cannot scale out, and a restart loses";
@@ -104,10 +113,15 @@ internal sealed class InMemoryStateRule : ISystemRule
         var mayRunSeveralInstances = component.Instances.Min > 1 || component.Instances.Max > 1;
         var isLossSmall = !mayRunSeveralInstances && Array.TrueForAll(holders, holder => holder.IsShortLived);
         var names = Messages.FormatNames([.. holders.Select(h => h.Name)]);
+        var mitigation = isLossSmall ? ShortLivedReason : null;
         return new FindingDraft
         {
             RuleId = RuleIds.StateBlocksScaleOut,
-            Severity = new(FindingEffect.LostWork) { Mitigation = isLossSmall ? ShortLivedReason : null },
+            Severity = new(FindingEffect.LostWork)
+            {
+                Mitigation = mitigation,
+                Uncertainty = holders[0].IsAlternative ? AlternativeReason : null,
+            },
             Message = DescribeProblem(component, holders[0], mayRunSeveralInstances),
             NodeId = component.Id,
             NodeName = component.Name,

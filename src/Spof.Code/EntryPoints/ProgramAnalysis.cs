@@ -75,18 +75,25 @@ internal static class ProgramAnalysis
         return results.ConvertAll(result => AddUnresolvedSetup(MarkUnhandledTimeouts(result, timeoutFlow), graph));
     }
 
-    /// <summary>Prevents the claim that startup or a health endpoint has no dependencies, if a missing package may add some.</summary>
-    private static EntryPointAnalysisResult AddUnresolvedSetup(EntryPointAnalysisResult result, CallGraph graph) =>
-        result is { Entry.Category: EntryKind.Startup or EntryKind.Health, Dependencies: [], UnresolvedCalls: [] }
-        && graph.UnresolvedSetupCall is { } call
+    /// <summary>Prevents the claim that an entry point has no dependencies, if the setup of a missing package may add some.</summary>
+    private static EntryPointAnalysisResult AddUnresolvedSetup(EntryPointAnalysisResult result, CallGraph graph)
+    {
+        var (call, reason) = result.Entry switch
+        {
+            { Category: EntryKind.Startup or EntryKind.Health } => (
+                graph.UnresolvedSetupCall,
+                "the setup methods of packages that were not found may add calls"
+            ),
+            { IsWeb: true } => (graph.UnresolvedMiddlewareCall, "the middleware of a package that was not found may make calls"),
+            _ => default,
+        };
+        return call is not null && result is { Dependencies: [], UnresolvedCalls: [] }
             ? result with
             {
-                UnresolvedCalls =
-                [
-                    ("the setup methods of packages that were not found may add calls", call.Syntax, UnresolvedTarget.Package),
-                ],
+                UnresolvedCalls = [(reason, call.Syntax, UnresolvedTarget.Package)],
             }
             : result;
+    }
 
     /// <summary>Marks the dependencies whose fallback handles a refused connection, but not a timeout.</summary>
     private static EntryPointAnalysisResult MarkUnhandledTimeouts(EntryPointAnalysisResult result, ExceptionFlow timeoutFlow)

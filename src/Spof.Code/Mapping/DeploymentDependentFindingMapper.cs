@@ -28,12 +28,17 @@ internal sealed class DeploymentDependentFindingMapper(Compilation compilation, 
     /// <summary>Returns null if the finding does not depend on the deployment.</summary>
     public DeferredFinding? ToDeferredFinding(RuleFinding finding, CodeFinding mapped)
     {
+        if (finding.Protection is { } protection)
+        {
+            return new(mapped) { When = FindSettingCondition(FindNode(protection)), IsPreventedByCode = true };
+        }
+
         if (finding is { Connection: null, MultiReplicaImpact: null })
         {
             return null;
         }
 
-        var node = finding.Location.SourceTree!.GetRoot(cancellationToken).FindNode(finding.Location.SourceSpan);
+        var node = FindNode(finding.Location);
         var isConditional = RegistrationConditions.IsConditional(node);
         var setting = isConditional || node is TypeDeclarationSyntax ? FindSettingCondition(node) : null;
 
@@ -47,6 +52,9 @@ internal sealed class DeploymentDependentFindingMapper(Compilation compilation, 
             Connection = CreateDeferredConnection(finding),
         };
     }
+
+    private SyntaxNode FindNode(Location location) =>
+        location.SourceTree!.GetRoot(cancellationToken).FindNode(location.SourceSpan);
 
     private static DeferredConnection? CreateDeferredConnection(RuleFinding finding)
     {

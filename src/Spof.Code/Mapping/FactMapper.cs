@@ -42,7 +42,7 @@ internal static class FactMapper
                     NodeId.FormatCode(project.LogicalName, s.Owner.Name),
                     s.Memory.Name,
                     s.Memory.Type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat),
-                    s.Evidence is { IsCertain: true, IsLive: false },
+                    s is { IsPendingWork: false, Evidence: { IsCertain: true, IsLive: false, IsOnlyForWorker: false } },
                     EvidenceMapper.ToEvidence(
                         s.Memory.Location,
                         s.Evidence.Write.GetNameLocation(),

@@ -98,7 +98,7 @@ internal static class ProjectClassifier
             return ProjectKind.Web;
         }
 
-        if (HasPackage("Microsoft.Extensions.Hosting"))
+        if (HasPackage("Microsoft.Extensions.Hosting") || HasPackagePrefix("Microsoft.Azure.WebJobs"))
         {
             return ProjectKind.Worker;
         }

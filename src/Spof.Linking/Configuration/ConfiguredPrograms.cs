@@ -21,6 +21,7 @@ public static class ConfiguredPrograms
             programProjects.SelectMany(project => project.Dependencies),
             configuration
         );
+        var hasUnreadSettings = configuration.HasUnknownSources || ReadsSettingsFromServer(program, programProjects);
         return program with
         {
             SupersededDependencies = program.SupersededDependencies.AddRange(
@@ -32,11 +33,31 @@ public static class ConfiguredPrograms
                     .Entries.Where(e => MayExist(e, configuration))
                     .Select(fallbacks.MarkSharedServerFallbacks)
                     .Select(providers.Apply)
-                    .Select(e => ResolveConditionalDependencies(e, configuration)),
+                    .Select(e => ResolveConditionalDependencies(e, configuration, hasUnreadSettings)),
             ],
             ReachedCode = EvaluateConditions(program.ReachedCode, configuration),
             Messages = [.. program.Messages.Select(message => ApplyConfiguredDestinationName(message, configuration))],
         };
+    }
+
+    /// <summary>Returns true if a condition is false, but only because of values that any source of settings can override.</summary>
+    internal static bool IsFalseOnlyByDefault(SettingCondition? condition, EffectiveConfiguration configuration)
+    {
+        var falseTerms = (condition?.GetTerms() ?? []).Where(term => EvaluateCondition(term, configuration) == false).ToList();
+        return falseTerms.Count > 0 && falseTerms.TrueForAll(term => configuration.HasOnlyDefault(term.Key));
+    }
+
+    private static bool ReadsSettingsFromServer(CodeProject program, IEnumerable<CodeProject> programProjects)
+    {
+        var providerIds = programProjects
+            .SelectMany(project => project.Dependencies)
+            .Where(dependency =>
+                Libraries.Server.AppConfiguration.Name.Equals(dependency.Technology, StringComparison.OrdinalIgnoreCase)
+            )
+            .Select(dependency => dependency.Id)
+            .ToHashSet();
+        return providerIds.Count > 0
+            && providerIds.Overlaps(program.Entries.SelectMany(entry => entry.Needs).Select(need => need.Dependency));
     }
 
     private static ReachedCode EvaluateConditions(ReachedCode code, EffectiveConfiguration configuration)
@@ -69,7 +90,11 @@ public static class ConfiguredPrograms
             }
             : message;
 
-    private static ProgramEntry ResolveConditionalDependencies(ProgramEntry entry, EffectiveConfiguration configuration)
+    private static ProgramEntry ResolveConditionalDependencies(
+        ProgramEntry entry,
+        EffectiveConfiguration configuration,
+        bool hasUnreadSettings
+    )
     {
         if (entry.Needs.All(dependency => dependency.When is null))
         {
@@ -78,7 +103,10 @@ public static class ConfiguredPrograms
 
         return entry with
         {
-            Needs = [.. entry.Needs.Select(dependency => WeakenUnlessConditionHolds(dependency, configuration))],
+            Needs =
+            [
+                .. entry.Needs.Select(dependency => WeakenUnlessConditionHolds(dependency, configuration, hasUnreadSettings)),
+            ],
         };
     }
 
@@ -142,7 +170,8 @@ public static class ConfiguredPrograms
     /// </summary>
     private static ProgramEntryDependency WeakenUnlessConditionHolds(
         ProgramEntryDependency dependency,
-        EffectiveConfiguration configuration
+        EffectiveConfiguration configuration,
+        bool hasUnreadSettings
     )
     {
         if (FindUnsatisfiedCondition(dependency.When, configuration) is not var (when, holds))
@@ -151,11 +180,24 @@ public static class ConfiguredPrograms
         }
 
         var setting = configuration.Find(when.Key);
+
+        // An alternative that is off is no all-clear, because the selected one is required in its place.
+        if (hasUnreadSettings && !dependency.IsAlternative && IsFalseOnlyByDefault(dependency.When, configuration))
+        {
+            return dependency with
+            {
+                When = null,
+                Level = GetWeakerImpact(dependency.Level, DependencyStrength.Unknown),
+                Reason = $"settings that are not in the scanned files may override the default of '{when.Key}'",
+            };
+        }
+
         if (holds == false)
         {
             return dependency with
             {
                 When = null,
+                IsDisabled = true,
                 Level = dependency.IsLibraryUse
                     ? DependencyStrength.Soft
                     : GetWeakerImpact(dependency.Level, DependencyStrength.Soft),
@@ -184,7 +226,7 @@ public static class ConfiguredPrograms
     )
     {
         (SettingCondition, bool?)? firstUnknownTerm = null;
-        for (var term = condition; term is not null; term = term.And)
+        foreach (var term in condition?.GetTerms() ?? [])
         {
             var holds = EvaluateCondition(term, configuration);
             if (holds == false)

@@ -67,6 +67,10 @@ internal sealed class EffectiveConfiguration
     /// <summary>True if the scanned files show no variable of the deployment, or not all of them.</summary>
     public bool MayBeOverridden => HasUnknownSources || _variables.Count == 0;
 
+    /// <summary>Returns true if only a default supplies the value of a key, so that any other source overrides it.</summary>
+    public bool HasOnlyDefault(string key) =>
+        key != EnvironmentKey && (Find(key) is not { } setting || !IsSetByDeployment(setting));
+
     /// <summary>True if the deployment declares all settings, including secrets, as an AppHost does.</summary>
     public bool IsComplete { get; init; }
 

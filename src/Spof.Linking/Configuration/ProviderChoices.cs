@@ -36,13 +36,7 @@ internal sealed class ProviderChoices(IEnumerable<CodeDependency> dependencies, 
     public static bool IsUndecided(ProgramEntryDependency use) =>
         use is { IsAlternative: true, Level: DependencyStrength.Unknown };
 
-    private static IEnumerable<SettingCondition> GetTerms(ProgramEntryDependency use)
-    {
-        for (var term = use.When; term is not null; term = term.And)
-        {
-            yield return term;
-        }
-    }
+    private static IEnumerable<SettingCondition> GetTerms(ProgramEntryDependency use) => use.When?.GetTerms() ?? [];
 
     private static bool HasTerm(ProgramEntryDependency use, SettingCondition term) =>
         GetTerms(use)
@@ -60,21 +54,15 @@ internal sealed class ProviderChoices(IEnumerable<CodeDependency> dependencies, 
         }
 
         // A settings file that selects none of the database servers, but SQLite for example, is as local as localhost.
-        if (GetKind(use) == ComponentKind.Database && configuration.MayBeOverridden && choice.TrueForAll(IsExcludedByDefault))
+        if (
+            GetKind(use) == ComponentKind.Database
+            && configuration.MayBeOverridden
+            && choice.TrueForAll(other => ConfiguredPrograms.IsFalseOnlyByDefault(other.When, configuration))
+        )
         {
             return use with { When = null, Level = DependencyStrength.Unknown, Reason = "the deployment selects the provider" };
         }
 
         return use;
-    }
-
-    private bool IsExcludedByDefault(ProgramEntryDependency use)
-    {
-        var falseTerms = GetTerms(use).Where(term => ConfiguredPrograms.EvaluateCondition(term, configuration) == false).ToList();
-        return falseTerms.Count > 0 && falseTerms.TrueForAll(HasOnlyDefault);
-
-        bool HasOnlyDefault(SettingCondition term) =>
-            term.Key != EffectiveConfiguration.EnvironmentKey
-            && (configuration.Find(term.Key) is not { } setting || !configuration.IsSetByDeployment(setting));
     }
 }

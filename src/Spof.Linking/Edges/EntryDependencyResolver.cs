@@ -173,7 +173,9 @@ internal sealed class EntryDependencyResolver
         {
             Callers = areCallersKnown ? ClientCallers.Known : ClientCallers.Any,
             Strength = ToEdgeStrength(strongest.Level),
-            Phase = usesAfterStartup.Aggregate(dependency.Phase & UsagePhases.Startup, (sum, n) => sum | GetPhase(n.Entry.Kind)),
+            Phase = usesAfterStartup.Aggregate(dependency.Phase & UsagePhases.Startup, (sum, use) =>
+                sum | GetPhase(use.Entry.Kind, use.Need)
+            ),
             Unknowns = strongest.Level == DependencyStrength.Unknown ? [CreateUnknownStrength(strongest)] : [],
         };
     }
@@ -254,9 +256,10 @@ internal sealed class EntryDependencyResolver
     private static bool IsUsedOnlyByExplicitCalls(CodeDependency dependency) =>
         dependency.Technology is TechnologyIds.Http or TechnologyIds.Grpc || DaprEdges.IsDaprCall(dependency);
 
-    private static UsagePhases GetPhase(EntryKind kind) =>
+    private static UsagePhases GetPhase(EntryKind kind, ProgramEntryDependency need) =>
         kind switch
         {
+            _ when need.IsDisabled => UsagePhases.Background,
             EntryKind.Consumer or EntryKind.Job or EntryKind.Background => UsagePhases.Background,
             _ => UsagePhases.Request,
         };

@@ -276,7 +276,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
     private static string GetDependencySignature(ProgramEntry route) =>
         string.Concat(
             route.Needs.Select(n =>
-                $"{n.Dependency}\0{(int)n.Level}\0{n.Route}\0{n.IsFireAndForget}{n.IsForwarded}{n.FailsOnTimeout}{n.Access}{n.TakesLock}"
+                $"{n.Dependency}\0{(int)n.Level}\0{n.Route}\0{n.IsFireAndForget}{n.IsForwarded}{n.FailsOnTimeout}{n.Access}{n.TakesLock}{n.IsDisabled}"
             )
         ) + string.Concat(route.Unknowns.Select(call => call.What));
 
@@ -358,7 +358,9 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
     private IEnumerable<Dependency> NarrowEdgeToRoute(Dependency edge, ProgramEntry route)
     {
         var uses = route
-            .Needs.Where(n => n.Level > DependencyStrength.Start && edge.CodeDependencyIds.Contains(n.Dependency))
+            .Needs.Where(n =>
+                n is { Level: > DependencyStrength.Start, IsDisabled: false } && edge.CodeDependencyIds.Contains(n.Dependency)
+            )
             .ToArray();
         if (edge.ForwardedRoutes is { } forwarded)
         {

@@ -109,13 +109,22 @@ internal sealed class ContainerReader(KubernetesObjectSet objects, Configuration
             }
         }
 
+        var missingFiles = _mountedFiles.FindMissingFiles(ns, podSpec, container).ToList();
+        var unreadSettings = missingFiles
+            .Where(file =>
+                MountedSettingsReader.IsAppSettingsForEnvironment(
+                    RepositoryPath.GetFileName(file.Path),
+                    GetHostEnvironmentName(variables)
+                )
+            )
+            .Select(file => new UnknownFact(UnknownFact.EnvironmentSubject, file.Reason, file.At));
         return new ParsedContainer(
             declaration,
             view,
             namedPorts.Count > 0 ? namedPorts : ImmutableDictionary<string, int?>.Empty,
             HostPortReader.ReadHostPorts(container),
-            [.. _mountedFiles.FindMissingFiles(ns, podSpec, container)],
-            unknowns
+            [.. missingFiles],
+            [.. unknowns, .. unreadSettings]
         )
         {
             PullPolicy = container["imagePullPolicy"]?.Text,

@@ -80,7 +80,7 @@ internal static class MountedSettingsReader
             .OrderBy(s => s.Key, StringComparer.OrdinalIgnoreCase);
     }
 
-    private static bool IsAppSettingsForEnvironment(string name, string environment)
+    public static bool IsAppSettingsForEnvironment(string name, string environment)
     {
         const string Prefix = "appsettings";
         const string Extension = ".json";

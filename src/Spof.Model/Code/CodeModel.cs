@@ -482,7 +482,7 @@ public enum UsagePhases
 /// <param name="Id">The logical id: <c>code:&lt;assembly&gt;/&lt;type&gt;</c>.</param>
 /// <param name="Name">The type and member, such as <c>CartStore._carts</c>.</param>
 /// <param name="Description">A description of the content, such as "Dictionary&lt;string, Cart&gt;".</param>
-/// <param name="IsCritical">False if no request is known to write the state, or if it cannot be moved to a store.</param>
+/// <param name="IsCritical">False if no request is known to write the state, if only a worker reads it, or if it cannot be moved to a store.</param>
 /// <param name="Evidence">The declaration, one write and one read.</param>
 public sealed record StateHolder(string Id, string Name, string Description, bool IsCritical, ImmutableArray<Evidence> Evidence)
 {
@@ -492,7 +492,7 @@ public sealed record StateHolder(string Id, string Name, string Description, boo
     /// </summary>
     public ImmutableArray<string> RegisteredBy { get; init; } = [];
 
-    /// <summary>True if the state exists only if the settings of a deployment select its class instead of another.</summary>
+    /// <summary>True if the state exists only if a setting selects its class instead of another, and no deployment is known to do so.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsAlternative { get; init; }
 

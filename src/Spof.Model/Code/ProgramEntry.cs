@@ -115,6 +115,10 @@ public sealed record ProgramEntryDependency(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsLibraryUse { get; init; }
 
+    /// <summary>True if a setting of the deployment turns the call off. Used only to build the graph.</summary>
+    [JsonIgnore]
+    public bool IsDisabled { get; init; }
+
     /// <summary>True if the call takes a lock, which only one server may grant.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool TakesLock { get; init; }
@@ -145,4 +149,13 @@ public sealed record SettingCondition(string Key, ImmutableArray<string> Values,
 {
     /// <summary>A further condition that has to hold as well; null if there is none.</summary>
     public SettingCondition? And { get; init; }
+
+    /// <summary>Returns this condition and those that have to hold as well.</summary>
+    public IEnumerable<SettingCondition> GetTerms()
+    {
+        for (var term = this; term is not null; term = term.And)
+        {
+            yield return term;
+        }
+    }
 }

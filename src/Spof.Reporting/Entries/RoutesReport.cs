@@ -185,6 +185,11 @@ public sealed class RoutesReport
                 lines = DescribeCalls(oneTimeCalls[name]);
             }
 
+            if (lines is [NoDependenciesText] && service.Programs.Length == 0)
+            {
+                lines = ["unknown: its code was not analyzed"];
+            }
+
             if (unresolved[name].FirstOrDefault() is { } reason)
             {
                 lines = [.. lines.Where(line => line != NoDependenciesText), $"has an unresolved call: {reason}"];

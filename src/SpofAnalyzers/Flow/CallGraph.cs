@@ -74,6 +74,9 @@ internal sealed class CallGraph
     /// <summary>The first call that passes the service collection or host builder to a missing package; null if there is none.</summary>
     public EvaluatedCall? UnresolvedSetupCall { get; set; }
 
+    /// <summary>The first call that adds the middleware of a missing package; null if there is none.</summary>
+    public EvaluatedCall? UnresolvedMiddlewareCall { get; set; }
+
     /// <summary>True while a singleton service or a static member is initialized.</summary>
     public bool IsCreatingSingleton { get; private set; }
 

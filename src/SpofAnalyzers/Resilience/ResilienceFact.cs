@@ -46,5 +46,8 @@ internal sealed record ResilienceFact
     /// </summary>
     public bool IsPresentOrUnknown { get; init; }
 
+    /// <summary>True if a call is known to fail with its first attempt, as with only a timeout or a circuit breaker.</summary>
+    public bool MakesOneAttempt => this is { HasRetry: false, HasHedging: false, HasFallback: false };
+
     public IReadOnlyList<Location> Locations { get; init; } = [];
 }

@@ -89,7 +89,11 @@ internal static class LibrarySources
             return ValueSources.Loaded;
         }
 
-        if (type.IsInNamespace("System") || type.IsInNamespace("Microsoft.AspNetCore"))
+        if (
+            type.IsInNamespace("System")
+            || type.IsInNamespace("Microsoft.AspNetCore")
+            || type.IsInNamespace("Microsoft.Extensions.Configuration")
+        )
         {
             return ContainerOperations.IsDequeue(call) ? ValueSources.Message : ValueSources.Computed;
         }

@@ -17,6 +17,8 @@ internal sealed class MemoryCacheEntries
         "Remove",
     ];
 
+    private static readonly char[] KeySeparators = [':', '-', '_', '.', '/', ' '];
+
     private readonly List<CacheCall> _calls;
     private readonly ILookup<ISymbol?, CacheCall> _writesByType;
 
@@ -127,7 +129,8 @@ internal sealed class MemoryCacheEntries
         }
 
         var member = (cache as IMemberReferenceOperation)?.Member;
-        var name = member?.Name ?? (cache as IParameterReferenceOperation)?.Parameter.Name ?? type.Name;
+        var key = first.KeyConstant is { } text ? $"[{RouteNames.Redact("/" + text).Substring(1).Trim(KeySeparators)}]" : "";
+        var name = (member?.Name ?? type.Name) + key;
         return new(name, type, first.Call.GetNameLocation(), [.. related.Select(call => call.Access)])
         {
             Shape = StateShape.Map,

@@ -38,13 +38,49 @@ internal sealed class MissAnalysis(
             && checks.Any(check => IsBefore(hit, check) && IsBefore(check, write) && IsLoaded(check));
     }
 
+    /// <summary>Returns true if the function ends on a miss, so that the write can only change an entry that exists.</summary>
+    public bool FollowsExitOnMiss(IOperation write) =>
+        FindReadsBeside(write)
+            .Select(FindMissBranch)
+            .Any(miss =>
+                miss is not null
+                && IsBefore(miss, write)
+                && miss.Parent?.Syntax.Contains(write.Syntax) == true
+                && GetLastStatement(miss.WhenTrue) is IReturnOperation or IThrowOperation
+            );
+
+    /// <summary>Returns true for a read such as <c>if (!map.TryGetValue(…)) throw …</c>.</summary>
+    public static bool ThrowsOnMiss(IOperation read) =>
+        FindMissBranch(read) is { } miss && GetLastStatement(miss.WhenTrue) is IThrowOperation;
+
+    private static IConditionalOperation? FindMissBranch(IOperation read) =>
+        (read.Parent as IUnaryOperation)?.Parent as IConditionalOperation;
+
+    /// <summary>Returns true if the function rejects a key that exists. A cache would give the same result as for a miss.</summary>
+    public bool RejectsHit(IOperation write)
+    {
+        var test = FindReadsBeside(write).Find(read => read is IInvocationOperation { TargetMethod.Name: "ContainsKey" });
+        if (test?.Parent is not IConditionalOperation hit || !IsBefore(hit, write))
+        {
+            return false;
+        }
+
+        var resultOfMiss = SourceOperations.GetReturnedValues(write.GetEnclosingFunction()).LastOrDefault();
+        return GetLastStatement(hit.WhenTrue) switch
+        {
+            IThrowOperation => true,
+            IReturnOperation { ReturnedValue: { } result } => !origins.Trace(result).Has(ValueSources.Previous)
+                && !SyntaxFactory.AreEquivalent(result.Syntax, resultOfMiss?.Syntax),
+            _ => false,
+        };
+    }
+
+    private static IOperation? GetLastStatement(IOperation branch) =>
+        branch is IBlockOperation block ? block.Operations.LastOrDefault() : branch;
+
     /// <summary>Returns true inside a statement such as <c>if (!map.TryGetValue(…))</c>.</summary>
     public bool IsInMissBranch(IOperation write) =>
-        FindReadsBeside(write)
-            .Exists(read =>
-                read.Parent is IUnaryOperation { Parent: IConditionalOperation choice }
-                && choice.WhenTrue.Syntax.Contains(write.Syntax)
-            );
+        FindReadsBeside(write).Exists(read => FindMissBranch(read)?.WhenTrue.Syntax.Contains(write.Syntax) == true);
 
     /// <summary>Returns true if the function uses the written value in place of one that it did not find.</summary>
     public bool ReplacesMissingValue(IOperation write)

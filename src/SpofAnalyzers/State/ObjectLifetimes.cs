@@ -37,6 +37,31 @@ internal sealed class ObjectLifetimes
             || HasOnlyLongLivedInstances(type, cancellationToken)
         );
 
+    /// <summary>Returns true if production neither creates nor registers a class, but registers another for its interface.</summary>
+    public bool IsReplaced(INamedTypeSymbol type, CancellationToken cancellationToken)
+    {
+        var registrations = _context
+            .Sources.GetCompilationsThatCanReference(type)
+            .SelectMany(compilation => ServiceRegistrations.FindAll(compilation, _context, cancellationToken));
+        var mentions =
+            from compilation in _context.Sources.GetCompilationsThatCanReference(type)
+            from tree in FileWordFilter.FindFiles(compilation, type.Name, cancellationToken)
+            from name in IdentifierSearch.FindIdentifiers(type.Name, tree, cancellationToken)
+            where !type.DeclaringSyntaxReferences.Any(declaration => declaration.GetSyntax(cancellationToken).Contains(name))
+            select name;
+        return _context.Sources.HasAllCallers
+            && type.Interfaces.Length > 0
+            && mentions.All(name => IsDevelopmentOnly(name, cancellationToken))
+            && registrations.Any(other =>
+                type.Interfaces.Contains<ISymbol?>(other.Service, CrossCompilationSymbolComparer.Instance)
+            );
+    }
+
+    private bool IsDevelopmentOnly(SyntaxNode name, CancellationToken cancellationToken) =>
+        name.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { } call
+        && SourceOperations.Get(_context).GetOperation(call, cancellationToken) is { } operation
+        && DevelopmentOnlyCode.IsDevelopmentOnly(operation);
+
     /// <summary>Returns the expressions in this compilation that create a type of this name.</summary>
     public IEnumerable<SyntaxNode> FindCreations(INamedTypeSymbol type, CancellationToken cancellationToken) =>
         _context

@@ -40,7 +40,9 @@ internal sealed class ReadAnalysis(
         }
 
         var isFallback = read.Site.GetAncestors().Any(ancestor => ancestor is ICatchClauseOperation);
-        if (isFallback || (read.Kind != ContainerOperation.GetOrAdd && HasFallback(read)))
+        if (
+            isFallback || (read.Kind != ContainerOperation.GetOrAdd && !MissAnalysis.ThrowsOnMiss(read.Site) && HasFallback(read))
+        )
         {
             return false;
         }
@@ -204,6 +206,16 @@ internal sealed class ReadAnalysis(
 
     private MemoryAccess? FindChange(IOperation part)
     {
+        var isBuffer = memory.Shape == StateShape.Map && part.Type?.Name == "MemoryStream";
+        if (
+            isBuffer
+            && part.GetParentSkippingConversions()?.Parent
+                is IInvocationOperation { TargetMethod.Name: "CopyTo" or "CopyToAsync" } copy
+        )
+        {
+            return new(copy, ContainerOperation.Update, Key: null, [copy.GetReceiver()!]);
+        }
+
         if (part.Parent is IInvocationOperation call && !ContainerOperations.IsContainerOrChannelEnd(part.Type))
         {
             var body = SourceOperations.Get(context).GetMethodBody(call.TargetMethod, cancellationToken);
@@ -224,10 +236,7 @@ internal sealed class ReadAnalysis(
                 );
             var completesTask =
                 call.TargetMethod is { Name: "SetResult" or "TrySetResult", ContainingType.Name: "TaskCompletionSource" };
-            var fillsBuffer =
-                memory.Shape == StateShape.Map
-                && part.Type?.Name == "MemoryStream"
-                && call.TargetMethod.Name is "Write" or "WriteAsync";
+            var fillsBuffer = isBuffer && call.TargetMethod.Name is "Write" or "WriteAsync";
             return storesArgument || completesTask || fillsBuffer
                 ? new(call, ContainerOperation.Update, Key: null, call.Arguments)
                 : null;

@@ -32,7 +32,7 @@ internal sealed class StateClassifier
     /// <summary>Returns the write and the read that make the memory critical, or null if it can be lost without harm.</summary>
     public StateEvidence? Classify()
     {
-        if (FindEvidence() is not { } evidence || _transient.IsWorkerCursor())
+        if (FindEvidence() is not { } evidence || _transient.IsWorkerCursor() || IsInReplacedClass(evidence.Write))
         {
             return null;
         }
@@ -49,17 +49,26 @@ internal sealed class StateClassifier
 
         return evidence with
         {
-            IsShortLived = evidence.MissEffect == GuardEffect || _transient.ExpiresWithinMinutes(),
+            IsShortLived = evidence.IsShortLived || _transient.ExpiresWithinMinutes(),
         };
     }
 
+    /// <summary>Returns true for an instance member of a class that production never creates, because it registers another.</summary>
+    private bool IsInReplacedClass(IOperation write) =>
+        write.GetEnclosingMember() is { IsStatic: false, ContainingType: { IsAbstract: false } type }
+        && ObjectLifetimes.Get(_context).IsReplaced(type, _cancellationToken);
+
     /// <summary>Returns true if a route reads a value that an entry has besides its live object, such as the status of a job.</summary>
     private bool ReturnsDataOfEntry(MemoryAccess read) =>
-        _reads.Reaches(read, value =>
-            value is IMemberReferenceOperation { Member.DeclaringSyntaxReferences.IsEmpty: false } member
-            && (member.Type?.IsValueType == true || member.Type?.SpecialType == SpecialType.System_String)
-            && _reads.Reaches(read with { Site = member }, IsResponseOrRecord)
-        );
+        _reads.Reaches(read, value => IsDataOfEntry(value) && _reads.Reaches(read with { Site = value }, IsResponseOrRecord));
+
+    private bool IsDataOfEntry(IOperation value) =>
+        value switch
+        {
+            IMemberReferenceOperation { Member.DeclaringSyntaxReferences.IsEmpty: false, Type: { } type } => type.IsValueType
+                || type.SpecialType == SpecialType.System_String,
+            _ => value.Parent is IAwaitOperation && _memory.ElementType is INamedTypeSymbol { Name: "Task", Arity: 1 },
+        };
 
     /// <summary>Finds a route that uses the connection of another request. A broker, in contrast, can reach every instance.</summary>
     private StateEvidence? FindDirectSend(StateEvidence evidence)
@@ -108,7 +117,8 @@ internal sealed class StateClassifier
 
     /// <summary>Finds data that loading at startup or in a worker cannot restore. Memory that requests load is a cache.</summary>
     private StateEvidence? FindUnsavedData() =>
-        FindStoredData(GetEffects(_memory.Writes.Where(_writes.IsOnlyEffectOfRoute))) is { } evidence
+        FindStoredData(GetEffects(_memory.Writes.Concat(_reads.FindEntryWrites()).Where(_writes.IsOnlyEffectOfRoute)))
+            is { } evidence
         && !GetEffects(_memory.Writes).Any(item => item.Effect == WriteEffect.Reloads && RunsForRequest(item.Write.Site))
             ? evidence
             : null;
@@ -125,15 +135,23 @@ internal sealed class StateClassifier
         {
             var isCertain =
                 effect == WriteEffect.StoresRequestData || (effect == WriteEffect.StoresCallerData && IsServiceData(write));
-            var reads = _memory.Reads.OrderBy(read => AreInSameMember(read, write));
+            var reads = _memory.Reads.OrderBy(read => (IsSweep(read), AreInSameMember(read, write)));
             if ((isCertain || !IsGeneralPurpose()) && reads.FirstOrDefault(read => DependsOn(read, write)) is { } read)
             {
-                return new(write.Site, read.Site, isCertain);
+                return new(write.Site, read.Site, isCertain) { IsOnlyForWorker = IsSweep(read) };
             }
         }
 
         return null;
     }
+
+    /// <summary>Returns true if only a worker reads a collection, and not by the key of a message.</summary>
+    private bool IsSweep(MemoryAccess read) =>
+        read.Key is null
+        && _memory.Shape != StateShape.Scalar
+        && CodeTriggers
+            .FindAll(read.Site, _context, _cancellationToken)
+            .All(trigger => trigger is not (null or CodeTrigger.Request));
 
     /// <summary>Returns true for a collection that a library writes for its unknown hosts. Static methods often run once, at startup.</summary>
     private bool IsServiceData(MemoryAccess write) =>
@@ -214,7 +232,7 @@ internal sealed class StateClassifier
                 value.UnwrapConversions() is IObjectCreationOperation { Arguments: [{ Value.ConstantValue.Value: 1 }, ..] }
             );
         return attempt is not null && isExclusive && !RefreshesMember(attempt) && RunsForRequest(attempt.Site)
-            ? new(attempt.Site, attempt.Site, IsCertain: true) { MissEffect = GuardEffect }
+            ? new(attempt.Site, attempt.Site, IsCertain: true) { MissEffect = GuardEffect, IsShortLived = true }
             : null;
     }
 
@@ -247,19 +265,16 @@ internal sealed class StateClassifier
         }
 
         var tests = _memory.Reads.Where(read => _reads.HasEffect(read, ReadEffects.Decision)).ToList();
-        var isGuard =
-            tests.Exists(test => AreInSameMember(test, set))
-            && (
-                AreInSameMember(set, clear)
-                || clear.Site.Syntax.FirstAncestorOrSelf<FinallyClauseSyntax>() is not null
-                || set.IsRead
-            );
+        var marksRun =
+            AreInSameMember(set, clear) || clear.Site.Syntax.FirstAncestorOrSelf<FinallyClauseSyntax>() is not null || set.IsRead;
+        var isGuard = marksRun && tests.Exists(test => AreInSameMember(test, set));
         var isSwitch =
             tests.Count > 0
             && !tests.Exists(test => AreInSameMember(test, set) || AreInSameMember(test, clear))
             && RunsForRequest(clear.Site);
+        var effect = isGuard ? GuardEffect : null;
         return (isGuard || isSwitch) && !RefreshesMember(set) && RunsForRequest(set.Site)
-            ? new(set.Site, tests[0].Site, IsCertain: true) { MissEffect = isGuard ? GuardEffect : null }
+            ? new(set.Site, tests[0].Site, IsCertain: true) { MissEffect = effect, IsShortLived = marksRun }
             : null;
     }
 

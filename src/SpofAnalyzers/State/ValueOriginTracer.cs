@@ -88,8 +88,7 @@ internal sealed class ValueOriginTracer(
     /// <summary>Returns true for a synchronous call that starts at a missing type. If it resolved, it would count as a computation too.</summary>
     private static bool IsStaticHelperCall(InvocationExpressionSyntax call, IOperation operation) =>
         !call.Ancestors().OfType<AwaitExpressionSyntax>().Any()
-        && call.GetFirstToken().Parent is IdentifierNameSyntax { Parent: MemberAccessExpressionSyntax } start
-        && operation.SemanticModel!.GetSymbolInfo(start).Symbol is null;
+        && MissingImports.StartsAtMissingName(call, operation.SemanticModel!);
 
     private ValueOrigin TraceMethodGroup(IMethodReferenceOperation group)
     {

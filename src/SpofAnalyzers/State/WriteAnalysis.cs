@@ -61,10 +61,14 @@ internal sealed class WriteAnalysis(
         }
     }
 
-    /// <summary>Returns true if only routes insert an entry, and no function on the way makes a call that could also save it.</summary>
+    /// <summary>Returns true if only routes insert or change an entry, and no function on the way makes a call that could also save it.</summary>
     public bool IsOnlyEffectOfRoute(MemoryAccess write)
     {
-        if (write.Kind != ContainerOperation.Insert || memory.CanExpire || memory.Shape == StateShape.Queue)
+        if (
+            write is { Kind: not ContainerOperation.Insert, IsInEntry: false }
+            || memory.CanExpire
+            || memory.Shape == StateShape.Queue
+        )
         {
             return false;
         }
@@ -114,6 +118,11 @@ internal sealed class WriteAnalysis(
     {
         var (site, key, value) = frame;
         if (memory.Shape == StateShape.Queue || key.Has(ValueSources.Random) || frame.AwaitsFactory)
+        {
+            return null;
+        }
+
+        if (misses.FollowsExitOnMiss(site) || (!frame.IsOnMiss && !memory.CanExpire && misses.RejectsHit(site)))
         {
             return null;
         }

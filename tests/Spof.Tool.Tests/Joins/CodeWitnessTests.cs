@@ -109,6 +109,7 @@ public sealed class CodeWitnessTests
     [Theory]
     [InlineData("true", true)]
     [InlineData("false", false)]
+    [InlineData("#{InMemory}#", false)]
     public async Task State_blocks_scaling_only_if_the_deployment_selects_its_class(string setting, bool isBlocked)
     {
         const string Setup = """
@@ -133,9 +134,13 @@ public sealed class CodeWitnessTests
             .AddProgram("desk", Setup, Routes, Notes)
             .Deploy("desk", 1, SmallSystem.FormatVariable("InMemory", setting));
 
-        var warnings = (await system.ScanAsync()).Findings.Where(finding => finding.Level > FindingLevel.Note);
+        var findings = (await system.ScanAsync()).Findings;
 
-        Assert.Equal(isBlocked, Assert.Single(warnings).Properties.ContainsKey("held"));
+        Assert.Equal(
+            isBlocked,
+            Assert.Single(findings, finding => finding.Level > FindingLevel.Note).Properties.ContainsKey("held")
+        );
+        Assert.Equal(setting != "false", findings.Any(finding => finding.Properties.ContainsKey("held")));
     }
 
     [Theory]
@@ -166,10 +171,43 @@ public sealed class CodeWitnessTests
         Assert.Equal(isReported, await system.GetFindingAsync("SPOF3001") is not null);
     }
 
-    private static SmallSystem CreateSystem(string setup, string routes) =>
-        new SmallSystem()
-            .AddProgram("desk", setup, routes + """app.MapGet("/", () => 1);""", Types)
-            .Deploy("desk", 2, SmallSystem.FormatVariable("Stock__Enabled", "false"));
+    [Theory]
+    [InlineData("false", FindingLevel.Warning)]
+    [InlineData("true", null)]
+    [InlineData("#{Retries}#", null)]
+    public async Task A_handler_that_the_deployment_turns_off_is_no_protection(string setting, FindingLevel? expected)
+    {
+        const string Setup = """
+            var client = builder.Services.AddHttpClient<Stock>();
+            if (builder.Configuration.GetValue<bool>("Retries")) client.AddStandardResilienceHandler();
+            """;
+        var system = new SmallSystem()
+            .AddProgram("desk", Setup, Route, Types, "Microsoft.Extensions.Http.Resilience")
+            .Deploy("desk", 2, SmallSystem.FormatVariable("Retries", setting));
+
+        Assert.Equal(expected, (await system.GetFindingAsync("SPOF3001"))?.Level);
+    }
+
+    [Theory]
+    [InlineData("CircuitBreakerAsync(5, TimeSpan.FromMinutes(1))", "GetAsync(url)", true)]
+    [InlineData("CircuitBreakerAsync(5, TimeSpan.FromMinutes(1))", "PostAsync(url, null)", false)]
+    [InlineData("RetryAsync(2)", "GetAsync(url)", false)]
+    public async Task A_circuit_breaker_does_not_replace_the_retries_of_a_read(string policy, string call, bool isReported)
+    {
+        var system = new SmallSystem()
+            .AddProgram(
+                "desk",
+                $"builder.Services.AddHttpClient<Mill>().AddTransientHttpErrorPolicy(policy => policy.{policy});",
+                """app.MapGet("/", (Mill mill) => mill.CallAsync("/"));""",
+                $"class Mill(HttpClient http) {{ public Task CallAsync(string url) => http.{call}; }}",
+                "Microsoft.Extensions.Http.Polly"
+            )
+            .AddUsings("desk", "Polly");
+
+        var finding = await system.GetFindingAsync("SPOF3001");
+
+        Assert.Equal(isReported, finding?.Message.EndsWith("Add retries to its policies.", StringComparison.Ordinal) == true);
+    }
 
     [Theory]
     [InlineData("")]
@@ -236,4 +274,9 @@ public sealed class CodeWitnessTests
 
         Assert.Equal(expected, (await system.GetFindingAsync("SPOF4003"))?.Level);
     }
+
+    private static SmallSystem CreateSystem(string setup, string routes) =>
+        new SmallSystem()
+            .AddProgram("desk", setup, routes + """app.MapGet("/", () => 1);""", Types)
+            .Deploy("desk", 2, SmallSystem.FormatVariable("Stock__Enabled", "false"));
 }

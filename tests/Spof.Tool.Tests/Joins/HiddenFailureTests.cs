@@ -146,6 +146,110 @@ public sealed class HiddenFailureTests
         Assert.Equal(isReported, await system.GetFindingAsync("SPOF3001") is not null);
     }
 
+    [Theory]
+    [InlineData("reply.Errors.Add(error.Message);", DependencyStrength.Unknown)]
+    [InlineData("""reply.Report("No mail");""", DependencyStrength.Unknown)]
+    [InlineData("reply.Code = 502;", DependencyStrength.Unknown)]
+    [InlineData("reply.Code = 1;", DependencyStrength.Soft)]
+    [InlineData("reply.Report(id);", DependencyStrength.Soft)]
+    [InlineData("reply.Log(error.Message);", DependencyStrength.Soft)]
+    public async Task A_handler_may_report_the_failure_through_another_object(string handler, DependencyStrength expected)
+    {
+        const string Reply = """
+            class Reply
+            {
+                public int Code;
+                public List<string> Errors = [];
+                public void Report(string text) => Errors.Add(text);
+                public void Log(string text) => Console.WriteLine(text);
+            }
+            """;
+        var route =
+            $$"""app.MapGet("/", async (Reply reply, string id) => { try { await {{Call}}; } catch (Exception error) { {{handler}} } });""";
+
+        Assert.Equal(expected, await GetStrengthAsync("builder.Services.AddScoped<Reply>();", route, Reply));
+    }
+
+    [Theory]
+    [InlineData("text", DependencyStrength.Unknown)]
+    [InlineData("id", DependencyStrength.Soft)]
+    public async Task A_missing_package_may_reject_the_missing_result(string argument, DependencyStrength expected)
+    {
+        var route = $$"""
+            app.MapGet("/", async (string id) =>
+            {
+                string text = null;
+                try { text = await {{Call}}; } catch { }
+                Guard.Against.Null({{argument}});
+            });
+            """;
+
+        Assert.Equal(expected, await GetStrengthAsync("", route));
+    }
+
+    [Theory]
+    [InlineData("builder.Services.AddKeys();", false)]
+    [InlineData("", true)]
+    [InlineData(
+        "if (builder.Environment.IsDevelopment()) builder.Services.AddDataProtection().UseEphemeralDataProtectionProvider();",
+        true
+    )]
+    public async Task Keys_are_stored_only_by_code_that_runs_in_production(string setup, bool isReported)
+    {
+        const string Keys = """
+
+            static class Keys
+            {
+                public static void AddKeys(this IServiceCollection services) =>
+                    services.AddDataProtection().PersistKeysToStackExchangeRedis(null);
+            }
+            """;
+        var system = new SmallSystem()
+            .AddProgram(
+                "desk",
+                "builder.Services.AddAuthentication().AddCookie();\n" + setup,
+                """app.MapGet("/", () => 1);""",
+                Keys
+            )
+            .AddUsings("desk", "Microsoft.AspNetCore.DataProtection");
+
+        Assert.Equal(isReported, await system.GetFindingAsync("SPOF4004") is { Level: FindingLevel.Warning });
+    }
+
+    [Fact]
+    public async Task A_library_that_references_a_program_does_not_decide_its_keys()
+    {
+        const string Project = """
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+              <ItemGroup><ProjectReference Include="../desk/desk.csproj" /></ItemGroup>
+            </Project>
+            """;
+        var system = new SmallSystem()
+            .AddProgram("desk", "builder.Services.AddAuthentication().AddCookie();", """app.MapGet("/", () => 1);""")
+            .AddFile("driver/driver.csproj", Project)
+            .AddFile("driver/Browser.cs", "class Browser { void AddCookie() { } }");
+
+        Assert.NotNull(await system.GetFindingAsync("SPOF4004"));
+    }
+
+    [Fact]
+    public async Task A_WebJob_is_a_worker()
+    {
+        const string Project = """
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup><TargetFramework>net10.0</TargetFramework><OutputType>Exe</OutputType></PropertyGroup>
+              <ItemGroup><PackageReference Include="Microsoft.Azure.WebJobs.Host.Storage" Version="5.0.2" /></ItemGroup>
+            </Project>
+            """;
+        var assessment = await new SmallSystem()
+            .AddFile("job/job.csproj", Project)
+            .AddFile("job/Program.cs", "return;")
+            .ScanAsync();
+
+        Assert.Equal(ProjectKind.Worker, assessment.System.Projects[0].Kind);
+    }
+
     private static async Task<DependencyStrength> GetStrengthAsync(string setup, string routes, string types = "")
     {
         var assessment = await new SmallSystem()

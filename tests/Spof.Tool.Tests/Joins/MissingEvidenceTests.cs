@@ -16,6 +16,7 @@ public sealed class MissingEvidenceTests
     [InlineData("Acme", """() => new Ledger(app.Configuration["Ledger"]).Count()""", true)]
     [InlineData("Acme", """() => Ledger.Connect("ledger:7000").Count()""", true)]
     [InlineData("Acme", "() => Ledger.Count()", true)]
+    [InlineData("Acme", "() => Legacy.Ledger.Count()", true)]
     [InlineData("Acme", "() => new Ledger().Count()", true)]
     [InlineData("Acme", "() => new Money(1).Amount", false)]
     [InlineData("MediatR", "(ISender sender) => sender.Send(new Acme.GetOrders())", true)]
@@ -408,6 +409,62 @@ public sealed class MissingEvidenceTests
             isSinglePoint,
             (await system.GetSinglePointsAsync()).Any(finding => finding.Services.Any(service => service.Name == "desk"))
         );
+    }
+
+    [Theory]
+    [InlineData("app.UseTenants();", true)]
+    [InlineData("app.UseSwaggerUI();", false)]
+    public async Task The_middleware_of_a_missing_package_may_make_calls(string middleware, bool isUnknown)
+    {
+        var system = new SmallSystem()
+            .AddProgram("desk", "", middleware + """app.MapGet("/", () => 1);""")
+            .AddUsings("desk", "Acme");
+
+        Assert.Equal(isUnknown, !(await GetRootRouteAsync(system)).Unknowns.IsEmpty);
+    }
+
+    [Theory]
+    [InlineData("", "", false)]
+    [InlineData("", "envFrom: [{ secretRef: { name: settings } }]", true)]
+    [InlineData("", "envFrom: [{ secretRef: { name: settings } }], env: [{ name: HasMail, value: 'false' }]", false)]
+    [InlineData("", "volumeMounts: [{ name: files, mountPath: /app/appsettings.Production.json, subPath: all }]", true)]
+    [InlineData("", "volumeMounts: [{ name: files, mountPath: /app/tls.pem, subPath: all }]", false)]
+    [InlineData("""builder.Configuration.AddAzureAppConfiguration(builder.Configuration["Store"]);""", "", true)]
+    public async Task Unread_settings_may_turn_on_a_call_that_is_off_by_default(string setup, string container, bool mayNeedMail)
+    {
+        const string Route = """
+            app.MapGet("/", async (IConfiguration settings) =>
+                settings.GetValue<bool>("HasMail") ? await new HttpClient().GetStringAsync("https://api.postmarkapp.com") : "");
+            """;
+        var assessment = await new SmallSystem()
+            .AddProgram("desk", setup, Route)
+            .AddFile("desk/appsettings.json", """{ "HasMail": false }""")
+            .Deploy("desk", 2, container, "volumes: [{ name: files, secret: { secretName: settings } }]")
+            .ScanAsync();
+
+        var findings = assessment.Findings.Where(finding => finding is { TargetId: not null, RuleId: "SPOF7001" or "SPOF7023" });
+
+        Assert.Equal(mayNeedMail, findings.Any(finding => finding.Message.Contains("postmark", StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData("", 1)]
+    [InlineData("""{{ include "common.autoscaler" . }}""", null)]
+    public async Task A_missing_template_may_be_the_autoscaler(string template, int? replicas)
+    {
+        const string Deployment = """
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: desk }
+            spec: { template: { spec: { containers: [{ name: main, image: desk }] } } }
+            """;
+        var assessment = await new SmallSystem()
+            .AddFile("chart/Chart.yaml", "{ apiVersion: v2, name: desk, version: 1.0.0, dependencies: [{ name: common }] }")
+            .AddFile("chart/templates/desk.yaml", Deployment)
+            .AddFile("chart/templates/scale.yaml", template)
+            .ScanAsync();
+
+        Assert.Equal(replicas, Assert.Single(assessment.System.Targets[0].Components).Instances.Min);
     }
 
     private static async Task<int?> GetReplicasAfterPipelineAsync(SmallSystem system, string script)

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Microsoft.CodeAnalysis;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -14,6 +15,8 @@ public sealed class TransientMemoryTests
 
     private const string Notes =
         "List<string> m = []; public void Write(string id) => m.Add(id); public object Read(string id) => m[0];";
+
+    private const string Refresh = "if (text is not { Length: > 1 }) { text = File.ReadAllText(id); m[id] = text; } return text;";
 
     [Fact]
     public async Task The_message_names_the_writer_the_reader_and_the_effect() =>
@@ -107,6 +110,56 @@ public sealed class TransientMemoryTests
         Assert.EndsWith("Use a shared store.", await FindMessageAsync(Routes, Members), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task The_result_of_a_task_is_state_if_a_route_returns_it()
+    {
+        const string Members = """
+            Dictionary<string, Task<string>> m = [];
+            public void Write(string id) => m[id] = Task.FromResult(id);
+            public async Task<string> Read(string id) => await m[id];
+            """;
+        Assert.EndsWith("Use a shared store.", await FindMessageAsync(Routes, Members), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("""app.MapGet("/", (Holder holder) => holder.Names[0]);""", true)]
+    public async Task A_collection_that_only_a_worker_goes_through_is_no_warning(string route, bool isWarning)
+    {
+        const string Code = """
+            app.MapPut("/", (Holder holder, string id) => holder.Names.Add(id));
+            class Feed(Holder holder) : BackgroundService
+            {
+                protected override async Task ExecuteAsync(CancellationToken stop)
+                {
+                    foreach (var name in holder.Names) await File.WriteAllTextAsync(name, "news", stop);
+                }
+            }
+            """;
+        var finding = await FindAsync(route + Code, "public List<string> Names = [];");
+
+        Assert.Equal(isWarning ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info, finding!.Severity);
+    }
+
+    [Theory]
+    [InlineData("if (m.ContainsKey(id)) return false; m[id] = File.ReadAllText(id); return true;", "return m[id];", true)]
+    [InlineData("if (m.ContainsKey(id)) return true; m[id] = File.ReadAllText(id); return true;", "return m[id];", false)]
+    [InlineData(
+        "m[id] = File.ReadAllText(id); return true;",
+        "if (!m.TryGetValue(id, out var text)) throw new Exception(); " + Refresh,
+        true
+    )]
+    [InlineData("m[id] = File.ReadAllText(id); return true;", "m.TryGetValue(id, out var text); " + Refresh, false)]
+    public async Task Loaded_data_is_state_if_a_miss_does_not_load_it(string write, string read, bool isState)
+    {
+        var members = $$"""
+            Dictionary<string, string> m = [];
+            public bool Write(string id) { {{write}} }
+            public object Read(string id) { {{read}} }
+            """;
+        Assert.Equal(isState, await FindMessageAsync(Routes, members) is not null);
+    }
+
     [Theory]
     [InlineData("override Task OnDisconnectedAsync", false)]
     [InlineData("Task LeaveAsync", true)]
@@ -125,7 +178,7 @@ public sealed class TransientMemoryTests
             {
                 protected override async Task ExecuteAsync(CancellationToken stop)
                 {
-                    foreach (var room in holder.Rooms.Values) await File.WriteAllTextAsync(room, "news", stop);
+                    await File.WriteAllTextAsync(holder.Rooms[Console.ReadLine()], "news", stop);
                 }
             }
             """;
@@ -133,7 +186,10 @@ public sealed class TransientMemoryTests
         Assert.Equal(isReported, await FindMessageAsync(types, "public Dictionary<string, string> Rooms = [];") is not null);
     }
 
-    private static async Task<string?> FindMessageAsync(string code, string members)
+    private static async Task<string?> FindMessageAsync(string code, string members) =>
+        (await FindAsync(code, members))?.GetMessage(CultureInfo.InvariantCulture);
+
+    private static async Task<Diagnostic?> FindAsync(string code, string members)
     {
         var found = await new RuleTest { Analyzer = new FactRulesAnalyzer() }.RunAsync(
             $$"""
@@ -145,8 +201,6 @@ public sealed class TransientMemoryTests
             class Holder { {{members}} }
             """
         );
-        return found
-            .SingleOrDefault(d => d.Id == "SPOF4001" && !d.Properties.ContainsKey("hasUnknownWriter"))
-            ?.GetMessage(CultureInfo.InvariantCulture);
+        return found.SingleOrDefault(d => d.Id == "SPOF4001" && !d.Properties.ContainsKey("hasUnknownWriter"));
     }
 }

@@ -60,6 +60,7 @@ internal sealed partial class HelmRenderer(HelmRelease release, RenderContext re
             rendering.RunStep(template.Start, () => Render(template));
         }
         InferWorkloadOfMissingLibrary(root);
+        MarkMissingReplicasUnknown();
         if (release.HasMissingValuesFile)
         {
             MarkDefaultReplicasUnknown(folder);
@@ -83,6 +84,25 @@ internal sealed partial class HelmRenderer(HelmRelease release, RenderContext re
         rendering.Gaps.AddRange(_assumptionGaps);
         return KubernetesValueExtensions.ApplyDefaultNamespace(_objects, release.Namespace);
     }
+
+    /// <summary>Keeps a workload without a count from running once, if a missing template may be its autoscaler.</summary>
+    private void MarkMissingReplicasUnknown()
+    {
+        if (_missingDependencyNames.Count == 0 || _objects.Exists(IsAutoscaler) || !rendering.Gaps.Exists(IsUndefinedTemplate))
+        {
+            return;
+        }
+
+        var unknown = Value.Null.WithUnknownReason(TemplateEngine.MissingChartValue.Unknown);
+        foreach (var workload in _objects.Where(item => item.ObjectKind is "Deployment" or "StatefulSet"))
+        {
+            workload.GetOrCreateMap("spec").Entries.TryAdd("replicas", unknown);
+        }
+    }
+
+    private static bool IsAutoscaler(Value item) => item.ObjectKind == "HorizontalPodAutoscaler";
+
+    private static bool IsUndefinedTemplate(Gap gap) => gap.IsError && TemplateEngine.IsAboutUndefinedTemplate(gap.Reason);
 
     private void MarkDefaultReplicasUnknown(string folder)
     {
@@ -142,10 +162,6 @@ internal sealed partial class HelmRenderer(HelmRelease release, RenderContext re
             _objects.InsertRange(0, inferred.Where(item => !hasAutoscaler || !IsAutoscaler(item)));
             rendering.Gaps.RemoveAll(IsUndefinedTemplate);
         }
-
-        static bool IsAutoscaler(Value item) => item.ObjectKind == "HorizontalPodAutoscaler";
-
-        static bool IsUndefinedTemplate(Gap gap) => gap.IsError && TemplateEngine.IsAboutUndefinedTemplate(gap.Reason);
     }
 
     private static bool IsPartial(string name) => RepositoryPath.GetFileName(name).StartsWith('_');

@@ -44,7 +44,11 @@ internal sealed partial class BodyInterpreter
             return Value.False;
         }
 
-        RecordStoredException(operation);
+        if (_hasFailed)
+        {
+            RecordIndirectFailure(operation, call);
+        }
+
         if ((EvaluateAfterFailure(call) ?? EvaluateCallWithFailedTask(call)) is { } resultAfterFailure)
         {
             return resultAfterFailure;

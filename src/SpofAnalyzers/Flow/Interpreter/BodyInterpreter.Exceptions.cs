@@ -337,26 +337,27 @@ internal sealed partial class BodyInterpreter
         }
     }
 
-    /// <summary>Records that a handler adds its exception to a collection that outlives the function.</summary>
-    private void RecordStoredException(IOperation operation)
+    /// <summary>Records a call after the failure that may report it in a way that the analysis does not follow.</summary>
+    private void RecordIndirectFailure(IOperation operation, EvaluatedCall call)
     {
-        if (
-            _hasFailed
-            && operation
-                is IInvocationOperation
-                {
-                    TargetMethod.Name: "Add" or "Enqueue",
-                    Arguments: [{ Value.Type.Name: nameof(Exception) }]
-                } call
-            && !(
-                call.Instance is ILocalReferenceOperation list
-                && _context.Body.Syntax.Span.Contains(list.Local.Locations[0].SourceSpan)
-            )
-            && IsHandlingOutage(_state, _block)
+        if (IsHandlingOutage(_state, _block))
+        {
+            if (operation is IInvocationOperation invocation && ErrorCollections.StoresError(invocation, call, _context.Body))
+            {
+                _scenario!.HiddenFailureReason = "its handler stores the error, and other code may report it";
+            }
+        }
+        else if (
+            operation.Parent is IExpressionStatementOperation
+            && !call.IsBound
+            && Array.Exists(call.Arguments, IsMissingResult)
         )
         {
-            _scenario!.HiddenFailureReason = "its handler stores the exception, and other code may throw it";
+            _scenario!.HiddenFailureReason = "a package that was not found receives null instead of its result, and may throw";
         }
+
+        static bool IsMissingResult(EvaluatedArgument argument) =>
+            argument.Value == Value.Null && argument.Operation?.UnwrapConversions() is ILocalReferenceOperation;
     }
 
     /// <summary>Evaluates a call that receives a failed task or sequence. Returns null for any other call.</summary>

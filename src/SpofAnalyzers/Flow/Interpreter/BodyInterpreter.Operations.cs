@@ -282,7 +282,7 @@ internal sealed partial class BodyInterpreter
         var isPrivate = !isOtherObject && access.Member?.DeclaredAccessibility == Accessibility.Private;
         return value switch
         {
-            EnumMember when isOtherObject => true,
+            EnumMember or Constant { Content: int and >= 400 and < 600 } when isOtherObject => true,
             EnumMember or Constant { Content: bool or string } or TextValue or ErrorValue or ThrownException => !isPrivate
                 && _graph.Program.IsTested(access.Name),
             _ => false,

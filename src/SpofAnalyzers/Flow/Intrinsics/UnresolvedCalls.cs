@@ -23,7 +23,7 @@ internal static class UnresolvedCalls
         {
             AddCallOfMissingPackage(call, scope);
         }
-        else if (!scope.IsStartup && call.ReceiverType is { IsMissing: true } && ImportsRemotePackage(call, scope))
+        else if (!scope.IsStartup && StartsAtMissingType(call, scope) && ImportsRemotePackage(call, scope))
         {
             scope.AddPackageCall(DescribeMissingMethod(call), UnresolvedTarget.PackageHelper);
         }
@@ -32,16 +32,35 @@ internal static class UnresolvedCalls
     public static void RecordSetupIfUnresolved(EvaluatedCall call, CallScope scope)
     {
         if (
-            call is { IsBound: false, ReceiverType.Name: var receiver }
-            && scope.Graph.UnresolvedSetupCall is null
-            && (CodePhase.IsSetupType(receiver) || receiver == "IHealthChecksBuilder")
-            && scope.Graph.Framework.Models.GetMethodModels(call.Name).Length == 0
-            && ImportsRemotePackage(call, scope)
+            call is not { IsBound: false, ReceiverType.Name: var receiver }
+            || !(CodePhase.IsSetupType(receiver) || receiver == "IHealthChecksBuilder")
+            || scope.Graph.Framework.Models.GetMethodModels(call.Name).Length > 0
+            || !ImportsRemotePackage(call, scope)
         )
         {
-            scope.Graph.UnresolvedSetupCall = call;
+            return;
+        }
+
+        scope.Graph.UnresolvedSetupCall ??= call;
+        if (receiver is "WebApplication" or "IApplicationBuilder" && AddsUnknownMiddleware(call, scope))
+        {
+            scope.Graph.UnresolvedMiddlewareCall ??= call;
         }
     }
+
+    private static bool AddsUnknownMiddleware(EvaluatedCall call, CallScope scope) =>
+        call.Name.StartsWith("Use", StringComparison.Ordinal)
+        && call.Syntax is InvocationExpressionSyntax syntax
+        && UnboundCalls.GetReceiverTypeOfUnknownCall(syntax, FindModel(call, scope)!, scope.Graph.Program.CancellationToken)
+            is not null;
+
+    private static bool StartsAtMissingType(EvaluatedCall call, CallScope scope) =>
+        call.ReceiverType?.IsMissing
+        ?? (
+            call.Syntax is InvocationExpressionSyntax syntax
+            && FindModel(call, scope) is { } model
+            && MissingImports.StartsAtMissingName(syntax, model)
+        );
 
     private static bool ImportsRemotePackage(EvaluatedCall call, CallScope scope) =>
         FindModel(call, scope) is { } model && MissingImports.Find(model).Count > 0 && MayBelongToRemotePackage(call, scope);

@@ -22,13 +22,13 @@ internal static class EntryPointNames
         foreach (var call in site.GetAncestors().OfType<IInvocationOperation>())
         {
             if (
-                CodeTriggers.IsRouteMethodName(call.TargetMethod.Name)
+                (CodeTriggers.IsRouteMethodName(call.TargetMethod.Name) || call.TargetMethod.Name == MapPrefix)
                 && call.Arguments.FindArgument("pattern")?.ConstantValue.Value is string pattern
             )
             {
                 var verb = call.TargetMethod.Name.Substring(MapPrefix.Length).ToUpperInvariant();
                 var prefix = call.GetReceiver()?.UnwrapConversions().Type?.Name == "RouteGroupBuilder" ? "…" : "";
-                return RouteNames.Redact($"{verb} {prefix}{RouteNames.Join("", pattern)}");
+                return RouteNames.Redact($"{verb} {prefix}{RouteNames.Join("", pattern)}".TrimStart());
             }
         }
 

@@ -26,6 +26,9 @@ internal sealed record RuleFinding(
     /// </summary>
     public bool DependsOnDeployment { get; init; }
 
+    /// <summary>A conditional setup call that prevents the problem. The finding applies only if a deployment turns it off.</summary>
+    public Location? Protection { get; init; }
+
     /// <summary>What makes the finding uncertain or limits its harm, as a clause; null if nothing does.</summary>
     public string? Caveat { get; init; }
 

@@ -19,7 +19,7 @@ internal sealed class MissingFallbackRule() : OperationRule(Rule)
         RuleIds.MissingFallback,
         DiagnosticSeverity.Info,
         "Critical third-party call has no fallback",
-        "'{0}' retries calls to {1} but has no fallback{3}. {2} fails during a longer outage. {4}.",
+        "'{0}' calls {1} but has no fallback{3}. {2} fails during a longer outage. {4}.",
         "Retries cover only short failures. A longer outage of a payment or identity provider requires a fallback."
     );
 

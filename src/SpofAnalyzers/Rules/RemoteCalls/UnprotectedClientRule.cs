@@ -131,6 +131,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
             .WithProperty("unregisteredName", client.UnregisteredName)
             .WithProperty("isRegisteredByLibrary", client.ExternalRegistration is null ? null : "true")
             .WithProperty("readsOnly", readsOnly)
+            .WithProperty("hasPipeline", client.Resilience.IsPresentOrUnknown ? "true" : null)
             .WithProperty("hasLongTimeout", hasLongTimeout);
         return finding.WithCaveat("the program that uses this library may add resilience", mayBeProtected);
     }
@@ -146,6 +147,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         client switch
         {
             { IsGrpc: true } => "Add a RetryPolicy to the channel's ServiceConfig",
+            { Resilience.IsPresentOrUnknown: true } => "Add retries to its policies",
             { Kind: ClientKind.AdHoc, IsUsingFactoryDefaults: false } =>
                 "Get the client from IHttpClientFactory, with AddStandardResilienceHandler",
             _ => "Add AddStandardResilienceHandler (package Microsoft.Extensions.Http.Resilience)",
@@ -163,12 +165,30 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         FactContext context,
         CancellationToken cancellationToken
     ) =>
-        from client in clients
+        from configured in clients
+        let handler = FindConditionalHandler(configured, cancellationToken)
+        let client = handler is null ? configured : configured with { Resilience = ResilienceFact.None }
         let call = FindUnprotectedCall(client, context, cancellationToken)
         where call is not null && !RepeatsEarlierClient(client, call, context, cancellationToken)
         let finding = AnalyzeCall(client, call, context, cancellationToken)
         where finding is not null
-        select finding;
+        select finding with
+        {
+            DependsOnDeployment = handler is not null,
+            Protection = handler,
+        };
+
+    /// <summary>Returns the only resilience handler of a client, if a branch adds it after the registration.</summary>
+    private static Location? FindConditionalHandler(ClientFact client, CancellationToken cancellationToken)
+    {
+        return client.Resilience.Locations is [var handler] && IsConditional(handler) && !IsConditional(client.Location)
+            ? handler
+            : null;
+
+        bool IsConditional(Location call) =>
+            call.SourceTree is { } file
+            && RegistrationConditions.IsConditional(file.GetRoot(cancellationToken).FindNode(call.SourceSpan));
+    }
 
     /// <summary>Returns true if the class has already created an unprotected client for the same third party, or for none.</summary>
     private static bool RepeatsEarlierClient(
@@ -196,7 +216,12 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         CancellationToken cancellationToken
     )
     {
-        if (client.IsDevelopmentOnly || client.Resilience.IsPresentOrUnknown || IsUnused(client, context, cancellationToken))
+        var hasPipeline = client.Resilience.IsPresentOrUnknown;
+        if (
+            client.IsDevelopmentOnly
+            || (hasPipeline && !client.Resilience.MakesOneAttempt)
+            || IsUnused(client, context, cancellationToken)
+        )
         {
             return null;
         }
@@ -206,8 +231,9 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
             return null;
         }
 
+        // A pipeline without retries is the right choice for requests that are not safe to repeat.
         return client
-            .Calls.Where(IsUnprotectedCall)
+            .Calls.Where(call => IsUnprotectedCall(call) && !(hasPipeline && call.IsUnsafeHttpMethod))
             .OrderBy(call => ThirdPartyDestination.FindForCall(client, call, context) is null)
             .FirstOrDefault(call => !IsOnlyForMonitoring(call, context, cancellationToken));
     }

@@ -45,15 +45,10 @@ internal static class CacheRegistrationAnalysis
         return files.Exists(file =>
                 Array.Exists(StoreInterfaceNames, name => IsImplementedOrRegistered(name, file, cancellationToken))
             )
-            || files.SelectMany(file => FindSharedCacheCalls(file, context, cancellationToken)).Any(MayRun)
+            || files
+                .SelectMany(file => FindSharedCacheCalls(file, context, cancellationToken))
+                .Any(call => SetupCalls.MayRun(call, context, cancellationToken))
             || HostSetupMethods.Get(context).MayConfigureInReference(["Caching", "Cache"], [], cancellationToken);
-
-        bool MayRun(SyntaxNode call) =>
-            !context.Sources.HasAllCallers
-            || context.Options.IsServerLibrary
-            || call.FirstAncestorOrSelf<MethodDeclarationSyntax>() is not { ParameterList.Parameters: [var first, ..] } method
-            || !first.Modifiers.Any(SyntaxKind.ThisKeyword)
-            || files.Exists(file => IdentifierSearch.FindIdentifiers(method.Identifier.ValueText, file, cancellationToken).Any());
     }
 
     /// <summary>Returns the calls that add a library's cache. For the program's own methods, their bodies decide.</summary>

@@ -53,7 +53,9 @@ internal abstract class InProcessStateRule(DiagnosticDescriptor descriptor) : Fa
             .WithProperty("dependencyKind", "inProcessState")
             .WithProperty("stateShape", fact.Memory.Shape.ToString().ToLowerInvariant());
         return isCertain
-            ? finding.WithCaveat("a restart loses only short-lived data", fact.Evidence.IsShortLived)
+            ? finding
+                .WithCaveat("a restart loses only short-lived data", fact.Evidence.IsShortLived)
+                .WithCaveat("only a worker of the same process reads it", fact.Evidence.IsOnlyForWorker)
             : finding.WithCaveat("no request is known to write it").WithProperty("hasUnknownWriter", "true");
     }
 

@@ -241,23 +241,17 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
                 .Where(c =>
                     c.TargetMethod.ContainingType?.Name == typeName
                     && !Callers.Get(context).IsReachedOnlyInDevelopment(c, cancellationToken)
+                    && SetupCalls.MayRun(c.Syntax, context, cancellationToken)
                 );
     }
 
     private static bool IsKeyStorageConfigured(FactContext context, CancellationToken cancellationToken)
     {
-        if (HasKeyRepository(context, cancellationToken))
-        {
-            return true;
-        }
-
         if (
-            CallSearch.ContainsAnyIdentifier(
-                context,
-                cancellationToken,
-                "PersistKeysToFileSystem",
-                "UseEphemeralDataProtectionProvider"
-            )
+            HasPersistentKeyStorage(context, cancellationToken)
+            || CallSearch
+                .FindCallsByName("UseEphemeralDataProtectionProvider", context, cancellationToken)
+                .Any(MayRunInProduction)
         )
         {
             return true;
@@ -293,7 +287,13 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
     /// <summary>Returns true if a project that references this library configures the keys, or is itself reported.</summary>
     private static bool IsDecidedByHost(FactContext context, CancellationToken cancellationToken)
     {
-        var hosts = context.Sources.ReferencingCompilations;
+        // A program also runs by itself, even if a test helper references it.
+        var isProgram = context.Compilation.Options.OutputKind != OutputKind.DynamicallyLinkedLibrary;
+        var hosts = context
+            .Sources.ReferencingCompilations.Where(host =>
+                !isProgram || host.Options.OutputKind != OutputKind.DynamicallyLinkedLibrary
+            )
+            .ToList();
         var features = CookieIssuingMethods
             .Select(method => method.Name)
             .Where(name => name is not ("AddMvc" or "AddControllersWithViews"));
@@ -311,17 +311,18 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
     }
 
     /// <summary>Returns true if the code persists the keys somewhere, possibly in another branch.</summary>
-    private static bool HasPersistentKeyStorage(FactContext context, CancellationToken cancellationToken) =>
-        HasKeyRepository(context, cancellationToken)
-        || CallSearch.ContainsAnyIdentifier(context, cancellationToken, "PersistKeysToFileSystem");
-
-    /// <summary>Returns true if the code persists the keys to a repository other than the file system.</summary>
-    private static bool HasKeyRepository(FactContext context, CancellationToken cancellationToken) =>
-        CallSearch.HasCallWithName(
-            n => n.StartsWith("PersistKeysTo", StringComparison.Ordinal) && n != "PersistKeysToFileSystem",
-            context,
-            cancellationToken
-        ) || CallSearch.ContainsAnyIdentifier(context, cancellationToken, "XmlRepository", "IXmlRepository");
+    private static bool HasPersistentKeyStorage(FactContext context, CancellationToken cancellationToken)
+    {
+        var calls =
+            from tree in context.Trees
+            let names = SyntaxNameIndex.Get(tree, cancellationToken)
+            from name in names.CallNames
+            where name.StartsWith("PersistKeysTo", StringComparison.Ordinal)
+            from call in names.GetCalls(name)
+            select call;
+        return calls.Any(call => SetupCalls.MayRun(call, context, cancellationToken))
+            || CallSearch.ContainsAnyIdentifier(context, cancellationToken, "XmlRepository", "IXmlRepository");
+    }
 
     private static bool MayRunInProduction(IOperation call) =>
         !DevelopmentOnlyCode.IsDevelopmentOnly(call) && !RegistrationConditions.IsInNonProductionBranch(call.Syntax);

@@ -1,0 +1,131 @@
+using Spof.Model;
+
+namespace Spof.Tool.Tests.Joins;
+
+/// <summary>Replicas differ if a request leaves data in memory that a later request needs.</summary>
+public sealed class StoredStateTests
+{
+    private const string Routes = """
+        app.MapPut("/", (INotes notes, string id, Stream body) => notes.Write(id, body));
+        app.MapGet("/", (INotes notes, string id) => notes.Read(id));
+        """;
+
+    [Theory]
+    [InlineData(
+        "ConcurrentDictionary<string, MemoryStream> m = []",
+        "body.CopyTo(m.GetOrAdd(id, _ => new()));",
+        "m[id].ToArray()",
+        true
+    )]
+    [InlineData(
+        "List<Item> m = JsonSerializer.Deserialize<List<Item>>(File.ReadAllText(\"seed\"))",
+        "m[0].Name = id;",
+        "m[0].Name",
+        true
+    )]
+    [InlineData(
+        "List<Item> m = JsonSerializer.Deserialize<List<Item>>(File.ReadAllText(\"seed\"))",
+        "m[0].Name = id; File.WriteAllText(\"seed\", id);",
+        "m[0].Name",
+        false
+    )]
+    [InlineData(
+        "ConcurrentDictionary<string, string> m = []",
+        "m[\"a\"] = id;",
+        "m.GetOrAdd(id, _ => settings.GetValue<string>(\"Default\"))",
+        true
+    )]
+    [InlineData(
+        "ConcurrentDictionary<string, string> m = []",
+        "m[\"a\"] = id;",
+        "m.GetOrAdd(id, _ => File.ReadAllText(id))",
+        false
+    )]
+    [InlineData("ConcurrentQueue<string> m = []", "m.Enqueue(id);", "m.TryDequeue(out var work) ? work : null", false)]
+    public async Task Only_data_that_cannot_be_loaded_again_blocks_scaling(string field, string write, string read, bool isState)
+    {
+        var notes = $$"""
+            class Notes(IConfiguration settings) : INotes
+            {
+                readonly {{field}};
+                public void Write(string id, Stream body) { {{write}} }
+                public object Read(string id) => {{read}};
+            }
+            """;
+
+        Assert.Equal(
+            isState,
+            await CreateSystem("builder.Services.AddSingleton<INotes, Notes>();", notes).GetFindingAsync("SPOF7060") is not null
+        );
+    }
+
+    [Theory]
+    [InlineData("builder.Services.AddScoped<INotes, Notes>();", true)]
+    [InlineData("builder.Services.AddScoped<INotes, NoNotes>();", false)]
+    [InlineData(
+        "if (builder.Environment.IsDevelopment()) builder.Services.AddScoped<INotes, Notes>(); else builder.Services.AddScoped<INotes, NoNotes>();",
+        false
+    )]
+    public async Task The_static_members_of_a_replaced_class_are_not_state(string setup, bool isState)
+    {
+        const string Notes = """
+            class NoNotes : INotes { public void Write(string id, Stream body) { } public object Read(string id) => id; }
+            class Notes : INotes { static List<string> m = []; public void Write(string id, Stream body) => m.Add(id); public object Read(string id) => m[0]; }
+            """;
+
+        var assessment = await CreateSystem(setup, Notes).ScanAsync();
+
+        Assert.Equal(isState, assessment.System.CodeFindings.Any(finding => finding.RuleId == "SPOF4001"));
+    }
+
+    [Fact]
+    public async Task The_entries_of_a_cache_are_named_and_counted_by_their_keys()
+    {
+        const string Carts = """
+            app.MapPut("/carts", (IMemoryCache c, string id, string text) => { c.Set("carts:" + id, text); });
+            app.MapGet("/carts", (IMemoryCache c, string id) => c.Get<string>("carts:" + id));
+
+            """;
+        var system = new SmallSystem()
+            .AddProgram("desk", "", Carts + Carts.Replace("carts", "orders"))
+            .AddUsings("desk", "Microsoft.Extensions.Caching.Memory")
+            .Deploy("desk", 2);
+
+        var finding = await system.GetFindingAsync("SPOF7060");
+
+        Assert.Equal(FindingLevel.Warning, finding!.Level);
+        Assert.Contains("IMemoryCache[carts]", finding.Properties["held"], StringComparison.Ordinal);
+        Assert.Equal("2", finding.Properties["heldCount"]);
+    }
+
+    [Fact]
+    public async Task Connections_need_a_backplane_before_a_second_instance()
+    {
+        const string Notes = """
+            class Notes : INotes
+            {
+                readonly Dictionary<string, StreamWriter> m = [];
+                public void Write(string id, Stream body) => m[id] = new(body);
+                public object Read(string id) => m[id].WriteAsync("hello");
+            }
+            """;
+
+        var finding = await CreateSystem("builder.Services.AddSingleton<INotes, Notes>();", Notes)
+            .Deploy("desk", 1)
+            .GetFindingAsync("SPOF7001");
+
+        Assert.StartsWith("Add a backplane for the messages of Notes, then", finding!.Fix, StringComparison.Ordinal);
+    }
+
+    private static SmallSystem CreateSystem(string setup, string notes) =>
+        new SmallSystem()
+            .AddProgram(
+                "desk",
+                setup,
+                Routes,
+                "interface INotes { void Write(string id, Stream body); object Read(string id); }\nclass Item { public string Name; }\n"
+                    + notes
+            )
+            .AddUsings("desk", "System.Collections.Concurrent", "System.Text.Json")
+            .Deploy("desk", 2);
+}
