@@ -29,6 +29,7 @@ internal static class PrecisionPage
         | 6 | FilterLists, KISS-frontend, PlatformPlatform | 20 of 28 (71%) | 7 of 12 (58%) | 0 | an Aspire AppHost for developers taken for production; a registered client that is never used |
         | 7 | alvtime, ECC-ECER, sara, stamp, Techinterview | not scored | 3 of 20 (15%); 2 false | not scored | sign-in and captcha calls that a user can repeat; a Compose file for developers |
         | 8 | altinn-events, das-learning, GPITBuyingCatalogue, vh-user-api, wowthing-again | not scored | 4 of 15 (27%); 4 false | not scored | jobs that run again; retries of a message bus; a Compose file for developers |
+        | 9 | babylon-gateway, ef-app_backend, hutch-relay, winget-cli-restsource, witsml-explorer | 33 of 45 (73%) | 1 of 13 (8%); 6 false | 0 | an instance count in an unusual property; a pre-production environment; keys that protect no sign-in |
 
         ## The first screen
 
@@ -50,6 +51,7 @@ internal static class PrecisionPage
         | Top risks among the first five rows after `spof init` | 12 of 15 | 14 | dependencies that the analysis did not find |
         | Fixes by the owners that resolve a warning | 18 of 36 | 85% | findings that are notes; formats that are not read |
         | Harmful commits that fail the gate | 4 of 11 | 90% | lost retries and lost shared state were only warnings, and now fail |
+        | Protection that is removed from real code and gives a new warning | 14 of 40 | 36 | a circuit breaker that remains; calls whose failure is handled; settings that are not in the repository |
         | Ordinary commits that pass | 189 of 200 | | 10 change the deployment or add a server; 1 only moves code |
 
         ## Outage reports

@@ -178,7 +178,7 @@ internal static class ProgramEntryPointMapper
             evidencePool.GetEvidence(result.Entry.Location),
             [
                 .. result.UnresolvedCalls.Select(call => new UnknownFact(
-                    call.Target == UnresolvedTarget.Any ? "needs" : UnknownFact.PackageCallSubject,
+                    GetSubject(call.Target),
                     call.Reason,
                     evidencePool.GetEvidence(call.Location).At
                 )),
@@ -212,5 +212,13 @@ internal static class ProgramEntryPointMapper
             EndsProcess = dependency.EndsProcess,
             TakesLock = dependency.Operation == StoreOperation.Lock,
             IsAlternative = dependency.IsAlternative,
+        };
+
+    private static string GetSubject(UnresolvedTarget target) =>
+        target switch
+        {
+            UnresolvedTarget.Any => "needs",
+            UnresolvedTarget.PackageSetup => UnknownFact.PackageSetupSubject,
+            _ => UnknownFact.PackageCallSubject,
         };
 }

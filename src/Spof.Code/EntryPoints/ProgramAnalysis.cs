@@ -90,7 +90,7 @@ internal static class ProgramAnalysis
         return call is not null && result is { Dependencies: [], UnresolvedCalls: [] }
             ? result with
             {
-                UnresolvedCalls = [(reason, call.Syntax, UnresolvedTarget.Package)],
+                UnresolvedCalls = [(reason, call.Syntax, UnresolvedTarget.PackageSetup)],
             }
             : result;
     }

@@ -321,7 +321,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         ];
 
         bool MayBeUnresolvedCall(Dependency edge) =>
-            edge.Callers == ClientCallers.Unresolved && entries.Any(entry => !entry.Unknowns.IsEmpty);
+            edge.Callers == ClientCallers.Unresolved && entries.Any(entry => entry.GetUnresolvedWork().Any());
     }
 
     private static HashSet<string> GetDependencyIds(
@@ -373,9 +373,9 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         if (uses.Length == 0)
         {
             if (
-                route.Unknowns.FirstOrDefault(call =>
-                    call.What != UnknownFact.PackageCallSubject || edge.Callers != ClientCallers.Known
-                )
+                route
+                    .GetUnresolvedWork()
+                    .FirstOrDefault(call => call.What != UnknownFact.PackageCallSubject || edge.Callers != ClientCallers.Known)
                 is not { } unresolvedCall
             )
             {

@@ -56,7 +56,12 @@ public sealed record ProgramEntry(
     /// <summary>Returns the unresolved calls that may hide the work of a request, message or job.</summary>
     public IEnumerable<UnknownFact> GetUnresolvedWork() =>
         Unknowns.Where(call =>
-            Kind is not (EntryKind.Startup or EntryKind.Health) || call.What != UnknownFact.PackageCallSubject
+            call.What switch
+            {
+                UnknownFact.PackageSetupSubject => false,
+                UnknownFact.PackageCallSubject => Kind is not (EntryKind.Startup or EntryKind.Health),
+                _ => true,
+            }
         );
 
     /// <summary>The text between a redacted name and the number that makes it unique.</summary>

@@ -135,6 +135,9 @@ public sealed record UnknownFact(string What, string Reason, SourcePosition? At 
     /// <summary>The <see cref="What"/> value for the dependencies of a call into a package without a model.</summary>
     public const string PackageCallSubject = "needs of a package";
 
+    /// <summary>The <see cref="What"/> value for the calls that the setup method of a missing package may add.</summary>
+    public const string PackageSetupSubject = "needs of a package's setup";
+
     /// <summary>The <see cref="What"/> value for environment variables that a container imports as a list.</summary>
     public const string EnvironmentSubject = "environment";
 

@@ -6,7 +6,7 @@ public static class EnvironmentNames
     private static readonly string[][] SynonymsByDistanceFromProduction =
     [
         ["production", "prod", "prd", "live"],
-        ["staging", "stage", "stg", "preprod", "preproduction", "nonprod", "nonproduction", "prodlike"],
+        ["staging", "stage", "stg", "preprod", "preproduction", "ppe", "nonprod", "nonproduction", "prodlike"],
         ["uat", "qa", "test", "int"],
         ["development", "dev", "develop", "local", "localdev", "minikube"],
     ];

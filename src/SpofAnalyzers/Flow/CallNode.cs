@@ -159,4 +159,7 @@ internal enum UnresolvedTarget
 
     /// <summary>It is in a missing package, and nothing suggests a server. It only prevents the claim that there is no dependency.</summary>
     PackageHelper,
+
+    /// <summary>It is code that the setup method of a missing package may add. It is not assumed to use the program's clients.</summary>
+    PackageSetup,
 }

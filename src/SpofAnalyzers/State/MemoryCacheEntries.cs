@@ -17,7 +17,7 @@ internal sealed class MemoryCacheEntries
         "Remove",
     ];
 
-    private static readonly char[] KeySeparators = [':', '-', '_', '.', '/', ' '];
+    private static readonly char[] KeySeparators = [':', '-', '_', '.', '/', '|', ' '];
 
     private readonly List<CacheCall> _calls;
     private readonly ILookup<ISymbol?, CacheCall> _writesByType;

@@ -40,7 +40,7 @@ internal sealed class MissAnalysis(
 
     /// <summary>Returns true if the function ends on a miss, so that the write can only change an entry that exists.</summary>
     public bool FollowsExitOnMiss(IOperation write) =>
-        FindReadsBeside(write)
+        _directReads
             .Select(FindMissBranch)
             .Any(miss =>
                 miss is not null

@@ -75,11 +75,16 @@ internal sealed class TransientMemory(LongLivedMemory memory, FactContext contex
     private static bool IsLive(ITypeSymbol type) =>
         type.TypeKind == TypeKind.Delegate || (type.DeclaringSyntaxReferences.IsEmpty && LiveTypeNames.Contains(type.Name));
 
+    /// <summary>Returns true for an interface of the program whose objects must be disposed, as those of a connection are.</summary>
+    private static bool IsResource(ITypeSymbol type) =>
+        type is { TypeKind: TypeKind.Interface, DeclaringSyntaxReferences.IsEmpty: false }
+        && type.AllInterfaces.Any(contract => contract.Name is "IDisposable" or "IAsyncDisposable");
+
     /// <summary>Returns true for a live object, a class of the program that wraps one, and a collection of either.</summary>
     private static bool ContainsLiveObject(ITypeSymbol type) =>
         type switch
         {
-            _ when IsLive(type) => true,
+            _ when IsLive(type) || IsResource(type) => true,
             INamedTypeSymbol { DeclaringSyntaxReferences.IsEmpty: true } library => library.TypeArguments.Any(ContainsLiveObject),
             _ => type.GetMembers().OfType<IFieldSymbol>().Any(field => !field.IsStatic && IsLive(field.Type)),
         };

@@ -19,6 +19,7 @@ public sealed class PresetTests(PackedPackage package)
         "SPOF4001",
         "SPOF4002",
         "SPOF4004",
+        "SPOF4005",
         "SPOF5001",
         "SPOF5003",
     ];

@@ -423,6 +423,40 @@ public sealed class MissingEvidenceTests
         Assert.Equal(isUnknown, !(await GetRootRouteAsync(system)).Unknowns.IsEmpty);
     }
 
+    [Fact]
+    public async Task The_middleware_of_a_missing_package_does_not_call_an_unused_client()
+    {
+        var system = new SmallSystem()
+            .AddProgram(
+                "desk",
+                "builder.Services.AddHttpClient<Mail>();",
+                "app.UseTenants();" + Plain,
+                MailClient + "class Unused(Mail mail) { Task Run() => mail.SendAsync(); }"
+            )
+            .AddUsings("desk", "Acme");
+
+        Assert.Equal(FindingLevel.Note, (await system.GetFindingAsync("SPOF3001"))!.Level);
+    }
+
+    [Theory]
+    [InlineData("", "3", 3)]
+    [InlineData(", \"capacity\": 2", "3", 2)]
+    public async Task A_plan_without_a_capacity_has_its_number_of_workers(string sku, string workers, int expected)
+    {
+        var template = $$"""
+            {
+              "$schema": "https://schema.management.azure.com/schemas/2019-04-01/deploymentTemplate.json#",
+              "resources": [
+                { "type": "Microsoft.Web/serverfarms", "name": "plan", "sku": { "name": "S1"{{sku}} }, "properties": { "numberOfWorkers": "{{workers}}" } },
+                { "type": "Microsoft.Web/sites", "name": "desk", "properties": { "serverFarmId": "[resourceId('Microsoft.Web/serverfarms', 'plan')]" } }
+              ]
+            }
+            """;
+        var assessment = await new SmallSystem().AddFile("main.json", template).ScanAsync();
+
+        Assert.Equal(expected, assessment.System.Targets[0].Components.Single(item => item.Name == "desk").Instances.Min);
+    }
+
     [Theory]
     [InlineData("", "", false)]
     [InlineData("", "envFrom: [{ secretRef: { name: settings } }]", true)]

@@ -117,6 +117,24 @@ public sealed class StoredStateTests
         Assert.StartsWith("Add a backplane for the messages of Notes, then", finding!.Fix, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("SPOF4004", 1, FindingLevel.Note)]
+    [InlineData("SPOF4004", 2, FindingLevel.Warning)]
+    [InlineData("SPOF4005", 1, FindingLevel.Note)]
+    [InlineData("SPOF4005", 2, FindingLevel.Warning)]
+    public async Task Forms_and_hubs_are_a_warning_only_with_several_instances(string rule, int replicas, FindingLevel expected)
+    {
+        const string Setup = "builder.Services.AddSignalR();\nbuilder.Services.AddAntiforgery();";
+        const string Routes = """app.MapHub<Chat>("/chat"); app.MapGet("/", (IAntiforgery forms) => 1);""";
+        const string Hub = """class Chat : Hub { public Task SendAsync() => Clients.All.SendAsync("hello"); }""";
+        var system = new SmallSystem()
+            .AddProgram("desk", Setup, Routes, Hub)
+            .AddUsings("desk", "Microsoft.AspNetCore.Antiforgery", "Microsoft.AspNetCore.SignalR")
+            .Deploy("desk", replicas);
+
+        Assert.Equal(expected, (await system.GetFindingAsync(rule))!.Level);
+    }
+
     private static SmallSystem CreateSystem(string setup, string notes) =>
         new SmallSystem()
             .AddProgram(

@@ -41,17 +41,21 @@ public sealed class LocalDataProtectionKeysRuleTests
     [Theory]
     [InlineData("builder.Services.AddAuthentication().[|AddCookie|]();")]
     [InlineData("builder.Services.AddAuthentication(\"c\").[|AddCookie|](\"c\", o => o.SlidingExpiration = true);")]
-    [InlineData("builder.Services.[|AddSession|]();")]
     [InlineData(
         "builder.Services.AddRazorPages(); builder.Services.AddSession(); builder.Services.AddAuthentication().[|AddCookie|]();"
     )]
     [InlineData("builder.Services.AddAuthentication().[|AddBearerToken|]();")]
-    [InlineData("builder.Services.[|AddRazorComponents|]().AddInteractiveServerComponents();")]
-    public async Task Default_keys_that_a_feature_uses_are_a_warning(string services)
+    public async Task Default_keys_that_protect_a_sign_in_are_a_warning(string services)
     {
         await Test.VerifyAsync(CreateProgram(services));
         Assert.All(await Test.RunAsync(CreateProgram(services)), d => Assert.Equal(DiagnosticSeverity.Warning, d.Severity));
     }
+
+    [Theory]
+    [InlineData("builder.Services.AddSession();")]
+    [InlineData("builder.Services.AddRazorComponents().AddInteractiveServerComponents();")]
+    public async Task Default_keys_that_protect_only_forms_or_sessions_are_informational(string services) =>
+        Assert.Equal(DiagnosticSeverity.Info, Assert.Single(await Test.RunAsync(CreateProgram(services))).Severity);
 
     [Theory]
     [InlineData("builder.Services.AddDataProtection().[|UseEphemeralDataProtectionProvider|]();")]

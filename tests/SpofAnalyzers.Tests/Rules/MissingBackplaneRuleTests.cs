@@ -104,7 +104,7 @@ public sealed class MissingBackplaneRuleTests
             CreateProgram("builder.Services.AddSignalR(); builder.Services.AddServerSideBlazor();"),
             Hub
         );
-        Assert.Equal([DiagnosticSeverity.Warning, DiagnosticSeverity.Info], found.Select(d => d.Severity));
+        Assert.Equal([DiagnosticSeverity.Info, DiagnosticSeverity.Info], found.Select(d => d.Severity));
         Assert.Contains("has no backplane", found[0].GetMessage());
         Assert.Contains("sticky sessions", found[1].GetMessage());
     }

@@ -110,6 +110,24 @@ public sealed class TransientMemoryTests
         Assert.EndsWith("Use a shared store.", await FindMessageAsync(Routes, Members), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(" : IDisposable", "Add a backplane.")]
+    [InlineData("", "Use a shared store.")]
+    public async Task An_interface_that_must_be_disposed_is_a_connection(string baseList, string fix)
+    {
+        const string Code = """
+            app.MapGet("/listen", (Holder holder, string id, ILine line) => { holder.Lines[id] = line; });
+            app.MapPost("/send", (Holder holder, string id) => holder.Lines[id].SendAsync());
+            """;
+        var line = $"interface ILine{baseList} {{ Task SendAsync(); }}";
+
+        Assert.EndsWith(
+            fix,
+            await FindMessageAsync(Code + line, "public Dictionary<string, ILine> Lines = [];"),
+            StringComparison.Ordinal
+        );
+    }
+
     [Fact]
     public async Task The_result_of_a_task_is_state_if_a_route_returns_it()
     {

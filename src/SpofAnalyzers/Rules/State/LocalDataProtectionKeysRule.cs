@@ -44,6 +44,14 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
         ("AddAntiforgery", "AntiforgeryServiceCollectionExtensions"),
     ];
 
+    private static readonly string[] TokenIssuingMethodNames =
+    [
+        "AddIdentityApiEndpoints",
+        "AddBearerToken",
+        "AddDefaultTokenProviders",
+        "AddIdentityServer",
+    ];
+
     /// <summary>The IdentityServer and OpenIddict methods that make each instance generate its own token keys.</summary>
     private static readonly string[] PerInstanceTokenKeyMethodNames =
     [
@@ -153,6 +161,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
                 "uses machine-local keys. Other replicas reject its cookies. " + ShareKeysAdvice,
                 isCertain ? null : "no feature of a program is known to use these keys"
             )
+            .WithCaveat("no sign-in is known to use these keys", isCertain && !HasSignIn(context, cancellationToken))
             .WithProperty(DefaultKeysPropertyKey, "true");
     }
 
@@ -271,6 +280,14 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
             .Get(context)
             .IsUsedInReference("PersistKeysTo", ["IXmlRepository", "KeyManagementOptions"], cancellationToken);
     }
+
+    /// <summary>Returns true if the keys protect the cookies or tokens of users. Otherwise, their loss only voids open forms.</summary>
+    private static bool HasSignIn(FactContext context, CancellationToken cancellationToken) =>
+        CookieSignInMethods
+            .All.Select(method => method.Name)
+            .Concat(TokenIssuingMethodNames)
+            .SelectMany(name => CallSearch.FindCallsInProgram(name, context, cancellationToken))
+            .Any(MayRunInProduction);
 
     /// <summary>Returns true if a feature of the program protects data with the keys.</summary>
     private static bool AreKeysUsed(FactContext context, CancellationToken cancellationToken)

@@ -13,7 +13,7 @@ internal sealed class MissingBackplaneRule() : OperationRule(Rule)
 
     private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         RuleIds.MissingBackplane,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Info,
         "SignalR has no backplane",
         "'{0}' {1}.",
         "Each SignalR connection belongs to one process. Messages reach clients on other replicas only through a backplane, and a Blazor Server circuit ends with its replica."

@@ -278,7 +278,7 @@ public class Addresses
     public bool Remove(Guid id) => Fallback.TryRemove(id, out _);
 }
 
-//# SPOF4004 | first none | The cart of one visitor, in a scoped service of a page
+//# none | The cart of one visitor, in a scoped service of a page
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddRazorComponents().AddInteractiveServerComponents();
 builder.Services.AddScoped<CartOfPage>();
@@ -293,7 +293,7 @@ public class CartOfPage
     public void Remove(Guid id) => _items.TryRemove(id, out _);
 }
 
-//# SPOF4001 SPOF4005 | Game rooms and their players in a hub
+//# SPOF4001 | first SPOF4001 SPOF4005 | Game rooms and their players in a hub
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSignalR();
 var app = builder.Build();

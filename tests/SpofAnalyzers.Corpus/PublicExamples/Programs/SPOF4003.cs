@@ -1,6 +1,6 @@
 global using Microsoft.AspNetCore.Authentication.Cookies;
 
-//# SPOF4003 SPOF4004 | first SPOF4003 | The shop template: memory cache, session, cart in the session
+//# SPOF4003 | The shop template: memory cache, session, cart in the session
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddControllersWithViews();
 builder.Services.AddDistributedMemoryCache();
@@ -26,7 +26,7 @@ app.UseSession();
 app.MapRazorPages();
 app.Run();
 
-//# SPOF4003 SPOF4004 | first SPOF4003 | A set-up class with the session of the framework's default cache
+//# SPOF4003 | A set-up class with the session of the framework's default cache
 public class Startup
 {
     public void ConfigureServices(IServiceCollection services)
@@ -43,14 +43,14 @@ public static class Program
     public static void Main(string[] args) => Host.CreateDefaultBuilder(args).ConfigureWebHostDefaults(web => web.UseStartup<Startup>()).Build().Run();
 }
 
-//# SPOF4004 | first none | The session is registered and the middleware never added
+//# none | The session is registered and the middleware never added
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddRazorComponents().AddInteractiveServerComponents();
 builder.Services.AddDistributedMemoryCache();
 builder.Services.AddSession(options => options.IdleTimeout = TimeSpan.FromHours(24));
 builder.Build().Run();
 
-//# SPOF4004 | first none | Redis for the session
+//# none | Redis for the session
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddStackExchangeRedisCache(options => options.Configuration = builder.Configuration["Redis"]);
 builder.Services.AddSession();
@@ -59,7 +59,7 @@ var app = builder.Build();
 app.UseSession();
 app.Run();
 
-//# SPOF4004 | first none | Memory on the developer's machine, Redis elsewhere
+//# none | Memory on the developer's machine, Redis elsewhere
 var builder = WebApplication.CreateBuilder(args);
 if (builder.Environment.IsDevelopment())
 {
@@ -75,7 +75,7 @@ var app = builder.Build();
 app.UseSession();
 app.Run();
 
-//# SPOF4004 | first none | Redis when it is configured, memory else
+//# none | Redis when it is configured, memory else
 var builder = WebApplication.CreateBuilder(args);
 var redis = builder.Configuration.GetConnectionString("Redis");
 if (!string.IsNullOrWhiteSpace(redis))
@@ -87,7 +87,7 @@ var app = builder.Build();
 app.UseSession();
 app.Run();
 
-//# SPOF4003 SPOF4004 | first SPOF4003 | A feed reader with hand-made endpoints
+//# SPOF4003 | A feed reader with hand-made endpoints
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDistributedMemoryCache();
 builder.Services.AddSession(options =>
@@ -101,7 +101,7 @@ app.MapPost("/login", (HttpContext context, string user) => context.Session.SetS
 app.MapGet("/feeds", (HttpContext context) => context.Session.GetString("user"));
 app.Run();
 
-//# SPOF4003 SPOF4004 | first SPOF4003 | A bot's dashboard that registers everything in one extension method
+//# SPOF4003 | A bot's dashboard that registers everything in one extension method
 var builder = WebApplication.CreateBuilder(args);
 builder.AddBoard();
 var app = builder.Build();
@@ -132,7 +132,7 @@ builder.Services.AddDistributedMemoryCache();
 builder.Services.AddControllers();
 builder.Build().Run();
 
-//# SPOF4004 | first none | SQL Server keeps the sessions through a cache of its own
+//# none | SQL Server keeps the sessions through a cache of its own
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddControllersWithViews();
 builder.Services.AddSingleton<Microsoft.Extensions.Caching.Distributed.IDistributedCache, TableCache>();

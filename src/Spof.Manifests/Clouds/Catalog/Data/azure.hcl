@@ -4,13 +4,13 @@
 # ---- Compute
 
 service "App Service plan" {
-  source = "Guides of App Service (2025-10-31) and Functions (2026-03-12): zone redundancy is asked for, and brings at least two instances; the Consumption plan has none."
+  source = "Guides of App Service (2025-10-31) and Functions (2026-03-12): zone redundancy is asked for, and brings at least two instances; the Consumption plan has none. 'numberOfWorkers' can be set too (Azure/bicep-types-az issue 2438)."
   type "azurerm_service_plan" "azurerm_app_service_plan" "Microsoft.Web/serverfarms" {}
   sku       = sku_name ?? sku.name ?? sku.size
   scaler    = first(users("autoscale setting", "target"))
   zonal     = (zone_balancing_enabled ?? zone_redundant) == true
   managed   = is(this.sku, "Y1", "FC1")
-  count     = this.scaler.least ?? worker_count ?? sku.capacity ?? 1
+  count     = this.scaler.least ?? worker_count ?? sku.capacity ?? number_of_workers ?? 1
   instances = this.managed ? 2 : max(this.count, this.zonal ? 2 : 1)
   most      = this.scaler.most ?? maximum_elastic_worker_count
   per_site  = per_site_scaling_enabled ?? per_site_scaling
