@@ -18,6 +18,9 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
     private const string HttpFixText =
         "Add 'AddStandardResilienceHandler' (package Microsoft.Extensions.Http.Resilience) and call 'Retry.DisableForUnsafeHttpMethods()' in its options.";
 
+    private const string PolicyFixText =
+        "Add a retry strategy to the client's policies, for the requests that are safe to repeat.";
+
     private const string GrpcFixText =
         "Add a 'RetryPolicy' or a 'HedgingPolicy' to the channel's 'ServiceConfig', and give each call a deadline. Retry only methods that are safe to repeat.";
 
@@ -67,7 +70,12 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
                 .WithProperty("category", thirdParty.Category);
         }
 
-        var fix = client.IsGrpc ? GrpcFixText : HttpFixText;
+        var fix = client switch
+        {
+            { IsGrpc: true } => GrpcFixText,
+            { Resilience.IsPresentOrUnknown: true } => PolicyFixText,
+            _ => HttpFixText,
+        };
         return call.IsFailurePropagated && DescribeService(call.GetEffectiveAddress(client), context) is { } service
             ? CreateClientFinding(client, call, service, action, fix, mayBeProtected)
                 .WithProperty("service", service == UnknownService ? null : service)
