@@ -38,12 +38,16 @@ internal sealed class InMemoryStateRule : ISystemRule
         for (var c = 0; c < _analysis.Index.Components.Length; c++)
         {
             var component = _analysis.Index.Components[c];
-            if (
-                _state.FindStateHolders(component).GroupBy(holder => holder.IsAlternative).MinBy(group => group.Key) is
-                { } holders
-            )
+            var holders = _state.FindStateHolders(component);
+            if (Array.Exists(holders, holder => !holder.IsAlternative))
             {
-                yield return CreateFinding(c, component, [.. holders]);
+                holders = Array.FindAll(holders, holder => !holder.IsAlternative);
+            }
+
+            if (holders.Length > 0)
+            {
+                // The message describes the first one.
+                yield return CreateFinding(c, component, [.. holders.OrderBy(holder => holder.IsShortLived)]);
             }
         }
     }
