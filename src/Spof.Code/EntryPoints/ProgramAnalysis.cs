@@ -80,7 +80,7 @@ internal static class ProgramAnalysis
     {
         var (call, reason) = result.Entry switch
         {
-            { Category: EntryKind.Startup or EntryKind.Health } => (
+            { Category: EntryKind.Startup or EntryKind.Health or EntryKind.Consumer } => (
                 graph.UnresolvedSetupCall,
                 "the setup methods of packages that were not found may add calls"
             ),

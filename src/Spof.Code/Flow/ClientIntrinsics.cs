@@ -357,10 +357,13 @@ internal sealed class ClientIntrinsics : IIntrinsic
             return CallServer(call, connection, scope);
         }
 
-        LibraryCalls.InvokeCallbacks(
-            call.IsBound || !QueryOperatorNames.Contains(call.Name) ? call : call with { Arguments = [] },
-            scope.WithCallbackMode()
-        );
+        var isUnboundQuery = !call.IsBound && QueryOperatorNames.Contains(call.Name);
+        if (isUnboundQuery && !scope.IsStartup)
+        {
+            scope.AddPackageCall("its query could not be resolved, and may run later", UnresolvedTarget.PackageHelper);
+        }
+
+        LibraryCalls.InvokeCallbacks(isUnboundQuery ? call with { Arguments = [] } : call, scope.WithCallbackMode());
         var result = UnwrapTask(call.ResultType);
         var isData =
             CommonObjectMemberNames.Contains(call.Name)

@@ -134,6 +134,10 @@ internal sealed class MediatorIntrinsics : IIntrinsic
             {
                 scope.AddPackageCall($"the handler of '{type.Name}' may be in a package that was not found");
             }
+            else if (type is null && !isNotification)
+            {
+                scope.AddPackageCall("the handler of an unknown request may be in a package", UnresolvedTarget.PackageHelper);
+            }
 
             if (!isNotification)
             {

@@ -88,7 +88,8 @@ internal sealed class ValueOriginTracer(
     /// <summary>Returns true for a synchronous call that starts at a missing type. If it resolved, it would count as a computation too.</summary>
     private static bool IsStaticHelperCall(InvocationExpressionSyntax call, IOperation operation) =>
         !call.Ancestors().OfType<AwaitExpressionSyntax>().Any()
-        && MissingImports.StartsAtMissingName(call, operation.SemanticModel!);
+        && call.GetFirstToken().Parent is IdentifierNameSyntax { Parent: MemberAccessExpressionSyntax } start
+        && operation.SemanticModel!.GetSymbolInfo(start).Symbol is null;
 
     private ValueOrigin TraceMethodGroup(IMethodReferenceOperation group)
     {

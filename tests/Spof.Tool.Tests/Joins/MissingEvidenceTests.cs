@@ -18,6 +18,8 @@ public sealed class MissingEvidenceTests
     [InlineData("Acme", "() => Ledger.Count()", true)]
     [InlineData("Acme", "() => Legacy.Ledger.Count()", true)]
     [InlineData("Acme", "() => new Ledger().Count()", true)]
+    [InlineData("System.Linq", "() => new Ledger().Rows.Where(row => row.IsOpen).AsAsyncEnumerable()", true)]
+    [InlineData("MediatR", "(ISender sender, string text) => sender.Send(text.Adapt<Acme.GetOrders>())", true)]
     [InlineData("Acme", "() => new Money(1).Amount", false)]
     [InlineData("MediatR", "(ISender sender) => sender.Send(new Acme.GetOrders())", true)]
     [InlineData("Acme", "(IMapper mapper) => mapper.Map<string>(1)", false)]
@@ -421,6 +423,32 @@ public sealed class MissingEvidenceTests
             .AddUsings("desk", "Acme");
 
         Assert.Equal(isUnknown, !(await GetRootRouteAsync(system)).Unknowns.IsEmpty);
+    }
+
+    [Fact]
+    public async Task A_returned_query_that_cannot_be_resolved_is_no_all_clear()
+    {
+        var system = new SmallSystem()
+            .AddProgram(
+                "desk",
+                """builder.Services.AddDbContext<Db>(o => o.UseNpgsql("Host=db"));""",
+                """app.MapGet("/", (Db db) => Results.Ok(db.Rows.OrderBy(row => row.Missing).AsAsyncEnumerable()));""",
+                "class Db : DbContext { public DbSet<Row> Rows { get; set; } }",
+                "Npgsql.EntityFrameworkCore.PostgreSQL"
+            )
+            .AddUsings("desk", "Microsoft.EntityFrameworkCore");
+
+        Assert.False(await GetRootRouteAsync(system) is { Needs: [], Unknowns: [] });
+    }
+
+    [Fact]
+    public async Task A_missing_package_may_load_settings_at_startup()
+    {
+        var system = new SmallSystem().AddProgram("desk", "builder.Configuration.AddLedger();", Plain).AddUsings("desk", "Acme");
+
+        var entries = (await system.ScanAsync()).System.Projects[0].Entries;
+
+        Assert.Equal(EntryKind.Startup, Assert.Single(entries, entry => !entry.Unknowns.IsEmpty).Kind);
     }
 
     [Fact]

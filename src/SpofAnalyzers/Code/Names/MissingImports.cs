@@ -17,11 +17,6 @@ internal static class MissingImports
             ]
         );
 
-    /// <summary>Returns true for a call such as <c>Legacy.Orders.Load()</c> whose first name is not declared.</summary>
-    public static bool StartsAtMissingName(InvocationExpressionSyntax call, SemanticModel file) =>
-        call.GetFirstToken().Parent is IdentifierNameSyntax { Parent: MemberAccessExpressionSyntax } start
-        && file.GetSymbolInfo(start).Symbol is null;
-
     private static string[] FindGlobal(Compilation compilation) =>
         [.. compilation.SyntaxTrees.SelectMany(tree => FindInFile(tree, compilation, isGlobal: true))];
 

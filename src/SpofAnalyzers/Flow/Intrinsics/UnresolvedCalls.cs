@@ -23,7 +23,7 @@ internal static class UnresolvedCalls
         {
             AddCallOfMissingPackage(call, scope);
         }
-        else if (!scope.IsStartup && StartsAtMissingType(call, scope) && ImportsRemotePackage(call, scope))
+        else if (!scope.IsStartup && IsOnMissingType(call, scope) && MayBelongToRemotePackage(call, scope))
         {
             scope.AddPackageCall(DescribeMissingMethod(call), UnresolvedTarget.PackageHelper);
         }
@@ -31,12 +31,16 @@ internal static class UnresolvedCalls
 
     public static void RecordSetupIfUnresolved(EvaluatedCall call, CallScope scope)
     {
-        if (
-            call is not { IsBound: false, ReceiverType.Name: var receiver }
-            || !(CodePhase.IsSetupType(receiver) || receiver == "IHealthChecksBuilder")
-            || scope.Graph.Framework.Models.GetMethodModels(call.Name).Length > 0
-            || !ImportsRemotePackage(call, scope)
-        )
+        if (call is not { IsBound: false, ReceiverType.Name: var receiver })
+        {
+            return;
+        }
+
+        var mayAddServices =
+            (CodePhase.IsSetupType(receiver) || receiver is "HostBuilder" or "IHealthChecksBuilder")
+            && scope.Graph.Framework.Models.GetMethodModels(call.Name).Length == 0;
+        var mayLoadSettings = receiver is "IConfigurationBuilder" or "ConfigurationManager";
+        if (!(mayAddServices || mayLoadSettings) || !ImportsRemotePackage(call, scope))
         {
             return;
         }
@@ -54,12 +58,11 @@ internal static class UnresolvedCalls
         && UnboundCalls.GetReceiverTypeOfUnknownCall(syntax, FindModel(call, scope)!, scope.Graph.Program.CancellationToken)
             is not null;
 
-    private static bool StartsAtMissingType(EvaluatedCall call, CallScope scope) =>
+    private static bool IsOnMissingType(EvaluatedCall call, CallScope scope) =>
         call.ReceiverType?.IsMissing
         ?? (
-            call.Syntax is InvocationExpressionSyntax syntax
-            && FindModel(call, scope) is { } model
-            && MissingImports.StartsAtMissingName(syntax, model)
+            call.Syntax is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access }
+            && FindModel(call, scope)?.GetTypeInfo(access.Expression).Type is IErrorTypeSymbol
         );
 
     private static bool ImportsRemotePackage(EvaluatedCall call, CallScope scope) =>
