@@ -76,12 +76,16 @@ def _read_routes(claims):
 def _compare_routes(full, reduced):
     for route in full.keys() & reduced.keys():
         required = [row for row in full[route] if row["answer"] == "hard"]
+        # Two programs can have the same name.
+        was_independent = any(row["answer"] == "none" for row in full[route])
         for row in reduced[route]:
             if row["answer"] == "hard" and not any(_is_same_dependency(row, other) for other in required):
                 yield Violation("new requirement", f"{route}: {row['dependency']}")
-            elif row["answer"] == "none" and any(other["answer"] in ("hard", "unknown") for other in full[route]):
+            elif row["answer"] != "none" or was_independent:
+                continue
+            elif any(other["answer"] in ("hard", "unknown") for other in full[route]):
                 yield Violation("no remote dependencies", route, is_all_clear=True)
-            elif row["answer"] == "none" and full[route][0]["answer"] != "none":
+            else:
                 yield Violation("no optional dependencies", route)
 
 
