@@ -53,7 +53,12 @@ public static class Linker
             targets.Link(f.Target, TargetRole.Analyzed) with
             {
                 UnreadProductionFormat = f.FindUnreadProductionFormat(manifestGaps),
-                IsUnpublished = !isProduction && (f.Target.IsUnpublished || (mayBeDeployedElsewhere && f.IsDevelopmentCompose)),
+                IsUnpublished =
+                    !isProduction
+                    && (
+                        f.Target.IsUnpublished
+                        || (f.IsDevelopmentCompose && (mayBeDeployedElsewhere || f.IsNamedAfterOtherEnvironment))
+                    ),
             }
         );
         var forwardingTargets = manifests

@@ -9,7 +9,7 @@ namespace Spof.Manifests.Compose;
 /// folder whose services they call. Every other file is a variant. A variant forms its own group if it is complete and is merged
 /// over the base file otherwise. If it is still incomplete, it is skipped and reported as a gap.
 /// </remarks>
-internal sealed class ComposeFileGrouper(ManifestScanContext scanContext)
+internal sealed class ComposeFileGrouper(ManifestScanContext scanContext, IReadOnlySet<string> deployedFiles)
 {
     private readonly ComposeCommandIndex _commands = new(scanContext.Files);
     private readonly HashSet<string> _consumedFiles = new(StringComparer.Ordinal);
@@ -86,7 +86,9 @@ internal sealed class ComposeFileGrouper(ManifestScanContext scanContext)
         List<string> baseFiles = basePath is null ? [] : [basePath];
         if (basePath is not null)
         {
-            var startPaths = configuredFiles.Count > 0 ? configuredFiles : [basePath, .. FindOverrideFile(files, variant: null)];
+            // A command that names its file does not merge the override.
+            var overrides = deployedFiles.Contains(basePath) ? [] : FindOverrideFile(files, variant: null);
+            var startPaths = configuredFiles.Count > 0 ? configuredFiles : [basePath, .. overrides];
             var baseFragment = LoadFragment(folder, name: default, startPaths);
             var siblings = ExtractSiblings(baseFragment, fragments, isBase: true);
             groups.Add(

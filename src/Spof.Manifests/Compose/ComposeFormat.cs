@@ -45,8 +45,8 @@ internal sealed class ComposeFormat(IReadOnlyList<IProxyConfigParser> proxies) :
             }
         }
 
-        var groups = new ComposeFileGrouper(scanContext).CreateGroups(usableFiles);
         var deployedFiles = usableFiles.Count == 0 ? [] : DeployedComposeFiles.Find(scanContext);
+        var groups = new ComposeFileGrouper(scanContext, deployedFiles).CreateGroups(usableFiles);
         foreach (var (group, name) in ComposeProjectNamer.AssignNames(groups, scanContext.SystemName))
         {
             scanContext.RunIsolated(new(group.Files[0], 1), "reading a Compose project", () =>

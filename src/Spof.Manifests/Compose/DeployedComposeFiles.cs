@@ -50,6 +50,9 @@ internal static class DeployedComposeFiles
         return isSshTask ? step.FindInput("script", "inline", "commands", "command") : null;
     }
 
+    /// <summary>Returns true if a step starts a Compose project, or runs commands on a server.</summary>
+    public static bool MayStartContainers(PipelineStep step) => IsStartCommand(step) || FindRemoteScript(step) is not null;
+
     public static bool IsStartCommand(PipelineStep step) =>
         step.Words is ["docker" or "docker-compose", ..] && step.Words.Any(word => word is "up" or "deploy");
 }

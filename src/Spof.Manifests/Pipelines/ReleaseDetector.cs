@@ -62,9 +62,23 @@ internal static class ReleaseDetector
             let effect = FindEffect(step)
             where effect is not null
             orderby effect == PublishesImage
-            select new Gap(step.At, $"this pipeline {effect}", GapKind.Note) { Subject = GapSubject.Release };
-        return releases.DistinctBy(gap => gap.At.Path);
+            select CreateNote(step, effect);
+        return releases.Any() ? releases.DistinctBy(gap => gap.At.Path) : FindProductionJobs(pipelines).Take(1);
     }
+
+    /// <summary>Finds the jobs that declare the production environment, unless one may start containers there itself.</summary>
+    private static IEnumerable<Gap> FindProductionJobs(PipelineIndex pipelines)
+    {
+        var steps = pipelines
+            .Steps.Where(step => step.Job.Environment is { } name && EnvironmentNames.AreEquivalent(name, "Production"))
+            .ToList();
+        return steps.Exists(Compose.DeployedComposeFiles.MayStartContainers)
+            ? []
+            : steps.Select(step => CreateNote(step, "runs in the production environment"));
+    }
+
+    private static Gap CreateNote(PipelineStep step, string effect) =>
+        new(step.At, $"this pipeline {effect}", GapKind.Note) { Subject = GapSubject.Release };
 
     private static string? FindEffect(PipelineStep step)
     {

@@ -178,6 +178,7 @@ public sealed class DeploymentTests
     [InlineData("values-pre-prod.yaml", "Production", "desk 1")]
     [InlineData("values-staging.yaml", "Production", "desk 1")]
     [InlineData("values-staging.yaml", "staging", "desk 3")]
+    [InlineData("values-ppe.yaml", "staging", "desk 3")]
     [InlineData("values-ha.yaml", "ha", "desk 3")]
     public void The_environment_values_are_analyzed_with_the_default_values_as_fallback(
         string file,
