@@ -130,6 +130,28 @@ internal static class DeploymentAssumptions
             assumptions.Add(new Assumption(Assumption.GuessedToolId, text));
         }
 
+        if (FindProgramsInDevelopment(targets, declarations).Distinct().ToList() is [_, ..] programs)
+        {
+            var text =
+                $"Code that runs only in Development was not analyzed, although that is the environment of {Phrases.FormatList(programs)}.";
+            assumptions.Add(new Assumption(Assumption.ProductionCodeId, text));
+        }
+
         return assumptions.ToImmutable();
     }
+
+    private static IEnumerable<string> FindProgramsInDevelopment(
+        ImmutableArray<DeploymentTarget> targets,
+        ImmutableArray<TargetDeclaration> declarations
+    ) =>
+        from target in targets
+        where target is { Role: TargetRole.Analyzed, IsDevelopmentSetup: false }
+        from workload in declarations.Where(declaration => declaration.Id == target.Id).SelectMany(d => d.Workloads)
+        where workload.Containers.Any(IsInDevelopment)
+        from component in target.Components
+        where !component.Projects.IsEmpty && component.Aliases.Contains(workload.Id)
+        select component.Name;
+
+    private static bool IsInDevelopment(ContainerDeclaration container) =>
+        new EffectiveConfiguration([], container, null).Environment.Equals("Development", StringComparison.OrdinalIgnoreCase);
 }

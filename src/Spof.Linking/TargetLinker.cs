@@ -455,7 +455,10 @@ internal sealed class TargetLinker(
     {
         foreach (var component in graph.Components)
         {
-            var unresolved = graph.GetProgram(component)?.Entries.SelectMany(entry => entry.Unknowns).FirstOrDefault();
+            var unresolved = graph
+                .GetProgram(component)
+                ?.Entries.SelectMany(entry => entry.Unknowns)
+                .FirstOrDefault(call => call.What != UnknownFact.OptionalCallSubject);
             if (unresolved is not null && !HasDependencyFromCode(graph, component))
             {
                 graph.AddUnknown(unresolved with { What = $"the dependencies of '{component.Name}'" });

@@ -51,7 +51,7 @@ internal static class PrecisionPage
         | Top risks among the first five rows after `spof init` | 12 of 15 | 14 | dependencies that the analysis did not find |
         | Fixes by the owners that resolve a warning | 18 of 36 | 85% | findings that are notes; formats that are not read |
         | Harmful commits that fail the gate | 4 of 11 | 90% | lost retries and lost shared state were only warnings, and now fail |
-        | Protection that is removed from real code and gives a new warning | 14 of 40 | 36 | a circuit breaker that remains; calls whose failure is handled; settings that are not in the repository |
+        | Protection that is removed from real code and gives a new warning | 14 of 40; 26 of 40 in a second set | 36 | a store in another branch or an unused helper; caches without sessions; calls whose failure is handled |
         | Ordinary commits that pass | 189 of 200 | | 10 change the deployment or add a server; 1 only moves code |
 
         ## Outage reports

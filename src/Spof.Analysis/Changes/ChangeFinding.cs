@@ -25,8 +25,8 @@ internal sealed record ChangeFinding(
     /// <summary>A value that distinguishes several findings of one rule about the same node.</summary>
     public string FingerprintDiscriminator { get; init; } = "";
 
-    /// <summary>True if all affected callers have a fallback.</summary>
-    public bool HasFallback { get; init; }
+    /// <summary>True if no entry point is known to fail, for example because all affected callers have a fallback.</summary>
+    public bool IsMinor { get; init; }
 
     /// <summary>True if a line of the input states the problem directly, so an unread input cannot disprove it.</summary>
     public bool IsExplicit { get; init; }
@@ -45,7 +45,7 @@ internal sealed record ChangeFinding(
 
     public Finding ToFinding()
     {
-        var isRisk = RuleId == RuleIds.ChangeAddsUnknown || (RuleId == RuleIds.ChangeCausesOutage && HasFallback);
+        var isRisk = RuleId == RuleIds.ChangeAddsUnknown || IsMinor;
         var level = SeverityPolicy.Decide(new(isRisk ? FindingEffect.RiskyChange : FindingEffect.HarmfulChange));
         return SystemFindings.AddTemplateValueEvidence(
             new Finding

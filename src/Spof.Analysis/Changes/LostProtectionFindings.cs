@@ -17,16 +17,45 @@ internal sealed class LostProtectionFindings(
 
     private readonly ProjectReferenceGraph _references = new(diff.System.Projects);
 
-    public IEnumerable<ChangeFinding> FindAll() =>
+    /// <summary>Returns an error for each loss that causes a new warning, and a warning for the other lost retries.</summary>
+    public IEnumerable<ChangeFinding> FindAll()
+    {
+        var reported = FindLossesWithFinding().ToList();
+        var positions = reported.SelectMany(finding => finding.EvidenceChain).Select(step => step.At).ToHashSet();
+        return reported.Concat(FindLostRetries().Where(finding => !positions.Contains(finding.EvidenceChain[0].At)));
+    }
+
+    /// <summary>Finds the clients that lost their retries. A code rule is silent if a caller logs the failure and continues.</summary>
+    private IEnumerable<ChangeFinding> FindLostRetries()
+    {
+        var calledIds = diff
+            .System.Projects.SelectMany(project => project.Entries)
+            .SelectMany(entry => entry.Needs, (_, need) => need.Dependency)
+            .ToHashSet(StringComparer.Ordinal);
+        return from client in diff.System.Projects.SelectMany(project => project.Dependencies)
+            where client is { Resilience.HasRetry: false, Evidence.IsEmpty: false }
+            where diff.Baseline.RetryingClients.Contains(client.Id) && calledIds.Contains(client.Id)
+            let problem = DescribeLostRetries(client.Name)
+            select new ChangeFinding(RuleIds.ChangeRemovesRedundancy, client.Id, client.Name, problem, Fix, client.Evidence)
+            {
+                IsMinor = true,
+            };
+    }
+
+    private static string DescribeLostRetries(string client) =>
+        $"'{client}' no longer retries, so its calls fail during a failover.";
+
+    private IEnumerable<ChangeFinding> FindLossesWithFinding() =>
         from change in changes
-        where change is { Kind: FindingChangeKind.New, Now.Level: FindingLevel.Warning }
+        where change is { Kind: FindingChangeKind.New, Now.Level: FindingLevel.Warning or FindingLevel.Note }
         let finding = change.Now!
-        where !goneRuleIds.Contains(finding.RuleId)
+        where !goneRuleIds.Contains(finding.RuleId) && finding.Properties.GetValueOrDefault("callGraph") != "unreached"
         let problem = DescribeLoss(finding)
         where problem is not null
         select new ChangeFinding(RuleIds.ChangeRemovesRedundancy, finding.NodeId, finding.NodeName, problem, Fix, finding.Chain)
         {
             FingerprintDiscriminator = finding.RuleId,
+            IsMinor = finding.Level == FindingLevel.Note,
         };
 
     private string? DescribeLoss(Finding finding)
@@ -41,11 +70,12 @@ internal sealed class LostProtectionFindings(
 
         return finding.RuleId switch
         {
-            RuleIds.DatabaseWithoutRetry or RuleIds.UnprotectedClient when HasLostRetries(cause) =>
-                $"'{finding.NodeName}' no longer retries, so its calls fail during a failover.",
+            RuleIds.DatabaseWithoutRetry or RuleIds.UnprotectedClient when HasLostRetries(cause) => DescribeLostRetries(
+                finding.NodeName
+            ),
             RuleIds.InMemorySession
             or RuleIds.LocalDataProtectionKeys
-            or RuleIds.MissingBackplane when FindScalableProgram(cause) is { } program =>
+            or RuleIds.MissingBackplane when finding.Level == FindingLevel.Warning && FindScalableProgram(cause) is { } program =>
                 $"The instances of {program.AssemblyName} can no longer replace each other ({finding.RuleId}).",
             _ => null,
         };

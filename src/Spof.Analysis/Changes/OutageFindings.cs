@@ -122,7 +122,7 @@ internal sealed class OutageFindings
         var isSoft = baselineComponent.Usage == ComponentUsage.Optional && !Array.Exists(addresses, a => a.Facts.IsRequired);
         return finding with
         {
-            HasFallback = isSoft,
+            IsMinor = isSoft,
             EvidenceChain = [.. finding.EvidenceChain, .. addresses.Take(2).SelectMany(a => a.Evidence)],
         };
     }

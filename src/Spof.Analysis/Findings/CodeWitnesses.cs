@@ -59,11 +59,19 @@ internal sealed class CodeWitnesses
     private readonly ProjectReferenceGraph _references;
     private readonly ILookup<string, CodeProject> _programsByProjectId;
     private readonly HashSet<string> _pathsOverLimit;
+    private readonly HashSet<(string ProgramId, string Name)> _conditionalEntries;
 
     public CodeWitnesses(SystemModel system)
     {
         _references = new(system.Projects);
         _pathsOverLimit = [.. system.Gaps.Where(gap => gap.IsOverLimit).Select(gap => gap.At.Path)];
+        _conditionalEntries =
+        [
+            .. from project in system.Projects
+            from entry in project.Entries
+            where !entry.When.IsEmpty
+            select (project.Id, entry.Name),
+        ];
         var unjoined = system.Projects.IntersectBy(system.UnjoinedPrograms.Select(program => program.From), project =>
             project.Id
         );
@@ -118,11 +126,18 @@ internal sealed class CodeWitnesses
             .ToList();
         if (ranges.Count > 0)
         {
-            return state with { IsAlternative = state.IsAlternative && !ranges.Exists(range => range!.IsSelected) };
+            // Without its known writer, only other routes can fill the state.
+            var isUnselected = state.IsAlternative && !ranges.Exists(range => range!.IsSelected);
+            return state with { IsAlternative = isUnselected || programs.All(program => IsTurnedOff(state.Writer, program)) };
         }
 
         return !state.IsAlternative && (!programs.Any() || programs.Any(HasUnknownEntries)) ? state : null;
     }
+
+    private bool IsTurnedOff(string? route, CodeProject program) =>
+        route is not null
+        && _conditionalEntries.Contains((program.Id, route))
+        && !program.Entries.Any(entry => entry.Name == route);
 
     private bool HasUnknownEntries(CodeProject program) =>
         _pathsOverLimit.Contains(program.Path)

@@ -242,10 +242,21 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
             return "it restarts automatically, nothing calls it, and its code is not in the scanned files";
         }
 
+        if (IsRestartedAutomatically(failed) && HasOnlyUnresolvedWork(failed) && affected.TrueForAll(IsOwnBackgroundWork))
+        {
+            return "it restarts automatically, nothing calls it, and its work may wait in a queue";
+        }
+
         return null;
 
         bool IsOwnBackgroundWork(EntryPoint entryPoint) =>
             entryPoint.Kind == EntryPointKind.Consumer && RunsIn(entryPoint, failed);
+    }
+
+    private bool HasOnlyUnresolvedWork(Component component)
+    {
+        var entries = state.GetProjects(component).SelectMany(project => project.Entries).ToList();
+        return entries.TrueForAll(entry => entry.Needs.IsEmpty) && entries.Exists(entry => entry.GetUnresolvedWork().Any());
     }
 
     private bool IsMarginal(Component thirdParty, FailureImpacts impacts)

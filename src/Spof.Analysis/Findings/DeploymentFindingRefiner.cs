@@ -8,6 +8,8 @@ namespace Spof.Analysis.Findings;
 /// </summary>
 internal static class DeploymentFindingRefiner
 {
+    private const string UnknownProtectionReason = "the code prevents this under a condition whose value is unknown";
+
     /// <summary>Returns the system with refined code findings and with the <see cref="Component.ScaleOutBlockers"/> of its programs.</summary>
     public static SystemModel Refine(SystemModel system)
     {
@@ -168,7 +170,14 @@ internal static class DeploymentFindingRefiner
         var (deferred, isActive, setting) = configured;
         if (deferred.IsPreventedByCode)
         {
-            return isActive == false ? deferred.Finding : null;
+            // The code alone gives no finding. It applies where the condition of its protection is false.
+            isActive = deferred.When is null ? null : !isActive;
+            reportedFinding = isActive is null
+                ? deferred.Finding with
+                {
+                    Mitigation = UnknownProtectionReason,
+                }
+                : deferred.Finding;
         }
 
         if (AreKeysSharedByPlatform(deferred.Finding, program))
@@ -187,18 +196,14 @@ internal static class DeploymentFindingRefiner
             // The connection string is not in the scanned files, so keep the result from the code alone.
             if (setting.RawConnectionString is not { } text)
             {
-                return reportedFinding;
+                return path is null ? reportedFinding : AddMitigation(reportedFinding, path: "", program);
             }
 
             reportedFinding = AnalyzeConnectionString(deferred, connection, text, setting);
             path = path is null ? null : ConnectionKeywords.Parse(text)?.GetFirstValue("datasource", "filename") ?? path;
         }
 
-        if (reportedFinding is not null)
-        {
-            reportedFinding = reportedFinding with { Mitigation = FindMitigation(reportedFinding, path, program) };
-        }
-
+        reportedFinding = AddMitigation(reportedFinding, path, program);
         if (deferred.WithSeveralInstances is not { } consequence)
         {
             return reportedFinding;
@@ -231,6 +236,9 @@ internal static class DeploymentFindingRefiner
     private static bool AreKeysSharedByPlatform(CodeFinding finding, ProgramDeployment program) =>
         finding.Properties.ContainsKey("defaultKeys") && program.Workload.Cloud is { SharesDataProtectionKeys: true };
 
+    private static CodeFinding? AddMitigation(CodeFinding? finding, string? path, ProgramDeployment program) =>
+        finding is null ? null : finding with { Mitigation = FindMitigation(finding, path, program) };
+
     /// <summary>Returns the reason why the deployment removes the risk of a finding, or null.</summary>
     private static string? FindMitigation(CodeFinding finding, string? path, ProgramDeployment program)
     {
@@ -242,9 +250,11 @@ internal static class DeploymentFindingRefiner
             return isSingleHub ? "a single instance needs no backplane" : null;
         }
 
-        var candidates = FindSharedVolumeNames(GetFullPath(path), program.Workload).ToList();
+        // An empty path is unknown, and can be on any volume.
+        var (fullPath, verb) = path.Length == 0 ? (path, "may be") : (GetFullPath(path), "are");
+        var candidates = FindSharedVolumeNames(fullPath, program.Workload).ToList();
         var volume = program.Workload.Volumes.FirstOrDefault(v => v.MountPath is not null && candidates.Contains(v.Name));
-        return volume is null ? null : $"the files are on the persistent volume at {volume.MountPath}";
+        return volume is null ? null : $"the files {verb} on the persistent volume at {volume.MountPath}";
     }
 
     /// <summary>Resolves a relative path against <c>/app</c>, the working directory of the SDK's images and Dockerfile templates.</summary>

@@ -89,7 +89,7 @@ internal sealed class InMemoryStateRule : ISystemRule
     {
         if (state.IsAlternative)
         {
-            return $"'{component.Name}' may keep state in memory, because an unknown setting can select {state.Name}.";
+            return $"'{component.Name}' may keep state in memory, if production uses {state.Name}.";
         }
 
         var problem = mayRunSeveralInstances

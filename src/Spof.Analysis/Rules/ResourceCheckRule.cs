@@ -21,7 +21,9 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
     private readonly HashSet<string> _reportedNodeIds =
     [
         .. singleFailureFindings
-            .Where(f => f is { Level: > FindingLevel.Note, Class: <= FailureClass.Zone })
+            .Where(f =>
+                f is { Class: <= FailureClass.Zone } and ({ Level: > FindingLevel.Note } or { Confidence: Confidence.Low })
+            )
             .SelectMany(f => f.Witness.Take(1).Append(f.NodeId)),
     ];
 

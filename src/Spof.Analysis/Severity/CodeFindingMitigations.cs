@@ -26,6 +26,8 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
                 "another warning reports the same cause in this project",
             RuleIds.DatabaseWithoutRetry when IsRepeatedForContext(finding) =>
                 "another warning reports the same cause for this database",
+            RuleIds.LocalDataProtectionKeys when MayUnreadModuleShareKeys(finding) =>
+                "a module that was not read may run it on App Service, which shares the keys",
             RuleIds.InMemoryDatabase when NonProductFolders.GetPurpose(finding.Evidence[0].At.Path) == FolderPurpose.Example =>
                 "a sample uses it to run without a server",
             RuleIds.DevelopmentOnlyHealthEndpoint
@@ -39,6 +41,16 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
     private static bool FailsWrite(CodeFinding finding, CodeWitness witness) =>
         finding.Properties.GetValueOrDefault("readsOnly") != "true"
         && witness.CallPath?.Entry.Split(' ')[0] is "POST" or "PUT" or "PATCH";
+
+    /// <summary>Returns true for the default keys of a program without a known workload, if a cloud module is missing.</summary>
+    private bool MayUnreadModuleShareKeys(CodeFinding finding) =>
+        finding.Properties.ContainsKey("defaultKeys")
+        && system.Gaps.Any(gap => gap is { Subject: GapSubject.Rendering, Deploys: "Bicep" or "ARM" or "Terraform" })
+        && !system
+            .AnalyzedTargets.SelectMany(target => target.Components)
+            .Where(component => component.Evidence.Any(step => step.Layer == EvidenceLayer.Manifest))
+            .SelectMany(new CriticalStateFinder(system.Projects).GetProjects)
+            .Any(project => project.Id == finding.ProjectId);
 
     /// <summary>
     /// Returns the console programs without background work, if only the code of a system with services is known.

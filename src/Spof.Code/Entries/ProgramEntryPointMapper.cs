@@ -219,6 +219,7 @@ internal static class ProgramEntryPointMapper
         {
             UnresolvedTarget.Any => "needs",
             UnresolvedTarget.PackageSetup => UnknownFact.PackageSetupSubject,
+            UnresolvedTarget.Optional => UnknownFact.OptionalCallSubject,
             _ => UnknownFact.PackageCallSubject,
         };
 }

@@ -23,6 +23,7 @@ internal static class EntryDependencyCollector
         var hostCondition = entry.Scope.Graph.HostCondition;
         var candidates = new List<DependencyCandidate>();
         var unresolved = new List<(string, SyntaxNode, UnresolvedTarget Target)>();
+        SyntaxNode? optionalCall = null;
         var outages = flow.GetOutages(entry.Scope.Node);
         foreach (var pair in outages)
         {
@@ -41,6 +42,10 @@ internal static class EntryDependencyCollector
             else if (pair.Key.MaxStrength == CallDependencyStrength.Unknown && AffectsEntry(pair.Key, entry))
             {
                 unresolved.Add((pair.Value.Reason!, pair.Value.Path!.Locations.Last(), pair.Key.Target));
+            }
+            else
+            {
+                optionalCall ??= pair.Value.Path!.Locations.Last();
             }
         }
 
@@ -78,9 +83,14 @@ internal static class EntryDependencyCollector
             dependencies.AddRange(GetLibraryUses(entry, flow.GetOutages(libraryUses)));
         }
 
-        if (dependencies.Count > 0)
+        // Weak hints only prevent the claim that there is no dependency.
+        if (dependencies.Count > 0 || unresolved.Exists(call => call.Target is UnresolvedTarget.Any or UnresolvedTarget.Package))
         {
-            unresolved.RemoveAll(call => call.Target == UnresolvedTarget.PackageHelper);
+            unresolved.RemoveAll(call => call.Target is UnresolvedTarget.PackageHelper or UnresolvedTarget.PackageSetup);
+        }
+        else if (unresolved.Count == 0 && optionalCall is not null)
+        {
+            unresolved.Add(("its target is unknown, but no result depends on it", optionalCall, UnresolvedTarget.Optional));
         }
 
         var strongestFirst = dependencies

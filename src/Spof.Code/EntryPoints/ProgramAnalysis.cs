@@ -87,7 +87,7 @@ internal static class ProgramAnalysis
             { IsWeb: true } => (graph.UnresolvedMiddlewareCall, "the middleware of a package that was not found may make calls"),
             _ => default,
         };
-        return call is not null && result is { Dependencies: [], UnresolvedCalls: [] }
+        return call is not null && result is { Dependencies: [], UnresolvedCalls: [] or [(_, _, UnresolvedTarget.Optional)] }
             ? result with
             {
                 UnresolvedCalls = [(reason, call.Syntax, UnresolvedTarget.PackageSetup)],

@@ -265,13 +265,19 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
             details = details with { Reason = HandledReason };
         }
 
-        // An unresolved call matters only while its failure can still fail the caller or its work.
-        var isRelevant =
-            outage.Dependency is not null || outage.Effect is not MarkerValue || outage.IsFailure || outage.LeavesWorkUndone;
-        if (isRelevant && !condition.IsFalse)
+        if (condition.IsFalse)
         {
-            MergeOutage(summary, outage, details, condition);
+            return;
         }
+
+        // Unresolved calls that can no longer fail the caller or its work are merged into one.
+        var isOptional = outage is { Dependency: null, Effect: MarkerValue, IsFailure: false, LeavesWorkUndone: false };
+        if (isOptional)
+        {
+            (outage, condition) = (Outage.OptionalUnresolvedCall, Condition.True);
+        }
+
+        MergeOutage(summary, outage, details, condition);
     }
 
     /// <summary>Adds a path to an outage of a node, unless a stronger one covers it.</summary>

@@ -440,6 +440,18 @@ internal sealed class ServiceResolver(CallGraph graph)
         return isGenerated ? client : Construct(type, [client], scope);
     }
 
+    /// <summary>Creates a service of a package that was not found. Its constructor or factory may make calls.</summary>
+    private Instance CreateMissingService(ClosedType type, CallScope scope)
+    {
+        var isModeled = graph.Framework.Models.IsLocalService(type.Name) || IsRegisteredByLibrary(type);
+        if (graph.UnresolvedSetupCall is not null && !isModeled)
+        {
+            scope.AddPackageCall($"a package that was not found creates '{type.Name}'", UnresolvedTarget.PackageSetup);
+        }
+
+        return new(type) { IsPinned = true };
+    }
+
     private Value ResolveUnregistered(ClosedType type, Value? key, CallScope scope)
     {
         if (type is { IsSystem: true, Arguments: [var argument] })
@@ -463,9 +475,7 @@ internal sealed class ServiceResolver(CallGraph graph)
         var implementations = IsImplementedInSource(type) ? FindImplementations(type) : [];
         if (implementations.Count == 0 || (!type.IsSource && graph.Dependencies.FindByType(type) is not null))
         {
-            // The object records that the service comes from a package that was not found.
-            return CreateConfigurationOrClient(type, key)
-                ?? (type.IsMissing ? new Instance(type) { IsPinned = true } : Value.Unknown);
+            return CreateConfigurationOrClient(type, key) ?? (type.IsMissing ? CreateMissingService(type, scope) : Value.Unknown);
         }
 
         var choices = Condition.CreateChoice($"service {type.Id}", implementations.Count, CallDispatcher.UnknownClassReason);

@@ -13,11 +13,16 @@ namespace Spof.Code.Mapping;
 /// Converts the findings that apply only in some deployments, for example with several replicas. They are decided later, when
 /// the code is matched to its infrastructure.
 /// </summary>
-internal sealed class DeploymentDependentFindingMapper(Compilation compilation, CancellationToken cancellationToken)
+/// <param name="compilations">The analyzed project, followed by the projects that it references.</param>
+/// <param name="cancellationToken">Cancels the evaluation of startup code.</param>
+internal sealed class DeploymentDependentFindingMapper(
+    IReadOnlyList<Compilation> compilations,
+    CancellationToken cancellationToken
+)
 {
     private readonly Lazy<CallGraph> _startupGraph = new(() =>
     {
-        var graph = new CallGraph(new([compilation], cancellationToken), owner => new ProgramFrameworkModel(
+        var graph = new CallGraph(new(compilations, cancellationToken), owner => new ProgramFrameworkModel(
             owner,
             new([], LibraryModels.BuiltIn)
         ));
@@ -30,7 +35,19 @@ internal sealed class DeploymentDependentFindingMapper(Compilation compilation, 
     {
         if (finding.Protection is { } protection)
         {
-            return new(mapped) { When = FindSettingCondition(FindNode(protection)), IsPreventedByCode = true };
+            // A call that never runs has only the condition of the call around it.
+            var call = FindNode(protection).FirstAncestorOrSelf<InvocationExpressionSyntax>();
+            var isEvaluated = _startupGraph.Value.Log.StartupCalls.Any(evaluated => evaluated.Syntax == call);
+            var condition = isEvaluated ? FindCondition(call!) : Condition.False;
+            return condition.IsTrue
+                ? null
+                : new(mapped)
+                {
+                    When = ToSettingCondition(condition),
+                    IsPreventedByCode = true,
+                    WithSeveralInstances = finding.MultiReplicaImpact?.Consequence,
+                    SharedPath = finding.MultiReplicaImpact?.Path,
+                };
         }
 
         if (finding is { Connection: null, MultiReplicaImpact: null })
@@ -74,12 +91,18 @@ internal sealed class DeploymentDependentFindingMapper(Compilation compilation, 
     }
 
     /// <summary>Returns the settings under which startup code makes a call or registers a hosted service, or null.</summary>
-    private SettingCondition? FindSettingCondition(SyntaxNode node)
+    private SettingCondition? FindSettingCondition(SyntaxNode node) => ToSettingCondition(FindCondition(node));
+
+    private Condition FindCondition(SyntaxNode node)
     {
         var graph = _startupGraph.Value;
-        var condition = FindStartupCalls(graph, node)
+        return FindStartupCalls(graph, node)
             .Aggregate(Condition.False, (any, call) => any.Or(call.Condition))
             .Assume(graph.HostCondition);
+    }
+
+    private static SettingCondition? ToSettingCondition(Condition condition)
+    {
         var alternatives = condition.GetPossibleSettings().GetConjunctions().Take(2).ToList();
         return alternatives is [var only] ? ProgramEntryPointMapper.ToModel(only) : null;
     }

@@ -6,6 +6,8 @@ namespace Spof.Linking;
 /// </summary>
 public static class ConfiguredPrograms
 {
+    private static readonly string[] SettingsServers = [Libraries.Server.AppConfiguration.Name, Libraries.Server.KeyVault.Name];
+
     /// <summary>Returns the program with its conditional entries and dependencies resolved for one configuration.</summary>
     /// <param name="program">The program, whose dependencies may be conditional on settings.</param>
     /// <param name="programProjects">The program and the projects that it references.</param>
@@ -21,7 +23,7 @@ public static class ConfiguredPrograms
             programProjects.SelectMany(project => project.Dependencies),
             configuration
         );
-        var hasUnreadSettings = configuration.HasUnknownSources || ReadsSettingsFromServer(program, programProjects);
+        var hasUnreadSettings = HasUnreadSettings(program, programProjects, configuration);
         return program with
         {
             SupersededDependencies = program.SupersededDependencies.AddRange(
@@ -35,7 +37,7 @@ public static class ConfiguredPrograms
                     .Select(providers.Apply)
                     .Select(e => ResolveConditionalDependencies(e, configuration, hasUnreadSettings)),
             ],
-            ReachedCode = EvaluateConditions(program.ReachedCode, configuration),
+            ReachedCode = EvaluateConditions(program.ReachedCode, configuration, hasUnreadSettings),
             Messages = [.. program.Messages.Select(message => ApplyConfiguredDestinationName(message, configuration))],
         };
     }
@@ -47,20 +49,24 @@ public static class ConfiguredPrograms
         return falseTerms.Count > 0 && falseTerms.TrueForAll(term => configuration.HasOnlyDefault(term.Key));
     }
 
-    private static bool ReadsSettingsFromServer(CodeProject program, IEnumerable<CodeProject> programProjects)
+    /// <summary>Returns true if a Secret, a ConfigMap or a server that the scan cannot read supplies settings.</summary>
+    internal static bool HasUnreadSettings(
+        CodeProject program,
+        IEnumerable<CodeProject> programProjects,
+        EffectiveConfiguration configuration
+    )
     {
         var providerIds = programProjects
             .SelectMany(project => project.Dependencies)
-            .Where(dependency =>
-                Libraries.Server.AppConfiguration.Name.Equals(dependency.Technology, StringComparison.OrdinalIgnoreCase)
-            )
+            .Where(dependency => SettingsServers.Contains(dependency.Technology, StringComparer.OrdinalIgnoreCase))
             .Select(dependency => dependency.Id)
             .ToHashSet();
-        return providerIds.Count > 0
-            && providerIds.Overlaps(program.Entries.SelectMany(entry => entry.Needs).Select(need => need.Dependency));
+        var providerUses = program.Entries.SelectMany(entry => entry.Needs).Where(need => providerIds.Contains(need.Dependency));
+        return configuration.HasUnknownSources
+            || providerUses.Any(need => !need.IsDisabled && FindUnsatisfiedCondition(need.When, configuration) is not (_, false));
     }
 
-    private static ReachedCode EvaluateConditions(ReachedCode code, EffectiveConfiguration configuration)
+    private static ReachedCode EvaluateConditions(ReachedCode code, EffectiveConfiguration configuration, bool hasUnreadSettings)
     {
         return code with
         {
@@ -72,9 +78,13 @@ public static class ConfiguredPrograms
                 ? range with
                 {
                     IsDead = !CanAnyConditionHold(when, configuration),
-                    IsSelected = when.Any(condition => FindUnsatisfiedCondition(condition, configuration) is null),
+                    IsSelected = when.Any(IsKnownToHold),
                 }
                 : range;
+
+        bool IsKnownToHold(SettingCondition condition) =>
+            FindUnsatisfiedCondition(condition, configuration) is null
+            && !(hasUnreadSettings && condition.GetTerms().Any(term => configuration.HasOnlyDefault(term.Key)));
     }
 
     /// <summary>Returns false if the configuration turns a route, consumer or job off.</summary>

@@ -59,7 +59,35 @@ internal static class ProgramDeployments
     }
 
     private static ConfiguredFinding Configure(DeferredFinding deferred, RunningProgram program) =>
-        new(deferred, EvaluateConditionChain(deferred.When, program), FindUnseenConnectionSetting(deferred, program));
+        new(deferred, EvaluateCondition(deferred, program), FindUnseenConnectionSetting(deferred, program));
+
+    /// <summary>Returns null if the result is unknown, as for a default that unread settings may override.</summary>
+    private static bool? EvaluateCondition(DeferredFinding deferred, RunningProgram program)
+    {
+        var hasUnreadSettings = ConfiguredPrograms.HasUnreadSettings(
+            program.Projects[0],
+            program.Projects,
+            program.Configuration
+        );
+        return (deferred.When?.GetTerms() ?? []).Aggregate((bool?)true, (all, term) => all & EvaluateTerm(term));
+
+        bool? EvaluateTerm(SettingCondition term)
+        {
+            if (hasUnreadSettings && program.Configuration.HasOnlyDefault(term.Key))
+            {
+                return null;
+            }
+
+            // An empty value can be a placeholder for a secret, so it never clears a finding.
+            var staysEmpty =
+                program.Configuration.Find(term.Key) is { NonSecretValue.Length: 0, UnknownReason: null }
+                && program.Workload.Unknowns.IsEmpty;
+            var holdsIfEmpty = term.Values.Contains("") == term.IsOneOf;
+            return staysEmpty && holdsIfEmpty != deferred.IsPreventedByCode
+                ? holdsIfEmpty
+                : ConfiguredPrograms.EvaluateCondition(term, program.Configuration);
+        }
+    }
 
     private static Setting? FindUnseenConnectionSetting(DeferredFinding deferred, RunningProgram program)
     {
@@ -83,21 +111,4 @@ internal static class ProgramDeployments
             finding.ProjectId != program.Projects[0].Id
             && setting.Endpoints.Any(e => !SingleHostChecks.IsLocalOrPlaceholder(e.Host))
         );
-
-    /// <summary>
-    /// Evaluates all terms of a condition. Returns null if the result is unknown. An empty setting is usually a placeholder for
-    /// a value that is supplied later, so it is trusted to stay empty only if all variables of the container could be read.
-    /// </summary>
-    private static bool? EvaluateConditionChain(SettingCondition? condition, RunningProgram program) =>
-        condition is null ? true : EvaluateSingleCondition(condition, program) & EvaluateConditionChain(condition.And, program);
-
-    private static bool? EvaluateSingleCondition(SettingCondition condition, RunningProgram program)
-    {
-        var staysEmpty =
-            program.Configuration.Find(condition.Key) is { NonSecretValue.Length: 0, UnknownReason: null }
-            && program.Workload.Unknowns.IsEmpty;
-        return staysEmpty && condition.Values.Contains("") == condition.IsOneOf
-            ? true
-            : ConfiguredPrograms.EvaluateCondition(condition, program.Configuration);
-    }
 }

@@ -40,7 +40,8 @@ internal static class BackgroundWorkFinder
             return
             [
                 .. program.Entries.Where(e =>
-                    e.Needs.Any(n => n.Level > DependencyStrength.Soft && IsBackgroundWork(e, n, component))
+                    e is { Kind: EntryKind.Consumer or EntryKind.Job, Unknowns.IsEmpty: false }
+                    || e.Needs.Any(n => n.Level > DependencyStrength.Soft && IsBackgroundWork(e, n, component))
                 ),
             ];
         }

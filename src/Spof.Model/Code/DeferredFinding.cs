@@ -19,7 +19,7 @@ public sealed record DeferredFinding(CodeFinding Finding)
     /// <summary>The condition on a setting under which the code runs; null if it runs regardless of settings.</summary>
     public SettingCondition? When { get; init; }
 
-    /// <summary>True if the code that <see cref="When"/> controls prevents the problem, so that it occurs only without that code.</summary>
+    /// <summary>True if the code that <see cref="When"/> controls prevents the problem. A null condition is then unknown.</summary>
     public bool IsPreventedByCode { get; init; }
 
     /// <summary>The connection to analyze; null if the rule is not about a connection string.</summary>

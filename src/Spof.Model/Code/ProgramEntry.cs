@@ -58,7 +58,7 @@ public sealed record ProgramEntry(
         Unknowns.Where(call =>
             call.What switch
             {
-                UnknownFact.PackageSetupSubject => false,
+                UnknownFact.PackageSetupSubject or UnknownFact.OptionalCallSubject => false,
                 UnknownFact.PackageCallSubject => Kind is not (EntryKind.Startup or EntryKind.Health),
                 _ => true,
             }

@@ -138,6 +138,9 @@ public sealed record UnknownFact(string What, string Reason, SourcePosition? At 
     /// <summary>The <see cref="What"/> value for the calls that the setup method of a missing package may add.</summary>
     public const string PackageSetupSubject = "needs of a package's setup";
 
+    /// <summary>The <see cref="What"/> value for the dependencies of an unresolved call whose failure is handled.</summary>
+    public const string OptionalCallSubject = "optional needs";
+
     /// <summary>The <see cref="What"/> value for environment variables that a container imports as a list.</summary>
     public const string EnvironmentSubject = "environment";
 
@@ -172,8 +175,11 @@ public sealed record Assumption(string Id, string Text)
     /// <summary>The ID of the assumption that lists the workloads that are taken to be outside the primary function.</summary>
     public const string SideWorkloadId = "side-workload";
 
+    /// <summary>The ID of the assumption that a workload in the Development environment runs the code for production.</summary>
+    public const string ProductionCodeId = "production-code";
+
     /// <summary>
     /// Returns true if the assumption lowers findings to notes, so that a report must show it when the gate passes.
     /// </summary>
-    public bool CanClearFindings() => Id is GuessedTierId or GuessedToolId or SideWorkloadId;
+    public bool CanClearFindings() => Id is GuessedTierId or GuessedToolId or SideWorkloadId or ProductionCodeId;
 }

@@ -87,7 +87,7 @@ public sealed record EntryDependencyRow(
             rowWithoutDependency with
             {
                 Dependency = UnresolvedDependency,
-                Strength = "unknown",
+                Strength = call.What == UnknownFact.OptionalCallSubject ? "soft" : "unknown",
                 Reason = call.Reason,
             }
         );

@@ -35,7 +35,7 @@ internal sealed class FailureModeBuilder
             from project in assessment.System.Projects
             from entry in project.Entries
             from call in entry.Unknowns
-            where call.At is not null
+            where call is { At: not null, What: not UnknownFact.OptionalCallSubject }
             select (Route: (project.Id, entry.Name), call.At)
         ).ToLookup(call => call.Route, call => call.At);
         _losses = new(function.Routes, isWholeSystem: assessment.System.AnalyzedTargets.Count() == 1);

@@ -162,4 +162,7 @@ internal enum UnresolvedTarget
 
     /// <summary>It is code that the setup method of a missing package may add. It is not assumed to use the program's clients.</summary>
     PackageSetup,
+
+    /// <summary>Its failure does not affect the entry point. It only prevents the claim that there is no dependency.</summary>
+    Optional,
 }

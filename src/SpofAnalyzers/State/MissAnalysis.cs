@@ -53,8 +53,12 @@ internal sealed class MissAnalysis(
     public static bool ThrowsOnMiss(IOperation read) =>
         FindMissBranch(read) is { } miss && GetLastStatement(miss.WhenTrue) is IThrowOperation;
 
+    /// <summary>Returns the branch that negates a lookup. An indexer returns a stored value, so its negation is no miss.</summary>
     private static IConditionalOperation? FindMissBranch(IOperation read) =>
-        (read.Parent as IUnaryOperation)?.Parent as IConditionalOperation;
+        read is not IPropertyReferenceOperation { Property.IsIndexer: true }
+        && read.Parent is IUnaryOperation { OperatorKind: UnaryOperatorKind.Not, Parent: IConditionalOperation branch }
+            ? branch
+            : null;
 
     /// <summary>Returns true if the function rejects a key that exists. A cache would give the same result as for a miss.</summary>
     public bool RejectsHit(IOperation write)

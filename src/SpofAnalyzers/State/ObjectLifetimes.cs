@@ -37,25 +37,33 @@ internal sealed class ObjectLifetimes
             || HasOnlyLongLivedInstances(type, cancellationToken)
         );
 
-    /// <summary>Returns true if production neither creates nor registers a class, but registers another for its interface.</summary>
-    public bool IsReplaced(INamedTypeSymbol type, CancellationToken cancellationToken)
-    {
-        var registrations = _context
+    /// <summary>Returns true if only development code creates or registers a class, and no framework can find it.</summary>
+    public bool IsUsedOnlyInDevelopment(INamedTypeSymbol type, CancellationToken cancellationToken) =>
+        IsUsedOnlyByName(type)
+        && FindMentions(type, cancellationToken).Any()
+        && FindMentions(type, cancellationToken).All(name => IsDevelopmentOnly(name, cancellationToken));
+
+    /// <summary>
+    /// Returns true if no code mentions a class, and another is registered for its interface. An assembly scan can still use it.
+    /// </summary>
+    public bool MayBeReplaced(INamedTypeSymbol type, CancellationToken cancellationToken) =>
+        type.Interfaces.Length > 0
+        && IsUsedOnlyByName(type)
+        && !FindMentions(type, cancellationToken).Any()
+        && _context
             .Sources.GetCompilationsThatCanReference(type)
-            .SelectMany(compilation => ServiceRegistrations.FindAll(compilation, _context, cancellationToken));
-        var mentions =
-            from compilation in _context.Sources.GetCompilationsThatCanReference(type)
-            from tree in FileWordFilter.FindFiles(compilation, type.Name, cancellationToken)
-            from name in IdentifierSearch.FindIdentifiers(type.Name, tree, cancellationToken)
-            where !type.DeclaringSyntaxReferences.Any(declaration => declaration.GetSyntax(cancellationToken).Contains(name))
-            select name;
-        return _context.Sources.HasAllCallers
-            && type.Interfaces.Length > 0
-            && mentions.All(name => IsDevelopmentOnly(name, cancellationToken))
-            && registrations.Any(other =>
-                type.Interfaces.Contains<ISymbol?>(other.Service, CrossCompilationSymbolComparer.Instance)
-            );
-    }
+            .SelectMany(compilation => ServiceRegistrations.FindAll(compilation, _context, cancellationToken))
+            .Any(other => type.Interfaces.Contains<ISymbol?>(other.Service, CrossCompilationSymbolComparer.Instance));
+
+    private bool IsUsedOnlyByName(INamedTypeSymbol type) =>
+        _context.Sources.HasAllCallers && !LibraryUsage.IsDiscoverable(type) && !LibraryUsage.IsFoundByConvention(type, _context);
+
+    private IEnumerable<SyntaxNode> FindMentions(INamedTypeSymbol type, CancellationToken cancellationToken) =>
+        from compilation in _context.Sources.GetCompilationsThatCanReference(type)
+        from tree in FileWordFilter.FindFiles(compilation, type.Name, cancellationToken)
+        from name in IdentifierSearch.FindIdentifiers(type.Name, tree, cancellationToken)
+        where !type.DeclaringSyntaxReferences.Any(declaration => declaration.GetSyntax(cancellationToken).Contains(name))
+        select name;
 
     private bool IsDevelopmentOnly(SyntaxNode name, CancellationToken cancellationToken) =>
         name.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { } call
@@ -220,6 +228,15 @@ internal sealed class ObjectLifetimes
             var types = mayBeReplaced || registration.IsOptIn ? singletons.Alternatives : singletons.Certain;
             types.Add(registration.Implementation.OriginalDefinition);
             types.UnionWith(GetBaseTypes(registration.Implementation).Select(type => type.OriginalDefinition));
+        }
+
+        var registered = registrations
+            .Select(r => r.Implementation)
+            .ToImmutableHashSet<ISymbol>(CrossCompilationSymbolComparer.Instance);
+        var scanned = projects.SelectMany(project => ScannedSingletons.Find(project, _context, cancellationToken));
+        foreach (var (type, isCertain) in scanned.Where(item => !registered.Contains(item.Class)))
+        {
+            (isCertain ? singletons.Certain : singletons.Alternatives).Add(type);
         }
 
         // A transient service lives as long as the singleton that receives it.

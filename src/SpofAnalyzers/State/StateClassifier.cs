@@ -32,9 +32,20 @@ internal sealed class StateClassifier
     /// <summary>Returns the write and the read that make the memory critical, or null if it can be lost without harm.</summary>
     public StateEvidence? Classify()
     {
-        if (FindEvidence() is not { } evidence || _transient.IsWorkerCursor() || IsInReplacedClass(evidence.Write))
+        if (FindEvidence() is not { } evidence || _transient.IsWorkerCursor())
         {
             return null;
+        }
+
+        if (FindWriterClass(evidence.Write) is { } writer)
+        {
+            var lifetimes = ObjectLifetimes.Get(_context);
+            if (lifetimes.IsUsedOnlyInDevelopment(writer, _cancellationToken))
+            {
+                return null;
+            }
+
+            evidence = evidence with { IsCertain = evidence.IsCertain && !lifetimes.MayBeReplaced(writer, _cancellationToken) };
         }
 
         if (_transient.HoldsLiveObjects() && !_memory.Reads.Any(ReturnsDataOfEntry))
@@ -53,10 +64,9 @@ internal sealed class StateClassifier
         };
     }
 
-    /// <summary>Returns true for an instance member of a class that production never creates, because it registers another.</summary>
-    private bool IsInReplacedClass(IOperation write) =>
-        write.GetEnclosingMember() is { IsStatic: false, ContainingType: { IsAbstract: false } type }
-        && ObjectLifetimes.Get(_context).IsReplaced(type, _cancellationToken);
+    /// <summary>Returns the class that must be created before a write can run; null if the write needs no particular class.</summary>
+    private static INamedTypeSymbol? FindWriterClass(IOperation write) =>
+        write.GetEnclosingMember() is { IsStatic: false, ContainingType: { IsAbstract: false } type } ? type : null;
 
     /// <summary>Returns true if a route reads a value that an entry has besides its live object, such as the status of a job.</summary>
     private bool ReturnsDataOfEntry(MemoryAccess read) =>

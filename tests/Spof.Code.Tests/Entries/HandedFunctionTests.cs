@@ -7,7 +7,7 @@ public class HandedFunctionTests
     [InlineData("await Task.Run(weather.NowAsync)", " Weather")]
     [InlineData("await Task.Run(Local); Task<string> Local() => weather.NowAsync()", " Weather")]
     [InlineData("Console.WriteLine(nameof(Now))", "")]
-    [InlineData("await Result.Success(1).MapAsync(_ => weather.NowAsync())", " Weather")]
+    [InlineData("await Result.Success(1).MapAsync(_ => weather.NowAsync())", " Weather (Unknown)")]
     [InlineData("await _now()", " Weather")]
     [InlineData("await _byName[\"now\"]()", " Weather")]
     [InlineData("Calm += async () => await weather.NowAsync()", " Weather (Unknown)")]

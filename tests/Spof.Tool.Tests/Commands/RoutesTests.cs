@@ -35,6 +35,20 @@ public sealed class RoutesTests : IDisposable
     private Task<(int Code, string Out, string Error)> RunRoutesAsync(params string[] args) =>
         ShopFixture.RunAsync(["routes", "--path", _shop.Folder, .. args]);
 
+    [Fact]
+    public async Task A_service_without_code_is_not_said_to_have_no_dependencies()
+    {
+        using var folder = new Joins.SmallSystem()
+            .AddProgram("till", "", """app.MapGet("/", () => 1);""")
+            .Deploy("till", 2)
+            .Deploy("desk", 2)
+            .WriteTo(new TemporaryFolder(), "");
+
+        var (_, output, _) = await ShopFixture.RunAsync(["routes", "--path", folder.Root]);
+
+        Assert.Matches(@"desk.*\s+any request +unknown: its code was not analyzed", output);
+    }
+
     [Theory]
     [InlineData("Production", "soft")]
     [InlineData("Staging", "unknown")]

@@ -174,7 +174,7 @@ public sealed class CodeWitnessTests
     [Theory]
     [InlineData("false", FindingLevel.Warning)]
     [InlineData("true", null)]
-    [InlineData("#{Retries}#", null)]
+    [InlineData("#{Retries}#", FindingLevel.Note)]
     public async Task A_handler_that_the_deployment_turns_off_is_no_protection(string setting, FindingLevel? expected)
     {
         const string Setup = """

@@ -6,6 +6,8 @@ namespace Spof.Tool.Tests.Joins;
 public sealed class MissingEvidenceTests
 {
     private const string Plain = """app.MapGet("/plain", () => 1);""";
+    private const string DevelopmentCompose =
+        "services: { desk: { build: desk, environment: [ASPNETCORE_ENVIRONMENT=Development], ports: ['80:8080'] } }";
     private const string MailClient =
         """class Mail(HttpClient http) { public Task<string> SendAsync() => http.GetStringAsync("send"); }""";
     private const string MailRoute = """app.MapGet("/mail", (Mail mail) => mail.SendAsync());""";
@@ -16,6 +18,9 @@ public sealed class MissingEvidenceTests
     [InlineData("Acme", """() => new Ledger(app.Configuration["Ledger"]).Count()""", true)]
     [InlineData("Acme", """() => Ledger.Connect("ledger:7000").Count()""", true)]
     [InlineData("Acme", "() => Ledger.Count()", true)]
+    [InlineData("Acme", "(ILedger ledger) => ledger[1]", true)]
+    [InlineData("Acme", "(ILedger ledger) => Task.WhenAll(new[] { 1 }.Select(ledger.GetAsync))", true)]
+    [InlineData("Acme", "() => 1).AddEndpointFilter<TenantFilter>(", true)]
     [InlineData("Acme", "() => Legacy.Ledger.Count()", true)]
     [InlineData("Acme", "() => new Ledger().Count()", true)]
     [InlineData("System.Linq", "() => new Ledger().Rows.Where(row => row.IsOpen).AsAsyncEnumerable()", true)]
@@ -432,13 +437,191 @@ public sealed class MissingEvidenceTests
             .AddProgram(
                 "desk",
                 """builder.Services.AddDbContext<Db>(o => o.UseNpgsql("Host=db"));""",
-                """app.MapGet("/", (Db db) => Results.Ok(db.Rows.OrderBy(row => row.Missing).AsAsyncEnumerable()));""",
-                "class Db : DbContext { public DbSet<Row> Rows { get; set; } }",
-                "Npgsql.EntityFrameworkCore.PostgreSQL"
+                """app.MapGet("/", (Db db) => Results.Ok(db.Rows.OrderBy(row => row.Id)));""",
+                "record Row(int Id); class Db : DbContext { public DbSet<Row> Rows { get; set; } }",
+                "Acme.Data"
             )
             .AddUsings("desk", "Microsoft.EntityFrameworkCore");
 
-        Assert.False(await GetRootRouteAsync(system) is { Needs: [], Unknowns: [] });
+        Assert.Contains(
+            "may run later",
+            Assert.Single((await GetRootRouteAsync(system)).Unknowns).Reason,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Theory]
+    [InlineData("builder.Services.AddLedger();", "ILedger", true)]
+    [InlineData("builder.Services.AddLedger();", "IMapper", false)]
+    [InlineData("", "ILedger", false)]
+    public async Task A_missing_package_may_make_calls_when_it_creates_a_service(string setup, string service, bool isUnknown)
+    {
+        var type = $$"""public class Desk({{service}} unused) : ControllerBase { [HttpGet("/")] public int Get() => 1; }""";
+        var system = new SmallSystem()
+            .AddProgram("desk", setup, "app.MapControllers();", type)
+            .AddUsings("desk", "Acme", "Microsoft.AspNetCore.Mvc");
+
+        Assert.Equal(isUnknown, !(await GetRootRouteAsync(system)).Unknowns.IsEmpty);
+    }
+
+    [Theory]
+    [InlineData("Acme", true)]
+    [InlineData("Swashbuckle.AspNetCore.Annotations", false)]
+    public async Task An_attribute_of_a_missing_package_may_be_a_filter(string package, bool isUnknown)
+    {
+        const string Type = """public class Desk : ControllerBase { [HttpGet("/"), Licensed] public int Get() => 1; }""";
+        var system = new SmallSystem()
+            .AddProgram("desk", "", "app.MapControllers();", Type)
+            .AddUsings("desk", package, "Microsoft.AspNetCore.Mvc");
+
+        Assert.Equal(isUnknown, !(await GetRootRouteAsync(system)).Unknowns.IsEmpty);
+    }
+
+    [Fact]
+    public async Task A_stream_of_a_missing_package_is_not_optional()
+    {
+        const string Route =
+            """app.MapGet("/", async (ILedger ledger) => { await foreach (var row in ledger.ReadAsync()) { } });""";
+
+        var route = await GetRootRouteAsync(new SmallSystem().AddProgram("desk", "", Route).AddUsings("desk", "Acme"));
+
+        Assert.NotEmpty(route.GetUnresolvedWork());
+    }
+
+    [Theory]
+    [InlineData("Development", true)]
+    [InlineData("Staging", false)]
+    public async Task A_workload_in_Development_is_a_visible_assumption(string environment, bool isAssumed)
+    {
+        var assessment = await new SmallSystem()
+            .AddProgram("desk", "", Plain)
+            .Deploy("desk", 2, SmallSystem.FormatVariable("ASPNETCORE_ENVIRONMENT", environment))
+            .ScanAsync();
+
+        Assert.Equal(isAssumed, assessment.System.Assumptions.Any(assumption => assumption.CanClearFindings()));
+    }
+
+    [Theory]
+    [InlineData("compose.dev.yml", false)]
+    [InlineData("compose.yml", true)]
+    public async Task A_Compose_file_for_developers_is_not_production(string file, bool isProduction)
+    {
+        var system = new SmallSystem().AddProgram("desk", "", Plain).AddFile(file, DevelopmentCompose);
+
+        Assert.Equal(isProduction, (await system.ScanAsync()).System.HasProductionDeployment);
+    }
+
+    [Theory]
+    [InlineData("-f compose.yml", true)]
+    [InlineData("", false)]
+    public async Task A_deployment_that_names_its_Compose_file_skips_the_override(string option, bool isProduction)
+    {
+        var workflow = $"on: push\njobs: {{ ship: {{ environment: prod, steps: [{{ run: docker compose {option} up }}] }} }}";
+        var system = new SmallSystem()
+            .AddProgram("desk", "", Plain)
+            .AddFile("compose.yml", "services: { desk: { build: desk, ports: ['80:8080'] } }")
+            .AddFile("compose.override.yml", "services: { blobs: { image: azurite } }")
+            .AddFile(".github/workflows/ship.yml", workflow);
+
+        Assert.Equal(isProduction, (await system.ScanAsync()).System.HasProductionDeployment);
+    }
+
+    [Fact]
+    public async Task A_handled_call_into_a_missing_package_is_an_optional_unknown()
+    {
+        const string Route = """app.MapGet("/", async (ILedger ledger) => { try { await ledger.AddAsync(); } catch { } });""";
+
+        var route = await GetRootRouteAsync(new SmallSystem().AddProgram("desk", "", Route).AddUsings("desk", "Acme"));
+
+        Assert.Equal(UnknownFact.OptionalCallSubject, Assert.Single(route.Unknowns).What);
+        Assert.Empty(route.GetUnresolvedWork());
+    }
+
+    [Theory]
+    [InlineData("Guard.Create().RunAsync", DependencyStrength.Unknown)]
+    [InlineData("Task.Run", DependencyStrength.Hard)]
+    public async Task A_missing_package_may_handle_the_failure_of_its_callback(string method, DependencyStrength expected)
+    {
+        var route = $"""app.MapGet("/", async (Mail mail) => await {method}(() => mail.SendAsync()));""";
+        var system = new SmallSystem()
+            .AddProgram("desk", "builder.Services.AddHttpClient<Mail>();", route, MailClient)
+            .AddUsings("desk", "Acme");
+
+        Assert.Equal(expected, Assert.Single((await GetRootRouteAsync(system)).Needs).Level);
+    }
+
+    [Theory]
+    [InlineData("volumeMounts: [{ name: data, mountPath: /data }]", FindingLevel.Note)]
+    [InlineData("", FindingLevel.Warning)]
+    public async Task A_database_file_with_an_unknown_path_may_be_on_the_volume(string mount, FindingLevel expected)
+    {
+        const string Variable = "env: [{ name: ConnectionStrings__Db, valueFrom: { secretKeyRef: { name: db, key: text } } }]";
+        var system = new SmallSystem()
+            .AddProgram(
+                "desk",
+                """builder.Services.AddDbContext<Db>(db => db.UseSqlite(builder.Configuration.GetConnectionString("Db")));""",
+                """app.MapPost("/", (Db db) => db.SaveChangesAsync());""",
+                "class Db : DbContext;",
+                "Microsoft.EntityFrameworkCore.Sqlite"
+            )
+            .AddUsings("desk", "Microsoft.EntityFrameworkCore")
+            .Deploy("desk", 1, $"{Variable}, {mount}", "volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }]");
+
+        Assert.Equal(expected, (await system.GetFindingAsync("SPOF2005"))!.Level);
+    }
+
+    [Fact]
+    public async Task A_consumer_with_unresolved_calls_is_not_down_with_the_routes()
+    {
+        const string Setup = """
+            builder.Services.AddAcmeTransport();
+            builder.Services.AddMassTransit(bus => bus.AddConsumer<Stamps>());
+            builder.Services.AddHttpClient<Mail>(http => http.BaseAddress = new("https://api.postmarkapp.com"));
+            """;
+        const string Consumer =
+            "record Letter; class Stamps : IConsumer<Letter> { public Task Consume(ConsumeContext<Letter> letter) => Task.CompletedTask; }";
+        var assessment = await new SmallSystem()
+            .AddProgram("desk", Setup, MailRoute, MailClient + Consumer, "MassTransit")
+            .AddUsings("desk", "Acme", "MassTransit")
+            .Deploy("desk", 2)
+            .ScanAsync();
+
+        var consumer = assessment.System.Projects[0].Entries.Single(entry => entry.Kind == EntryKind.Consumer);
+        var vendor = assessment.Findings.Single(finding => finding is { RuleId: "SPOF7001", NodeName: "api.postmarkapp.com" });
+
+        Assert.NotEmpty(consumer.Unknowns);
+        Assert.Equal(["GET /mail"], vendor.Services.Single().Routes);
+    }
+
+    [Theory]
+    [InlineData("module site 'br:example.com/site:1' = { name: 'site' }", FindingLevel.Note)]
+    [InlineData("", FindingLevel.Warning)]
+    public async Task A_missing_module_may_share_the_keys_of_a_program(string module, FindingLevel expected)
+    {
+        var template = $$"""
+            resource cache 'Microsoft.Cache/redis@2023-08-01' = { name: 'cache', location: 'westeurope' }
+            {{module}}
+            """;
+        var system = new SmallSystem()
+            .AddProgram("desk", "builder.Services.AddAuthentication().AddCookie();", Plain)
+            .AddFile("infra/main.bicep", template);
+
+        Assert.Equal(expected, (await system.GetFindingAsync("SPOF4004"))!.Level);
+    }
+
+    [Theory]
+    [InlineData("prod", "k6 run smoke.js", false)]
+    [InlineData("prod", "docker compose up -d", true)]
+    [InlineData("github-pages", "k6 run smoke.js", true)]
+    public async Task A_job_in_production_shows_that_a_development_setup_is_not_it(string name, string command, bool isProduction)
+    {
+        var workflow = $"on: push\njobs: {{ check: {{ environment: {name}, steps: [{{ run: {command} }}] }} }}";
+        var system = new SmallSystem()
+            .AddProgram("desk", "", Plain)
+            .AddFile("compose.yml", DevelopmentCompose)
+            .AddFile(".github/workflows/check.yml", workflow);
+
+        Assert.Equal(isProduction, (await system.ScanAsync()).System.HasProductionDeployment);
     }
 
     [Fact]
@@ -492,6 +675,12 @@ public sealed class MissingEvidenceTests
     [InlineData("", "volumeMounts: [{ name: files, mountPath: /app/appsettings.Production.json, subPath: all }]", true)]
     [InlineData("", "volumeMounts: [{ name: files, mountPath: /app/tls.pem, subPath: all }]", false)]
     [InlineData("""builder.Configuration.AddAzureAppConfiguration(builder.Configuration["Store"]);""", "", true)]
+    [InlineData("""builder.Configuration.AddAzureKeyVault(new Uri(builder.Configuration["Vault"]), null);""", "", true)]
+    [InlineData(
+        """if (builder.Configuration.GetValue<bool>("HasMail")) builder.Configuration.AddAzureKeyVault(new Uri("https://a"), null);""",
+        "",
+        false
+    )]
     public async Task Unread_settings_may_turn_on_a_call_that_is_off_by_default(string setup, string container, bool mayNeedMail)
     {
         const string Route = """

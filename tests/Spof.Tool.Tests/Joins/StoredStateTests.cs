@@ -60,13 +60,17 @@ public sealed class StoredStateTests
     }
 
     [Theory]
-    [InlineData("builder.Services.AddScoped<INotes, Notes>();", true)]
-    [InlineData("builder.Services.AddScoped<INotes, NoNotes>();", false)]
+    [InlineData("builder.Services.AddScoped<INotes, Notes>();", FindingLevel.Warning)]
+    [InlineData("builder.Services.Scan(scan => scan.FromEntryAssembly());", FindingLevel.Warning)]
+    [InlineData(
+        "builder.Services.AddScoped<INotes, NoNotes>(); builder.Services.Scan(scan => scan.FromEntryAssembly());",
+        FindingLevel.Note
+    )]
     [InlineData(
         "if (builder.Environment.IsDevelopment()) builder.Services.AddScoped<INotes, Notes>(); else builder.Services.AddScoped<INotes, NoNotes>();",
-        false
+        null
     )]
-    public async Task The_static_members_of_a_replaced_class_are_not_state(string setup, bool isState)
+    public async Task Static_members_are_state_only_if_production_may_create_their_class(string setup, FindingLevel? expected)
     {
         const string Notes = """
             class NoNotes : INotes { public void Write(string id, Stream body) { } public object Read(string id) => id; }
@@ -75,7 +79,46 @@ public sealed class StoredStateTests
 
         var assessment = await CreateSystem(setup, Notes).ScanAsync();
 
-        Assert.Equal(isState, assessment.System.CodeFindings.Any(finding => finding.RuleId == "SPOF4001"));
+        Assert.Equal(expected, assessment.System.CodeFindings.SingleOrDefault(finding => finding.RuleId == "SPOF4001")?.Level);
+    }
+
+    [Theory]
+    [InlineData("AssignableTo<INotes>()", "WithSingletonLifetime", FindingLevel.Warning)]
+    [InlineData("Where(type => type.IsPublic)", "WithSingletonLifetime", FindingLevel.Note)]
+    [InlineData("AssignableTo<Item>()", "WithSingletonLifetime", null)]
+    [InlineData("AssignableTo<INotes>()", "WithScopedLifetime", null)]
+    public async Task An_assembly_scan_can_register_a_singleton(string filter, string lifetime, FindingLevel? expected)
+    {
+        const string Notes =
+            "class Notes : INotes { List<string> m = []; public void Write(string id, Stream body) => m.Add(id); public object Read(string id) => m[0]; }";
+        var setup =
+            $"builder.Services.Scan(scan => scan.FromEntryAssembly().AddClasses(all => all.{filter}).AsImplementedInterfaces().{lifetime}());";
+
+        Assert.Equal(expected, (await CreateSystem(setup, Notes).GetFindingAsync("SPOF7060"))?.Level);
+    }
+
+    [Theory]
+    [InlineData("true", FindingLevel.Warning)]
+    [InlineData("false", FindingLevel.Note)]
+    public async Task State_is_uncertain_if_a_setting_turns_its_writer_off(string setting, FindingLevel expected)
+    {
+        const string Routes = """
+            if (app.Configuration.GetValue<bool>("CanSeed")) app.MapPut("/", (string id, string text) => Notes.Write(id, text));
+            app.MapGet("/", (string id) => Notes.Read(id));
+            """;
+        const string Notes = """
+            static class Notes
+            {
+                static readonly Dictionary<string, string> m = [];
+                public static void Write(string id, string text) => m[id] = text;
+                public static string Read(string id) => m[id];
+            }
+            """;
+        var system = new SmallSystem()
+            .AddProgram("desk", "", Routes, Notes)
+            .Deploy("desk", 2, SmallSystem.FormatVariable("CanSeed", setting));
+
+        Assert.Equal(expected, (await system.GetFindingAsync("SPOF7060"))!.Level);
     }
 
     [Fact]

@@ -1031,7 +1031,7 @@ public sealed class CriticalStateRuleTests
             )
         );
         Assert.Equal(
-            "'Book._orders' holds the only copy of what Book.Place writes for Book.ReadOrders. Another or restarted replica misses it. Use a shared store.",
+            "'Book._orders' keeps what Book.Place writes in memory, so Book.ReadOrders misses it on another or restarted replica. Use a shared store.",
             found.GetMessage()
         );
         Assert.Equal(2, found.AdditionalLocations.Count);

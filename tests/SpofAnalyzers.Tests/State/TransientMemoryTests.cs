@@ -21,9 +21,26 @@ public sealed class TransientMemoryTests
     [Fact]
     public async Task The_message_names_the_writer_the_reader_and_the_effect() =>
         Assert.Equal(
-            "'Holder.m' holds the only copy of what PUT /notes/{id} writes for GET /notes. Another or restarted replica misses it. Use a shared store.",
+            "'Holder.m' keeps what PUT /notes/{id} writes in memory, so GET /notes misses it on another or restarted replica. Use a shared store.",
             await FindMessageAsync(Routes, Notes)
         );
+
+    [Theory]
+    [InlineData("if (m) return; m = true; try { Save(); } finally { m = false; }", "return id;", DiagnosticSeverity.Info)]
+    [InlineData("m = true;", "m = false; return id;", DiagnosticSeverity.Warning)]
+    public async Task A_flag_is_short_lived_only_if_it_marks_a_run(string write, string read, DiagnosticSeverity expected)
+    {
+        const string Test = """app.MapGet("/open", (Holder holder) => holder.Check());""";
+        var members = $$"""
+            bool m;
+            public void Write(string id) { {{write}} }
+            public object Read(string id) { {{read}} }
+            public void Check() { if (m) throw new InvalidOperationException(); }
+            void Save() => File.WriteAllText("out", "");
+            """;
+
+        Assert.Equal(expected, (await FindAsync(Routes + Test, members))?.Severity);
+    }
 
     [Fact]
     public async Task Memory_that_no_request_of_a_program_writes_is_no_warning() =>
@@ -93,7 +110,7 @@ public sealed class TransientMemoryTests
             public async Task SendAsync(string id) => await m[id].WriteAsync("hello");
             """;
         const string Message =
-            "'Holder.m' holds connections or callbacks of GET /listen for POST /send. Other replicas cannot reach them. Add a backplane.";
+            "'Holder.m' keeps connections or callbacks of GET /listen in memory, so POST /send cannot reach them from another replica. Add a backplane.";
 
         Assert.Equal(isReported ? Message : null, await FindMessageAsync(Listen + sender, Members));
     }

@@ -64,9 +64,21 @@ internal sealed class MvcFilters(CallGraph graph, string[] filterMethodNames)
         }
 
         CallFilterMethods(owner, scope with { IsFilter = true });
-        foreach (var attribute in attributes.Where(IsFilter))
+        foreach (var attribute in attributes)
         {
-            scope.AddEdge(_attributeFilters.GetOrAdd(attribute, CreateAttributeFilterNode));
+            if (graph.Types.Close(attribute.AttributeClass, bindings: null) is not { } type)
+            {
+                continue;
+            }
+
+            if (type.IsSource || type.FindLibraryType("IFilterMetadata") is not null)
+            {
+                scope.AddEdge(_attributeFilters.GetOrAdd(attribute, CreateAttributeFilterNode));
+            }
+            else if (attribute.ApplicationSyntaxReference is { } usage)
+            {
+                UnresolvedCalls.RecordFilterIfUnresolved(type, usage.GetSyntax(), scope);
+            }
         }
     }
 
@@ -114,10 +126,6 @@ internal sealed class MvcFilters(CallGraph graph, string[] filterMethodNames)
         HandlerInvoker.CreateSharedStep(graph, registration.NameSyntax, step =>
             RunFilter(RequestPipeline.GetOrCreateTargetObject(registration, step), step)
         );
-
-    private bool IsFilter(AttributeData attribute) =>
-        graph.Types.Close(attribute.AttributeClass, bindings: null) is { } type
-        && (type.IsSource || type.FindLibraryType("IFilterMetadata") is not null);
 
     private CallNode CreateAttributeFilterNode(AttributeData attribute)
     {

@@ -114,6 +114,11 @@ internal sealed class RequestPipeline(WebApplicationModel web)
             .ArgumentValues.OfType<Instance>()
             .FirstOrDefault(instance => instance.Type is { IsSource: true });
         var type = call.GetNamedTypes().LastOrDefault(candidate => candidate.IsSource);
+        if (type is null && call.GetNamedTypes().LastOrDefault() is { } external)
+        {
+            UnresolvedCalls.RecordFilterIfUnresolved(external, call.Syntax, scope);
+        }
+
         return passedInstance
             ?? (type is null ? Value.Unknown : HandlerInvoker.CreateInstance(type, scope with { IsFilter = false }));
     }

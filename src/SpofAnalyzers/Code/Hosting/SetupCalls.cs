@@ -3,13 +3,41 @@ namespace SpofAnalyzers.Code;
 /// <summary>Decides whether a setup call counts, so that an unused helper does not hide a finding.</summary>
 internal static class SetupCalls
 {
-    /// <summary>Returns false for a call in an extension method that no project of the program mentions.</summary>
-    public static bool MayRun(SyntaxNode call, FactContext context, CancellationToken cancellationToken) =>
-        !context.Sources.HasAllCallers
-        || context.Options.IsServerLibrary
-        || call.FirstAncestorOrSelf<MethodDeclarationSyntax>() is not { ParameterList.Parameters: [var first, ..] } method
-        || !first.Modifiers.Any(SyntaxKind.ThisKeyword)
-        || context
-            .Sources.AllCompilations.SelectMany(compilation => compilation.SyntaxTrees)
-            .Any(file => IdentifierSearch.FindIdentifiers(method.Identifier.ValueText, file, cancellationToken).Any());
+    /// <summary>Returns false for a call in development code, or in an extension method that only unused ones mention.</summary>
+    public static bool MayRun(SyntaxNode call, FactContext context, CancellationToken cancellationToken)
+    {
+        if (
+            SourceOperations.Get(context).GetOperation(call, cancellationToken) is { } operation
+            && DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+        )
+        {
+            return false;
+        }
+
+        if (!context.Sources.HasAllCallers || context.Options.IsServerLibrary)
+        {
+            return true;
+        }
+
+        return new FlowSearch<SyntaxNode>([call], FindMentions).Any(node => FindExtensionMethod(node) is null) != false;
+
+        IEnumerable<SyntaxNode> FindMentions(SyntaxNode node) =>
+            FindExtensionMethod(node) is { Identifier.ValueText: var name }
+                ? context
+                    .Sources.AllCompilations.SelectMany(compilation =>
+                        FileWordFilter.FindFiles(compilation, name, cancellationToken)
+                    )
+                    .SelectMany(file => IdentifierSearch.FindIdentifiers(name, file, cancellationToken))
+                : [];
+    }
+
+    /// <summary>Returns the only call that gives a protection if a branch contains it, so that a setting may turn it off.</summary>
+    public static Location? FindOptional(IReadOnlyList<SyntaxNode> calls) =>
+        calls is [var only] && RegistrationConditions.IsConditional(only) ? only.GetLocation() : null;
+
+    private static MethodDeclarationSyntax? FindExtensionMethod(SyntaxNode node) =>
+        node.FirstAncestorOrSelf<MethodDeclarationSyntax>() is { ParameterList.Parameters: [var first, ..] } method
+        && first.Modifiers.Any(SyntaxKind.ThisKeyword)
+            ? method
+            : null;
 }

@@ -28,6 +28,10 @@ internal sealed record Outage(RemoteDependency? Dependency, string? Route, Value
     /// <summary>What the failed call does with the data of its server.</summary>
     public StoreOperation Operation { get; init; } = StoreOperation.Write;
 
+    /// <summary>Represents all unresolved calls whose failure has no effect.</summary>
+    public static Outage OptionalUnresolvedCall { get; } =
+        new(Dependency: null, Route: null, Handled, CallDependencyStrength.Soft) { Target = UnresolvedTarget.Optional };
+
     /// <inheritdoc cref="CallEdge.Target"/>
     public UnresolvedTarget Target { get; init; }
 

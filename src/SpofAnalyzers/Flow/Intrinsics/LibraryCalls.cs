@@ -190,6 +190,8 @@ internal static class LibraryCalls
             return section.GetChild(call.Name);
         }
 
+        UnresolvedCalls.RecordReadIfUnresolved(call, scope);
+
         if (!scope.IsStartup || instance.IsPlaceholder || call.Name == EvaluatedCall.IndexerName)
         {
             return Value.Unknown;
@@ -288,7 +290,7 @@ internal static class LibraryCalls
             UnresolvedCalls.RecordIfUnresolved(call, scope);
         }
 
-        InvokeCallbacks(call, scope.WithCallbackMode());
+        InvokeCallbacks(call, UnresolvedCalls.CreateCallbackScope(call, scope));
         return FindReturnedArgument(call)
             ?? FindConvertedObject(call, scope)
             ?? (scope.IsStartup ? CreateResult(call, call.ResultType, scope) : Value.Unknown);

@@ -19,7 +19,7 @@ internal sealed class TaskIntrinsics : IIntrinsic
     /// <param name="syntax">The call.</param>
     public static bool IsFailureDeferred(ClosedType? type, SyntaxNode syntax) =>
         type is null or { IsMissing: true }
-            ? IsAwaited(syntax) || IsAwaiterCall(syntax)
+            ? syntax.Parent is not CommonForEachStatementSyntax && (IsAwaited(syntax) || IsAwaiterCall(syntax))
             : IsAwaitable(type) || IsLazySequence(type);
 
     public static bool IsAwaitable(ClosedType type) =>

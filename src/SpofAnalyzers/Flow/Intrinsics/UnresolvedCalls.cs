@@ -29,6 +29,49 @@ internal static class UnresolvedCalls
         }
     }
 
+    /// <summary>Records the use of an indexer, property or method group of a service whose class is missing.</summary>
+    public static void RecordReadIfUnresolved(EvaluatedCall read, CallScope scope)
+    {
+        if (
+            read.Receiver is Instance { IsPinned: true, Type.IsMissing: true }
+            && !scope.IsStartup
+            && MayBelongToRemotePackage(read, scope)
+        )
+        {
+            scope.AddPackageCall(DescribeMissingMethod(read), UnresolvedTarget.PackageHelper);
+        }
+    }
+
+    /// <summary>Records a filter or middleware whose class is missing, unless its file lacks only local packages.</summary>
+    public static void RecordFilterIfUnresolved(ClosedType type, SyntaxNode registration, CallScope scope)
+    {
+        var models = scope.Graph.Framework.Models;
+        if (
+            type.IsMissing
+            && !MissingImports.Find(scope.Graph.Program.GetModel(registration.SyntaxTree)).All(models.IsLocalPackage)
+        )
+        {
+            var reason = $"'{type.Name}' belongs to a package that was not found, and may run for each request";
+            (scope with { Location = registration }).AddPackageCall(reason, UnresolvedTarget.PackageSetup);
+        }
+    }
+
+    /// <summary>Returns the scope of a library's callbacks. A missing package may catch their exceptions, as a policy does.</summary>
+    public static CallScope CreateCallbackScope(EvaluatedCall call, CallScope scope)
+    {
+        var inner = scope.WithCallbackMode();
+        if (call is not { IsBound: false, Callback: not null } || scope.IsStartup || !IsOnMissingType(call, scope))
+        {
+            return inner;
+        }
+
+        // The rules of a validator belong to the package of its base class.
+        var baseClass = FindMissingType((scope.Node.Context?.This as Instance)?.Type);
+        return MayBelongToRemotePackage(call, scope) && !scope.Graph.Framework.Models.IsLocalService(baseClass?.Name)
+            ? inner.WithMaxStrength(CallDependencyStrength.Unknown, DescribeMissingMethod(call))
+            : inner;
+    }
+
     public static void RecordSetupIfUnresolved(EvaluatedCall call, CallScope scope)
     {
         if (call is not { IsBound: false, ReceiverType.Name: var receiver })

@@ -70,6 +70,10 @@ internal sealed record RuleFinding(
     /// <summary>Returns a copy with the given <see cref="Caveat"/>, or this finding if the caveat does not apply.</summary>
     public RuleFinding WithCaveat(string caveat, bool applies = true) => applies ? this with { Caveat = caveat } : this;
 
+    /// <summary>Returns a copy with the given <see cref="Protection"/>, or this finding if there is none.</summary>
+    public RuleFinding WithProtection(Location? call) =>
+        call is null ? this : this with { DependsOnDeployment = true, Protection = call };
+
     /// <summary>Returns a copy with the given additional locations.</summary>
     public RuleFinding WithAdditionalLocations(params Location[] locations) =>
         this with

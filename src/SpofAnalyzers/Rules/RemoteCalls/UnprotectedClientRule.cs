@@ -180,11 +180,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         where call is not null && !RepeatsEarlierClient(client, call, context, cancellationToken)
         let finding = AnalyzeCall(client, call, context, cancellationToken)
         where finding is not null
-        select finding with
-        {
-            DependsOnDeployment = handler is not null,
-            Protection = handler,
-        };
+        select finding.WithProtection(handler);
 
     /// <summary>Returns the only resilience handler of a client, if a branch adds it after the registration.</summary>
     private static Location? FindConditionalHandler(ClientFact client, CancellationToken cancellationToken)

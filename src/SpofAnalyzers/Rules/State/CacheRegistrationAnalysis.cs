@@ -33,23 +33,22 @@ internal static class CacheRegistrationAnalysis
         "AddMvc",
     ];
 
-    /// <summary>
-    /// Returns true if the program registers another cache or session store, or a restored package may. The order of
-    /// registrations does not matter.
-    /// </summary>
-    public static bool MayHaveSharedCache(FactContext context, CancellationToken cancellationToken)
-    {
-        var files = context
-            .Trees.Union(context.Sources.ReferencedCompilations.SelectMany(library => library.SyntaxTrees))
-            .ToList();
-        return files.Exists(file =>
-                Array.Exists(StoreInterfaceNames, name => IsImplementedOrRegistered(name, file, cancellationToken))
-            )
-            || files
+    /// <summary>Returns true if the program implements or registers a cache or session store, or a restored package may.</summary>
+    public static bool MayHaveCustomCache(FactContext context, CancellationToken cancellationToken) =>
+        GetFiles(context)
+            .Any(file => Array.Exists(StoreInterfaceNames, name => IsImplementedOrRegistered(name, file, cancellationToken)))
+        || HostSetupMethods.Get(context).MayConfigureInReference(["Caching", "Cache"], [], cancellationToken);
+
+    /// <summary>Returns the calls that may add a library's cache in production. The order of registrations does not matter.</summary>
+    public static List<SyntaxNode> FindSharedCaches(FactContext context, CancellationToken cancellationToken) =>
+        [
+            .. GetFiles(context)
                 .SelectMany(file => FindSharedCacheCalls(file, context, cancellationToken))
-                .Any(call => SetupCalls.MayRun(call, context, cancellationToken))
-            || HostSetupMethods.Get(context).MayConfigureInReference(["Caching", "Cache"], [], cancellationToken);
-    }
+                .Where(call => SetupCalls.MayRun(call, context, cancellationToken)),
+        ];
+
+    private static IEnumerable<SyntaxTree> GetFiles(FactContext context) =>
+        context.Trees.Union(context.Sources.ReferencedCompilations.SelectMany(library => library.SyntaxTrees));
 
     /// <summary>Returns the calls that add a library's cache. For the program's own methods, their bodies decide.</summary>
     private static IEnumerable<SyntaxNode> FindSharedCacheCalls(

@@ -15,7 +15,7 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
         RuleIds.CriticalState,
         DiagnosticSeverity.Warning,
         "Singleton or static member holds critical state",
-        "'{0}' holds {1}. {2}. {3}.",
+        "'{0}' keeps {1} in memory, so {2}. {3}.",
         "State in process memory is lost on restart and is not shared with other replicas. Store it in a database, a distributed cache or a broker."
     );
 
@@ -26,28 +26,34 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
             return null;
         }
 
+        var finding = DescribeState(fact, context);
+        return finding.FormatMessage().EndsWith(finding.Arguments.Last() + ".", StringComparison.Ordinal)
+            ? finding
+            : DescribeState(fact with { Writer = RemoveClassName(fact.Writer), Reader = RemoveClassName(fact.Reader) }, context);
+    }
+
+    /// <summary>Shortens the name of a method, so that the message has room for its action. A route is kept whole.</summary>
+    private static string RemoveClassName(string entry) =>
+        entry.Contains("/") ? entry : entry.Substring(entry.LastIndexOf('.') + 1);
+
+    private RuleFinding DescribeState(StateFact fact, FactContext context)
+    {
         if (fact.Evidence.IsLive)
         {
             return CreateBackplaneFinding(fact);
         }
 
-        var consequence = $"Another or restarted replica {fact.Evidence.MissEffect ?? "misses it"}";
+        var consequence = $"{fact.Reader} {fact.Evidence.MissEffect ?? "misses it"} on another or restarted replica";
         var hasSharedCache = fact.Memory.Shape == StateShape.Map && HasSharedCache(context);
-        return CreateStateFinding(
-                fact,
-                FixText,
-                $"the only copy of what {fact.Writer} writes for {fact.Reader}",
-                consequence,
-                "Use a shared store"
-            )
+        return CreateStateFinding(fact, FixText, $"what {fact.Writer} writes", consequence, "Use a shared store")
             .WithProperty("hasSharedCache", hasSharedCache ? "true" : null);
     }
 
     private RuleFinding CreateBackplaneFinding(StateFact fact)
     {
-        var content = $"connections or callbacks of {fact.Writer} for {fact.Reader}";
-
-        var finding = CreateStateFinding(fact, BackplaneFixText, content, "Other replicas cannot reach them", "Add a backplane")
+        var content = $"connections or callbacks of {fact.Writer}";
+        var consequence = $"{fact.Reader} cannot reach them from another replica";
+        var finding = CreateStateFinding(fact, BackplaneFixText, content, consequence, "Add a backplane")
             .WithProperty("isLive", "true");
         return fact.Evidence.IsCertain ? finding.WithMultiReplicaImpact("each reaches only its own") : finding;
     }

@@ -52,7 +52,14 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
         }
 
         // An application with sessions is reported at 'AddSession', and one without them at 'AddDistributedMemoryCache'.
-        if (isAddSessionCall != usesSessions || CacheRegistrationAnalysis.MayHaveSharedCache(context, cancellationToken))
+        if (isAddSessionCall != usesSessions || CacheRegistrationAnalysis.MayHaveCustomCache(context, cancellationToken))
+        {
+            return null;
+        }
+
+        var sharedCaches = CacheRegistrationAnalysis.FindSharedCaches(context, cancellationToken);
+        var optionalCache = isAddSessionCall ? SetupCalls.FindOptional(sharedCaches) : null;
+        if (sharedCaches.Count > 0 && optionalCache is null)
         {
             return null;
         }
@@ -69,7 +76,11 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
                 : cacheFinding;
         }
 
-        if (CacheRegistrationAnalysis.FindMemoryCacheRegistration(context, cancellationToken) is not { } memoryCacheCall)
+        // A memory cache in a branch is reported there.
+        if (
+            CacheRegistrationAnalysis.FindMemoryCacheRegistration(context, cancellationToken) is not { } memoryCacheCall
+            || (optionalCache is not null && RegistrationConditions.IsConditional(memoryCacheCall.Syntax))
+        )
         {
             return null;
         }
@@ -77,7 +88,8 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
         return CreateInMemoryCacheFinding(call, "sessions", $" (via '{memoryCacheCall.TargetMethod.Name}')")
             .WithAdditionalLocations([memoryCacheCall.GetNameLocation()])
             .WithCaveat("a package that was not restored may register a shared cache", callsMissingPackage)
-            .WithCaveat("no code is known to use the session", IsSessionUnused(context, cancellationToken));
+            .WithCaveat("no code is known to use the session", IsSessionUnused(context, cancellationToken))
+            .WithProtection(optionalCache);
     }
 
     private RuleFinding CreateConditionalCacheFinding(IInvocationOperation call, bool hasSession)

@@ -12,6 +12,8 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
     private const string ShareKeysAdvice =
         "Call PersistKeysToDbContext (package Microsoft.AspNetCore.DataProtection.EntityFrameworkCore)";
 
+    private const string OtherBranchCaveat = "production may take another branch";
+
     private const string SharedVolumeCaveat = "the files may be on a shared volume";
 
     private const string FixText =
@@ -44,13 +46,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
         ("AddAntiforgery", "AntiforgeryServiceCollectionExtensions"),
     ];
 
-    private static readonly string[] TokenIssuingMethodNames =
-    [
-        "AddIdentityApiEndpoints",
-        "AddBearerToken",
-        "AddDefaultTokenProviders",
-        "AddIdentityServer",
-    ];
+    private static readonly string[] SignInTokenMethodNames = ["AddIdentityApiEndpoints", "AddBearerToken", "AddIdentityServer"];
 
     /// <summary>The IdentityServer and OpenIddict methods that make each instance generate its own token keys.</summary>
     private static readonly string[] PerInstanceTokenKeyMethodNames =
@@ -143,11 +139,24 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
             return MayRunInProduction(call) ? AnalyzeKeyStorageCall(call, context, cancellationToken) : null;
         }
 
+        return CookieIssuingMethods.Contains((name, type)) && !DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            ? AnalyzeDefaultKeys(call, context, cancellationToken)
+            : null;
+    }
+
+    private RuleFinding? AnalyzeDefaultKeys(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    {
+        var storage = FindKeyStorageCalls(context, cancellationToken).ToList();
+        if (IsAlternativeToKeyStorage(call, storage))
+        {
+            return CreateDefaultKeysFinding(call, OtherBranchCaveat);
+        }
+
+        var optionalStorage = SetupCalls.FindOptional(storage);
         if (
-            !CookieIssuingMethods.Contains((name, type))
-            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            (storage.Count > 0 && optionalStorage is null)
             || !IsPrimaryCookieIssuingCall(call, context, cancellationToken)
-            || IsKeyStorageConfigured(context, cancellationToken)
+            || HasOtherKeyStorage(context, cancellationToken)
             || IsDecidedByHost(context, cancellationToken)
         )
         {
@@ -156,14 +165,23 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
 
         // The program that references a library may configure the keys.
         var isCertain = !context.Options.IsServerLibrary && AreKeysUsed(context, cancellationToken);
-        return CreateKeyStorageFinding(
-                call,
-                "uses machine-local keys. Other replicas reject its cookies. " + ShareKeysAdvice,
-                isCertain ? null : "no feature of a program is known to use these keys"
-            )
+        return CreateDefaultKeysFinding(call, isCertain ? null : "no feature of a program is known to use these keys")
             .WithCaveat("no sign-in is known to use these keys", isCertain && !HasSignIn(context, cancellationToken))
-            .WithProperty(DefaultKeysPropertyKey, "true");
+            .WithProtection(optionalStorage);
     }
+
+    private RuleFinding CreateDefaultKeysFinding(IInvocationOperation call, string? caveat) =>
+        CreateKeyStorageFinding(call, "uses machine-local keys. Other replicas reject its cookies. " + ShareKeysAdvice, caveat)
+            .WithProperty(DefaultKeysPropertyKey, "true");
+
+    /// <summary>Returns true for <c>AddDataProtection</c> in a branch that excludes all calls that store the keys.</summary>
+    private static bool IsAlternativeToKeyStorage(IInvocationOperation call, List<SyntaxNode> storage) =>
+        call.TargetMethod.Name == "AddDataProtection"
+        && MayRunInProduction(call)
+        && storage.Count > 0
+        && storage.TrueForAll(other =>
+            BranchAnalysis.AreMutuallyExclusive(other, call.Syntax) || BranchAnalysis.AreMutuallyExclusive(call.Syntax, other)
+        );
 
     private RuleFinding? AnalyzeKeyStorageCall(
         IInvocationOperation call,
@@ -254,13 +272,14 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
                 );
     }
 
-    private static bool IsKeyStorageConfigured(FactContext context, CancellationToken cancellationToken)
+    /// <summary>Returns true if the default keys are replaced without a <c>PersistKeysTo…</c> call in the source.</summary>
+    private static bool HasOtherKeyStorage(FactContext context, CancellationToken cancellationToken)
     {
         if (
-            HasPersistentKeyStorage(context, cancellationToken)
+            HasCustomRepository(context, cancellationToken)
             || CallSearch
                 .FindCallsByName("UseEphemeralDataProtectionProvider", context, cancellationToken)
-                .Any(MayRunInProduction)
+                .Any(call => MayRunInProduction(call) && !RegistrationConditions.IsConditional(call.Syntax))
         )
         {
             return true;
@@ -281,11 +300,11 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
             .IsUsedInReference("PersistKeysTo", ["IXmlRepository", "KeyManagementOptions"], cancellationToken);
     }
 
-    /// <summary>Returns true if the keys protect the cookies or tokens of users. Otherwise, their loss only voids open forms.</summary>
+    /// <summary>Returns true if the keys protect the cookies or tokens of users. Otherwise, their loss only voids forms and links.</summary>
     private static bool HasSignIn(FactContext context, CancellationToken cancellationToken) =>
         CookieSignInMethods
             .All.Select(method => method.Name)
-            .Concat(TokenIssuingMethodNames)
+            .Concat(SignInTokenMethodNames)
             .SelectMany(name => CallSearch.FindCallsInProgram(name, context, cancellationToken))
             .Any(MayRunInProduction);
 
@@ -328,18 +347,21 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
     }
 
     /// <summary>Returns true if the code persists the keys somewhere, possibly in another branch.</summary>
-    private static bool HasPersistentKeyStorage(FactContext context, CancellationToken cancellationToken)
-    {
-        var calls =
-            from tree in context.Trees
-            let names = SyntaxNameIndex.Get(tree, cancellationToken)
-            from name in names.CallNames
-            where name.StartsWith("PersistKeysTo", StringComparison.Ordinal)
-            from call in names.GetCalls(name)
-            select call;
-        return calls.Any(call => SetupCalls.MayRun(call, context, cancellationToken))
-            || CallSearch.ContainsAnyIdentifier(context, cancellationToken, "XmlRepository", "IXmlRepository");
-    }
+    private static bool HasPersistentKeyStorage(FactContext context, CancellationToken cancellationToken) =>
+        FindKeyStorageCalls(context, cancellationToken).Any() || HasCustomRepository(context, cancellationToken);
+
+    private static bool HasCustomRepository(FactContext context, CancellationToken cancellationToken) =>
+        CallSearch.ContainsAnyIdentifier(context, cancellationToken, "XmlRepository", "IXmlRepository");
+
+    /// <summary>Returns the <c>PersistKeysTo…</c> calls that may run in production, including those of missing packages.</summary>
+    private static IEnumerable<SyntaxNode> FindKeyStorageCalls(FactContext context, CancellationToken cancellationToken) =>
+        from tree in context.Trees
+        let names = SyntaxNameIndex.Get(tree, cancellationToken)
+        from name in names.CallNames
+        where name.StartsWith("PersistKeysTo", StringComparison.Ordinal)
+        from call in names.GetCalls(name)
+        where SetupCalls.MayRun(call, context, cancellationToken)
+        select call;
 
     private static bool MayRunInProduction(IOperation call) =>
         !DevelopmentOnlyCode.IsDevelopmentOnly(call) && !RegistrationConditions.IsInNonProductionBranch(call.Syntax);
@@ -379,7 +401,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
             return CreateTokenKeyFinding(
                 call,
                 "creates a token key per instance. Other replicas reject its tokens, and replacing it signs users out. Give all replicas the same certificate",
-                RegistrationConditions.IsConditional(call.Syntax) ? "production may take another branch" : null
+                RegistrationConditions.IsConditional(call.Syntax) ? OtherBranchCaveat : null
             );
         }
 

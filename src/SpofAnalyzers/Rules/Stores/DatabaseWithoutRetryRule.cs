@@ -102,7 +102,7 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
 
     /// <summary>
     /// Analyzes a provider call that does not compile because its package is not restored. Its options cannot be analyzed, so it is
-    /// reported only if no code in the project sets an execution strategy.
+    /// reported only if no execution strategy in the project can belong to it.
     /// </summary>
     private RuleFinding? AnalyzeUnboundCall(
         IOperation operation,
@@ -133,7 +133,7 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
         var api = context.Options.Models.GetMethodModels(method)[0];
         if (
             !nameMatcher.IsLibraryReferenced(api.Library.Packages, api.Library.Namespaces, call)
-            || CompilationIdentifiers.Get(context).ContainsAny(ExecutionStrategyFinder.StrategyMethodNames, cancellationToken)
+            || ExecutionStrategyFinder.MayHaveStrategy(call, context, cancellationToken)
         )
         {
             return null;
@@ -184,6 +184,12 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
         var finding = hasHostList
             ? CreateHostListFinding(call, contextName, server)
             : AnalyzeMissingRetry(call, contextName, server, strategyCalls!, context, cancellationToken);
+        var optional = SetupCalls.FindOptional([.. strategyCalls.Select(retry => retry!.Syntax)]);
+        if (finding is null && optional is not null && !RegistrationConditions.IsConditional(call.Syntax))
+        {
+            finding = AnalyzeMissingRetry(call, contextName, server, [], context, cancellationToken)?.WithProtection(optional);
+        }
+
         finding = finding?.WithAdditionalLocations([.. strategyCalls.Select(retry => retry!.Syntax.GetLocation())]);
         var isMinor =
             DefaultAddressGuards.RunsOnlyIfUnset(call)

@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Finds the execution strategy in the provider options of an EF Core context.</summary>
 internal static class ExecutionStrategyFinder
 {
-    public static string[] StrategyMethodNames { get; } = ["EnableRetryOnFailure", "ExecutionStrategy"];
+    private static readonly string[] StrategyMethodNames = ["EnableRetryOnFailure", "ExecutionStrategy"];
 
     /// <summary>
     /// Returns the calls that enable retries or set a strategy, in the provider options or in helpers that they call.
@@ -38,7 +38,7 @@ internal static class ExecutionStrategyFinder
             return [null];
         }
 
-        return calls.Where(c => SetsStrategy(c) && !DevelopmentOnlyCode.IsDevelopmentOnly(c));
+        return calls.Where(c => SetsStrategy(c) && !HasNoRetries(c) && !DevelopmentOnlyCode.IsDevelopmentOnly(c));
     }
 
     /// <summary>
@@ -77,6 +77,28 @@ internal static class ExecutionStrategyFinder
             return strategy.GetRootOperation().Syntax == call.GetRootOperation().Syntax;
         }
     }
+
+    /// <summary>Returns true if the project mentions a strategy anywhere but in another call that selects a provider.</summary>
+    public static bool MayHaveStrategy(
+        InvocationExpressionSyntax provider,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var mentions =
+            from name in StrategyMethodNames
+            from tree in context.Trees
+            from mention in IdentifierSearch.FindIdentifiers(name, tree, cancellationToken)
+            select mention;
+        return mentions.Any(mention => provider.Contains(mention) || !mention.Ancestors().Any(HasOwnConnection));
+
+        bool HasOwnConnection(SyntaxNode node) =>
+            node is ArgumentListSyntax { Parent: InvocationExpressionSyntax call, Arguments.Count: > 1 }
+            && context.Options.Models.DbContextProviderMethods.Contains(SyntaxNameIndex.GetSimpleName(call) ?? "");
+    }
+
+    private static bool HasNoRetries(IInvocationOperation strategy) =>
+        strategy.Arguments.FindArgument("maxRetryCount")?.ConstantValue.Value is 0;
 
     private static bool SetsStrategy(IInvocationOperation call) => StrategyMethodNames.Contains(call.TargetMethod.Name);
 

@@ -41,7 +41,8 @@ internal sealed class LocalDatabaseFileRule() : OperationRule(Rule)
         }
 
         var isInMemory = address.IsPassedThroughBuilder && SelectsMemoryMode(operation);
-        if (isInMemory || HasAlternativeProvider(operation, context.Options.Models, cancellationToken))
+        var isAlternative = HasAlternativeProvider(operation, context.Options.Models, cancellationToken);
+        if (isInMemory || (isAlternative && !(isEmbedded && RegistrationConditions.IsConditional(operation.Syntax))))
         {
             return null;
         }
@@ -52,19 +53,19 @@ internal sealed class LocalDatabaseFileRule() : OperationRule(Rule)
         var displayName = name == Server.SqlServer.Name ? "The service" : name;
         var use = ConnectionStringRuleEvaluator.CreateConnectionUse(driver, displayName, address, [], context);
         var finding = ConnectionStringRuleEvaluator.Evaluate(Rule, operation.GetNameLocation(), use, address, context);
-        if (
+        if (isAlternative)
+        {
+            // Only a deployment shows which provider runs.
+            finding = CreateEmbeddedFinding(operation, displayName, address) with { DependsOnDeployment = true };
+        }
+        else if (
             isEmbedded
             && operation is IInvocationOperation
             && !ConnectionValues.GetKnownConnectionStrings(address, context).Any()
         )
         {
             // An embedded provider always stores the data locally, even if the connection string is unknown.
-            finding = CreateFinding(operation.GetNameLocation(), LocalDatabaseFileCheck.Fix, displayName, "a local database file")
-                .WithProperty("dependencyKind", "database")
-                .WithProperty("configKey", address.Key) with
-            {
-                Connection = finding?.Connection,
-            };
+            finding = CreateEmbeddedFinding(operation, displayName, address) with { Connection = finding?.Connection };
         }
 
         var files = ConnectionValues
@@ -76,6 +77,11 @@ internal sealed class LocalDatabaseFileRule() : OperationRule(Rule)
         var path = files is [{ } only] ? only : "";
         return finding?.WithProperty("clientName", name).WithMultiReplicaImpact("each has its own database file", path);
     }
+
+    private RuleFinding CreateEmbeddedFinding(IOperation operation, string displayName, AddressFact address) =>
+        CreateFinding(operation.GetNameLocation(), LocalDatabaseFileCheck.Fix, displayName, "a local database file")
+            .WithProperty("dependencyKind", "database")
+            .WithProperty("configKey", address.Key);
 
     private static (AddressFact Address, bool IsEmbedded)? FindDatabaseAddress(
         IOperation operation,
