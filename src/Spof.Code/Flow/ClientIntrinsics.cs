@@ -534,9 +534,16 @@ internal sealed class ClientIntrinsics : IIntrinsic
             );
         }
 
+        // The flag has no value if its package is missing.
+        var unboundFlags = call
+            .Arguments.Select(argument => argument.Operation)
+            .OfType<IInvalidOperation>()
+            .Select(flag => flag.Syntax.GetLastToken().ValueText);
         var isFireAndForget = call
             .ArgumentValues.OfType<EnumMember>()
-            .Any(flag => GetLibraries(connection, models).Any(library => library.FireAndForgetFlags.Contains(flag.Name)));
+            .Select(flag => flag.Name)
+            .Concat(unboundFlags)
+            .Any(flag => GetLibraries(connection, models).Any(library => library.FireAndForgetFlags.Contains(flag)));
         return isFireAndForget ? scope.WithMaxStrength(CallDependencyStrength.Soft, ExceptionFlow.NotAwaitedReason) : scope;
     }
 

@@ -155,13 +155,18 @@ public sealed class RoutesReport
     /// <summary>Returns a row per route, or per backend for a gateway, and one row for all startup dependencies.</summary>
     private IEnumerable<(string Name, string[] Lines)> GetRouteRows(ResolvedService service)
     {
-        var unresolved = service
-            .Programs.SelectMany(program => _calls[program])
+        var calls = service.Programs.SelectMany(program => _calls[program]).ToList();
+        var unresolved = calls
             .Where(row => row.Dependency == EntryDependencyRow.UnresolvedDependency)
             .ToLookup(row => row.Entry, row => row.Reason);
-        var oneTimeCalls = service
-            .Programs.SelectMany(program => _calls[program])
-            .Where(row => row.Strength == "start")
+        var startupDependencies = calls
+            .Where(row => row is { Kind: EntryKind.Startup, Strength: "hard" })
+            .Select(row => row.Dependency)
+            .ToHashSet();
+
+        // The graph shows these calls only as a dependency of startup.
+        var startupCalls = calls
+            .Where(row => row.Strength == "start" || (row.Strength == "soft" && startupDependencies.Contains(row.Dependency)))
             .ToLookup(row => row.Entry);
         var routes = service.Service.Routes.Zip(service.Dependencies, (route, dependencies) =>
             (Route: route, Dependencies: dependencies)
@@ -180,9 +185,9 @@ public sealed class RoutesReport
                     Phrases.FormatList(group.Select(r => r.Route.Name), maxNames)
                 );
             var lines = DescribeDependencies(group.First().Dependencies);
-            if (lines is [NoDependenciesText] && oneTimeCalls.Contains(name))
+            if (lines is [NoDependenciesText] && startupCalls.Contains(name))
             {
-                lines = DescribeCalls(oneTimeCalls[name]);
+                lines = DescribeCalls(startupCalls[name]);
             }
 
             if (lines is [NoDependenciesText] && service.Programs.Length == 0)

@@ -280,6 +280,18 @@ internal sealed class CallDispatcher(CallGraph graph)
         // The object does not have the member. Either it cannot be the receiver (a cast in the code rules it out), or the
         // member belongs to a base class from a library.
         var isExcluded = call.DeclaringType is { IsSource: true } && target.Method is null && instance.Connection is null;
+        if (
+            isExcluded
+            && !type.IsConcrete
+            && !scope.IsStartup
+            && graph.Program.MayBind is null
+            && !graph.Types.GetImplementations(type).Any()
+        )
+        {
+            // A package or a generated proxy implements it.
+            scope.AddPackageCall($"no class in the scanned source implements '{type.Name}'", UnresolvedTarget.PackageHelper);
+        }
+
         return isExcluded ? Value.Unknown : LibraryCalls.Evaluate(call, scope);
     }
 

@@ -36,6 +36,23 @@ public sealed class RoutesTests : IDisposable
         ShopFixture.RunAsync(["routes", "--path", _shop.Folder, .. args]);
 
     [Fact]
+    public async Task An_optional_call_to_a_server_that_startup_requires_is_listed()
+    {
+        _shop.Write(
+            "src/Program.cs",
+            """
+            var app = WebApplication.Create();
+            var bills = NpgsqlDataSource.Create("Host=bills");
+            bills.OpenConnection();
+            app.MapGet("/bills", () => { try { bills.OpenConnection(); } catch { } });
+            app.Run();
+            """
+        );
+
+        Assert.DoesNotContain("no remote dependencies", (await RunRoutesAsync()).Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_service_without_code_is_not_said_to_have_no_dependencies()
     {
         using var folder = new Joins.SmallSystem()

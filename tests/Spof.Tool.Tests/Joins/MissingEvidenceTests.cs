@@ -477,6 +477,47 @@ public sealed class MissingEvidenceTests
         Assert.Equal(isUnknown, !(await GetRootRouteAsync(system)).Unknowns.IsEmpty);
     }
 
+    [Theory]
+    [InlineData("ledger:7000", true)]
+    [InlineData("euro", false)]
+    public async Task A_property_of_a_missing_client_with_an_address_is_unknown(string argument, bool isUnknown)
+    {
+        var system = new SmallSystem()
+            .AddProgram("desk", $"""var ledger = Ledger.Open("{argument}");""", """app.MapGet("/", () => ledger.IsOpen);""")
+            .AddUsings("desk", "Acme");
+
+        Assert.Equal(isUnknown, !(await GetRootRouteAsync(system)).Unknowns.IsEmpty);
+    }
+
+    [Theory]
+    [InlineData("store.SaveAsync()", "", true)]
+    [InlineData("store.Rows.Count()", "", true)]
+    [InlineData(
+        "store.SaveAsync()",
+        "class Store : IStore { public IQueryable<int> Rows => null; public async Task SaveAsync() { } }",
+        false
+    )]
+    public async Task An_interface_without_a_class_in_the_source_is_unknown(string call, string implementation, bool isUnknown)
+    {
+        var types = "interface IStore { IQueryable<int> Rows { get; } Task SaveAsync(); }" + implementation;
+        var system = new SmallSystem().AddProgram("desk", "", $"""app.MapGet("/", (IStore store) => {call});""", types);
+
+        Assert.Equal(isUnknown, !(await GetRootRouteAsync(system)).Unknowns.IsEmpty);
+    }
+
+    [Theory]
+    [InlineData("FireAndForget", DependencyStrength.Soft)]
+    [InlineData("None", DependencyStrength.Hard)]
+    public async Task The_flag_of_a_missing_client_package_still_counts(string flag, DependencyStrength expected)
+    {
+        const string Setup = """builder.Services.AddSingleton<IConnectionMultiplexer>(ConnectionMultiplexer.Connect("cache"));""";
+        var route =
+            $"""app.MapGet("/", async (IConnectionMultiplexer r) => await r.GetDatabase().KeyDeleteAsync("a", CommandFlags.{flag}));""";
+        var system = new SmallSystem().AddProgram("desk", Setup, route).AddUsings("desk", "StackExchange.Redis");
+
+        Assert.Equal(expected, Assert.Single((await GetRootRouteAsync(system)).Needs).Level);
+    }
+
     [Fact]
     public async Task A_stream_of_a_missing_package_is_not_optional()
     {
@@ -539,6 +580,7 @@ public sealed class MissingEvidenceTests
 
     [Theory]
     [InlineData("Guard.Create().RunAsync", DependencyStrength.Unknown)]
+    [InlineData("Guard.Create().ExecuteAsync", DependencyStrength.Unknown)]
     [InlineData("Task.Run", DependencyStrength.Hard)]
     public async Task A_missing_package_may_handle_the_failure_of_its_callback(string method, DependencyStrength expected)
     {

@@ -182,20 +182,31 @@ public sealed class OptionalProtectionTests
     }
 
     [Theory]
-    [InlineData("""db.UseNpgsql("Host=design", sql => sql.EnableRetryOnFailure())""", FindingLevel.Warning)]
-    [InlineData("db.UseNpgsql(sql => sql.EnableRetryOnFailure())", null)]
-    public async Task The_retries_of_another_connection_do_not_count_in_unresolved_code(string other, FindingLevel? expected)
+    [InlineData(": IDesignTimeDbContextFactory<Db>", FindingLevel.Warning)]
+    [InlineData("", null)]
+    public async Task Design_time_retries_do_not_count_for_an_unresolved_provider(string baseType, FindingLevel? expected)
     {
+        var types = $$"""
+            class Db : DbContext;
+            class Factory {{baseType}}
+            {
+                public Db CreateDbContext(string[] args)
+                {
+                    new DbContextOptionsBuilder().UseNpgsql("Host=db", sql => sql.EnableRetryOnFailure());
+                    return new();
+                }
+            }
+            """;
         var system = new SmallSystem()
             .AddProgram(
                 "desk",
                 "builder.Services.AddDbContext<Db>(db => db.UseNpgsql(Missing.Text, sql => sql.CommandTimeout(5)));",
                 """app.MapPost("/", (Db db) => db.SaveChangesAsync());""",
-                $"class Db : DbContext {{ static void Configure(DbContextOptionsBuilder db) => {other}; }}",
+                types,
                 "Npgsql.EntityFrameworkCore.PostgreSQL",
                 "Acme"
             )
-            .AddUsings("desk", "Microsoft.EntityFrameworkCore");
+            .AddUsings("desk", "Microsoft.EntityFrameworkCore", "Microsoft.EntityFrameworkCore.Design");
 
         var findings = (await system.ScanAsync()).Findings.Where(finding => finding.RuleId == "SPOF2003");
 

@@ -34,7 +34,7 @@ internal sealed class ResilienceIntrinsics : IIntrinsic
             var inner = CanHandleFailure(call, scope)
                 ? scope.WithMaxStrength(CallDependencyStrength.Unknown, "a Polly fallback may handle the failure")
                 : scope;
-            return LibraryCalls.InvokeCallbacks(call, inner.WithCallbackMode());
+            return LibraryCalls.InvokeCallbacks(call, UnresolvedCalls.CreateCallbackScope(call, inner));
         }
 
         if (call.Callback is not null && call.Name.StartsWith("GetOr", StringComparison.Ordinal))

@@ -29,14 +29,16 @@ internal static class UnresolvedCalls
         }
     }
 
-    /// <summary>Records the use of an indexer, property or method group of a service whose class is missing.</summary>
+    /// <summary>Records the use of an indexer, property or method group of a service or client whose class is missing.</summary>
     public static void RecordReadIfUnresolved(EvaluatedCall read, CallScope scope)
     {
-        if (
-            read.Receiver is Instance { IsPinned: true, Type.IsMissing: true }
-            && !scope.IsStartup
-            && MayBelongToRemotePackage(read, scope)
-        )
+        var mayBeClient = read.Receiver switch
+        {
+            Instance { IsPinned: true, Type.IsMissing: true } => true,
+            Instance { Origin: { IsBound: false } creation } => creation.ArgumentValues.Any(MayBeAddress),
+            _ => false,
+        };
+        if (mayBeClient && !scope.IsStartup && MayBelongToRemotePackage(read, scope))
         {
             scope.AddPackageCall(DescribeMissingMethod(read), UnresolvedTarget.PackageHelper);
         }

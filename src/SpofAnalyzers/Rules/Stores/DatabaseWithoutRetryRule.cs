@@ -102,7 +102,7 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
 
     /// <summary>
     /// Analyzes a provider call that does not compile because its package is not restored. Its options cannot be analyzed, so it is
-    /// reported only if no execution strategy in the project can belong to it.
+    /// reported only if no production code in the project sets an execution strategy.
     /// </summary>
     private RuleFinding? AnalyzeUnboundCall(
         IOperation operation,
@@ -133,7 +133,7 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
         var api = context.Options.Models.GetMethodModels(method)[0];
         if (
             !nameMatcher.IsLibraryReferenced(api.Library.Packages, api.Library.Namespaces, call)
-            || ExecutionStrategyFinder.MayHaveStrategy(call, context, cancellationToken)
+            || ExecutionStrategyFinder.MayHaveStrategy(context, cancellationToken)
         )
         {
             return null;

@@ -78,24 +78,11 @@ internal static class ExecutionStrategyFinder
         }
     }
 
-    /// <summary>Returns true if the project mentions a strategy anywhere but in another call that selects a provider.</summary>
-    public static bool MayHaveStrategy(
-        InvocationExpressionSyntax provider,
-        FactContext context,
-        CancellationToken cancellationToken
-    )
-    {
-        var mentions =
-            from name in StrategyMethodNames
-            from tree in context.Trees
-            from mention in IdentifierSearch.FindIdentifiers(name, tree, cancellationToken)
-            select mention;
-        return mentions.Any(mention => provider.Contains(mention) || !mention.Ancestors().Any(HasOwnConnection));
-
-        bool HasOwnConnection(SyntaxNode node) =>
-            node is ArgumentListSyntax { Parent: InvocationExpressionSyntax call, Arguments.Count: > 1 }
-            && context.Options.Models.DbContextProviderMethods.Contains(SyntaxNameIndex.GetSimpleName(call) ?? "");
-    }
+    /// <summary>Returns true if production code sets a strategy for any context, also in a call that does not compile.</summary>
+    public static bool MayHaveStrategy(FactContext context, CancellationToken cancellationToken) =>
+        context
+            .Trees.SelectMany(tree => StrategyMethodNames.SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls))
+            .Any(call => SetupCalls.MayRun(call, context, cancellationToken));
 
     private static bool HasNoRetries(IInvocationOperation strategy) =>
         strategy.Arguments.FindArgument("maxRetryCount")?.ConstantValue.Value is 0;
