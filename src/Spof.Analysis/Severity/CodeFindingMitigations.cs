@@ -42,10 +42,10 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
         finding.Properties.GetValueOrDefault("readsOnly") != "true"
         && witness.CallPath?.Entry.Split(' ')[0] is "POST" or "PUT" or "PATCH";
 
-    /// <summary>Returns true for the default keys of a program without a known workload, if a cloud module is missing.</summary>
+    /// <summary>Returns true for the default keys of a program without a known workload, if an Azure module is missing.</summary>
     private bool MayUnreadModuleShareKeys(CodeFinding finding) =>
         finding.Properties.ContainsKey("defaultKeys")
-        && system.Gaps.Any(gap => gap is { Subject: GapSubject.Rendering, Deploys: "Bicep" or "ARM" or "Terraform" })
+        && system.Gaps.Any(gap => gap is { Subject: GapSubject.Rendering, Deploys: "Bicep" or "ARM" })
         && !system
             .AnalyzedTargets.SelectMany(target => target.Components)
             .Where(component => component.Evidence.Any(step => step.Layer == EvidenceLayer.Manifest))

@@ -651,6 +651,20 @@ public sealed class MissingEvidenceTests
         Assert.Equal(expected, (await system.GetFindingAsync("SPOF4004"))!.Level);
     }
 
+    [Fact]
+    public async Task An_unread_resource_of_another_platform_does_not_share_the_keys()
+    {
+        const string Module = """
+            resource "aws_sqs_queue" "letters" { name = "letters" }
+            resource "cloudfoundry_app" "site" { name = "site" }
+            """;
+        var system = new SmallSystem()
+            .AddProgram("desk", "builder.Services.AddAuthentication().AddCookie();", Plain)
+            .AddFile("infra/main.tf", Module);
+
+        Assert.Equal(FindingLevel.Warning, (await system.GetFindingAsync("SPOF4004"))!.Level);
+    }
+
     [Theory]
     [InlineData("prod", "k6 run smoke.js", false)]
     [InlineData("prod", "docker compose up -d", true)]
