@@ -43,6 +43,14 @@ public sealed class TransientMemoryTests
     }
 
     [Fact]
+    public async Task The_prefix_of_a_route_group_is_shown_as_a_wildcard() =>
+        Assert.Contains(
+            "so GET */notes misses it",
+            await FindMessageAsync(Routes.Replace("app.MapGet", """app.MapGroup("/api").MapGet"""), Notes),
+            StringComparison.Ordinal
+        );
+
+    [Fact]
     public async Task Memory_that_no_request_of_a_program_writes_is_no_warning() =>
         Assert.Null(await FindMessageAsync("", Notes));
 

@@ -27,7 +27,7 @@ internal static class EntryPointNames
             )
             {
                 var verb = call.TargetMethod.Name.Substring(MapPrefix.Length).ToUpperInvariant();
-                var prefix = call.GetReceiver()?.UnwrapConversions().Type?.Name == "RouteGroupBuilder" ? "…" : "";
+                var prefix = call.GetReceiver()?.UnwrapConversions().Type?.Name == "RouteGroupBuilder" ? "*" : "";
                 return RouteNames.Redact($"{verb} {prefix}{RouteNames.Join("", pattern)}".TrimStart());
             }
         }
