@@ -25,8 +25,11 @@ internal static class ScannedSingletons
         let service = filters.OfType<GenericNameSyntax>().FirstOrDefault(name => name.Identifier.ValueText == "AssignableTo")
         let serviceName = service is null ? null : SyntaxNameIndex.GetSimpleName(service.TypeArgumentList.Arguments[0])
         from type in GetClasses(context, cancellationToken)
-        where type.AllInterfaces.Any(contract => contract.Name == (serviceName ?? contract.Name) && IsInSource(contract))
+        where serviceName is null ? type.AllInterfaces.Any(IsInSource) : IsAssignableTo(type, serviceName)
         select (type, service is not null && !filters.Exists(name => name.Identifier.ValueText == "Where"));
+
+    private static bool IsAssignableTo(INamedTypeSymbol type, string serviceName) =>
+        LibraryUsage.GetSupertypes(type).Prepend(type).Any(supertype => supertype.Name == serviceName);
 
     private static bool IsInSource(ISymbol symbol) => !symbol.DeclaringSyntaxReferences.IsEmpty;
 
