@@ -86,6 +86,7 @@ public sealed class StoredStateTests
     [InlineData("AssignableTo<INotes>()", "WithSingletonLifetime", FindingLevel.Warning)]
     [InlineData("Where(type => type.IsPublic)", "WithSingletonLifetime", FindingLevel.Note)]
     [InlineData("AssignableTo<Notes>()", "WithSingletonLifetime", FindingLevel.Warning)]
+    [InlineData("AssignableTo<INotes>().InNamespaceOf<Item>()", "WithSingletonLifetime", FindingLevel.Note)]
     [InlineData("AssignableTo<Item>()", "WithSingletonLifetime", null)]
     [InlineData("AssignableTo<INotes>()", "WithScopedLifetime", null)]
     public async Task An_assembly_scan_can_register_a_singleton(string filter, string lifetime, FindingLevel? expected)

@@ -26,7 +26,13 @@ internal static class ScannedSingletons
         let serviceName = service is null ? null : SyntaxNameIndex.GetSimpleName(service.TypeArgumentList.Arguments[0])
         from type in GetClasses(context, cancellationToken)
         where serviceName is null ? type.AllInterfaces.Any(IsInSource) : IsAssignableTo(type, serviceName)
-        select (type, service is not null && !filters.Exists(name => name.Identifier.ValueText == "Where"));
+        select (type, service is not null && !filters.Exists(IsOtherFilter));
+
+    /// <summary>Returns true for a call that is neither <c>AssignableTo</c>, an <c>As…</c> method nor a step of the scan.</summary>
+    private static bool IsOtherFilter(SimpleNameSyntax name) =>
+        SyntaxNameIndex.GetInvocation(name) is not null
+        && !name.Identifier.ValueText.StartsWith("As", StringComparison.Ordinal)
+        && !Scans.Any(scan => name.Identifier.ValueText == scan.Selection || name.Identifier.ValueText == scan.Lifetime);
 
     private static bool IsAssignableTo(INamedTypeSymbol type, string serviceName) =>
         LibraryUsage.GetSupertypes(type).Prepend(type).Any(supertype => supertype.Name == serviceName);
