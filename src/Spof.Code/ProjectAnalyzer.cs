@@ -167,10 +167,7 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
             .OrderBy(f => f.Finding.RuleId, StringComparer.Ordinal)
             .ThenBy(f => f.Finding.Evidence.FirstOrDefault()?.At)
             .ToArray();
-        var mapper = new DeploymentDependentFindingMapper(
-            [_compilation, .. context.Sources.ReferencedCompilations],
-            cancellationToken
-        );
+        var mapper = new DeploymentDependentFindingMapper(context, cancellationToken);
         var result = new ProjectRuleResult
         {
             SuppressedRuleIds =

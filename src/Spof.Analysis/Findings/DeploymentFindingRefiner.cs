@@ -171,7 +171,7 @@ internal static class DeploymentFindingRefiner
         if (deferred.IsPreventedByCode)
         {
             // The code alone gives no finding. It applies where the condition of its protection is false.
-            isActive = deferred.When is null ? null : !isActive;
+            isActive = !isActive;
             reportedFinding = isActive is null
                 ? deferred.Finding with
                 {

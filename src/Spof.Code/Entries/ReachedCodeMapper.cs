@@ -80,6 +80,7 @@ internal static class ReachedCodeMapper
         var statements = (node as CompilationUnitSyntax)?.Members.OfType<GlobalStatementSyntax>();
         var end = statements?.LastOrDefault() ?? node;
         var lines = node.SyntaxTree.GetText().Lines;
-        return new(lines.IndexOf(node.SpanStart) + 1, lines.IndexOf(end.Span.End) + 1);
+        var start = lines.GetLinePosition(node.SpanStart);
+        return new(start.Line + 1, lines.IndexOf(end.Span.End) + 1) { FirstColumn = start.Character + 1 };
     }
 }

@@ -29,6 +29,14 @@ internal sealed class DeadCode(CallGraph graph)
             && !HasRefAliases(location.SourceTree!.GetRoot());
     }
 
+    /// <summary>Returns the statements and expressions in the branches that are never taken.</summary>
+    public IEnumerable<SyntaxNode> FindAll() =>
+        from body in graph.ReachedBodies
+        from block in body.Graph.Blocks
+        where !graph.IsStepLimitExceeded && !graph.GetUsage(body).IsReached(block) && !HasRefAliases(body.Syntax)
+        from operation in block.Operations
+        select operation.Syntax;
+
     /// <summary>Returns true for code with a ref local or a ref return, because the interpreter does not follow writes through them.</summary>
     public static bool HasRefAliases(SyntaxNode code) => code.DescendantNodes().Any(node => node is RefExpressionSyntax);
 }

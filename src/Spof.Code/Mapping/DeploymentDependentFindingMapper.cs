@@ -1,8 +1,6 @@
 using System.Globalization;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Code.Entries;
-using Spof.Code.EntryPoints;
-using Spof.Libraries;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Flow;
 using SpofAnalyzers.Rules;
@@ -13,65 +11,45 @@ namespace Spof.Code.Mapping;
 /// Converts the findings that apply only in some deployments, for example with several replicas. They are decided later, when
 /// the code is matched to its infrastructure.
 /// </summary>
-/// <param name="compilations">The analyzed project, followed by the projects that it references.</param>
+/// <param name="context">The analyzed project.</param>
 /// <param name="cancellationToken">Cancels the evaluation of startup code.</param>
-internal sealed class DeploymentDependentFindingMapper(
-    IReadOnlyList<Compilation> compilations,
-    CancellationToken cancellationToken
-)
+internal sealed class DeploymentDependentFindingMapper(FactContext context, CancellationToken cancellationToken)
 {
-    private readonly Lazy<CallGraph> _startupGraph = new(() =>
-    {
-        var graph = new CallGraph(new(compilations, cancellationToken), owner => new ProgramFrameworkModel(
-            owner,
-            new([], LibraryModels.BuiltIn)
-        ));
-        StartupEvaluator.Evaluate(graph);
-        return graph;
-    });
+    private const int MaxCases = 16;
 
     /// <summary>Returns null if the finding does not depend on the deployment.</summary>
     public DeferredFinding? ToDeferredFinding(RuleFinding finding, CodeFinding mapped)
     {
-        if (finding.Protection is { } protection)
-        {
-            // A call that never runs has only the condition of the call around it.
-            var call = FindNode(protection).FirstAncestorOrSelf<InvocationExpressionSyntax>();
-            var isEvaluated = _startupGraph.Value.Log.StartupCalls.Any(evaluated => evaluated.Syntax == call);
-            var condition = isEvaluated ? FindCondition(call!) : Condition.False;
-            return condition.IsTrue
-                ? null
-                : new(mapped)
-                {
-                    When = ToSettingCondition(condition),
-                    IsPreventedByCode = true,
-                    WithSeveralInstances = finding.MultiReplicaImpact?.Consequence,
-                    SharedPath = finding.MultiReplicaImpact?.Path,
-                };
-        }
-
-        if (finding is { Connection: null, MultiReplicaImpact: null })
+        if (finding is { Protection: null, Connection: null, MultiReplicaImpact: null })
         {
             return null;
         }
 
-        var node = FindNode(finding.Location);
-        var isConditional = RegistrationConditions.IsConditional(node);
-        var setting = isConditional || node is TypeDeclarationSyntax ? FindSettingCondition(node) : null;
-
-        // If something other than a setting selects the branch, it is unknown whether the code runs.
-        var consequence = isConditional && setting is null ? null : finding.MultiReplicaImpact?.Consequence;
-        return new DeferredFinding(mapped)
+        var deferred = new DeferredFinding(mapped)
         {
-            WithSeveralInstances = consequence,
+            WithSeveralInstances = finding.MultiReplicaImpact?.Consequence,
             SharedPath = finding.MultiReplicaImpact?.Path,
-            When = setting,
+        };
+        if (finding.Protection is { } protection)
+        {
+            var at = EvidenceMapper.ToEvidence(protection.Calls[0].GetLocation())!.At;
+            return deferred with
+            {
+                Finding = mapped with { Fix = $"Make production run the call at {at.Path}:{at.Line}, which prevents this." },
+                IsPreventedByCode = true,
+                CasesByProgram = FindSafeCases(protection),
+            };
+        }
+
+        var node = finding.Location.SourceTree!.GetRoot(cancellationToken).FindNode(finding.Location.SourceSpan);
+        var isInBranch = RegistrationConditions.IsConditional(node);
+        return deferred with
+        {
+            IsInBranch = isInBranch,
+            CasesByProgram = isInBranch || node is TypeDeclarationSyntax ? FindSelectingCases(node) : [],
             Connection = CreateDeferredConnection(finding),
         };
     }
-
-    private SyntaxNode FindNode(Location location) =>
-        location.SourceTree!.GetRoot(cancellationToken).FindNode(location.SourceSpan);
 
     private static DeferredConnection? CreateDeferredConnection(RuleFinding finding)
     {
@@ -90,39 +68,42 @@ internal sealed class DeploymentDependentFindingMapper(
         );
     }
 
-    /// <summary>Returns the settings under which startup code makes a call or registers a hosted service, or null.</summary>
-    private SettingCondition? FindSettingCondition(SyntaxNode node) => ToSettingCondition(FindCondition(node));
+    /// <summary>Returns the programs that reference the project, or else the project itself.</summary>
+    private IEnumerable<(string Name, StartupConditions Startup)> GetPrograms() =>
+        context
+            .Sources.ReferencingCompilations.Prepend(context.Compilation)
+            .Where(project => project.Options.OutputKind != OutputKind.DynamicallyLinkedLibrary)
+            .DefaultIfEmpty(context.Compilation)
+            .DistinctBy(program => program.Assembly.Name)
+            .Select(program => (program.Assembly.Name, StartupConditions.Get(program, cancellationToken)));
 
-    private Condition FindCondition(SyntaxNode node)
+    /// <summary>Returns the programs in which one combination of settings selects a call or a hosted service.</summary>
+    private Dictionary<string, ImmutableArray<ConditionCase>> FindSelectingCases(SyntaxNode node) =>
+        GetPrograms()
+            .Select(program => (program.Name, Cases: ToCases(program.Startup.Find(node) ?? Condition.True, isCertain: true)))
+            .Where(program => program.Cases is [{ When: not null }])
+            .ToDictionary();
+
+    private Dictionary<string, ImmutableArray<ConditionCase>> FindSafeCases(OptionalProtection protection)
     {
-        var graph = _startupGraph.Value;
-        return FindStartupCalls(graph, node)
-            .Aggregate(Condition.False, (any, call) => any.Or(call.Condition))
-            .Assume(graph.HostCondition);
+        // If no program is known to run the registration, a framework may run it for any of them.
+        var users = GetPrograms().Where(program => program.Startup.Find(protection.Registration) is not null).ToList();
+        var cases =
+            from program in users.Count > 0 ? users : GetPrograms()
+            let isSafe = program.Startup.GetSafeCondition(protection)
+            select (
+                program.Name,
+                ToCases(isSafe.GetCertainSettings(), isCertain: true).AddRange(ToCases(isSafe, isCertain: false))
+            );
+        return cases.ToDictionary();
     }
 
-    private static SettingCondition? ToSettingCondition(Condition condition)
+    /// <summary>Returns the combinations of settings under which a condition can hold, or one unknown case if there are too many.</summary>
+    private static ImmutableArray<ConditionCase> ToCases(Condition condition, bool isCertain)
     {
-        var alternatives = condition.GetPossibleSettings().GetConjunctions().Take(2).ToList();
-        return alternatives is [var only] ? ProgramEntryPointMapper.ToModel(only) : null;
-    }
-
-    /// <summary>
-    /// Returns the calls that register a hosted service type, or the innermost calls that contain any other node.
-    /// </summary>
-    private static IEnumerable<EvaluatedCall> FindStartupCalls(CallGraph graph, SyntaxNode node)
-    {
-        if (node is TypeDeclarationSyntax type)
-        {
-            return graph
-                .Log.Find("AddHostedService")
-                .Where(call => call.TypeArguments is [var added] && added.Name == type.Identifier.ValueText);
-        }
-
-        var innermostCalls = graph
-            .Log.StartupCalls.Where(call => call.Syntax.Contains(node))
-            .GroupBy(call => call.Syntax)
-            .MinBy(group => group.Key.Span.Length);
-        return innermostCalls?.AsEnumerable() ?? [];
+        var conjunctions = condition.GetPossibleSettings().GetConjunctions().Take(MaxCases + 1).ToList();
+        return conjunctions.Count > MaxCases
+            ? [new(When: null, IsCertain: false)]
+            : [.. conjunctions.Select(terms => new ConditionCase(ProgramEntryPointMapper.ToModel(terms), isCertain))];
     }
 }

@@ -58,18 +58,31 @@ internal static class ProgramDeployments
         return pairs.ToLookup(pair => pair.id, pair => pair.dependency, StringComparer.Ordinal);
     }
 
-    private static ConfiguredFinding Configure(DeferredFinding deferred, RunningProgram program) =>
-        new(deferred, EvaluateCondition(deferred, program), FindUnseenConnectionSetting(deferred, program));
+    private static ConfiguredFinding Configure(DeferredFinding deferred, RunningProgram program)
+    {
+        var setting = FindUnseenConnectionSetting(deferred, program);
+        if (
+            program.Projects.Select(project => project.AssemblyName).FirstOrDefault(deferred.CasesByProgram.ContainsKey)
+            is not { } name
+        )
+        {
+            return new(deferred.IsInBranch ? deferred with { WithSeveralInstances = null } : deferred, IsActive: true, setting);
+        }
+
+        var results = deferred.CasesByProgram[name].Select(alternative => EvaluateCase(alternative, deferred, program));
+        return new(deferred, results.Aggregate((bool?)false, (any, result) => any | result), setting);
+    }
 
     /// <summary>Returns null if the result is unknown, as for a default that unread settings may override.</summary>
-    private static bool? EvaluateCondition(DeferredFinding deferred, RunningProgram program)
+    private static bool? EvaluateCase(ConditionCase alternative, DeferredFinding deferred, RunningProgram program)
     {
         var hasUnreadSettings = ConfiguredPrograms.HasUnreadSettings(
             program.Projects[0],
             program.Projects,
             program.Configuration
         );
-        return (deferred.When?.GetTerms() ?? []).Aggregate((bool?)true, (all, term) => all & EvaluateTerm(term));
+        bool? holdsOtherwise = alternative.IsCertain ? true : null;
+        return (alternative.When?.GetTerms() ?? []).Aggregate(holdsOtherwise, (all, term) => all & EvaluateTerm(term));
 
         bool? EvaluateTerm(SettingCondition term)
         {

@@ -16,15 +16,27 @@ public sealed record DeferredFinding(CodeFinding Finding)
     /// </summary>
     public string? SharedPath { get; init; }
 
-    /// <summary>The condition on a setting under which the code runs; null if it runs regardless of settings.</summary>
-    public SettingCondition? When { get; init; }
+    /// <summary>
+    /// The alternative settings under which the code runs, by the assembly name of each program that contains it. A program is
+    /// absent if no setting is known to decide that.
+    /// </summary>
+    public IReadOnlyDictionary<string, ImmutableArray<ConditionCase>> CasesByProgram { get; init; } =
+        new Dictionary<string, ImmutableArray<ConditionCase>>();
 
-    /// <summary>True if the code that <see cref="When"/> controls prevents the problem. A null condition is then unknown.</summary>
+    /// <summary>True if the code is in a branch. Unless a setting selects that branch, it is unknown whether it runs.</summary>
+    public bool IsInBranch { get; init; }
+
+    /// <summary>True if the code that <see cref="CasesByProgram"/> describes prevents the problem, instead of causing it.</summary>
     public bool IsPreventedByCode { get; init; }
 
     /// <summary>The connection to analyze; null if the rule is not about a connection string.</summary>
     public DeferredConnection? Connection { get; init; }
 }
+
+/// <summary>One alternative of a condition.</summary>
+/// <param name="When">The settings that it requires; null if it requires none.</param>
+/// <param name="IsCertain">False if it may also depend on something other than settings.</param>
+public sealed record ConditionCase(SettingCondition? When, bool IsCertain);
 
 /// <summary>
 /// A connection that is analyzed only after the manifests are read, because a deployment may set its connection string.

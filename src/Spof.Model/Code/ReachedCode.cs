@@ -42,7 +42,7 @@ public sealed record ReachedCode(IReadOnlyDictionary<string, ImmutableArray<Code
         RangesByPath
             .GetValueOrDefault(at.Path, [])
             .Where(range => range.First <= at.Line && at.Line <= range.Last)
-            .MinBy(range => (range.Last - range.First, range.IsDead));
+            .MinBy(range => (range.StartsAfter(at), range.Last - range.First, range.IsDead));
 }
 
 /// <summary>The lines of a method or branch.</summary>
@@ -50,6 +50,9 @@ public sealed record ReachedCode(IReadOnlyDictionary<string, ImmutableArray<Code
 /// <param name="Last">The last line, inclusive.</param>
 public sealed record CodeRange(int First, int Last)
 {
+    /// <summary>The column at which the code starts in its first line, starting at 1.</summary>
+    public int FirstColumn { get; init; }
+
     /// <summary>True if the lines never run.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsDead { get; init; }
@@ -60,4 +63,7 @@ public sealed record CodeRange(int First, int Last)
 
     /// <summary>The alternative settings under which the lines run; null if they do not depend on settings.</summary>
     public ImmutableArray<SettingCondition>? When { get; init; }
+
+    /// <summary>Returns true if the code starts later in the line of a position, as a lambda does in the line of its call.</summary>
+    public bool StartsAfter(SourcePosition at) => at.Line == First && at.Column < FirstColumn;
 }

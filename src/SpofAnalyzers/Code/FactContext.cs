@@ -84,6 +84,9 @@ internal sealed class FactContext
     /// </summary>
     public IReadOnlyCollection<string>? ReferencedPackageIds { get; init; }
 
+    /// <summary>True in the tool, which also reads the deployment. False in the compiler.</summary>
+    public bool IsScan => ReferencedPackageIds is not null;
+
     /// <summary>
     /// The major versions that the project file requests for packages that were not available in that version, so that another
     /// version was used for the analysis.

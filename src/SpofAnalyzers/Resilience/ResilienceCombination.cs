@@ -70,6 +70,7 @@ internal static class ResilienceCombination
                 && (outer.SkipsUnsafeMethods || inner.SkipsUnsafeMethods),
             IsPresentOrUnknown = outer.IsPresentOrUnknown || inner.IsPresentOrUnknown,
             Locations = inner.Locations.Count == 0 ? outer.Locations : [.. outer.Locations, .. inner.Locations],
+            OneAttemptLocations = [.. outer.OneAttemptLocations, .. inner.OneAttemptLocations],
         };
 
     /// <summary>Combines two alternatives that are chosen at run time. The result has every feature of either.</summary>
@@ -116,7 +117,12 @@ internal static class ResilienceCombination
     }
 
     public static ResilienceFact WithLocation(this ResilienceFact fact, Location location) =>
-        fact.IsPresentOrUnknown ? fact with { Locations = [location] } : fact;
+        fact switch
+        {
+            { IsPresentOrUnknown: false } => fact,
+            { MakesOneAttempt: true } => fact with { Locations = [location], OneAttemptLocations = [location] },
+            _ => fact with { Locations = [location], OneAttemptLocations = [] },
+        };
 
     private static int? CombineRetries(ResilienceFact outer, ResilienceFact inner)
     {

@@ -50,4 +50,7 @@ internal sealed record ResilienceFact
     public bool MakesOneAttempt => this is { HasRetry: false, HasHedging: false, HasFallback: false };
 
     public IReadOnlyList<Location> Locations { get; init; } = [];
+
+    /// <summary>The <see cref="Locations"/> that add no retries, hedging or fallback.</summary>
+    public IReadOnlyList<Location> OneAttemptLocations { get; init; } = [];
 }

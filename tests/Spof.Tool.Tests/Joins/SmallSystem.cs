@@ -35,6 +35,24 @@ internal sealed class SmallSystem
                 """
             );
 
+    /// <summary>Adds a library with the packages of the first program, and references it from each of the programs.</summary>
+    public SmallSystem AddLibrary(string name, string code, params string[] programs)
+    {
+        var projects = programs.Select(program => $"{program}/{program}.csproj").ToList();
+        var library = _files[projects[0]]
+            .Replace("Sdk.Web", "Sdk")
+            .Replace("<ItemGroup>", "<ItemGroup><FrameworkReference Include='Microsoft.AspNetCore.App' />");
+        foreach (var project in projects)
+        {
+            AddFile(
+                project,
+                _files[project].Replace("<ItemGroup>", $"<ItemGroup><ProjectReference Include='../{name}/{name}.csproj' />")
+            );
+        }
+
+        return AddFile($"{name}/{name}.csproj", library).AddFile($"{name}/Setup.cs", code);
+    }
+
     public SmallSystem AddUsings(string program, params string[] namespaces) =>
         AddFile($"{program}/Usings.cs", string.Concat(namespaces.Select(n => $"global using {n};\n")));
 

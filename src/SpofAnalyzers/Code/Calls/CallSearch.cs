@@ -44,6 +44,12 @@ internal static class CallSearch
     public static bool HasCallWithName(Func<string, bool> predicate, FactContext context, CancellationToken cancellationToken) =>
         context.Trees.Any(tree => SyntaxNameIndex.Get(tree, cancellationToken).CallNames.Any(predicate));
 
+    /// <summary>Returns the uses of a name in all related projects, without binding them.</summary>
+    public static IEnumerable<SyntaxNode> FindMentions(string name, FactContext context, CancellationToken cancellationToken) =>
+        context
+            .Sources.AllCompilations.SelectMany(compilation => FileWordFilter.FindFiles(compilation, name, cancellationToken))
+            .SelectMany(file => IdentifierSearch.FindIdentifiers(name, file, cancellationToken));
+
     /// <summary>Returns true if any file uses one of the names as an identifier. The check is syntactic.</summary>
     public static bool ContainsAnyIdentifier(FactContext context, CancellationToken cancellationToken, params string[] names) =>
         names.Any(name => context.Trees.Any(tree => IdentifierSearch.FindIdentifiers(name, tree, cancellationToken).Any()));

@@ -99,7 +99,14 @@ internal sealed class HostSetupMethods
         bool IsFeatureAssembly(string name) => assemblyNameParts.Any(part => name.IndexOf(part, StringComparison.Ordinal) >= 0);
     }
 
-    /// <summary>Returns true if an assembly whose setup methods run calls a method with a prefix, or uses one of the types.</summary>
+    /// <summary>Returns the files of the other projects whose setup methods run.</summary>
+    public IEnumerable<SyntaxTree> GetLibraryFiles(CancellationToken cancellationToken) =>
+        FindSetupAssemblies(_ => false, cancellationToken).SelectMany(assembly => FindSource(assembly)?.SyntaxTrees ?? []);
+
+    /// <summary>
+    /// Returns true if an assembly whose setup methods run uses one of the types, or is a package that calls a method with the
+    /// prefix. For the calls of a project, search <see cref="GetLibraryFiles"/>.
+    /// </summary>
     public bool IsUsedInReference(string methodPrefix, IReadOnlyList<string> typeNames, CancellationToken cancellationToken)
     {
         return FindSetupAssemblies(_ => false, cancellationToken)
@@ -108,10 +115,7 @@ internal sealed class HostSetupMethods
             );
 
         bool IsUsedInFile(SyntaxTree tree) =>
-            typeNames.Any(name => IdentifierSearch.FindIdentifiers(name, tree, cancellationToken).Any())
-            || SyntaxNameIndex
-                .Get(tree, cancellationToken)
-                .CallNames.Any(name => name.StartsWith(methodPrefix, StringComparison.Ordinal));
+            typeNames.Any(name => IdentifierSearch.FindIdentifiers(name, tree, cancellationToken).Any());
 
         bool IsUsedInModule(IModuleSymbol module) =>
             module.GetMetadata()?.GetMetadataReader() is { } reader

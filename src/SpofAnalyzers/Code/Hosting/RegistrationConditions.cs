@@ -5,16 +5,16 @@ internal static class RegistrationConditions
 {
     /// <summary>Returns true if a node is inside any branch, so that another arm may register something else.</summary>
     public static bool IsConditional(SyntaxNode node) =>
-        node.AncestorsAndSelf()
-            .TakeWhile(n => n is not MemberDeclarationSyntax)
-            .Any(n =>
-                n
-                    is IfStatementSyntax
-                        or ElseClauseSyntax
-                        or SwitchSectionSyntax
-                        or ConditionalExpressionSyntax
-                        or SwitchExpressionArmSyntax
-            );
+        node.AncestorsAndSelf().TakeWhile(n => n is not MemberDeclarationSyntax).Any(IsBranch);
+
+    /// <summary>Returns true for a node whose content runs only under a condition.</summary>
+    public static bool IsBranch(SyntaxNode node) =>
+        node
+            is IfStatementSyntax
+                or ElseClauseSyntax
+                or SwitchSectionSyntax
+                or ConditionalExpressionSyntax
+                or SwitchExpressionArmSyntax;
 
     /// <summary>Returns true if a node runs only when an in-memory option is selected.</summary>
     /// <remarks>Examples are <c>if (options.UseInMemory)</c> and <c>case StorageEngine.InMemory</c>.</remarks>

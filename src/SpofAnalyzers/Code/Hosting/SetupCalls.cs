@@ -19,21 +19,13 @@ internal static class SetupCalls
             return true;
         }
 
-        return new FlowSearch<SyntaxNode>([call], FindMentions).Any(node => FindExtensionMethod(node) is null) != false;
+        return new FlowSearch<SyntaxNode>([call], FindCallers).Any(node => FindExtensionMethod(node) is null) != false;
 
-        IEnumerable<SyntaxNode> FindMentions(SyntaxNode node) =>
-            FindExtensionMethod(node) is { Identifier.ValueText: var name }
-                ? context
-                    .Sources.AllCompilations.SelectMany(compilation =>
-                        FileWordFilter.FindFiles(compilation, name, cancellationToken)
-                    )
-                    .SelectMany(file => IdentifierSearch.FindIdentifiers(name, file, cancellationToken))
+        IEnumerable<SyntaxNode> FindCallers(SyntaxNode node) =>
+            FindExtensionMethod(node) is { } method
+                ? CallSearch.FindMentions(method.Identifier.ValueText, context, cancellationToken)
                 : [];
     }
-
-    /// <summary>Returns the only call that gives a protection if a branch contains it, so that a setting may turn it off.</summary>
-    public static Location? FindOptional(IReadOnlyList<SyntaxNode> calls) =>
-        calls is [var only] && RegistrationConditions.IsConditional(only) ? only.GetLocation() : null;
 
     private static MethodDeclarationSyntax? FindExtensionMethod(SyntaxNode node) =>
         node.FirstAncestorOrSelf<MethodDeclarationSyntax>() is { ParameterList.Parameters: [var first, ..] } method

@@ -26,8 +26,8 @@ internal sealed record RuleFinding(
     /// </summary>
     public bool DependsOnDeployment { get; init; }
 
-    /// <summary>A conditional setup call that prevents the problem. The finding applies only if a deployment turns it off.</summary>
-    public Location? Protection { get; init; }
+    /// <summary>Setup code that prevents the problem. The finding applies only where a program skips it.</summary>
+    public OptionalProtection? Protection { get; init; }
 
     /// <summary>What makes the finding uncertain or limits its harm, as a clause; null if nothing does.</summary>
     public string? Caveat { get; init; }
@@ -71,8 +71,8 @@ internal sealed record RuleFinding(
     public RuleFinding WithCaveat(string caveat, bool applies = true) => applies ? this with { Caveat = caveat } : this;
 
     /// <summary>Returns a copy with the given <see cref="Protection"/>, or this finding if there is none.</summary>
-    public RuleFinding WithProtection(Location? call) =>
-        call is null ? this : this with { DependsOnDeployment = true, Protection = call };
+    public RuleFinding WithProtection(OptionalProtection? protection) =>
+        protection is null ? this : this with { DependsOnDeployment = true, Protection = protection };
 
     /// <summary>Returns a copy with the given additional locations.</summary>
     public RuleFinding WithAdditionalLocations(params Location[] locations) =>

@@ -174,24 +174,31 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         CancellationToken cancellationToken
     ) =>
         from configured in clients
-        let handler = FindConditionalHandler(configured, cancellationToken)
-        let client = handler is null ? configured : configured with { Resilience = ResilienceFact.None }
+        let handlers = FindOptionalHandlers(configured, context, cancellationToken)
+        let client = handlers is null ? configured : configured with { Resilience = ResilienceFact.None }
         let call = FindUnprotectedCall(client, context, cancellationToken)
         where call is not null && !RepeatsEarlierClient(client, call, context, cancellationToken)
         let finding = AnalyzeCall(client, call, context, cancellationToken)
         where finding is not null
-        select finding.WithProtection(handler);
+        select finding.WithProtection(handlers);
 
-    /// <summary>Returns the only resilience handler of a client, if a branch adds it after the registration.</summary>
-    private static Location? FindConditionalHandler(ClientFact client, CancellationToken cancellationToken)
+    /// <summary>Returns the handlers that protect a client, if startup code may skip all of them.</summary>
+    private static OptionalProtection? FindOptionalHandlers(
+        ClientFact client,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        return client.Resilience.Locations is [var handler] && IsConditional(handler) && !IsConditional(client.Location)
-            ? handler
+        var handlers = client.Resilience.Locations.Except(client.Resilience.OneAttemptLocations).Select(FindCall).ToList();
+        return FindCall(client.ExternalRegistration ?? client.Location) is { } registration && !handlers.Contains(null)
+            ? OptionalProtection.Find(registration, handlers!, context, cancellationToken)
             : null;
 
-        bool IsConditional(Location call) =>
-            call.SourceTree is { } file
-            && RegistrationConditions.IsConditional(file.GetRoot(cancellationToken).FindNode(call.SourceSpan));
+        SyntaxNode? FindCall(Location location) =>
+            location
+                .SourceTree?.GetRoot(cancellationToken)
+                .FindNode(location.SourceSpan)
+                .FirstAncestorOrSelf<InvocationExpressionSyntax>();
     }
 
     /// <summary>Returns true if the class has already created an unprotected client for the same third party, or for none.</summary>
@@ -235,9 +242,13 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
             return null;
         }
 
+        // If callers protect some methods of a typed client, its unused methods say nothing about them.
+        var isProtectedByCallers = client.Kind == ClientKind.Typed && !client.Calls.All(IsUnprotectedCall);
+
         // A pipeline without retries is the right choice for requests that are not safe to repeat.
         return client
             .Calls.Where(call => IsUnprotectedCall(call) && !(hasPipeline && call.IsUnsafeHttpMethod))
+            .Where(call => !isProtectedByCallers || !IsInUnusedMethod(call, context, cancellationToken))
             .OrderBy(call => ThirdPartyDestination.FindForCall(client, call, context) is null)
             .FirstOrDefault(call => !IsOnlyForMonitoring(call, context, cancellationToken));
     }
@@ -261,6 +272,17 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         );
         return isDeclaredInSource && !ClientTypeReferences.IsAnyReferenced(client.TypeNames, otherTrees, cancellationToken);
     }
+
+    /// <summary>Returns true for a call in a method that no code mentions and no framework can find.</summary>
+    private static bool IsInUnusedMethod(ClientCallSite call, FactContext context, CancellationToken cancellationToken) =>
+        context.Sources.HasAllCallers
+        && CallTimeouts.GetInvocation(call, context, cancellationToken) is { } invocation
+        && invocation.GetEnclosingMember() is IMethodSymbol { MethodKind: MethodKind.Ordinary } method
+        && CodeTriggers.Find(invocation) is null
+        && !CodeTriggers.MayBeDispatched(method)
+        && !CallSearch.FindMentions(method.Name, context, cancellationToken).Any()
+        && !LibraryUsage.IsFoundByConvention(method.ContainingType, context)
+        && !LibraryUsage.HasCallersWithoutSource(method.ContainingAssembly, context.Compilation);
 
     /// <summary>Returns true if only health checks and log sinks make the call. They are expected to fail with its server.</summary>
     private static bool IsOnlyForMonitoring(ClientCallSite call, FactContext context, CancellationToken cancellationToken) =>

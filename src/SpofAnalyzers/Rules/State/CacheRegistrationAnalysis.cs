@@ -35,20 +35,26 @@ internal static class CacheRegistrationAnalysis
 
     /// <summary>Returns true if the program implements or registers a cache or session store, or a restored package may.</summary>
     public static bool MayHaveCustomCache(FactContext context, CancellationToken cancellationToken) =>
-        GetFiles(context)
-            .Any(file => Array.Exists(StoreInterfaceNames, name => IsImplementedOrRegistered(name, file, cancellationToken)))
+        GetFiles(context, context.Sources.ReferencedCompilations).Any(file => HasCustomCache(file, cancellationToken))
         || HostSetupMethods.Get(context).MayConfigureInReference(["Caching", "Cache"], [], cancellationToken);
+
+    /// <summary>Returns true if a project that uses this library implements or registers a cache or session store.</summary>
+    public static bool HasCustomCacheInHost(FactContext context, CancellationToken cancellationToken) =>
+        GetFiles(context, context.Sources.OtherCompilations).Any(file => HasCustomCache(file, cancellationToken));
 
     /// <summary>Returns the calls that may add a library's cache in production. The order of registrations does not matter.</summary>
     public static List<SyntaxNode> FindSharedCaches(FactContext context, CancellationToken cancellationToken) =>
         [
-            .. GetFiles(context)
+            .. GetFiles(context, context.Sources.OtherCompilations)
                 .SelectMany(file => FindSharedCacheCalls(file, context, cancellationToken))
                 .Where(call => SetupCalls.MayRun(call, context, cancellationToken)),
         ];
 
-    private static IEnumerable<SyntaxTree> GetFiles(FactContext context) =>
-        context.Trees.Union(context.Sources.ReferencedCompilations.SelectMany(library => library.SyntaxTrees));
+    private static IEnumerable<SyntaxTree> GetFiles(FactContext context, IEnumerable<Compilation> otherProjects) =>
+        context.Trees.Union(otherProjects.SelectMany(project => project.SyntaxTrees));
+
+    private static bool HasCustomCache(SyntaxTree file, CancellationToken cancellationToken) =>
+        Array.Exists(StoreInterfaceNames, name => IsImplementedOrRegistered(name, file, cancellationToken));
 
     /// <summary>Returns the calls that add a library's cache. For the program's own methods, their bodies decide.</summary>
     private static IEnumerable<SyntaxNode> FindSharedCacheCalls(

@@ -41,7 +41,7 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
         // 'AddSession' stores nothing unless 'UseSession' also adds the session middleware.
         var usesSessions =
             CallSearch.ContainsAnyIdentifier(context, cancellationToken, "AddSession")
-            && CallSearch.ContainsAnyIdentifier(context, cancellationToken, "UseSession");
+            && CallSearch.FindMentions("UseSession", context, cancellationToken).Any();
         var isAddSessionCall = type.Name == CacheRegistrationAnalysis.SessionExtensionsTypeName;
         if (
             !isAddSessionCall
@@ -58,7 +58,9 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
         }
 
         var sharedCaches = CacheRegistrationAnalysis.FindSharedCaches(context, cancellationToken);
-        var optionalCache = isAddSessionCall ? SetupCalls.FindOptional(sharedCaches) : null;
+        var optionalCache = isAddSessionCall
+            ? OptionalProtection.Find(call.Syntax, sharedCaches, context, cancellationToken)
+            : null;
         if (sharedCaches.Count > 0 && optionalCache is null)
         {
             return null;
@@ -89,6 +91,10 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
             .WithAdditionalLocations([memoryCacheCall.GetNameLocation()])
             .WithCaveat("a package that was not restored may register a shared cache", callsMissingPackage)
             .WithCaveat("no code is known to use the session", IsSessionUnused(context, cancellationToken))
+            .WithCaveat(
+                "a host of this library has its own cache",
+                CacheRegistrationAnalysis.HasCustomCacheInHost(context, cancellationToken)
+            )
             .WithProtection(optionalCache);
     }
 

@@ -152,7 +152,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
             return CreateDefaultKeysFinding(call, OtherBranchCaveat);
         }
 
-        var optionalStorage = SetupCalls.FindOptional(storage);
+        var optionalStorage = OptionalProtection.Find(call.Syntax, storage, context, cancellationToken);
         if (
             (storage.Count > 0 && optionalStorage is null)
             || !IsPrimaryCookieIssuingCall(call, context, cancellationToken)
@@ -355,7 +355,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
 
     /// <summary>Returns the <c>PersistKeysTo…</c> calls that may run in production, including those of missing packages.</summary>
     private static IEnumerable<SyntaxNode> FindKeyStorageCalls(FactContext context, CancellationToken cancellationToken) =>
-        from tree in context.Trees
+        from tree in context.Trees.Concat(HostSetupMethods.Get(context).GetLibraryFiles(cancellationToken))
         let names = SyntaxNameIndex.Get(tree, cancellationToken)
         from name in names.CallNames
         where name.StartsWith("PersistKeysTo", StringComparison.Ordinal)

@@ -184,13 +184,13 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
         var finding = hasHostList
             ? CreateHostListFinding(call, contextName, server)
             : AnalyzeMissingRetry(call, contextName, server, strategyCalls!, context, cancellationToken);
-        var optional = SetupCalls.FindOptional([.. strategyCalls.Select(retry => retry!.Syntax)]);
-        if (finding is null && optional is not null && !RegistrationConditions.IsConditional(call.Syntax))
+        var retries = strategyCalls.ConvertAll(retry => retry!.Syntax);
+        if (finding is null && OptionalProtection.Find(call.Syntax, retries, context, cancellationToken) is { } optional)
         {
             finding = AnalyzeMissingRetry(call, contextName, server, [], context, cancellationToken)?.WithProtection(optional);
         }
 
-        finding = finding?.WithAdditionalLocations([.. strategyCalls.Select(retry => retry!.Syntax.GetLocation())]);
+        finding = finding?.WithAdditionalLocations([.. retries.Select(retry => retry.GetLocation())]);
         var isMinor =
             DefaultAddressGuards.RunsOnlyIfUnset(call)
             || (connectionStrings is [var only] && IsTemplateOrLocalDatabase(only, address!, server));

@@ -1,0 +1,69 @@
+using System.Runtime.CompilerServices;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Spof.Code.EntryPoints;
+using Spof.Libraries;
+using SpofAnalyzers.Code;
+using SpofAnalyzers.Flow;
+
+namespace Spof.Code.Mapping;
+
+/// <summary>Holds the conditions under which a program makes its setup calls. The libraries of a program share one instance.</summary>
+internal sealed class StartupConditions
+{
+    private static readonly ConditionalWeakTable<Compilation, StartupConditions> ConditionsByProgram = [];
+
+    private readonly Compilation[] _projects;
+    private readonly Dictionary<SyntaxNode, Condition> _calls;
+    private readonly Dictionary<string, Condition> _hostedServices;
+    private readonly HashSet<SyntaxNode> _deadCode;
+
+    private StartupConditions(Compilation program, CancellationToken cancellationToken)
+    {
+        _projects = [program, .. program.References.OfType<CompilationReference>().Select(reference => reference.Compilation)];
+        var graph = new CallGraph(new(_projects, cancellationToken), owner => new ProgramFrameworkModel(
+            owner,
+            new([], LibraryModels.BuiltIn)
+        ));
+        StartupEvaluator.Evaluate(graph);
+        _calls = graph.Log.StartupCalls.GroupBy(call => call.Syntax).ToDictionary(calls => calls.Key, Combine);
+        _hostedServices = graph
+            .Log.Find("AddHostedService")
+            .Where(call => call.TypeArguments is [_])
+            .GroupBy(call => call.TypeArguments[0].Name)
+            .ToDictionary(calls => calls.Key, Combine);
+        _deadCode = [.. new DeadCode(graph).FindAll()];
+
+        Condition Combine(IEnumerable<EvaluatedCall> calls) =>
+            calls.Aggregate(Condition.False, (any, call) => any.Or(call.Condition)).Assume(graph.HostCondition);
+    }
+
+    /// <summary>Returns the conditions of a program. The first call evaluates its startup code. This method is thread-safe.</summary>
+    public static StartupConditions Get(Compilation program, CancellationToken cancellationToken) =>
+        ConditionsByProgram.GetValue(program, _ => new(program, cancellationToken));
+
+    /// <summary>Returns the condition of a hosted service's class, or of the innermost call around another node; null if there is none.</summary>
+    public Condition? Find(SyntaxNode node) =>
+        node is TypeDeclarationSyntax type
+            ? _hostedServices.GetValueOrDefault(type.Identifier.ValueText)
+            : node.AncestorsAndSelf().Select(_calls.GetValueOrDefault).FirstOrDefault(condition => condition is not null);
+
+    /// <summary>Returns the condition under which the program adds the protection, or does not need it.</summary>
+    public Condition GetSafeCondition(OptionalProtection protection) =>
+        protection.Calls.Aggregate(GetCondition(protection.Registration, "registration").Not(), (any, call) =>
+            any.Or(GetCondition(call, "protection"))
+        );
+
+    private Condition GetCondition(SyntaxNode call, string unknownName)
+    {
+        if (_calls.TryGetValue(call, out var condition))
+        {
+            return condition;
+        }
+
+        return
+            call.AncestorsAndSelf().Any(_deadCode.Contains)
+            || !_projects.Any(project => project.ContainsSyntaxTree(call.SyntaxTree))
+            ? Condition.False
+            : Condition.CreateEqualityTest(new(VariableKind.Branch, unknownName));
+    }
+}
