@@ -213,7 +213,13 @@ internal sealed class CodeWitnesses
         );
 
         // A client without a registration has one dependency for each address, whose ID extends that of the client.
-        var ids = (matches.Count > 0 ? matches : dependencies.FindAll(dependency => dependency.Id.Split('@')[0] == clientId))
+        if (matches.Count == 0)
+        {
+            matches = dependencies.FindAll(dependency => dependency.Id.Split('@')[0] == clientId);
+        }
+
+        var ids = dependencies
+            .Where(dependency => matches.Exists(match => IsSameClient(match, dependency)))
             .Select(dependency => dependency.Id)
             .DefaultIfEmpty(clientId)
             .ToHashSet(StringComparer.Ordinal);
@@ -225,6 +231,10 @@ internal sealed class CodeWitnesses
         var isKnown = ids.Overlaps(dependencies.Select(dependency => dependency.Id).Concat(program.SupersededDependencies));
         return new(program, isKnown, [.. uses]);
     }
+
+    /// <summary>A program and its library can each have a dependency for the same client.</summary>
+    private static bool IsSameClient(CodeDependency one, CodeDependency other) =>
+        one.Name == other.Name && one.Evidence.FirstOrDefault()?.At == other.Evidence.FirstOrDefault()?.At;
 
     private CodeWitness Decide(CodeFinding finding, List<ClientUsage> usages)
     {

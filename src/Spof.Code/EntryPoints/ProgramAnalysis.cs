@@ -21,6 +21,7 @@ internal static class ProgramAnalysis
         graph.Intrinsics.InsertRange(
             graph.Intrinsics.FindIndex(intrinsic => intrinsic is ClientIntrinsics),
             [
+                new InterceptorIntrinsics(graph),
                 new OutboxIntrinsics(graph, libraryUses),
                 bus,
                 new BackgroundClientIntrinsics(graph, libraryUses),

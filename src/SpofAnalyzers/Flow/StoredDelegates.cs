@@ -62,6 +62,24 @@ internal sealed class StoredDelegates(CallGraph graph)
         }
     }
 
+    /// <summary>Adds an edge to the handlers of an event that code copies or passes on, because it can then call them under any name.</summary>
+    public void AddEventRead(EvaluatedCall read, CallScope scope)
+    {
+        var isCalledOrTested = read.Syntax.Parent switch
+        {
+            MemberAccessExpressionSyntax access => access.Name.Identifier.ValueText == nameof(Action.Invoke),
+            ConditionalAccessExpressionSyntax access => access.WhenNotNull.GetFirstToken().GetNextToken().ValueText
+                == nameof(Action.Invoke),
+            IsPatternExpressionSyntax test => !test.Pattern.DescendantNodes().OfType<VariableDesignationSyntax>().Any(),
+            BinaryExpressionSyntax comparison => comparison.OperatorToken.ValueText is "==" or "!=",
+            var parent => parent is InvocationExpressionSyntax,
+        };
+        if (!isCalledOrTested)
+        {
+            AddUnresolvedInvocation(read.Name, scope);
+        }
+    }
+
     /// <summary>Adds an edge to the functions that are stored under a name.</summary>
     public void AddUnresolvedInvocation(string name, CallScope scope)
     {

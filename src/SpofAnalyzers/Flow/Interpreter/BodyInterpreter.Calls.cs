@@ -80,6 +80,11 @@ internal sealed partial class BodyInterpreter
         var edges = _scenario is null ? _node.Edges : [];
         var scope = CreateScope(operation, edges);
         _graph.OnBeforeCall?.Invoke(scope.Point!);
+        if (call is { Kind: CallKind.Get, Member: IEventSymbol })
+        {
+            _graph.Dispatcher.Delegates.AddEventRead(call, scope);
+        }
+
         var result = _graph.Dispatcher.Dispatch(call, scope);
         if (LibraryCalls.IsSuccessCall(call))
         {

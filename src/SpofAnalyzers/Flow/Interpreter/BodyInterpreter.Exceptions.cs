@@ -138,6 +138,11 @@ internal sealed partial class BodyInterpreter
                     _scenario.HiddenFailureReason = "the request continues without a value that the route may require";
                 }
 
+                foreach (var counter in FailureCounts.FindSuccessCounters(_scenario.Start.Operation.Syntax, _body))
+                {
+                    state = state.Set(counter, new Constant(0));
+                }
+
                 worklist.Enqueue(-1, handler.FirstBlockOrdinal, state.Set(CaughtExceptionKey, thrown));
             }
 

@@ -1,0 +1,61 @@
+using SpofAnalyzers.Flow;
+
+namespace Spof.Code.EntryPoints;
+
+/// <summary>Adds possible calls from EF Core to the interceptors of a program. It is unknown which context has which.</summary>
+internal sealed class InterceptorIntrinsics(CallGraph graph) : IIntrinsic
+{
+    private readonly Dictionary<ClosedType, CallNode> _nodesByInterceptor = [];
+
+    private List<ClosedType> Interceptors =>
+        field ??= [
+            .. graph.Types.SourceTypes.Where(type => type.IsConcrete && (InterceptsSaving(type) || InterceptsQueries(type))),
+        ];
+
+    public Value? Evaluate(EvaluatedCall call, CallScope scope)
+    {
+        var isSave =
+            call is { Name: "SaveChanges" or "SaveChangesAsync" } && call.ReceiverType?.FindLibraryType("DbContext") is not null;
+        if (!isSave && call.ReceiverType?.Name is not ("DbSet" or "DatabaseFacade"))
+        {
+            return null;
+        }
+
+        foreach (var interceptor in Interceptors.Where(type => isSave || InterceptsQueries(type)))
+        {
+            scope
+                .WithCallbackMode()
+                .WithMaxStrength(CallDependencyStrength.Unknown, "an interceptor of EF Core may call it")
+                .AddEdge(GetNode(interceptor));
+        }
+
+        return null;
+    }
+
+    private static bool InterceptsSaving(ClosedType type) => type.FindLibraryType("ISaveChangesInterceptor") is not null;
+
+    private static bool InterceptsQueries(ClosedType type) =>
+        (
+            type.FindLibraryType("IDbCommandInterceptor")
+            ?? type.FindLibraryType("IDbConnectionInterceptor")
+            ?? type.FindLibraryType("IDbTransactionInterceptor")
+        )
+            is not null;
+
+    private CallNode GetNode(ClosedType interceptor)
+    {
+        if (!_nodesByInterceptor.TryGetValue(interceptor, out var node))
+        {
+            // The node is added first, because an interceptor can use a context.
+            var scope = graph.CreateScope(interceptor.Symbol.GetSyntax());
+            _nodesByInterceptor.Add(interceptor, node = scope.Node);
+            var instance = HandlerInvoker.CreateInstance(interceptor, scope);
+            foreach (var method in HandlerInvoker.GetPublicMethods(interceptor))
+            {
+                scope.CallMethod(instance, method);
+            }
+        }
+
+        return node;
+    }
+}
