@@ -54,7 +54,7 @@ internal static class FactMapper
                     IsAlternative = s.IsAlternative,
                     Writer = s.Writer,
                     Reader = s.Reader,
-                    IsShortLived = s.Evidence.IsShortLived,
+                    IsShortLived = s.Evidence.IsShortLived || s.Evidence.HasNearDeadline,
                 })
                 .OrderBy(s => s.Name, StringComparer.Ordinal)
                 .ThenBy(s => s.Evidence.Length > 0 ? s.Evidence[0].At : null),

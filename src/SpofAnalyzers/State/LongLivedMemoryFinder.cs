@@ -25,7 +25,10 @@ internal sealed class LongLivedMemoryFinder(INamedTypeSymbol owner, FactContext 
         from field in owner.GetMembers().OfType<IFieldSymbol>()
         let member = field.AssociatedSymbol ?? field
         where IsMutable(field) && member is { IsImplicitlyDeclared: false } and not IEventSymbol
-        where IsLongLived(field) && _uses.FindMentions(member, cancellationToken).Any(name => MayChange(name, field.Type))
+        let isLongLived = IsLongLived(field)
+        where isLongLived || SharedOptions.MayBeInjected(owner, context, cancellationToken)
+        where _uses.FindMentions(member, cancellationToken).Any(name => MayChange(name, field.Type))
+        where isLongLived || SharedOptions.IsChanged(member, context, cancellationToken)
         let initializer = _sources.GetInitializer(member, cancellationToken)
         where !IsAlias(member, field.Type)
         select CreateMemory(

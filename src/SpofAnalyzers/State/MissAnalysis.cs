@@ -127,6 +127,7 @@ internal sealed class MissAnalysis(
     public bool HasFallback(IOperation result) =>
         IsData(result)
         && GetAlternatives(result)
+            .Where(alternative => !FollowsExitOnMiss(alternative))
             .Any(alternative => memory.Shape == StateShape.Queue ? CreatesItem(alternative) : IsLoaded(alternative));
 
     private bool IsLoaded(IOperation value) =>

@@ -233,7 +233,7 @@ internal sealed class ObjectLifetimes
         var registered = registrations
             .Select(r => r.Implementation)
             .ToImmutableHashSet<ISymbol>(CrossCompilationSymbolComparer.Instance);
-        var scanned = projects.SelectMany(project => ScannedSingletons.Find(project, _context, cancellationToken));
+        var scanned = projects.SelectMany(new ScannedSingletons(_context, cancellationToken).Find);
         foreach (var (type, isCertain) in scanned.Where(item => !registered.Contains(item.Class)))
         {
             (isCertain ? singletons.Certain : singletons.Alternatives).Add(type);

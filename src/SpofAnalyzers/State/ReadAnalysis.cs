@@ -39,9 +39,9 @@ internal sealed class ReadAnalysis(
             return false;
         }
 
-        var isFallback = read.Site.GetAncestors().Any(ancestor => ancestor is ICatchClauseOperation);
         if (
-            isFallback || (read.Kind != ContainerOperation.GetOrAdd && !MissAnalysis.ThrowsOnMiss(read.Site) && HasFallback(read))
+            IsOnlyAfterFailure(read)
+            || (read.Kind != ContainerOperation.GetOrAdd && !MissAnalysis.ThrowsOnMiss(read.Site) && HasFallback(read))
         )
         {
             return false;
@@ -71,6 +71,15 @@ internal sealed class ReadAnalysis(
     /// <summary>Returns true if a value that a read returns reaches an operation of some kind.</summary>
     public bool Reaches(MemoryAccess read, Func<IOperation, bool> predicate) =>
         Search(read, GetDependentValues).Any(predicate) == true;
+
+    /// <summary>Returns true if only catch clauses lead to a read, so that the memory is itself a fallback.</summary>
+    private bool IsOnlyAfterFailure(MemoryAccess read)
+    {
+        var paths = Search(read, site => IsInCatch(site) ? [] : CodeTriggers.FindCallers(site, context, cancellationToken));
+        return paths.GetLeaves().DefaultIfEmpty(read.Site).All(IsInCatch) && !paths.IsCutShort;
+
+        static bool IsInCatch(IOperation site) => site.GetAncestors().Any(ancestor => ancestor is ICatchClauseOperation);
+    }
 
     private bool HasFallback(MemoryAccess read) =>
         Search(read, value =>

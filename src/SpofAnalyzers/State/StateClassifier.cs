@@ -61,8 +61,24 @@ internal sealed class StateClassifier
         return evidence with
         {
             IsShortLived = evidence.IsShortLived || _transient.ExpiresWithinMinutes(),
+            HasNearDeadline = ChecksNearDeadline(),
         };
     }
+
+    /// <summary>Returns true if the code implements its own expiry: entries have a deadline, and every reader compares it.</summary>
+    private bool ChecksNearDeadline() =>
+        _transient.StoresNearDeadlines()
+        && _memory
+            .Reads.Where(read => _reads.HasEffect(read, ReadEffects.Decision | ReadEffects.Output))
+            .All(read => _reads.Reaches(read, IsTimeComparison));
+
+    private static bool IsTimeComparison(IOperation value) =>
+        value
+            is IBinaryOperation
+            {
+                Type.SpecialType: SpecialType.System_Boolean,
+                LeftOperand.Type.Name: "DateTime" or "DateTimeOffset"
+            };
 
     /// <summary>Returns the class that must be created before a write can run; null if the write needs no particular class.</summary>
     private static INamedTypeSymbol? FindWriterClass(IOperation write) =>

@@ -31,6 +31,9 @@ internal sealed record StateEvidence(IOperation Write, IOperation Read, bool IsC
     /// <summary>True if the data expires within minutes, or ends with a connection or a run.</summary>
     public bool IsShortLived { get; init; }
 
+    /// <summary>True if the code itself expires each entry within minutes. That limits the loss only with one instance.</summary>
+    public bool HasNearDeadline { get; init; }
+
     /// <summary>True if only a worker of the same process goes through the data, so that no other replica needs it.</summary>
     public bool IsOnlyForWorker { get; init; }
 }

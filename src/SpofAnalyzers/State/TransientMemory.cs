@@ -61,6 +61,11 @@ internal sealed class TransientMemory(LongLivedMemory memory, FactContext contex
     /// <summary>Returns true if every write gives its cache entry a constant lifetime of some minutes at most.</summary>
     public bool ExpiresWithinMinutes() => memory.CanExpire && memory.Writes.All(HasShortLifetime);
 
+    /// <summary>Returns true if every entry is stored with a time that is some minutes ahead at most.</summary>
+    public bool StoresNearDeadlines() =>
+        memory.Writes.Where(write => write.Kind != ContainerOperation.Initialize).Select(HasNearDeadline).Distinct().ToList()
+            is [true];
+
     /// <summary>Returns true if entries are removed when a SignalR connection or a Blazor circuit ends.</summary>
     public bool EndsWithConnection() =>
         memory
@@ -108,6 +113,36 @@ internal sealed class TransientMemory(LongLivedMemory memory, FactContext contex
         && first.Syntax.Span.End <= second.Syntax.SpanStart;
 
     private IEnumerable<IOperation> FindCallers(IOperation site) => CodeTriggers.FindCallers(site, context, cancellationToken);
+
+    private bool HasNearDeadline(MemoryAccess write) =>
+        write
+            .Values.SelectMany(value => ValueFlow.SearchSubexpressions(value, context, cancellationToken).GetNodes())
+            .Max(GetSecondsFromNow)
+            is > 0
+                and <= MaxShortLifetimeSeconds;
+
+    /// <summary>Returns the offset of a time such as <c>DateTime.UtcNow.AddMinutes(5)</c>: infinite if it is unknown, and null for other values.</summary>
+    private static double? GetSecondsFromNow(IOperation value)
+    {
+        if (
+            value
+            is not IInvocationOperation
+            {
+                Instance: IPropertyReferenceOperation { Property.Name: "Now" or "UtcNow" },
+                Arguments: [var offset]
+            } call
+        )
+        {
+            return null;
+        }
+
+        return (call.TargetMethod.Name, offset.Value.ConstantValue.Value) switch
+        {
+            ("AddSeconds", double seconds) => seconds,
+            ("AddMinutes", double minutes) => minutes * 60,
+            _ => offset.Value.GetConstantSeconds() ?? double.PositiveInfinity,
+        };
+    }
 
     private bool HasShortLifetime(MemoryAccess write)
     {

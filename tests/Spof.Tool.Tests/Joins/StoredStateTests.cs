@@ -87,6 +87,8 @@ public sealed class StoredStateTests
     [InlineData("Where(type => type.IsPublic)", "WithSingletonLifetime", FindingLevel.Note)]
     [InlineData("AssignableTo<Notes>()", "WithSingletonLifetime", FindingLevel.Warning)]
     [InlineData("AssignableTo<INotes>().InNamespaceOf<Item>()", "WithSingletonLifetime", FindingLevel.Note)]
+    [InlineData("AssignableTo(typeof(INotes))", "WithSingletonLifetime", FindingLevel.Warning)]
+    [InlineData("AssignableTo<Other.INotes>()", "WithSingletonLifetime", null)]
     [InlineData("AssignableTo<Item>()", "WithSingletonLifetime", null)]
     [InlineData("AssignableTo<INotes>()", "WithScopedLifetime", null)]
     public async Task An_assembly_scan_can_register_a_singleton(string filter, string lifetime, FindingLevel? expected)
@@ -96,7 +98,82 @@ public sealed class StoredStateTests
         var setup =
             $"builder.Services.Scan(scan => scan.FromEntryAssembly().AddClasses(all => all.{filter}).AsImplementedInterfaces().{lifetime}());";
 
-        Assert.Equal(expected, (await CreateSystem(setup, Notes).GetFindingAsync("SPOF7060"))?.Level);
+        Assert.Equal(
+            expected,
+            (await CreateSystem(setup, Notes + "namespace Other { interface INotes; }").GetFindingAsync("SPOF7060"))?.Level
+        );
+    }
+
+    [Theory]
+    [InlineData("AddClasses().AsSelf().WithSingletonLifetime()", FindingLevel.Note)]
+    [InlineData("AddClasses().AsSelf().WithLifetime(ServiceLifetime.Singleton)", FindingLevel.Note)]
+    [InlineData("AddClasses().AsSelf().WithLifetime(ServiceLifetime.Scoped)", null)]
+    [InlineData("AddClasses().AsImplementedInterfaces().WithSingletonLifetime()", null)]
+    [InlineData(
+        "RegisterAssemblyTypes(Assembly.GetEntryAssembly()).AssignableTo<Notes>().SingleInstance()",
+        FindingLevel.Warning
+    )]
+    [InlineData("RegisterAssemblyTypes(Assembly.GetEntryAssembly()).Where(IsStore).SingleInstance()", FindingLevel.Note)]
+    [InlineData("RegisterAssemblyTypes(Assembly.GetEntryAssembly()).AssignableTo<Notes>()", null)]
+    public async Task An_assembly_scan_can_register_a_class_without_an_interface(string scan, FindingLevel? expected)
+    {
+        const string Notes = """
+            class Notes
+            {
+                readonly List<string> m = [];
+                public void Write(string id, Stream body) => m.Add(id);
+                public object Read(string id) => m[0];
+            }
+            """;
+        var system = new SmallSystem()
+            .AddProgram(
+                "desk",
+                $"builder.Services.Scan(scan => scan.{scan});",
+                Routes.Replace("INotes", "[FromServices] Notes"),
+                Notes
+            )
+            .AddUsings("desk", "Microsoft.AspNetCore.Mvc", "System.Reflection")
+            .Deploy("desk", 2);
+
+        Assert.Equal(expected, (await system.GetFindingAsync("SPOF7060"))?.Level);
+    }
+
+    [Theory]
+    [InlineData(
+        "RegisterCustomerDeliveryAddress.InvokeAsync",
+        "DescribeCustomerDeliveryAddress.InvokeAsync",
+        "what RegisterCustomerDeliveryAddress writes"
+    )]
+    [InlineData("CustomerDeliveryAddressEndpoints.Register", "CustomerDeliveryAddressEndpoints.Describe", "what Register writes")]
+    public async Task A_long_message_keeps_the_names_that_tell_the_writer_from_the_reader(
+        string writer,
+        string reader,
+        string expected
+    )
+    {
+        var types = $$"""
+            static class NotesAboutCustomers { public static readonly Dictionary<string, string> Texts = []; }
+            public partial class {{writer.Split('.')[0]}} : ControllerBase
+            {
+                [HttpPut("/")] public void {{writer.Split('.')[
+                1
+            ]}}(string id, string text) => NotesAboutCustomers.Texts[id] = text;
+            }
+            public partial class {{reader.Split('.')[0]}} : ControllerBase
+            {
+                [HttpGet("/")] public string {{reader.Split('.')[1]}}(string id) => NotesAboutCustomers.Texts[id];
+            }
+            """;
+        var assessment = await new SmallSystem()
+            .AddProgram("desk", "builder.Services.AddControllers();", "app.MapControllers();", types)
+            .AddUsings("desk", "Microsoft.AspNetCore.Mvc")
+            .ScanAsync();
+
+        Assert.Contains(
+            expected,
+            assessment.System.CodeFindings.Single(finding => finding.RuleId == "SPOF4001").Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -178,6 +255,112 @@ public sealed class StoredStateTests
             .Deploy("desk", replicas);
 
         Assert.Equal(expected, (await system.GetFindingAsync(rule))!.Level);
+    }
+
+    [Theory]
+    [InlineData(5, 1, FindingLevel.Note)]
+    [InlineData(5, 2, FindingLevel.Warning)]
+    [InlineData(600, 1, FindingLevel.Error)]
+    public async Task State_that_soon_expires_is_a_note_with_one_instance(int minutes, int replicas, FindingLevel expected)
+    {
+        var routes = $$"""
+            app.MapPut("/", (IMemoryCache cache, string id, string text) => { cache.Set(id, text, TimeSpan.FromMinutes({{minutes}})); });
+            app.MapGet("/", (IMemoryCache cache, string id) => cache.Get<string>(id));
+            """;
+        var system = new SmallSystem()
+            .AddProgram("desk", "", routes)
+            .AddUsings("desk", "Microsoft.Extensions.Caching.Memory")
+            .Deploy("desk", replicas);
+
+        Assert.Equal(
+            expected,
+            (await system.ScanAsync()).Findings.Single(finding => finding.Properties.ContainsKey("held")).Level
+        );
+    }
+
+    [Theory]
+    [InlineData("""if (!tokens.TryGetValue(id, out var token)) return "sign in"; if (token.Length < 9)""", true)]
+    [InlineData("if (!tokens.TryGetValue(id, out var token) || token.Length < 9)", false)]
+    public async Task Refreshing_an_entry_does_not_restore_a_missing_one(string test, bool isState)
+    {
+        var routes = $$"""
+            var tokens = new Dictionary<string, string>();
+            app.MapPut("/", (string id, string token) => { tokens[id] = token; });
+            app.MapGet("/", (string id) => { {{test}} token = File.ReadAllText(id); return token; });
+            """;
+
+        Assert.Equal(isState, await FindStateAsync(routes) is not null);
+    }
+
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("""app.MapGet("/last", (string id) => Last.Get(id));""", true)]
+    public async Task A_copy_that_only_a_catch_clause_reads_is_a_fallback(string route, bool isState)
+    {
+        const string Route = """
+            app.MapGet("/", (string id) =>
+            {
+                try { var text = File.ReadAllText(id); Last.Put(id, text); return text; } catch { return Last.Get(id) ?? ""; }
+            });
+            """;
+        const string Last = """
+            static class Last
+            {
+                static readonly Dictionary<string, string> m = [];
+                public static void Put(string id, string text) => m[id] = text;
+                public static string Get(string id) => m.GetValueOrDefault(id);
+            }
+            """;
+
+        Assert.Equal(isState, await FindStateAsync(Route + route, Last) is not null);
+    }
+
+    [Theory]
+    [InlineData("IOptions", "shop.Value", true)]
+    [InlineData("IOptionsMonitor", "var options = shop.CurrentValue; options", true)]
+    [InlineData("IOptionsSnapshot", "shop.Value", false)]
+    [InlineData("IOptions", "var copy = new Shop { Discount = shop.Value.Discount }; copy", false)]
+    public async Task Shared_options_that_a_request_changes_are_state(string provider, string target, bool isState)
+    {
+        var routes = $$"""
+            app.MapPut("/", (decimal discount, {{provider}}<Shop> shop) => { {{target}}.Discount = discount; });
+            app.MapGet("/", (IOptions<Shop> shop, IOptionsMonitor<Shop> live) => shop.Value.Discount + live.CurrentValue.Discount);
+            """;
+
+        Assert.Equal(isState, await FindStateAsync(routes, "class Shop { public decimal Discount { get; set; } }") is not null);
+    }
+
+    [Theory]
+    [InlineData("AddMinutes(5)", "entry.Until > DateTime.UtcNow", true)]
+    [InlineData("AddDays(5)", "entry.Until > DateTime.UtcNow", false)]
+    [InlineData("AddMinutes(5)", "code > 0", false)]
+    public async Task An_entry_expires_if_its_readers_compare_its_deadline(string lifetime, string test, bool isShortLived)
+    {
+        var routes = $$"""
+            var codes = new Dictionary<string, (int Code, DateTime Until)>();
+            app.MapPut("/", (string id, int code) => { codes[id] = (code, DateTime.UtcNow.{{lifetime}}); });
+            app.MapGet("/", (string id, int code) => codes.Remove(id, out var entry) && {{test}} && entry.Code == code);
+            """;
+
+        Assert.Equal(isShortLived, (await FindStateAsync(routes))!.IsShortLived);
+    }
+
+    [Fact]
+    public async Task Inline_middleware_is_named_as_the_reader()
+    {
+        const string Routes = """
+            var revoked = new HashSet<string>();
+            app.Use(async (context, next) => { if (!revoked.Contains(context.Request.Path)) await next(); });
+            app.MapPut("/", (string path) => { revoked.Add(path); });
+            """;
+
+        Assert.Equal("middleware", (await FindStateAsync(Routes))!.Reader);
+    }
+
+    private static async Task<StateHolder?> FindStateAsync(string routes, string types = "")
+    {
+        var system = new SmallSystem().AddProgram("desk", "", routes, types).AddUsings("desk", "Microsoft.Extensions.Options");
+        return (await system.ScanAsync()).System.Projects[0].State.SingleOrDefault(state => state.IsCritical);
     }
 
     private static SmallSystem CreateSystem(string setup, string notes) =>

@@ -30,6 +30,11 @@ internal static class EntryPointNames
                 var prefix = call.GetReceiver()?.UnwrapConversions().Type?.Name == "RouteGroupBuilder" ? "*" : "";
                 return RouteNames.Redact($"{verb} {prefix}{RouteNames.Join("", pattern)}".TrimStart());
             }
+
+            if (call.TargetMethod.Name == "Use" && call.TargetMethod.ContainingType.IsInNamespace("Microsoft.AspNetCore"))
+            {
+                return "middleware";
+            }
         }
 
         var type = site.GetContainingTypeName();

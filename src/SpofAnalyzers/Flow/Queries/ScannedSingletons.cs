@@ -1,55 +1,68 @@
 namespace SpofAnalyzers.Flow;
 
 /// <summary>Finds the classes that an assembly scan of Scrutor or Autofac registers as singletons.</summary>
-internal static class ScannedSingletons
+/// <remarks>The methods of a scan are matched by name, because its package may not be restored.</remarks>
+internal sealed class ScannedSingletons(FactContext context, CancellationToken cancellationToken)
 {
-    /// <summary>For each library, the call that selects the classes and the later call that sets their lifetime.</summary>
-    private static readonly (string Selection, string Lifetime)[] Scans =
+    private static readonly string[] SelectionMethods = ["AddClasses", "RegisterAssemblyTypes"];
+    private static readonly string[] LifetimeMethods = ["WithSingletonLifetime", "SingleInstance", "WithLifetime"];
+    private static readonly string[] TypeFilterMethods = ["AssignableTo", "AssignableToAny", "AsClosedTypesOf"];
+    private static readonly string[] InterfaceMethods = ["AsImplementedInterfaces", "AsMatchingInterface"];
+
+    /// <summary>The methods whose effect on the selection is known. Any other method may be a further filter.</summary>
+    private static readonly string[] KnownMethods =
     [
-        ("AddClasses", "WithSingletonLifetime"),
-        ("RegisterAssemblyTypes", "SingleInstance"),
+        .. SelectionMethods,
+        .. LifetimeMethods,
+        .. TypeFilterMethods,
+        .. InterfaceMethods,
+        "As",
+        "AsSelf",
+        "AsSelfWithInterfaces",
     ];
 
-    /// <summary>Returns the classes that a scan may select. It certainly does if its only filter is <c>AssignableTo</c>.</summary>
-    public static IEnumerable<(INamedTypeSymbol Class, bool IsCertain)> Find(
-        Compilation compilation,
-        FactContext context,
-        CancellationToken cancellationToken
-    ) =>
-        from scan in Scans
-        from tree in FileWordFilter.FindFiles(compilation, scan.Selection, cancellationToken)
-        from call in SyntaxNameIndex.Get(tree, cancellationToken).GetCalls(scan.Lifetime)
-        let steps = GetSteps(call, scan.Selection)
-        where steps.Count > 0
-        let filters = steps.SelectMany(GetNames).ToList()
-        let service = filters.OfType<GenericNameSyntax>().FirstOrDefault(name => name.Identifier.ValueText == "AssignableTo")
-        let serviceName = service is null ? null : SyntaxNameIndex.GetSimpleName(service.TypeArgumentList.Arguments[0])
-        from type in GetClasses(context, cancellationToken)
-        where serviceName is null ? type.AllInterfaces.Any(IsInSource) : IsAssignableTo(type, serviceName)
-        select (type, service is not null && !filters.Exists(IsOtherFilter));
+    /// <summary>Returns the classes that a scan may select. It certainly does if it filters only by base type.</summary>
+    public IEnumerable<(INamedTypeSymbol Class, bool IsCertain)> Find(Compilation compilation) =>
+        from tree in SelectionMethods
+            .SelectMany(name => FileWordFilter.FindFiles(compilation, name, cancellationToken))
+            .Distinct()
+        from lifetime in LifetimeMethods.SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls)
+        where lifetime.ArgumentList.Arguments.All(argument => argument.GetLastToken().ValueText == "Singleton")
+        let calls = GetCallsOfScan(lifetime)
+        where calls.Count > 0 && SetupCalls.MayRun(lifetime, context, cancellationToken)
+        from selected in SelectClasses(calls)
+        select selected;
 
-    /// <summary>Returns true for a call that is neither <c>AssignableTo</c>, an <c>As…</c> method nor a step of the scan.</summary>
-    private static bool IsOtherFilter(SimpleNameSyntax name) =>
-        SyntaxNameIndex.GetInvocation(name) is not null
-        && !name.Identifier.ValueText.StartsWith("As", StringComparison.Ordinal)
-        && !Scans.Any(scan => name.Identifier.ValueText == scan.Selection || name.Identifier.ValueText == scan.Lifetime);
-
-    private static bool IsAssignableTo(INamedTypeSymbol type, string serviceName) =>
-        LibraryUsage.GetSupertypes(type).Prepend(type).Any(supertype => supertype.Name == serviceName);
-
-    private static bool IsInSource(ISymbol symbol) => !symbol.DeclaringSyntaxReferences.IsEmpty;
-
-    /// <summary>Returns the calls of a chain back to the nearest selection, or none if it has no selection.</summary>
-    private static List<InvocationExpressionSyntax> GetSteps(SyntaxNode lifetime, string selection)
+    private IEnumerable<(INamedTypeSymbol Class, bool IsCertain)> SelectClasses(List<InvocationExpressionSyntax> calls)
     {
-        var steps = new List<InvocationExpressionSyntax>();
+        var filters = calls.Where(call => IsOneOf(call, TypeFilterMethods)).Select(GetNamedTypes).ToList();
+        var hasUnknownFilter =
+            filters.RemoveAll(types => types.Count == 0) > 0 || calls.Exists(call => !IsOneOf(call, KnownMethods));
+        if (filters.Count > 0)
+        {
+            return from type in GetClasses()
+                where filters.TrueForAll(services => IsAssignableToAny(type, services))
+                select (type, !hasUnknownFilter);
+        }
+
+        var needsInterface =
+            calls.Exists(call => IsOneOf(call, InterfaceMethods)) && !calls.Exists(call => IsOneOf(call, ["AsSelf"]));
+        return from type in GetClasses() where !needsInterface || HasServiceInterface(type) select (type, false);
+    }
+
+    /// <summary>Returns the calls of a chain and of its lambdas, back to the nearest selection; none if it has no selection.</summary>
+    private static List<InvocationExpressionSyntax> GetCallsOfScan(SyntaxNode lifetime)
+    {
+        var calls = new List<InvocationExpressionSyntax>();
         var node = lifetime;
         while (node is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access } call)
         {
-            steps.Add(call);
-            if (access.Name.Identifier.ValueText == selection)
+            var lambdas = call.ArgumentList.Arguments.Where(argument => argument.Expression is LambdaExpressionSyntax);
+            calls.Add(call);
+            calls.AddRange(lambdas.SelectMany(lambda => lambda.DescendantNodes()).OfType<InvocationExpressionSyntax>());
+            if (IsOneOf(call, SelectionMethods))
             {
-                return steps;
+                return calls;
             }
 
             node = access.Expression;
@@ -58,13 +71,33 @@ internal static class ScannedSingletons
         return [];
     }
 
-    private static IEnumerable<SimpleNameSyntax> GetNames(InvocationExpressionSyntax step) =>
-        step
-            .ArgumentList.DescendantNodes()
-            .OfType<SimpleNameSyntax>()
-            .Prepend(((MemberAccessExpressionSyntax)step.Expression).Name);
+    /// <summary>Returns the type arguments of a call and the operands of its <c>typeof</c> arguments.</summary>
+    private List<ISymbol> GetNamedTypes(InvocationExpressionSyntax call)
+    {
+        var names = call.Expression is MemberAccessExpressionSyntax { Name: GenericNameSyntax generic }
+            ? generic.TypeArgumentList.Arguments
+            : call.ArgumentList.DescendantNodes().OfType<TypeOfExpressionSyntax>().Select(typeOf => typeOf.Type);
+        var model = context.GetSemanticModel(call.SyntaxTree);
+        return
+        [
+            .. names
+                .Select(name => model.GetSymbolInfo(name, cancellationToken).Symbol?.OriginalDefinition)
+                .OfType<INamedTypeSymbol>(),
+        ];
+    }
 
-    private static IEnumerable<INamedTypeSymbol> GetClasses(FactContext context, CancellationToken cancellationToken) =>
+    private static bool IsOneOf(InvocationExpressionSyntax call, string[] methods) =>
+        methods.Contains(SyntaxNameIndex.GetSimpleName(call));
+
+    private static bool IsAssignableToAny(INamedTypeSymbol type, List<ISymbol> services) =>
+        type.AllInterfaces.Prepend(type)
+            .Any(supertype => services.Contains(supertype.OriginalDefinition, CrossCompilationSymbolComparer.Instance))
+        || (type.BaseType is { } baseType && IsAssignableToAny(baseType, services));
+
+    private static bool HasServiceInterface(INamedTypeSymbol type) =>
+        LibraryUsage.GetSupertypes(type).Any(supertype => supertype.TypeKind is TypeKind.Interface or TypeKind.Error);
+
+    private IEnumerable<INamedTypeSymbol> GetClasses() =>
         context
             .Sources.AllCompilations.SelectMany(source =>
                 source.GetSymbolsWithName(_ => true, SymbolFilter.Type, cancellationToken)

@@ -29,12 +29,29 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
         var finding = DescribeState(fact, context);
         return finding.FormatMessage().EndsWith(finding.Arguments.Last() + ".", StringComparison.Ordinal)
             ? finding
-            : DescribeState(fact with { Writer = RemoveClassName(fact.Writer), Reader = RemoveClassName(fact.Reader) }, context);
+            : DescribeState(
+                fact with
+                {
+                    Writer = Shorten(fact.Writer, fact.Reader),
+                    Reader = Shorten(fact.Reader, fact.Writer),
+                },
+                context
+            );
     }
 
-    /// <summary>Shortens the name of a method, so that the message has room for its action. A route is kept whole.</summary>
-    private static string RemoveClassName(string entry) =>
-        entry.Contains("/") ? entry : entry.Substring(entry.LastIndexOf('.') + 1);
+    /// <summary>
+    /// Keeps the part of <c>Class.Method</c> that differs from the other entry point, so that the message has room for its
+    /// action. A route is kept whole.
+    /// </summary>
+    private static string Shorten(string entry, string other)
+    {
+        if (entry.Contains("/") || entry.Split('.') is not [var type, var method])
+        {
+            return entry;
+        }
+
+        return entry != other && other.Split('.')[0] == type ? method : type;
+    }
 
     private RuleFinding DescribeState(StateFact fact, FactContext context)
     {
