@@ -50,7 +50,7 @@ internal static class EntryDependencyCollector
         }
 
         var leavesWorkRunning = outages.Keys.Any(outage =>
-            outage.Effect == Outage.Abandoned || outage.Effect == Outage.Crashed || outage.Dependency is { IsBroker: true }
+            outage.Effect == Outage.Abandoned || outage.IsCrash || outage.Dependency is { IsBroker: true }
         );
         if ((entry.IsHostedServiceStart && !leavesWorkRunning) || (entry.Category == EntryKind.Other && candidates.Count == 0))
         {
@@ -100,7 +100,10 @@ internal static class EntryDependencyCollector
     }
 
     private static bool AffectsEntry(Outage outage, ProgramEntryPoint entry) =>
-        outage.IsFailure || (outage.LeavesWorkUndone && entry.Category.IsBackground());
+        outage.IsFailure
+        || outage.IsCrash
+        || outage.Effect == Value.False
+        || (outage.LeavesWorkUndone && entry.Category.IsBackground());
 
     /// <summary>
     /// Makes the only server of a consumer a possible requirement, although a helper handles its failure: nothing else does the
@@ -222,7 +225,7 @@ internal static class EntryDependencyCollector
         var isWorker = entry.Category is EntryKind.Background or EntryKind.Job or EntryKind.Consumer;
         if (
             outage.IsFailure
-            || outage.Effect == Outage.Crashed
+            || outage.IsCrash
             || (outage.Effect == Outage.MessageDropped && isWorker)
             || (outage.Effect == Outage.Abandoned && (isWorker || outage.MaxStrength == CallDependencyStrength.Unknown))
         )
@@ -328,7 +331,7 @@ internal static class EntryDependencyCollector
 
         public string? Route => Outage.Route;
 
-        public bool EndsProcess => Outage.Effect == Outage.Crashed;
+        public bool EndsProcess => Outage.IsCrash;
 
         public DependencyCandidate WithCondition(Condition condition) =>
             this with

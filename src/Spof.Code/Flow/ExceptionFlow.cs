@@ -271,7 +271,8 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
         }
 
         // Unresolved calls that can no longer fail the caller or its work are merged into one.
-        var isOptional = outage is { Dependency: null, Effect: MarkerValue, IsFailure: false, LeavesWorkUndone: false };
+        var isOptional =
+            outage is { Dependency: null, Effect: MarkerValue, IsFailure: false, IsCrash: false, LeavesWorkUndone: false };
         if (isOptional)
         {
             (outage, condition) = (Outage.OptionalUnresolvedCall, Condition.True);

@@ -39,13 +39,14 @@ internal static class LocalCompose
             return true;
         }
 
+        var workloads = deployment.Target.Workloads;
+        var containers = workloads.SelectMany(w => w.Containers).ToList();
         if (!deployment.HasProductionProjects)
         {
-            return false;
+            return containers.Exists(IsEmulator) && containers.TrueForAll(c => IsEmulator(c) || IsKnownProduct(c));
         }
 
-        var workloads = deployment.Target.Workloads;
-        if (workloads.SelectMany(w => w.Containers).Any(IsEmulator))
+        if (containers.Exists(IsEmulator))
         {
             return true;
         }
@@ -59,6 +60,9 @@ internal static class LocalCompose
     private static bool IsSignOfRelease(Gap gap) =>
         (gap.Subject == GapSubject.Release || gap.Deploys is not null)
         && NonProductFolders.GetPurpose(gap.At.Path + "/") is FolderPurpose.Product or FolderPurpose.Tool;
+
+    private static bool IsKnownProduct(ContainerDeclaration container) =>
+        container is { Build: null, Image: { } image } && ProductImages.FindProductByImage(image) is not null;
 
     private static bool IsEmulator(ContainerDeclaration container) =>
         container is { Build: null, Image: { } image }

@@ -37,6 +37,8 @@ internal sealed record Outage(RemoteDependency? Dependency, string? Route, Value
 
     public bool IsFailure => Effect == Exited || ResultIntrinsics.IsError(Effect);
 
+    public bool IsCrash => Effect == Crashed;
+
     /// <summary>True if a worker or consumer continues without having done its work.</summary>
     public bool LeavesWorkUndone => Effect == Abandoned || Effect == MessageDropped;
 
