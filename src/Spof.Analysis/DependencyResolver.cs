@@ -38,8 +38,16 @@ public sealed class DependencyResolver
                 )
                 .Where(dependency => dependency.ComponentId != service.Id)
                 .OrderByDescending(dependency => dependency.Kind)
-                .DistinctBy(dependency => dependency.ComponentId ?? dependency.Name),
+                .GroupBy(dependency => dependency.ComponentId ?? dependency.Name)
+                .SelectMany(SelectDistinctUses)
+                .OrderByDescending(dependency => dependency.Kind),
         ];
+
+    /// <summary>Keeps the strongest use of a component. A use at startup does not imply a soft call by the route, so both remain.</summary>
+    private static IEnumerable<RouteDependency> SelectDistinctUses(IEnumerable<RouteDependency> strongestFirst) =>
+        strongestFirst.First().Kind == DependencyKind.Startup
+            ? strongestFirst.DistinctBy(use => use.Kind)
+            : strongestFirst.Take(1);
 
     private DependencySearch[] CreateSearches()
     {

@@ -1,3 +1,4 @@
+using Spof.Analysis.Findings;
 using Spof.Text;
 
 namespace Spof.Analysis.Changes;
@@ -16,6 +17,7 @@ internal sealed class LostProtectionFindings(
     private const string Fix = "Restore it, or accept the risk.";
 
     private readonly ProjectReferenceGraph _references = new(diff.System.Projects);
+    private readonly CodeWitnesses _witnesses = new(diff.System);
 
     /// <summary>Returns an error for each loss that causes a new warning, and a warning for the other lost retries.</summary>
     public IEnumerable<ChangeFinding> FindAll()
@@ -49,7 +51,7 @@ internal sealed class LostProtectionFindings(
         from change in changes
         where change is { Kind: FindingChangeKind.New, Now.Level: FindingLevel.Warning or FindingLevel.Note }
         let finding = change.Now!
-        where !goneRuleIds.Contains(finding.RuleId) && finding.Properties.GetValueOrDefault("callGraph") != "unreached"
+        where !goneRuleIds.Contains(finding.RuleId)
         let problem = DescribeLoss(finding)
         where problem is not null
         select new ChangeFinding(RuleIds.ChangeRemovesRedundancy, finding.NodeId, finding.NodeName, problem, Fix, finding.Chain)
@@ -62,7 +64,8 @@ internal sealed class LostProtectionFindings(
     {
         if (
             diff.System.CodeFindings.FirstOrDefault(code => (code.RuleId, code.NodeId) == (finding.RuleId, finding.NodeId))
-            is not { } cause
+                is not { } cause
+            || _witnesses.Find(cause)?.Verdict == WitnessVerdict.Unreached
         )
         {
             return null;

@@ -45,7 +45,7 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
     /// <summary>Returns true for the default keys of a program without a known workload, if an Azure module is missing.</summary>
     private bool MayUnreadModuleShareKeys(CodeFinding finding) =>
         finding.Properties.ContainsKey("defaultKeys")
-        && system.Gaps.Any(gap => gap is { Subject: GapSubject.Rendering, Deploys: "Bicep" or "ARM" })
+        && system.Gaps.Any(gap => gap.MayHideAzureResources)
         && !system
             .AnalyzedTargets.SelectMany(target => target.Components)
             .Where(component => component.Evidence.Any(step => step.Layer == EvidenceLayer.Manifest))

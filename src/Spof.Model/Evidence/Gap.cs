@@ -95,6 +95,10 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     [JsonIgnore]
     public bool IsError => Kind == GapKind.Error;
 
+    /// <summary>True if the gap is in a format that deploys only to Azure, and the missing part may declare resources.</summary>
+    [JsonIgnore]
+    public bool MayHideAzureResources => this is { Subject: GapSubject.Rendering, Deploys: "Bicep" or "ARM" };
+
     /// <summary>Creates the gap for a folder whose paths are too long to open. A long folder path is truncated.</summary>
     public static Gap CreateForTooLongPaths(string folder)
     {

@@ -159,15 +159,7 @@ public sealed class RoutesReport
         var unresolved = calls
             .Where(row => row.Dependency == EntryDependencyRow.UnresolvedDependency)
             .ToLookup(row => row.Entry, row => row.Reason);
-        var startupDependencies = calls
-            .Where(row => row is { Kind: EntryKind.Startup, Strength: "hard" })
-            .Select(row => row.Dependency)
-            .ToHashSet();
-
-        // The graph shows these calls only as a dependency of startup.
-        var startupCalls = calls
-            .Where(row => row.Strength == "start" || (row.Strength == "soft" && startupDependencies.Contains(row.Dependency)))
-            .ToLookup(row => row.Entry);
+        var oneTimeCalls = calls.Where(row => row.Strength == "start").ToLookup(row => row.Entry);
         var routes = service.Service.Routes.Zip(service.Dependencies, (route, dependencies) =>
             (Route: route, Dependencies: dependencies)
         );
@@ -185,9 +177,9 @@ public sealed class RoutesReport
                     Phrases.FormatList(group.Select(r => r.Route.Name), maxNames)
                 );
             var lines = DescribeDependencies(group.First().Dependencies);
-            if (lines is [NoDependenciesText] && startupCalls.Contains(name))
+            if (lines is [NoDependenciesText] && oneTimeCalls.Contains(name))
             {
-                lines = DescribeCalls(startupCalls[name]);
+                lines = DescribeCalls(oneTimeCalls[name]);
             }
 
             if (lines is [NoDependenciesText] && service.Programs.Length == 0)

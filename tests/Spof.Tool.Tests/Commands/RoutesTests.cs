@@ -49,7 +49,7 @@ public sealed class RoutesTests : IDisposable
             """
         );
 
-        Assert.DoesNotContain("no remote dependencies", (await RunRoutesAsync()).Out, StringComparison.Ordinal);
+        Assert.Matches("GET /bills +soft.* bills", (await RunRoutesAsync()).Out);
     }
 
     [Fact]
