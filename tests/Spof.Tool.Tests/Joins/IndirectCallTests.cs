@@ -121,6 +121,35 @@ public sealed class IndirectCallTests
     }
 
     [Fact]
+    public async Task A_command_on_the_intercepted_connection_reaches_no_other_database()
+    {
+        const string Setup = """builder.Services.AddDbContext<Db>(db => db.UseNpgsql("Host=db").AddInterceptors(new Audit()));""";
+        const string Routes = """
+            app.MapGet("/", (Db db) => db.SaveChangesAsync());
+            app.MapGet("/archive", () => new Npgsql.NpgsqlConnection("Host=archive").Open());
+            """;
+        const string Types = """
+            class Db : DbContext;
+            class Audit : DbConnectionInterceptor
+            {
+                public override void ConnectionOpened(DbConnection db, ConnectionEndEventData data) => db.CreateCommand().ExecuteNonQuery();
+            }
+            """;
+        var system = new SmallSystem()
+            .AddProgram("desk", Setup, Routes, Types, "Npgsql.EntityFrameworkCore.PostgreSQL")
+            .AddUsings(
+                "desk",
+                "Microsoft.EntityFrameworkCore",
+                "Microsoft.EntityFrameworkCore.Diagnostics",
+                "System.Data.Common"
+            );
+
+        var route = await GetRootRouteAsync(system);
+
+        Assert.Equal((1, 0), (route.Needs.Length, route.Unknowns.Length));
+    }
+
+    [Fact]
     public async Task A_route_confirms_the_unnamed_client_of_a_library_that_registers_a_named_one()
     {
         const string Library = """

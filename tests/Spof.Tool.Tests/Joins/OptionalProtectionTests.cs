@@ -144,6 +144,23 @@ public sealed class OptionalProtectionTests
         Assert.Equal(expected, (await system.GetFindingAsync("SPOF2003"))?.Level);
     }
 
+    [Theory]
+    [InlineData(Off, FindingLevel.Warning)]
+    [InlineData(On, null)]
+    public async Task Cookies_need_shared_keys_even_if_a_branch_skips_all_of_their_setup(string container, FindingLevel? expected)
+    {
+        const string Setup = $"""
+            builder.Services.AddAuthentication().AddCookie();
+            if ({IsOn}) builder.Services.AddDataProtection().PersistKeysToFileSystem(new DirectoryInfo(@"\\files\keys"));
+            """;
+        var system = new SmallSystem()
+            .AddProgram("desk", Setup, SmallSystemParts.Plain)
+            .AddUsings("desk", "Microsoft.AspNetCore.DataProtection")
+            .Deploy("desk", 2, container);
+
+        Assert.Equal(expected, (await system.GetFindingAsync("SPOF4004"))?.Level);
+    }
+
     [Fact]
     public async Task The_key_store_of_one_branch_does_not_protect_the_other()
     {

@@ -145,6 +145,11 @@ public sealed class StoredStateTests
         "what RegisterCustomerDeliveryAddress writes"
     )]
     [InlineData("CustomerDeliveryAddressEndpoints.Register", "CustomerDeliveryAddressEndpoints.Describe", "what Register writes")]
+    [InlineData(
+        "CustomerDeliveryAddressController.Register",
+        "CustomerDeliveryReportsController.Describe",
+        "what Register writes"
+    )]
     public async Task A_long_message_keeps_the_names_that_tell_the_writer_from_the_reader(
         string writer,
         string reader,

@@ -7,6 +7,9 @@ internal sealed class InterceptorIntrinsics(CallGraph graph) : IIntrinsic
 {
     private readonly Dictionary<ClosedType, CallNode> _nodesByInterceptor = [];
 
+    /// <summary>The intercepted connection. It adds no dependency, because the intercepted call already requires its server.</summary>
+    private readonly ClientConnection _connection = new([]) { TargetResolver = () => [] };
+
     private List<ClosedType> Interceptors =>
         field ??= [
             .. graph.Types.SourceTypes.Where(type => type.IsConcrete && (InterceptsSaving(type) || InterceptsQueries(type))),
@@ -42,6 +45,9 @@ internal sealed class InterceptorIntrinsics(CallGraph graph) : IIntrinsic
         )
             is not null;
 
+    private Value CreateArgument(ClosedType? type) =>
+        type is { Name: "DbConnection" or "DbCommand" or "DbTransaction" } ? _connection.GetClient(type) : Value.Unknown;
+
     private CallNode GetNode(ClosedType interceptor)
     {
         if (!_nodesByInterceptor.TryGetValue(interceptor, out var node))
@@ -52,7 +58,7 @@ internal sealed class InterceptorIntrinsics(CallGraph graph) : IIntrinsic
             var instance = HandlerInvoker.CreateInstance(interceptor, scope);
             foreach (var method in HandlerInvoker.GetPublicMethods(interceptor))
             {
-                scope.CallMethod(instance, method);
+                scope.CallMethod(instance, method, (_, type) => CreateArgument(type));
             }
         }
 

@@ -242,8 +242,8 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
             return null;
         }
 
-        // If callers protect some methods of a typed client, its unused methods say nothing about them.
-        var isProtectedByCallers = client.Kind == ClientKind.Typed && !client.Calls.All(IsUnprotectedCall);
+        // If callers retry some methods of a typed client, its unused methods say nothing about them.
+        var isProtectedByCallers = client.Kind == ClientKind.Typed && client.Calls.Any(call => call.IsInResiliencePipeline);
 
         // A pipeline without retries is the right choice for requests that are not safe to repeat.
         return client

@@ -40,8 +40,8 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
     }
 
     /// <summary>
-    /// Keeps the part of <c>Class.Method</c> that differs from the other entry point, so that the message has room for its
-    /// action. A route is kept whole.
+    /// Keeps one part of <c>Class.Method</c>, so that the message has room for its action: the action of a controller, the
+    /// method if both entry points are in one class, and otherwise the class. A route is kept whole.
     /// </summary>
     private static string Shorten(string entry, string other)
     {
@@ -50,7 +50,8 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
             return entry;
         }
 
-        return entry != other && other.Split('.')[0] == type ? method : type;
+        var isInSameClass = entry != other && other.Split('.')[0] == type;
+        return isInSameClass || type.EndsWith("Controller", StringComparison.Ordinal) ? method : type;
     }
 
     private RuleFinding DescribeState(StateFact fact, FactContext context)

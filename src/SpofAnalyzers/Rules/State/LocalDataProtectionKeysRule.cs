@@ -155,7 +155,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
         var optionalStorage = OptionalProtection.Find(call.Syntax, storage, context, cancellationToken);
         if (
             (storage.Count > 0 && optionalStorage is null)
-            || !IsPrimaryCookieIssuingCall(call, context, cancellationToken)
+            || !IsPrimaryCookieIssuingCall(call, hasKeyStorage: storage.Count > 0, context, cancellationToken)
             || HasOtherKeyStorage(context, cancellationToken)
             || IsDecidedByHost(context, cancellationToken)
         )
@@ -252,6 +252,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
     /// <summary>Returns true if the call is the most specific cookie-issuing call, so the application is reported once.</summary>
     private static bool IsPrimaryCookieIssuingCall(
         IInvocationOperation call,
+        bool hasKeyStorage,
         FactContext context,
         CancellationToken cancellationToken
     )
@@ -259,7 +260,12 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
         var relevantMethods = CookieIssuingMethods.Where(method =>
             method.Name is not ("AddMvc" or "AddControllersWithViews") || !IsApiOnlyApplication(context, cancellationToken)
         );
-        var primaryCall = relevantMethods.SelectMany(method => FindProductionCalls(method.Name, method.Type)).FirstOrDefault();
+
+        // A condition that skips the key store usually skips 'AddDataProtection' too, but not the feature that uses the keys.
+        var primaryCall = relevantMethods
+            .OrderBy(method => hasKeyStorage && method.Name == "AddDataProtection")
+            .SelectMany(method => FindProductionCalls(method.Name, method.Type))
+            .FirstOrDefault();
         return primaryCall?.Syntax == call.Syntax;
 
         IEnumerable<IInvocationOperation> FindProductionCalls(string methodName, string typeName) =>
