@@ -87,7 +87,9 @@ internal sealed class DeploymentDependentFindingMapper(FactContext context, Canc
     private Dictionary<string, ImmutableArray<ConditionCase>> FindSafeCases(OptionalProtection protection)
     {
         // If no program is known to run the registration, a framework may run it for any of them.
-        var users = GetPrograms().Where(program => program.Startup.Find(protection.Registration) is not null).ToList();
+        var users = GetPrograms()
+            .Where(program => protection.Registrations.Any(call => program.Startup.Find(call) is not null))
+            .ToList();
         var cases =
             from program in users.Count > 0 ? users : GetPrograms()
             let isSafe = program.Startup.GetSafeCondition(protection)

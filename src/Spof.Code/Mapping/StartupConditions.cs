@@ -49,9 +49,10 @@ internal sealed class StartupConditions
 
     /// <summary>Returns the condition under which the program adds the protection, or does not need it.</summary>
     public Condition GetSafeCondition(OptionalProtection protection) =>
-        protection.Calls.Aggregate(GetCondition(protection.Registration, "registration").Not(), (any, call) =>
-            any.Or(GetCondition(call, "protection"))
-        );
+        GetConditionOfAny(protection.Calls, "protection").Or(GetConditionOfAny(protection.Registrations, "registration").Not());
+
+    private Condition GetConditionOfAny(IEnumerable<SyntaxNode> calls, string unknownName) =>
+        calls.Aggregate(Condition.False, (any, call) => any.Or(GetCondition(call, unknownName)));
 
     private Condition GetCondition(SyntaxNode call, string unknownName)
     {

@@ -96,12 +96,14 @@ internal sealed partial class ClientCollector
                 IsOwnedByCallingProject = isOwnedByCallingProject,
                 IsDevelopmentOnly = registration.IsDevelopmentOnly,
                 ExternalRegistration = registration.Path is null ? null : registration.Call.GetNameLocation(),
+                Registrations = { registration.Call.GetNameLocation() },
             };
             _builders.Add(builder);
             _buildersByName.Add(name, builder);
             return builder;
         }
 
+        builder.Registrations.Add(registration.Call.GetNameLocation());
         builder.IsOwnedByCallingProject &= isOwnedByCallingProject;
         builder.IsDevelopmentOnly &= registration.IsDevelopmentOnly;
         if (builder.Kind == ClientKind.Named)

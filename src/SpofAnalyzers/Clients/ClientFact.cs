@@ -38,6 +38,9 @@ internal sealed record ClientFact
     /// <summary>The registration in another project; null where <see cref="Location"/> is the registration.</summary>
     public Location? ExternalRegistration { get; init; }
 
+    /// <summary>All calls that register the client, in any project or branch.</summary>
+    public IReadOnlyList<Location> Registrations { get; init; } = [];
+
     /// <summary>False for a client that is requested by name but not registered in this project.</summary>
     public bool IsRegistered { get; init; } = true;
 

@@ -64,6 +64,9 @@ internal sealed class ClientFactBuilder(string name, ClientKind kind, Location l
     /// </summary>
     public Location? ExternalRegistration { get; init; }
 
+    /// <inheritdoc cref="ClientFact.Registrations"/>
+    public List<Location> Registrations { get; } = [];
+
     /// <summary>
     /// Whether the client is registered in a setup method that other projects call, so that those projects report it. This
     /// project tracks it only so that its calls are not attributed to another client.
@@ -97,6 +100,7 @@ internal sealed class ClientFactBuilder(string name, ClientKind kind, Location l
             Resilience = resilience,
             Location = Location,
             ExternalRegistration = ExternalRegistration,
+            Registrations = Registrations,
             IsRegistered = IsRegistered,
             UnregisteredName = UnregisteredName,
             IsUsingFactoryDefaults = IsFromFactory && !IsDefaultResilienceRemoved,

@@ -161,6 +161,28 @@ public sealed class OptionalProtectionTests
         Assert.Equal(expected, (await system.GetFindingAsync("SPOF4004"))?.Level);
     }
 
+    [Theory]
+    [InlineData(Off, FindingLevel.Warning)]
+    [InlineData(On, null)]
+    public async Task The_handler_of_one_branch_does_not_protect_the_client_of_the_other(string container, FindingLevel? expected)
+    {
+        const string Setup = $"""
+            if ({IsOn}) builder.Services.AddHttpClient<Mail>().AddStandardResilienceHandler();
+            else builder.Services.AddHttpClient<Mail>();
+            """;
+        var system = new SmallSystem()
+            .AddProgram(
+                "desk",
+                Setup,
+                SmallSystemParts.MailRoute,
+                SmallSystemParts.MailClient,
+                "Microsoft.Extensions.Http.Resilience"
+            )
+            .Deploy("desk", 2, container);
+
+        Assert.Equal(expected, (await system.GetFindingAsync("SPOF3001"))?.Level);
+    }
+
     [Fact]
     public async Task The_key_store_of_one_branch_does_not_protect_the_other()
     {

@@ -1,26 +1,34 @@
 namespace SpofAnalyzers.Code;
 
 /// <summary>Represents protection that startup code may skip, such as retries that a setting turns on.</summary>
-/// <param name="Registration">The setup call that needs the protection.</param>
+/// <param name="Registrations">The setup calls that need the protection.</param>
 /// <param name="Calls">The setup calls that give the protection. One of them is enough.</param>
-internal sealed record OptionalProtection(SyntaxNode Registration, IReadOnlyList<SyntaxNode> Calls)
+internal sealed record OptionalProtection(IReadOnlyList<SyntaxNode> Registrations, IReadOnlyList<SyntaxNode> Calls)
 {
     /// <summary>
-    /// Returns null if there are no calls, or if one runs whenever the registration does. Also returns null in a build, which
+    /// Returns null if there are no calls, or if one runs whenever a registration does. Also returns null in a build, which
     /// does not know the settings of a deployment.
     /// </summary>
     public static OptionalProtection? Find(
-        SyntaxNode registration,
+        IEnumerable<SyntaxNode> registrations,
         IReadOnlyList<SyntaxNode> calls,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        return context.IsScan && calls.Count > 0 && calls.All(MayBeSkipped) ? new(registration, calls) : null;
+        if (!context.IsScan || calls.Count == 0)
+        {
+            return null;
+        }
 
-        bool MayBeSkipped(SyntaxNode call) =>
-            IsOutsideLibrary(call)
-            || new FlowSearch<SyntaxNode>([call], FindCallers).Any(node => HasOwnCondition(node, registration)) == true;
+        var exposed = registrations.Where(registration => calls.All(call => MayBeSkipped(call, registration))).ToList();
+        return exposed.Count > 0 ? new(exposed, calls) : null;
+
+        bool MayBeSkipped(SyntaxNode call, SyntaxNode registration)
+        {
+            var paths = new FlowSearch<SyntaxNode>([call], node => FindCallers(node, registration));
+            return IsOutsideLibrary(call) || paths.Any(node => HasOwnCondition(node, registration)) == true;
+        }
 
         // Another host of the library may lack the call.
         bool IsOutsideLibrary(SyntaxNode call) =>
@@ -28,7 +36,7 @@ internal sealed record OptionalProtection(SyntaxNode Registration, IReadOnlyList
                 .Sources.OtherCompilations.Except(context.Sources.ReferencedCompilations)
                 .Any(project => project.ContainsSyntaxTree(call.SyntaxTree));
 
-        IEnumerable<SyntaxNode> FindCallers(SyntaxNode node) =>
+        IEnumerable<SyntaxNode> FindCallers(SyntaxNode node, SyntaxNode registration) =>
             node.Ancestors()
                 .TakeWhile(ancestor => !ancestor.Contains(registration))
                 .Select(GetFunctionName)
@@ -49,7 +57,9 @@ internal sealed record OptionalProtection(SyntaxNode Registration, IReadOnlyList
     private static bool HasOwnCondition(SyntaxNode node, SyntaxNode registration) =>
         node.AncestorsAndSelf()
             .TakeWhile(part => part is not MemberDeclarationSyntax && !part.Contains(registration))
-            .Any(part => RegistrationConditions.IsBranch(part) || FollowsReturn(part));
+            .Any(part =>
+                RegistrationConditions.IsBranch(part) || RegistrationConditions.IsBranch(part.Parent!) || FollowsReturn(part)
+            );
 
     private static bool FollowsReturn(SyntaxNode statement) =>
         statement.Parent is BlockSyntax block

@@ -190,9 +190,8 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
     )
     {
         var handlers = client.Resilience.Locations.Except(client.Resilience.OneAttemptLocations).Select(FindCall).ToList();
-        return FindCall(client.ExternalRegistration ?? client.Location) is { } registration && !handlers.Contains(null)
-            ? OptionalProtection.Find(registration, handlers!, context, cancellationToken)
-            : null;
+        var registrations = client.Registrations.DefaultIfEmpty(client.Location).Select(FindCall).OfType<SyntaxNode>();
+        return handlers.Contains(null) ? null : OptionalProtection.Find(registrations, handlers!, context, cancellationToken);
 
         SyntaxNode? FindCall(Location location) =>
             location

@@ -59,7 +59,7 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
 
         var sharedCaches = CacheRegistrationAnalysis.FindSharedCaches(context, cancellationToken);
         var optionalCache = isAddSessionCall
-            ? OptionalProtection.Find(call.Syntax, sharedCaches, context, cancellationToken)
+            ? OptionalProtection.Find([call.Syntax], sharedCaches, context, cancellationToken)
             : null;
         if (sharedCaches.Count > 0 && optionalCache is null)
         {

@@ -152,7 +152,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
             return CreateDefaultKeysFinding(call, OtherBranchCaveat);
         }
 
-        var optionalStorage = OptionalProtection.Find(call.Syntax, storage, context, cancellationToken);
+        var optionalStorage = OptionalProtection.Find([call.Syntax], storage, context, cancellationToken);
         if (
             (storage.Count > 0 && optionalStorage is null)
             || !IsPrimaryCookieIssuingCall(call, hasKeyStorage: storage.Count > 0, context, cancellationToken)

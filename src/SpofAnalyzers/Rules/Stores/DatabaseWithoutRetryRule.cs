@@ -185,7 +185,7 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
             ? CreateHostListFinding(call, contextName, server)
             : AnalyzeMissingRetry(call, contextName, server, strategyCalls!, context, cancellationToken);
         var retries = strategyCalls.ConvertAll(retry => retry!.Syntax);
-        if (finding is null && OptionalProtection.Find(call.Syntax, retries, context, cancellationToken) is { } optional)
+        if (finding is null && OptionalProtection.Find([call.Syntax], retries, context, cancellationToken) is { } optional)
         {
             finding = AnalyzeMissingRetry(call, contextName, server, [], context, cancellationToken)?.WithProtection(optional);
         }
