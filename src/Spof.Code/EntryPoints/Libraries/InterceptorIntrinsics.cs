@@ -1,3 +1,4 @@
+using SpofAnalyzers.Code;
 using SpofAnalyzers.Flow;
 
 namespace Spof.Code.EntryPoints;
@@ -46,7 +47,7 @@ internal sealed class InterceptorIntrinsics(CallGraph graph) : IIntrinsic
             is not null;
 
     private Value CreateArgument(ClosedType? type) =>
-        type is { Name: "DbConnection" or "DbCommand" or "DbTransaction" } ? _connection.GetClient(type) : Value.Unknown;
+        type is not null && type.Symbol.IsInNamespace("System.Data.Common") ? _connection.GetClient(type) : Value.Unknown;
 
     private CallNode GetNode(ClosedType interceptor)
     {
