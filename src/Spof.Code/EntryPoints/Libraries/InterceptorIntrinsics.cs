@@ -6,7 +6,7 @@ namespace Spof.Code.EntryPoints;
 /// <summary>Adds possible calls from EF Core to the interceptors of a program. It is unknown which context has which.</summary>
 internal sealed class InterceptorIntrinsics(CallGraph graph) : IIntrinsic
 {
-    private readonly Dictionary<ClosedType, CallNode> _nodesByInterceptor = [];
+    private readonly CallbackNodes _nodes = new(graph);
 
     /// <summary>The intercepted connection. It adds no dependency, because the intercepted call already requires its server.</summary>
     private readonly ClientConnection _connection = new([]) { TargetResolver = () => [] };
@@ -49,20 +49,11 @@ internal sealed class InterceptorIntrinsics(CallGraph graph) : IIntrinsic
     private Value CreateArgument(ClosedType? type) =>
         type is not null && type.Symbol.IsInNamespace("System.Data.Common") ? _connection.GetClient(type) : Value.Unknown;
 
-    private CallNode GetNode(ClosedType interceptor)
-    {
-        if (!_nodesByInterceptor.TryGetValue(interceptor, out var node))
+    private CallNode GetNode(ClosedType interceptor) => _nodes.GetOrAdd(interceptor, (instance, scope) =>
         {
-            // The node is added first, because an interceptor can use a context.
-            var scope = graph.CreateScope(interceptor.Symbol.GetSyntax());
-            _nodesByInterceptor.Add(interceptor, node = scope.Node);
-            var instance = HandlerInvoker.CreateInstance(interceptor, scope);
             foreach (var method in HandlerInvoker.GetPublicMethods(interceptor))
             {
                 scope.CallMethod(instance, method, (_, type) => CreateArgument(type));
             }
-        }
-
-        return node;
-    }
+        });
 }

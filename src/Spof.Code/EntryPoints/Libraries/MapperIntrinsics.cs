@@ -15,7 +15,7 @@ internal sealed class MapperIntrinsics(CallGraph graph) : IIntrinsic
         "IMappingAction",
     ];
 
-    private readonly Dictionary<ClosedType, CallNode> _nodesByResolver = [];
+    private readonly CallbackNodes _nodes = new(graph);
     private List<(ClosedType Type, ClosedType Destination)>? _resolvers;
 
     public Value? Evaluate(EvaluatedCall call, CallScope scope)
@@ -37,30 +37,14 @@ internal sealed class MapperIntrinsics(CallGraph graph) : IIntrinsic
         var uncertain = scope.WithCallbackMode().WithMaxStrength(CallDependencyStrength.Unknown, "AutoMapper may call this code");
         foreach (var (type, _) in _resolvers.Where(resolver => MayContain(result, resolver.Destination, visited: [])))
         {
-            uncertain.AddEdge(GetNode(type));
+            uncertain.AddEdge(_nodes.GetOrAdd(type, CallResolver));
         }
 
         return null;
     }
 
-    private CallNode GetNode(ClosedType resolver)
-    {
-        if (!_nodesByResolver.TryGetValue(resolver, out var node))
-        {
-            // The node is added first, because a resolver can use the mapper.
-            var scope = graph.CreateScope(resolver.Symbol.GetSyntax());
-            _nodesByResolver.Add(resolver, node = scope.Node);
-            HandlerInvoker.CallWithInjection(
-                HandlerInvoker.CreateInstance(resolver, scope),
-                scope,
-                "Resolve",
-                "Convert",
-                "Process"
-            );
-        }
-
-        return node;
-    }
+    private static void CallResolver(Value resolver, CallScope scope) =>
+        HandlerInvoker.CallWithInjection(resolver, scope, "Resolve", "Convert", "Process");
 
     private bool MayContain(ClosedType? type, ClosedType part, HashSet<ClosedType> visited)
     {
