@@ -94,7 +94,7 @@ internal sealed class LocalExceptionFlow
             var mayBind = true;
             var program = new SourceProgram([.. context.Sources.AllCompilations], cancellationToken)
             {
-                MayBind = () => mayBind && (_graph?.Depth ?? 0) < FlowLimits.MaxHelperDepth,
+                MayBind = member => mayBind && IsWithinDepth(member),
             };
 
             // The caller names the call that fails, so no client has to be recognized.
@@ -159,6 +159,10 @@ internal sealed class LocalExceptionFlow
                 FallbackResult = GetResultThatSignalsFailure(scenario),
             };
         }
+
+        /// <summary>Constructors have no limit, because a base class often stores whether a result is a failure.</summary>
+        private bool IsWithinDepth(ISymbol member) =>
+            member is IMethodSymbol { MethodKind: MethodKind.Constructor } || (_graph?.Depth ?? 0) < FlowLimits.MaxHelperDepth;
 
         private CallOutcome ClassifyOutcome(FailureScenario scenario)
         {

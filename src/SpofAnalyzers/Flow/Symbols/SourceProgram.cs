@@ -38,9 +38,9 @@ internal sealed class SourceProgram
 
     /// <summary>
     /// An optional callback that keeps a query about a single method cheap. If it is set, <see cref="Types"/> is empty, and
-    /// <see cref="GetBody"/> returns null whenever the callback returns false.
+    /// <see cref="GetBody"/> returns null for the members that the callback rejects.
     /// </summary>
-    public Func<bool>? MayBind { get; init; }
+    public Func<ISymbol, bool>? MayBind { get; init; }
 
     /// <summary>
     /// A type parameter that never receives an argument. It stands for an unknown type, and it matches any type.
@@ -65,7 +65,7 @@ internal sealed class SourceProgram
 
     /// <summary>Returns the body of a method, or the initializer of a field or property; null if the source has none.</summary>
     public MethodBody? GetBody(ISymbol member) =>
-        MayBind?.Invoke() == false ? null : _bodies.GetOrAdd(member.OriginalDefinition, _findBody);
+        MayBind?.Invoke(member) == false ? null : _bodies.GetOrAdd(member.OriginalDefinition, _findBody);
 
     public SemanticModel GetModel(SyntaxTree tree) =>
         SemanticModels.Get(Compilations.First(compilation => compilation.ContainsSyntaxTree(tree)), tree);
