@@ -17,6 +17,8 @@ internal sealed class DeploymentDependentFindingMapper(FactContext context, Canc
 {
     private const int MaxCases = 16;
 
+    private static readonly ConditionCase UnknownCase = new(When: null, IsCertain: false);
+
     /// <summary>Returns null if the finding does not depend on the deployment.</summary>
     public DeferredFinding? ToDeferredFinding(RuleFinding finding, CodeFinding mapped)
     {
@@ -68,44 +70,57 @@ internal sealed class DeploymentDependentFindingMapper(FactContext context, Canc
         );
     }
 
-    /// <summary>Returns the programs that reference the project, or else the project itself.</summary>
-    private IEnumerable<(string Name, StartupConditions Startup)> GetPrograms() =>
-        context
-            .Sources.ReferencingCompilations.Prepend(context.Compilation)
-            .Where(project => project.Options.OutputKind != OutputKind.DynamicallyLinkedLibrary)
-            .DefaultIfEmpty(context.Compilation)
-            .DistinctBy(program => program.Assembly.Name)
-            .Select(program => (program.Assembly.Name, StartupConditions.Get(program, cancellationToken)));
+    private static bool IsLibrary(Compilation project) => project.Options.OutputKind == OutputKind.DynamicallyLinkedLibrary;
+
+    /// <summary>Returns the executables that contain the project, and the top-level libraries, which a host can load.</summary>
+    private IEnumerable<Compilation> GetPrograms()
+    {
+        var projects = context.Sources.ReferencingCompilations.Prepend(context.Compilation).ToList();
+        var referenced = projects
+            .SelectMany(project => project.References.OfType<CompilationReference>(), (_, reference) => reference.Compilation)
+            .ToHashSet();
+        return projects.Where(project => !IsLibrary(project) || !referenced.Contains(project));
+    }
+
+    private StartupConditions GetStartup(Compilation program) => StartupConditions.Get(program, cancellationToken);
 
     /// <summary>Returns the programs in which one combination of settings selects a call or a hosted service.</summary>
     private Dictionary<string, ImmutableArray<ConditionCase>> FindSelectingCases(SyntaxNode node) =>
-        GetPrograms()
-            .Select(program => (program.Name, Cases: ToCases(program.Startup.Find(node) ?? Condition.True, isCertain: true)))
-            .Where(program => program.Cases is [{ When: not null }])
+        IndexByName(GetPrograms(), startup => ToCases(startup.Find(node) ?? Condition.True, isCertain: true))
+            .Where(program => program.Value is [{ When: not null }])
             .ToDictionary();
 
     private Dictionary<string, ImmutableArray<ConditionCase>> FindSafeCases(OptionalProtection protection)
     {
-        // If no program is known to run the registration, a framework may run it for any of them.
-        var users = GetPrograms()
-            .Where(program => protection.Registrations.Any(call => program.Startup.Find(call) is not null))
-            .ToList();
-        var cases =
-            from program in users.Count > 0 ? users : GetPrograms()
-            let isSafe = program.Startup.GetSafeCondition(protection)
-            select (
-                program.Name,
-                ToCases(isSafe.GetCertainSettings(), isCertain: true).AddRange(ToCases(isSafe, isCertain: false))
-            );
-        return cases.ToDictionary();
+        // A framework may run the registration for a library, or for any program if none is known to run it.
+        var users = GetPrograms().Where(program => IsLibrary(program) || RunsRegistration(program)).ToList();
+        return IndexByName(users.TrueForAll(IsLibrary) ? GetPrograms() : users, GetCases);
+
+        bool RunsRegistration(Compilation program) =>
+            protection.Registrations.Any(call => GetStartup(program).Find(call) is not null);
+
+        ImmutableArray<ConditionCase> GetCases(StartupConditions startup)
+        {
+            var isSafe = startup.GetSafeCondition(protection);
+            return [.. ToCases(isSafe.GetCertainSettings(), isCertain: true), .. ToCases(isSafe, isCertain: false)];
+        }
     }
+
+    /// <summary>Returns the cases by assembly name. They are unknown for programs that share a name.</summary>
+    private Dictionary<string, ImmutableArray<ConditionCase>> IndexByName(
+        IEnumerable<Compilation> programs,
+        Func<StartupConditions, ImmutableArray<ConditionCase>> getCases
+    ) =>
+        programs
+            .GroupBy(program => program.Assembly.Name)
+            .ToDictionary(named => named.Key, named => named.ToList() is [var only] ? getCases(GetStartup(only)) : [UnknownCase]);
 
     /// <summary>Returns the combinations of settings under which a condition can hold, or one unknown case if there are too many.</summary>
     private static ImmutableArray<ConditionCase> ToCases(Condition condition, bool isCertain)
     {
         var conjunctions = condition.GetPossibleSettings().GetConjunctions().Take(MaxCases + 1).ToList();
         return conjunctions.Count > MaxCases
-            ? [new(When: null, IsCertain: false)]
+            ? [UnknownCase]
             : [.. conjunctions.Select(terms => new ConditionCase(ProgramEntryPointMapper.ToModel(terms), isCertain))];
     }
 }

@@ -113,6 +113,46 @@ public sealed class ProtectionConditionTests
         Assert.StartsWith("Make production run the call at desk/Setup.cs:", finding!.Fix, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("on", null)]
+    [InlineData("off", FindingLevel.Warning)]
+    [InlineData("unknown", FindingLevel.Note)]
+    public async Task A_strategy_inside_a_handler_has_its_own_condition(string condition, FindingLevel? expected)
+    {
+        var handler = $$"""AddResilienceHandler("a", p => { if ({{condition}}) p.AddRetry(new()); })""";
+        var setup = CreateSetup("PROTECT;").Replace("AddStandardResilienceHandler()", handler);
+        var system = AddHost(new(), "desk", isOn: true).AddFile("desk/Setup.cs", setup).AddUsings("desk", "Polly");
+
+        Assert.Equal(expected, (await system.GetFindingAsync("SPOF3001"))?.Level);
+    }
+
+    [Theory]
+    [InlineData(true, null)]
+    [InlineData(false, FindingLevel.Warning)]
+    public async Task A_host_that_is_a_class_library_has_its_own_settings(bool isOn, FindingLevel? expected)
+    {
+        const string Project = """
+            <Project Sdk="Microsoft.NET.Sdk.Web">
+              <PropertyGroup><OutputType>Library</OutputType><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+              <PropertyGroup><TargetFramework>net10.0</TargetFramework><AWSProjectType>Lambda</AWSProjectType></PropertyGroup>
+              <ItemGroup></ItemGroup>
+            </Project>
+            """;
+        const string Startup = """
+            public class Startup(IConfiguration settings)
+            {
+                public void ConfigureServices(IServiceCollection services) => SPOF3001.AddSPOF3001(services, settings, false);
+                public void Configure(IApplicationBuilder app) => app.UseEndpoints(e => e.MapGet("/", (Mill m) => m.GetAsync()));
+            }
+            """;
+        var system = AddHost(AddHost(new(), "desk", isOn: true), "till", isOn)
+            .AddFile("till/till.csproj", Project)
+            .AddFile("till/Program.cs", Startup)
+            .AddLibrary("parts", CreateSetup("if (on) PROTECT;"), "desk", "till");
+
+        Assert.Equal(expected, (await system.GetFindingAsync("SPOF3001"))?.Level);
+    }
+
     private static SmallSystem AddHost(SmallSystem system, string name, bool isOn)
     {
         var setup = string.Join(

@@ -27,7 +27,7 @@ internal sealed record OptionalProtection(IReadOnlyList<SyntaxNode> Registration
         bool MayBeSkipped(SyntaxNode call, SyntaxNode registration)
         {
             var paths = new FlowSearch<SyntaxNode>([call], node => FindCallers(node, registration));
-            return IsOutsideLibrary(call) || paths.Any(node => HasOwnCondition(node, registration)) == true;
+            return IsOutsideLibrary(call) || paths.Any(node => HasOwnCondition(node, registration)) != false;
         }
 
         // Another host of the library may lack the call.
