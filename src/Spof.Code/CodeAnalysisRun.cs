@@ -5,9 +5,11 @@ using Spof.Code.Discovery;
 using Spof.Code.Entries;
 using Spof.Code.Exact;
 using Spof.Code.Mapping;
+using Spof.Code.Packages;
 using Spof.Code.Projects;
 using Spof.Code.References;
 using Spof.Code.Sources;
+using Spof.Libraries;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Facts;
 using SpofAnalyzers.Rules;
@@ -19,6 +21,9 @@ namespace Spof.Code;
 /// </summary>
 internal sealed class CodeAnalysisRun
 {
+    /// <summary>An assembly raises the limits of a scan less than source does, because little of it is read.</summary>
+    private const int AssemblyBytesPerSourceByte = 8;
+
     private readonly ScanRoot _root;
     private readonly CodeReaderOptions _options;
     private readonly IProgress<CodeProgress>? _progress;
@@ -29,6 +34,7 @@ internal sealed class CodeAnalysisRun
     private readonly AnalysisCache _cache;
     private readonly ConcurrentBag<Gap> _gaps = [];
     private readonly ConcurrentDictionary<string, bool> _projectsOverBudget = new(ScanRoot.PathComparer);
+    private readonly ConcurrentDictionary<string, PackageAssembly> _assemblies = new(ScanRoot.PathComparer);
     private readonly Dictionary<string, ProjectAnalysisState> _projects = new(ScanRoot.PathComparer);
 
     public CodeAnalysisRun(
@@ -77,6 +83,7 @@ internal sealed class CodeAnalysisRun
         );
         AnalyzeProgramsAndRunRules(order);
         HostedKeyStorageFilter.RemoveFindingsOfHostedProjects(order, _projects, _parallelOptions.CancellationToken);
+        RemoveUnreachedPackageFindings();
         _options.Compilations.RemoveUnusedSince(scan);
         _cache.DeleteExpiredEntries();
 
@@ -163,7 +170,8 @@ internal sealed class CodeAnalysisRun
                 { } finding
             )
             {
-                return MoveToRegistration(project, analyzer.GetFacts(_parallelOptions.CancellationToken), finding);
+                var moved = MoveToRegistration(project, analyzer.GetFacts(_parallelOptions.CancellationToken), finding);
+                return moved.Project.File.IsDecompiled ? null : moved;
             }
         }
 
@@ -175,7 +183,7 @@ internal sealed class CodeAnalysisRun
     }
 
     /// <summary>Moves a finding about a client that a library registers into that library, where the fix belongs.</summary>
-    private (ProjectAnalysisState, RuleFinding) MoveToRegistration(
+    private (ProjectAnalysisState Project, RuleFinding Finding) MoveToRegistration(
         ProjectAnalysisState project,
         CompilationFacts facts,
         RuleFinding finding
@@ -201,10 +209,62 @@ internal sealed class CodeAnalysisRun
             _projects.Add(project.Path, new ProjectAnalysisState(project));
         }
 
-        var needed = GetProjectsToCompile(order);
-        LoadProjectInputs(order, needed);
-        CreateCompilations(order, needed);
+        LoadProjectInputs(order, GetProjectsToCompile(order));
+        order = AddDecompiledProjects(order);
+        CreateCompilations(order, GetProjectsToCompile(order));
         return order;
+    }
+
+    /// <summary>Adds a project for each package with glue code, and returns the new order.</summary>
+    private ProjectDependencyOrder AddDecompiledProjects(ProjectDependencyOrder order)
+    {
+        var models = LibraryModels.BuiltIn.WithAdditionalLibraries(
+            _projects.Values.SelectMany(project => project.Catalogs.Catalogs).SelectMany(catalog => catalog.Libraries)
+        );
+        var unknown = _assemblies.Values.Where(assembly => !KnownAssemblies.IsKnown(assembly.Name, models)).ToHashSet();
+        if (unknown.Count == 0)
+        {
+            return order;
+        }
+
+        var usages = PackageUsage.FindAll(order, _projects, unknown.Contains);
+        using var loader = new DecompiledProjectLoader(usages, models, new(_root, _budget, _options.Compilations), _cache);
+        foreach (var usage in usages)
+        {
+            var at = _root.CreatePosition(usage.Host.File.Path);
+            _budget.AddInput(usage.Assembly.File.Path, usage.Assembly.Header.Length / AssemblyBytesPerSourceByte);
+            string? reason = null;
+            var overBudgetGap = _budget.RunUnit(at, "reading a package", token => reason = loader.Load(usage, token), _parallelOptions.CancellationToken);
+            if (reason is not null || overBudgetGap is not null)
+            {
+                _gaps.Add(new(at, usage.Assembly.DescribeGap(reason ?? "it exceeds a limit of the scan")));
+            }
+        }
+
+        foreach (var project in loader.ReplaceReferences())
+        {
+            _projects.Add(project.File.Path, project);
+        }
+
+        return ProjectDependencyOrder.SortByReferences(_root, _projects.ToDictionary(p => p.Key, p => p.Value.File, ScanRoot.PathComparer));
+    }
+
+    private PackageSet CreatePackageSet(ProjectAnalysisState project)
+    {
+        var files = project.File.Kind == ProjectKind.AppHost ? [] : PackageFile.FindAll(project.File, project.References, _packages);
+        return new(files.Select(file => _assemblies.GetOrAdd(file.Path, _ => new(file))), project.References.Packages);
+    }
+
+    /// <summary>Removes the findings in the code of packages that no program runs.</summary>
+    private void RemoveUnreachedPackageFindings()
+    {
+        foreach (var package in _projects.Values.Where(project => project.File.IsDecompiled))
+        {
+            package.RemoveFindings(finding => !finding.Evidence.Any(IsReached));
+        }
+
+        bool IsReached(Evidence evidence) =>
+            _projects.Values.Any(program => program.EntryPointAnalysis.ReachedCode.GetReachability(evidence.At) == Reachability.Reached);
     }
 
     private async Task<ProjectDependencyOrder> EvaluateAndSortProjectsAsync(
@@ -272,6 +332,7 @@ internal sealed class CodeAnalysisRun
                 {
                     var state = _projects[project.Path];
                     state.References = resolver.Resolve(project, order.GetTransitiveReferences(project));
+                    state.Packages = CreatePackageSet(state);
                     state.Sources = sources.Parse(project, token);
                     state.AnalyzerConfig = analyzerConfigs.ReadForProject(project);
                     state.Catalogs = catalogs.ReadForProject(project, state.References.Packages);
@@ -426,16 +487,17 @@ internal sealed class CodeAnalysisRun
         from project in _projects.Values
         where project.UnresolvedCallCount > 0
         select new Gap(
-            _root.CreatePosition(project.File.Path),
+            _root.CreatePosition(project.File.PathOnDisk),
             $"{project.UnresolvedCallCount} of {project.Facts.CandidateCallCount} possible remote calls could not be resolved or matched by name. They count as unresolved endpoints.",
             GapKind.Note
         );
 
-    /// <summary>Returns a gap for each referenced vendor SDK whose calls are not analyzed.</summary>
+    /// <summary>Returns a gap for each referenced vendor SDK that is not restored and whose model lists no calls.</summary>
     private IEnumerable<Gap> GetVendorSdkGaps() =>
         from project in _projects.Values
         where project.IsServerCode
         from package in project.File.Packages
+        where !project.Packages.Assemblies.Any(assembly => assembly.File.PackageId == package.Id)
         from library in project.Models.Libraries
         where
             library.Vendor is { ClientTypeSuffixes: [] }
@@ -468,7 +530,7 @@ internal sealed class CodeAnalysisRun
         try
         {
             var overBudgetGap = _budget.RunUnit(
-                _root.CreatePosition(project.Path),
+                _root.CreatePosition(project.PathOnDisk),
                 phase,
                 action,
                 _parallelOptions.CancellationToken
@@ -483,7 +545,7 @@ internal sealed class CodeAnalysisRun
         {
             _gaps.Add(
                 new Gap(
-                    _root.CreatePosition(project.Path),
+                    _root.CreatePosition(project.PathOnDisk),
                     $"Project '{project.AssemblyName}' could not be read completely: {FileReadErrors.Describe(e)}.",
                     GapKind.Error
                 )
@@ -491,7 +553,7 @@ internal sealed class CodeAnalysisRun
         }
         catch (Exception e) when (!InternalErrors.IsCancellation(e))
         {
-            _gaps.Add(InternalErrors.ToGap(e, _root.CreatePosition(project.Path), phase));
+            _gaps.Add(InternalErrors.ToGap(e, _root.CreatePosition(project.PathOnDisk), phase));
         }
     }
 

@@ -2,6 +2,7 @@ using Microsoft.CodeAnalysis.CSharp;
 using Spof.Code.Caching;
 using Spof.Code.Entries;
 using Spof.Code.Mapping;
+using Spof.Code.Packages;
 using Spof.Code.Projects;
 using Spof.Code.References;
 using Spof.Code.Sources;
@@ -20,7 +21,10 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
     /// <summary>Null until <see cref="ExtractFacts"/> has succeeded.</summary>
     private ProjectAnalyzer? _analyzer;
 
-    public ProjectFile File { get; } = file;
+    public ProjectFile File { get; set; } = file;
+
+    /// <summary>The assemblies that its packages supply at run time.</summary>
+    public PackageSet Packages { get; set; } = PackageSet.Empty;
 
     public ResolvedReferences References { get; set; } = new();
 
@@ -137,6 +141,7 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
             File.OutputKind,
             allowUnsafe: File.AllowsUnsafe,
             specificDiagnosticOptions: File.NoWarn.Select(id => KeyValuePair.Create(id, ReportDiagnostic.Suppress)),
+            cryptoPublicKey: File.PublicKey,
             concurrentBuild: false,
             nullableContextOptions: File.IsNullable ? NullableContextOptions.Enable : NullableContextOptions.Disable
         );
@@ -205,7 +210,7 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
             .Concat(DeferredFindings.Select(deferred => deferred.Finding))
             .SelectMany(finding => finding.Evidence)
             .Concat(State.SelectMany(state => state.Evidence))
-            .Select(evidence => evidence.At.Path);
+            .Select(evidence => evidence.At.GetAnalyzedPosition().Path);
 
     /// <summary>Removes findings that other projects refute, including those that depend on the deployment.</summary>
     public void RemoveFindings(Predicate<CodeFinding> isRefuted)

@@ -26,6 +26,8 @@ internal static class ThirdPartyNotices
         Microsoft.Extensions.FileProviders.Physical, Microsoft.Extensions.FileSystemGlobbing, Microsoft.Extensions.Primitives,
         Microsoft.OpenApi: MIT. © Microsoft Corporation. All rights reserved; Humanizer: MIT. Copyright © .NET Foundation and Contributors;
         DiffPlex: Apache-2.0. Matthew Manela; JsonPath.Net, Json.More: MIT. Greg Dennis;
+        ICSharpCode.Decompiler: MIT. Copyright 2011-2026 AlphaSierraPapa;
+        Mono.Cecil, Mono.Cecil.Mdb, Mono.Cecil.Pdb, Mono.Cecil.Rocks: MIT. Jb Evain;
         Markdig: BSD-2-Clause. Copyright (c) Alexandre Mutel.
         """;
 

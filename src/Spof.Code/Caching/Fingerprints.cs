@@ -59,7 +59,7 @@ internal static class Fingerprints
         ]);
     }
 
-    private static string GetReferenceId(MetadataReference reference) =>
+    public static string GetReferenceId(MetadataReference reference) =>
         reference is CompilationReference project
             ? HashCompilation(project.Compilation)
             : ReferenceIds.GetValue((PortableExecutableReference)reference, ReadBuildId);

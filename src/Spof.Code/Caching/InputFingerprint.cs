@@ -131,7 +131,10 @@ internal static class InputFingerprint
         {
             Append(hash, version);
 
-            // The author of a catalog may edit it in place, or pack the same version again.
+            // NuGet stores the hash of the package here. A developer may pack the same version with other code.
+            Append(hash, HashFile(Path.Join(version, ".nupkg.metadata")));
+
+            // The author of a catalog may edit it in place.
             foreach (var catalog in PackageCatalogLoader.FindCatalogs(version))
             {
                 Append(hash, catalog);

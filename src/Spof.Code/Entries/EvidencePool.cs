@@ -1,4 +1,5 @@
 using Spof.Code.Mapping;
+using Spof.Code.Packages;
 
 namespace Spof.Code.Entries;
 
@@ -16,7 +17,9 @@ internal sealed class EvidencePool(int entryPointCount)
     {
         if (!_evidenceByNode.TryGetValue(node, out var evidence))
         {
-            _evidenceByNode.Add(node, evidence = EvidenceMapper.ToEvidence(node));
+            evidence = EvidenceMapper.ToEvidence(node);
+            evidence = evidence.At.InPackage is null ? evidence : evidence with { At = evidence.At with { InPackage = null } };
+            _evidenceByNode.Add(node, evidence);
         }
 
         return evidence;
@@ -31,7 +34,9 @@ internal sealed class EvidencePool(int entryPointCount)
         {
             if (GetEvidence(node) is var evidence && _seenLines.Add((node.SyntaxTree, evidence.At.Line)))
             {
-                _chain.Add(evidence);
+                // A step inside a package is shown at the call that enters the package.
+                var isInPackage = _chain.Count > 0 && DecompiledFile.Find(node.SyntaxTree) is not null;
+                _chain.Add(isInPackage ? evidence with { At = _chain[^1].At } : evidence);
             }
         }
 

@@ -27,7 +27,7 @@ internal static class ProgramEntryPointMapper
         var dapr = new DaprIntrinsics(idPrefix);
         var subscriptions = new DaprSubscriptions(dapr, graph);
         graph.Intrinsics.Insert(0, dapr);
-        var results = ProgramAnalysis.Run(graph, subscriptions.ApplySubscriptions);
+        var results = ProgramAnalysis.Run(graph, source.Packages, subscriptions.ApplySubscriptions);
 
         var used = results
             .SelectMany(result => result.Dependencies, (_, entryDependency) => entryDependency.Dependency)

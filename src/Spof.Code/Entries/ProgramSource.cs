@@ -1,4 +1,5 @@
 using Spof.Code.Caching;
+using Spof.Code.Packages;
 using Spof.Libraries;
 using SpofAnalyzers.Flow;
 
@@ -11,13 +12,15 @@ namespace Spof.Code.Entries;
 /// <param name="Dependencies">The clients and connections of those projects.</param>
 /// <param name="DeclaredDependencies">The same dependencies in the form of the code model.</param>
 /// <param name="Models">The library models of those projects.</param>
+/// <param name="Packages">The assemblies of the program's packages.</param>
 internal sealed record ProgramSource(
     string Name,
     SourcePosition Project,
     Compilation[] Compilations,
     RemoteDependency[] Dependencies,
     ImmutableArray<CodeDependency> DeclaredDependencies,
-    LibraryModels Models
+    LibraryModels Models,
+    PackageSet Packages
 )
 {
     /// <summary>Creates the input from a program, followed by the projects that it references.</summary>
@@ -32,7 +35,8 @@ internal sealed record ProgramSource(
             [.. projects.Select(project => project.Compilation).OfType<Compilation>()],
             [.. projects.SelectMany(project => project.GetRemoteDependencies(cancellationToken))],
             [.. projects.SelectMany(project => project.Dependencies)],
-            LibraryModels.BuiltIn.WithAdditionalLibraries(projects.SelectMany(project => project.Models.Custom))
+            LibraryModels.BuiltIn.WithAdditionalLibraries(projects.SelectMany(project => project.Models.Custom)),
+            projects[0].Packages
         );
 
     /// <summary>Returns a hash of what <see cref="FromProjects"/> would return, without extracting any facts.</summary>
@@ -42,5 +46,6 @@ internal sealed record ProgramSource(
             root.GetRelativePath(projects[0].File.Path),
             Fingerprints.HashCompilation(projects[0].Compilation!),
             .. projects.Select(project => project.HashCallGraphInputs()),
+            .. projects[0].Packages.Assemblies.Select(assembly => $"{assembly.File.PackageId} {assembly.Header.BuildId}"),
         ]);
 }

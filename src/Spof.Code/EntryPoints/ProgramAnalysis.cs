@@ -1,3 +1,4 @@
+using Spof.Code.Packages;
 using SpofAnalyzers.Flow;
 
 namespace Spof.Code.EntryPoints;
@@ -7,9 +8,11 @@ internal static class ProgramAnalysis
 {
     /// <summary>Evaluates the startup code, then each entry point, then the failure of each remote call.</summary>
     /// <param name="graph">An empty call graph of the program.</param>
+    /// <param name="packages">The assemblies of its packages.</param>
     /// <param name="adjustEntries">Adjusts the entry points before their dependencies are determined; null to keep them.</param>
     public static IReadOnlyList<EntryPointAnalysisResult> Run(
         CallGraph graph,
+        PackageSet packages,
         Func<IReadOnlyList<ProgramEntryPoint>, IEnumerable<ProgramEntryPoint>>? adjustEntries = null
     )
     {
@@ -34,7 +37,7 @@ internal static class ProgramAnalysis
             new MapperIntrinsics(graph),
             new UnregisteredClientIntrinsics(graph),
             new SdkClientIntrinsics(graph),
-            new UnmodeledPackageIntrinsics(graph),
+            new PackageCallIntrinsics(graph, packages),
         ]);
         graph.Log.ObservedNames.UnionWith(
             QueuedJobEntryPoints.EnqueueMethodNames.Concat(MessageFactFinder.GetMethodNames(graph.Dependencies.Models))

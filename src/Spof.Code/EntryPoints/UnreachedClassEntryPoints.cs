@@ -1,3 +1,4 @@
+using Spof.Code.Packages;
 using SpofAnalyzers.Flow;
 
 namespace Spof.Code.EntryPoints;
@@ -80,9 +81,11 @@ internal static class UnreachedClassEntryPoints
             type.IsConcrete
             && !graph.ReachedTypes.Contains(type.Definition)
             && type.Supertypes.Any(supertype =>
-                supertype is { IsSource: false, IsSystem: false } && !ExcludedBaseTypeNames.Contains(supertype.Name)
+                IsPackageType(supertype) && !ExcludedBaseTypeNames.Contains(supertype.Name)
             )
         );
+
+    private static bool IsPackageType(ClosedType type) => type.IsSource ? DecompiledFile.Declares(type.Symbol) : !type.IsSystem;
 
     private static bool IsFrameworkSetupCall(EvaluatedCall call) =>
         call.Kind == CallKind.Method
@@ -105,11 +108,11 @@ internal static class UnreachedClassEntryPoints
             return false;
         }
 
-        var hasLibrarySupertype = type.Supertypes.Any(supertype => !supertype.IsSource && !supertype.IsSystem);
+        var hasLibrarySupertype = type.Supertypes.Any(IsPackageType);
         return hasLibrarySupertype || RazorViewRenderer.IsView(type) || type.GetAttributes().Any(IsLibraryAttribute);
 
         bool IsLibraryAttribute(AttributeData attribute) =>
-            graph.Types.Close(attribute.AttributeClass, bindings: null) is { IsSource: false, IsSystem: false };
+            graph.Types.Close(attribute.AttributeClass, bindings: null) is { } attributeType && IsPackageType(attributeType);
     }
 
     /// <summary>Returns false if the class cannot obtain a client, which avoids binding classes such as mappings.</summary>

@@ -51,6 +51,10 @@ internal sealed class ServiceResolver(CallGraph graph)
     public bool IsRegistered(ClosedType type) =>
         _registrations.TryGetValue(type.Name, out var all) && all.Exists(r => r.Service.Matches(type));
 
+    /// <summary>Returns the class that all registrations of a service name; null if there is no such class.</summary>
+    public ClosedType? FindOnlyImplementation(ClosedType? service) =>
+        service is not null && FindRegistrations(service, key: null, prefersClosed: true) is [{ Source: null, Implementation: { IsConcrete: true } type }] ? type : null;
+
     /// <summary>Returns the registered service types of a name, such as each <c>IValidateOptions&lt;T&gt;</c>.</summary>
     public List<ClosedType> GetServiceTypes(string name) =>
         [.. (_registrations.GetValueOrDefault(name) ?? []).Select(registration => registration.Service).Distinct()];

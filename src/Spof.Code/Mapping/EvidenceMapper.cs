@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis.Text;
+using Spof.Code.Packages;
 
 namespace Spof.Code.Mapping;
 
@@ -29,7 +30,7 @@ internal static class EvidenceMapper
             if (
                 location is not null
                 && ToEvidence(location) is { } evidence
-                && seen.Add((evidence.At.Path, evidence.At.Line, evidence.Text))
+                && seen.Add((evidence.At.Path, evidence.At.GetAnalyzedPosition().Line, evidence.Text))
             )
             {
                 items.Add(evidence);
@@ -53,6 +54,11 @@ internal static class EvidenceMapper
             return null;
         }
 
+        if (DecompiledFile.Find(location.SourceTree) is { } decompiled)
+        {
+            return decompiled.CreateEvidence(location.SourceTree!, location.SourceSpan) with { How = certainty };
+        }
+
         // The paths of syntax trees are already relative.
         var span = location.GetLineSpan();
         var position = new SourcePosition(span.Path, span.StartLinePosition.Line + 1, span.StartLinePosition.Character + 1);
@@ -65,6 +71,11 @@ internal static class EvidenceMapper
     public static Evidence ToEvidence(SyntaxNode node)
     {
         var (tree, start) = (node.SyntaxTree, node.SpanStart);
+        if (DecompiledFile.Find(tree) is { } decompiled)
+        {
+            return decompiled.CreateEvidence(tree, node.Span);
+        }
+
         var line = tree.GetText().Lines.GetLineFromPosition(start);
         return new(
             EvidenceLayer.Code,

@@ -1,3 +1,4 @@
+using Spof.Code.Packages;
 using Spof.Text;
 using SpofAnalyzers.Rules;
 
@@ -11,6 +12,8 @@ internal static class FindingMapper
         var properties = finding
             .Properties.Where(p => !string.IsNullOrEmpty(p.Value))
             .ToImmutableSortedDictionary(p => p.Key, p => Redaction.RedactText(p.Value!), StringComparer.Ordinal);
+        var package = DecompiledFile.Find(finding.Location.SourceTree)?.PackageId;
+        var prefix = package is null ? "" : $"In package '{package}': ";
 
         return new CodeFinding(
             finding.Rule.Id,
@@ -21,8 +24,8 @@ internal static class FindingMapper
                 DiagnosticSeverity.Info => FindingLevel.Note,
                 _ => FindingLevel.None,
             },
-            finding.FormatMessage(),
-            finding.Fix,
+            prefix + finding.FormatMessage(),
+            prefix + finding.Fix,
             GetNodeId(finding, assembly, properties),
             NodeId.FormatCode(assembly),
             [

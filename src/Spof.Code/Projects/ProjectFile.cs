@@ -26,7 +26,7 @@ internal sealed record GeneratedSource(string Name, SourceText Text);
 /// <summary>Represents an evaluated project file, including its imports, for one target framework.</summary>
 internal sealed record ProjectFile
 {
-    /// <summary>The full path of the project file.</summary>
+    /// <summary>The full path of the project file. A decompiled assembly has a path below <see cref="PathOnDisk"/>.</summary>
     public required string Path { get; init; }
 
     public required string AssemblyName { get; init; }
@@ -58,10 +58,15 @@ internal sealed record ProjectFile
     public ImmutableArray<UnselectedTargetFramework> UnselectedFrameworks { get; init; } = [];
 
     /// <summary>
-    /// How the project was read: <c>source</c> (by parsing its project file), <c>exact</c> (from a design-time build) or
-    /// <c>binlog</c> (from an MSBuild binary log).
+    /// How the project was read: <c>source</c> (by parsing its project file), <c>exact</c> (from a design-time build),
+    /// <c>binlog</c> (from an MSBuild binary log) or <c>package</c> (by decompiling an assembly).
     /// </summary>
     public string Loader { get; init; } = "source";
+
+    public bool IsDecompiled => Loader == LoadQuality.PackageLoader;
+
+    /// <summary>The public key of a decompiled assembly, by which other packages reference it; empty if it has none.</summary>
+    public ImmutableArray<byte> PublicKey { get; init; } = [];
 
     /// <summary>Why the project file was only parsed although build results were requested, or null.</summary>
     public string? SourceFallbackReason { get; init; }
@@ -122,6 +127,9 @@ internal sealed record ProjectFile
     public bool UsesAspNetCore { get; init; }
 
     public ImmutableArray<Gap> Gaps { get; init; } = [];
+
+    /// <summary>The project file. For a decompiled assembly, it is that of a project that references the package.</summary>
+    public string PathOnDisk => IsDecompiled ? Directory : Path;
 
     public string Directory => System.IO.Path.GetDirectoryName(Path)!;
 }

@@ -20,7 +20,7 @@ internal sealed record PackageDependency(string Id, VersionRange Range);
 internal sealed class LocalPackageCache
 {
     private readonly ConcurrentDictionary<string, ImmutableArray<LocalPackage>> _versions = new(StringComparer.OrdinalIgnoreCase);
-    private readonly ConcurrentDictionary<(string, NuGetFramework), ImmutableArray<string>> _assemblies = new();
+    private readonly ConcurrentDictionary<(string, NuGetFramework), ImmutableArray<string>?> _assemblies = new();
     private readonly ConcurrentDictionary<(string, NuGetFramework), ImmutableArray<PackageDependency>> _dependencies = new();
 
     public LocalPackageCache(IReadOnlyList<string> paths) => Paths = paths;
@@ -48,40 +48,11 @@ internal sealed class LocalPackageCache
 
     /// <summary>Returns the assemblies for the nearest framework under <c>ref</c>, or else under <c>lib</c>.</summary>
     public ImmutableArray<string> GetCompileAssemblies(LocalPackage package, NuGetFramework framework) =>
-        _assemblies.GetOrAdd((package.Folder, framework), key =>
-        {
-            foreach (var kind in (ReadOnlySpan<string>)["ref", "lib"])
-            {
-                var parent = Path.Join(key.Item1, kind);
-                if (!Directory.Exists(parent))
-                {
-                    continue;
-                }
+        GetAssemblies(package.Folder, "ref", framework) ?? GetAssemblies(package.Folder, "lib", framework) ?? [];
 
-                var folders = Directory
-                    .EnumerateDirectories(parent)
-                    .Select(f => (Path: f, Framework: TargetFrameworks.Parse(Path.GetFileName(f))))
-                    .Where(f => f.Framework is not null)
-                    .OrderBy(f => f.Path, StringComparer.Ordinal)
-                    .ToArray();
-                if (key.Item2.FindNearestCompatible(folders.Select(f => f.Framework!)) is { } nearest)
-                {
-                    return
-                    [
-                        .. Directory
-                            .EnumerateFiles(folders.First(f => f.Framework == nearest).Path, "*.dll")
-                            .Order(StringComparer.Ordinal),
-                    ];
-                }
-
-                if (folders.Length == 0)
-                {
-                    return [.. Directory.EnumerateFiles(parent, "*.dll").Order(StringComparer.Ordinal)];
-                }
-            }
-
-            return [];
-        });
+    /// <summary>Returns the assemblies for the nearest framework under <c>lib</c>, or else under <c>ref</c>.</summary>
+    public ImmutableArray<string> GetRuntimeAssemblies(string packageFolder, NuGetFramework framework) =>
+        GetAssemblies(packageFolder, "lib", framework) ?? GetAssemblies(packageFolder, "ref", framework) ?? [];
 
     /// <summary>Returns the dependencies that the package's <c>.nuspec</c> file declares for the framework.</summary>
     public ImmutableArray<PackageDependency> GetDependencies(LocalPackage package, NuGetFramework framework) =>
@@ -99,6 +70,31 @@ internal sealed class LocalPackageCache
         }
 
         return null;
+    }
+
+    private ImmutableArray<string>? GetAssemblies(string packageFolder, string kind, NuGetFramework framework) =>
+        _assemblies.GetOrAdd((Path.Join(packageFolder, kind), framework), key =>
+            FindFrameworkFolder(key.Item1, key.Item2) is { } folder
+                ? [.. Directory.EnumerateFiles(folder, "*.dll").Order(StringComparer.Ordinal)]
+                : null
+        );
+
+    /// <summary>Returns the subfolder for the nearest framework, or the folder itself if it has none; null if none applies.</summary>
+    private static string? FindFrameworkFolder(string parent, NuGetFramework framework)
+    {
+        if (!Directory.Exists(parent))
+        {
+            return null;
+        }
+
+        var folders = Directory
+            .EnumerateDirectories(parent)
+            .Select(f => (Path: f, Framework: TargetFrameworks.Parse(Path.GetFileName(f))))
+            .Where(f => f.Framework is not null)
+            .OrderBy(f => f.Path, StringComparer.Ordinal)
+            .ToArray();
+        var nearest = framework.FindNearestCompatible(folders.Select(f => f.Framework!));
+        return folders.Length == 0 ? parent : folders.FirstOrDefault(f => f.Framework == nearest).Path;
     }
 
     private ImmutableArray<LocalPackage> FindInstalledVersions(string id)

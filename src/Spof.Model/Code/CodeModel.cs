@@ -141,7 +141,10 @@ public sealed record CodeProject
 /// <summary>Describes how completely a project was loaded.</summary>
 public sealed record LoadQuality
 {
-    /// <summary>The loader that read the project: "source", "exact" or "binlog".</summary>
+    /// <summary>The <see cref="Loader"/> of a library that was decompiled from a package.</summary>
+    public const string PackageLoader = "package";
+
+    /// <summary>The loader that read the project: "source", "exact", "binlog" or "package".</summary>
     public string Loader { get; init; } = "source";
 
     /// <summary>

@@ -65,3 +65,7 @@ public sealed record ProjectRuleResult
     /// <summary>The rule ID of each finding that is suppressed in code or disabled by configuration.</summary>
     public ImmutableArray<string> SuppressedRuleIds { get; init; } = [];
 }
+
+/// <summary>The decompiled source of an assembly, as the cache stores it.</summary>
+/// <param name="Files">For each type, an AES initialization vector followed by the encrypted UTF-8 text.</param>
+public sealed record EncryptedSources(byte[][] Files);

@@ -38,7 +38,9 @@ public sealed record ReachedCode(IReadOnlyDictionary<string, ImmutableArray<Code
         };
 
     /// <summary>Returns the innermost range that contains a statement; null if the call graph does not contain it.</summary>
-    public CodeRange? FindRange(SourcePosition at) =>
+    public CodeRange? FindRange(SourcePosition at) => FindAnalyzedRange(at.GetAnalyzedPosition());
+
+    private CodeRange? FindAnalyzedRange(SourcePosition at) =>
         RangesByPath
             .GetValueOrDefault(at.Path, [])
             .Where(range => range.First <= at.Line && at.Line <= range.Last)

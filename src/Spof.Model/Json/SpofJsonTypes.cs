@@ -13,6 +13,7 @@ namespace Spof.Model.Json;
 [JsonSerializable(typeof(ProjectDependencies))]
 [JsonSerializable(typeof(ProjectRuleResult))]
 [JsonSerializable(typeof(ProgramAnalysisResult))]
+[JsonSerializable(typeof(EncryptedSources))]
 [JsonSerializable(typeof(FragmentHeader))]
 [JsonSerializable(typeof(FragmentBody))]
 internal sealed partial class SpofJsonTypes : JsonSerializerContext

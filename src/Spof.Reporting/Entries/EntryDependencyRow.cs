@@ -97,9 +97,12 @@ public sealed record EntryDependencyRow(
     /// <summary>Orders uses by their impact. Among equals, a call in the code is better evidence than a library's own use.</summary>
     private static (DependencyStrength, bool) GetRank(ProgramEntryDependency use) => (use.Level, !use.IsLibraryUse);
 
+    /// <summary>The name of a package keeps its spelling.</summary>
+    private static string FormatTechnology(CodeDependency dependency) =>
+        dependency.CustomServer?.Product is [>= 'A' and <= 'Z', ..] product ? product : char.ToUpperInvariant(dependency.Technology[0]) + dependency.Technology[1..];
+
     private static string FormatDependencyName(CodeDependency dependency) =>
-        char.ToUpperInvariant(dependency.Technology[0])
-        + dependency.Technology[1..]
+        FormatTechnology(dependency)
         + ":"
         + (dependency.MajorityOf is { } servers ? $"majority of {servers.Length}" : FormatAddress(dependency));
 

@@ -47,6 +47,7 @@ internal readonly record struct ChainResilience(ResilienceFact? AddedResilience,
             && builder != "IHttpClientBuilder";
         var mayAddResilience =
             context.Options.ResilienceMethods.Contains(method.Name)
+            || PackageResilience.MayAddHandlers(method.ContainingAssembly)
             || (!isBodyAnalyzed && !configuresExistingHandler && ResilienceNames.SuggestsResilience(method.Name));
         return mayAddResilience
             ? new(ResilienceCombination.CreateUnknown(call.Syntax.GetLocation()), RemovesAllHandlers: false)

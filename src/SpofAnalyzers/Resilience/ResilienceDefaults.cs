@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Resilience;
 /// <summary>
 /// Finds the resilience that applies to every client of <c>IHttpClientFactory</c>. It comes from
 /// <c>ConfigureHttpClientDefaults</c>, in this project or in the setup methods that it calls. A setup method without source
-/// counts if its name suggests such defaults.
+/// counts if its name or the metadata of its package suggests such defaults.
 /// </summary>
 internal static class ResilienceDefaults
 {
@@ -55,6 +55,12 @@ internal static class ResilienceDefaults
         }
 
         AddDefaultsFromReferencedProjects(defaults, context, paths, cancellationToken);
+        if (PackageResilience.FindDefaultsMethod(context, cancellationToken) is { } method)
+        {
+            var call = CallSearch.FindMentions(method.Name, context, cancellationToken).First();
+            defaults.AddFact(ResilienceCombination.CreateUnknown(call.GetLocation()));
+        }
+
         return new(defaults.Resilience, defaults.Handlers, defaults.ExternalSetupCall);
     }
 

@@ -9,6 +9,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
     private const string Assemblies = """
         DiffPlex.dll
         Humanizer.dll
+        ICSharpCode.Decompiler.dll
         Json.More.dll
         JsonPath.Net.dll
         Markdig.dll
@@ -39,6 +40,10 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
         Microsoft.VisualStudio.Threading.dll
         Microsoft.VisualStudio.Validation.dll
         ModelContextProtocol.Core.dll
+        Mono.Cecil.Mdb.dll
+        Mono.Cecil.Pdb.dll
+        Mono.Cecil.Rocks.dll
+        Mono.Cecil.dll
         Nerdbank.MessagePack.dll
         Nerdbank.Streams.dll
         Newtonsoft.Json.dll

@@ -3,7 +3,7 @@ using SpofAnalyzers.Flow;
 
 namespace Spof.Code.EntryPoints;
 
-/// <summary>Records an I/O call as unresolved if its package uses the network and has no model.</summary>
+/// <summary>Records an I/O call as unresolved if its package uses the network, has no model, and its IL is not read.</summary>
 internal sealed class UnmodeledPackageIntrinsics(CallGraph graph) : IIntrinsic
 {
     /// <summary>The assemblies that the interpreter models itself.</summary>
@@ -112,15 +112,16 @@ internal sealed class UnmodeledPackageIntrinsics(CallGraph graph) : IIntrinsic
         // The call that has returned a sequence stands for its pages.
         return (isAwaitable || hasAsyncVersion)
             && type.FindLibraryType("IAsyncEnumerable") is null
-            && !HasModel(assembly, type)
+            && !HasModel(type)
             && UsesNetwork(assembly);
     }
 
     /// <summary>
     /// The core assembly of a cloud SDK has no model, although its clients do. It requests credentials, for example.
     /// </summary>
-    private bool HasModel(IAssemblySymbol assembly, ClosedType type)
+    public bool HasModel(ClosedType type)
     {
+        var assembly = type.Symbol.ContainingAssembly;
         var libraries = graph.Dependencies.Models.Libraries;
         return libraries.Any(library => library.MatchesPackage(assembly.Name) && DescribesNamespace(library.Namespaces, type))
             && !libraries

@@ -65,6 +65,7 @@ internal sealed class RequestPipeline(WebApplicationModel web)
             [
                 .. _graph
                     .Log.Find("UseMiddleware", "Use")
+                    .Union([.. _graph.Log.StartupCalls.Where(IsPipelineExtension)])
                     .Select(CreateMiddleware)
                     .Concat(FindPolicySteps())
                     .Where(step => step.Node.Edges.Count > 0),
@@ -213,7 +214,15 @@ internal sealed class RequestPipeline(WebApplicationModel web)
                 : _graph.Services.Resolve(type, creationScope);
             HandlerInvoker.CallWithInjection(middleware, scope, "InvokeAsync", "Invoke");
         }
+        else
+        {
+            _graph.Intrinsics.OfType<PackageCallIntrinsics>().Single().AddMiddlewareCalls(call, scope);
+        }
     }
+
+    private static bool IsPipelineExtension(EvaluatedCall call) =>
+        call is { Method.IsExtensionMethod: true, ReceiverType.Name: "WebApplication" or "IApplicationBuilder" }
+        && !call.GetNamedTypes().Any(type => type.IsSource);
 
     private ILookup<EntryKind, PipelineStep> FindFilters()
     {

@@ -164,7 +164,7 @@ internal sealed class HostSetupMethods
         }
     }
 
-    private static bool IsFrameworkAssembly(string assembly) =>
+    public static bool IsFrameworkAssembly(string assembly) =>
         assembly.StartsWith("System", StringComparison.Ordinal)
         || assembly.StartsWith("Microsoft.", StringComparison.Ordinal)
         || assembly is "mscorlib" or "netstandard";

@@ -1,0 +1,147 @@
+using Microsoft.CodeAnalysis;
+
+namespace Spof.Code.Tests.Packages;
+
+/// <summary>Calls into a package that has its own connection are classified from its IL.</summary>
+public sealed class SdkCallTests
+{
+    private const string Contracts = "public interface IMill { Task<string> GrindAsync(); }";
+
+    private const string Sdk = """
+        public class MillOptions
+        {
+            public string BaseUrl { get; set; } = "https://api.millworks.com/v1/";
+            public string CallbackUrl { get; set; }
+        }
+
+        public class MillClient(MillOptions options) : IMill
+        {
+            private readonly HttpClient _http = new() { BaseAddress = new(options.BaseUrl) };
+
+            public Orders Orders => new(this);
+            public async Task<string> GrindAsync() => await RetryAsync(() => _http.GetStringAsync("grind"), new Version(1, 0));
+            public string Grind() => GrindAsync().Result;
+            public Task<string> LocateAsync(string ipAddress) => _http.GetStringAsync(ipAddress);
+            public void GrindLater() => _ = GrindAsync();
+            public async Task<string> SignAsync() { await Task.Yield(); return "signature"; }
+            public async Task<string> TryGrindAsync() { try { return await GrindAsync(); } catch (Exception) { return null; } }
+            public async IAsyncEnumerable<string> ListAsync() { yield return await GrindAsync(); }
+
+            private static async Task<string> RetryAsync(Func<Task<string>> send, Version version)
+            {
+                try { return await send(); }
+                catch (HttpRequestException) { return await send(); }
+            }
+        }
+
+        public class Orders(MillClient client) { public Task<string> PlaceAsync() => client.GrindAsync(); }
+
+        public static class Documents
+        {
+            public static string Render(string text) => text.Contains("<img") ? RenderImage(text) : text;
+            public static async Task<string> PublishAsync() { await Task.Yield(); return await SendAsync(); }
+            public static int Hash() => hash();
+
+            [System.Runtime.InteropServices.DllImport("mill")]
+            private static extern int hash();
+
+            private static async Task<string> SendAsync() { await Task.Yield(); return await PostAsync(); }
+            private static async Task<string> PostAsync() { await Task.Yield(); return await new HttpClient().GetStringAsync(""); }
+            private static string RenderImage(string tag) => tag.Contains("src=") ? Load(tag) : "";
+            private static string Load(string url) => url.StartsWith("http") ? new HttpClient().GetStringAsync(url).Result : "";
+        }
+        """;
+
+    [Theory]
+    [InlineData(OptimizationLevel.Release)]
+    [InlineData(OptimizationLevel.Debug)]
+    public async Task A_call_is_remote_local_or_unknown(OptimizationLevel optimization)
+    {
+        using var program = new PackagedProgram { Optimization = optimization };
+
+        await AssertHandlersAsync(
+            program,
+            """var mill = new MillClient(new() { CallbackUrl = "https://shop.contoso.com" });""",
+            ("() => mill.GrindAsync()", "Hard api.millworks.com"),
+            ("() => mill.Grind()", "Hard api.millworks.com"),
+            ("() => mill.Orders.PlaceAsync()", "Hard api.millworks.com"),
+            ("() => mill.LocateAsync(\"8.8.8.8\")", "Hard api.millworks.com"),
+            ("() => mill.ListAsync()", "Hard api.millworks.com"),
+            ("(IMill service) => service.GrindAsync()", "Hard api.millworks.com"),
+            ("() => Documents.PublishAsync()", "Hard Mill.Sdk"),
+            ("() => mill.TryGrindAsync()", "Unknown api.millworks.com"),
+            ("() => { try { return mill.Grind(); } catch { return \"\"; } }", "Soft api.millworks.com"),
+            ("() => mill.SignAsync()", "local"),
+            ("() => new MillClient(new()).Orders.ToString()", "local"),
+            ("() => mill.GrindLater()", "unknown"),
+            ("() => Documents.Render(\"text\")", "unknown"),
+            ("() => Documents.Hash()", "unknown")
+        );
+    }
+
+    [Fact]
+    public async Task Each_client_has_the_address_that_it_receives()
+    {
+        using var program = new PackagedProgram();
+        const string Setup = """
+            var east = new MillClient(new() { BaseUrl = builder.Configuration["East"] });
+            var west = new MillClient(new() { BaseUrl = builder.Configuration["West"] });
+            var other = new MillClient(new() { BaseUrl = File.ReadAllText("address") });
+            """;
+
+        await AssertHandlersAsync(
+            program,
+            Setup,
+            ("() => east.GrindAsync()", "Hard East"),
+            ("() => west.Orders.PlaceAsync()", "Hard West"),
+            ("() => other.GrindAsync()", "Hard Mill.Sdk")
+        );
+    }
+
+    [Theory]
+    [InlineData("", "unknown")]
+    [InlineData("builder.Services.AddSingleton<IMill, FakeMill>();", "local")]
+    [InlineData("builder.Services.AddSingleton<IMill, MillClient>();", "Hard api.millworks.com")]
+    public async Task The_registration_selects_between_a_local_and_a_remote_implementation(string setup, string expected)
+    {
+        const string Fake = """public class FakeMill : IMill { public async Task<string> GrindAsync() => ""; }""";
+        using var program = new PackagedProgram().AddPackage("Mill.Contracts", Contracts).AddPackage("Mill.Sdk", Sdk + Fake);
+
+        var model = await program.AddProgram(setup, """app.MapGet("/", (IMill mill) => mill.GrindAsync());""").ReadAsync();
+
+        Assert.Equal(expected, model.Describe("GET /"));
+    }
+
+    [Theory]
+    [InlineData("[assembly: System.Runtime.CompilerServices.ReferenceAssembly]", null, "only a reference assembly")]
+    [InlineData("[assembly: System.Runtime.CompilerServices.SuppressIldasm]", null, "obfuscated")]
+    [InlineData("", 100, "damaged")]
+    [InlineData("", 65 << 20, "larger than 64 MB")]
+    public async Task An_unreadable_assembly_is_a_gap_and_its_calls_are_unknown(string attribute, int? length, string reason)
+    {
+        const string Source = "public static class Scale { public static int Weigh() => 1; }";
+        using var program = new PackagedProgram().AddPackage("Mill.Scale", attribute + Source);
+        using (var file = File.OpenWrite(program.GetAssemblyPath("Mill.Scale")))
+        {
+            file.SetLength(length ?? file.Length);
+        }
+
+        var model = await program.AddProgram("", """app.MapGet("/", () => Scale.Weigh()); app.MapGet("/ok", () => 1);""").ReadAsync();
+
+        var gap = Assert.Single(model.Gaps, candidate => candidate.Reason.Contains("'Mill.Scale'", StringComparison.Ordinal));
+        Assert.Contains(reason, gap.Reason, StringComparison.Ordinal);
+        Assert.Equal(("unknown", "local"), (model.Describe("GET /"), model.Describe("GET /ok")));
+    }
+
+    private static async Task AssertHandlersAsync(PackagedProgram program, string setup, params (string Handler, string Result)[] expected)
+    {
+        var routes = expected.Select((route, index) => $"app.MapGet(\"/{index}\", {route.Handler});\n");
+        program.AddPackage("Mill.Contracts", Contracts).AddPackage("Mill.Sdk", Sdk).AddProgram(setup, string.Concat(routes));
+
+        var model = await program.ReadAsync();
+
+        Assert.Empty(expected.Select((route, index) => (route.Handler, model.Describe($"GET /{index}"))).Except(expected));
+        Assert.Equal("local", model.Describe("start-up"));
+        Assert.DoesNotContain(model.Findings, finding => finding.RuleId == "SPOF3001");
+    }
+}
