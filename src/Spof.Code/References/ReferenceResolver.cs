@@ -155,7 +155,9 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
             ReferencedPackageIds = [.. requests.Select(r => r.Id)],
             RequestedMajorVersions =
             [
-                .. missing.Where(r => r.Version.MinVersion?.Major > 0).Select(r => (r.Id, r.Version.MinVersion!.Major)),
+                .. missing
+                    .Where(r => r.Version.MinVersion is { Major: > 0 } or { Minor: > 0 })
+                    .Select(r => (r.Id, r.Version.MinVersion!.Major)),
             ],
             Packages = [.. packages],
             ResolvedPackageCount = foundIds.Count,
