@@ -337,8 +337,12 @@ internal sealed class CodeAnalysisRun
                     state.AnalyzerConfig = analyzerConfigs.ReadForProject(project);
                     state.Catalogs = catalogs.ReadForProject(project, state.References.Packages);
                     state.VariablePrefixes = EnvironmentVariablePrefixes.Find(state.Sources.HandwrittenTrees, token);
+                    var clusteringMethods = state
+                        .Catalogs.CreateModels()
+                        .VolatileStores.SelectMany(store => store.ClusteredBy)
+                        .ToList();
                     state.UsesQuartzClustering = state.Sources.HandwrittenTrees.Any(tree =>
-                        IdentifierSearch.FindIdentifiers("UseClustering", tree, token).Any()
+                        clusteringMethods.Any(name => IdentifierSearch.FindIdentifiers(name, tree, token).Any())
                     );
                     state.Configuration = AppSettingsFileReader.Read(
                         _root,

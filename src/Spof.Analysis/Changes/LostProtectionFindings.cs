@@ -77,6 +77,7 @@ internal sealed class LostProtectionFindings(
                 finding.NodeName
             ),
             RuleIds.InMemorySession
+            or RuleIds.InMemoryLibraryState
             or RuleIds.LocalDataProtectionKeys
             or RuleIds.MissingBackplane when finding.Level == FindingLevel.Warning && FindScalableProgram(cause) is { } program =>
                 $"The instances of {program.AssemblyName} can no longer replace each other ({finding.RuleId}).",

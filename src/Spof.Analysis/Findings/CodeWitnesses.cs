@@ -50,6 +50,7 @@ internal sealed class CodeWitnesses
         RuleIds.InMemoryJobStore,
         RuleIds.DevelopmentCluster,
         RuleIds.InMemorySaga,
+        RuleIds.InMemoryLibraryState,
         RuleIds.JobWithoutLeader,
         RuleIds.LocalFileStorage,
         RuleIds.RedisBlocksStartup,

@@ -109,9 +109,9 @@ internal static class DeploymentFindingRefiner
             RuleIds.LocalDataProtectionKeys => new("the Data Protection keys"),
             RuleIds.MissingBackplane => new("the SignalR messages"),
             RuleIds.CriticalState => new($"the messages of {type}"),
-            RuleIds.InMemoryJobStore => new("the job schedule"),
             RuleIds.JobWithoutLeader => new(type, IsTimer: true),
             RuleIds.LocalFileStorage => new("the local files"),
+            _ when finding.Properties.TryGetValue("content", out var content) => new($"the {content}"),
             _ => new(program.Projects.SelectMany(p => p.State).FirstOrDefault(s => s.Id == finding.NodeId)?.Name ?? type),
         };
         return blocker with { At = finding.Evidence.FirstOrDefault()?.At, RuleId = finding.RuleId };

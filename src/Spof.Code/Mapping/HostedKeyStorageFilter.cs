@@ -1,4 +1,5 @@
 using Spof.Code.Sources;
+using Spof.Libraries;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Rules;
 
@@ -35,10 +36,13 @@ internal static class HostedKeyStorageFilter
             project.RemoveFindings(finding => IsAboutDefaultKeys(finding) && finding.Evidence[0].At.Path != mainFile);
         }
 
-        bool StoresKeys(ProjectAnalysisState project) =>
-            project
+        bool StoresKeys(ProjectAnalysisState project)
+        {
+            var models = project.Catalogs.CreateModels();
+            return project
                 .Sources.HandwrittenTrees.SelectMany(tree => SyntaxNameIndex.Get(tree, cancellationToken).CallNames)
-                .Any(name => name.StartsWith("PersistKeysTo", StringComparison.Ordinal));
+                .Any(name => models.ReplacesStore(VolatileStoreKind.Keys, name));
+        }
     }
 
     private static bool IsAboutDefaultKeys(CodeFinding finding) =>

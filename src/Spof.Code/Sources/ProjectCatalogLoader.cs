@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Spof.Code.Projects;
 using Spof.Code.References;
+using Spof.Libraries;
 using SpofAnalyzers.Rules;
 
 namespace Spof.Code.Sources;
@@ -17,6 +18,10 @@ internal sealed record ProjectCatalogs(IReadOnlyList<ParsedCatalog> Catalogs, Im
 
     /// <summary>The relative path and the text of each file. Equal texts give equal catalogs.</summary>
     public ImmutableArray<(string Path, string? Text)> Texts { get; init; } = [];
+
+    /// <summary>Returns the library models of the catalogs, followed by the built-in ones.</summary>
+    public LibraryModels CreateModels() =>
+        LibraryModels.BuiltIn.WithAdditionalLibraries(Catalogs.SelectMany(catalog => catalog.Libraries));
 }
 
 /// <summary>

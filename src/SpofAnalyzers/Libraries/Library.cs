@@ -188,6 +188,12 @@ internal sealed class Library
     /// <summary>The application methods that the library invokes.</summary>
     public IReadOnlyList<EntryPointModel> EntryPoints { get; private set; } = [];
 
+    /// <summary>The stores of the library that are lost with the process. Only <see cref="LibraryReader"/> sets them.</summary>
+    public VolatileStore[] VolatileStores { get; set; } = [];
+
+    /// <summary>True if the model says nothing about the calls of the library, so that they remain calls without a model.</summary>
+    public bool HasOnlyVolatileStores { get; init; }
+
     /// <summary>Sets the members that refer back to the library. Only <see cref="LibraryReader"/> calls this, once.</summary>
     public void SetApisAndEntryPoints(IReadOnlyList<ClientApi> apis, IReadOnlyList<EntryPointModel> entryPoints)
     {

@@ -15,11 +15,18 @@ internal sealed class LibraryModels
     private readonly ServerCalls[] _degradingCalls;
     private readonly ServerCalls[] _errorResultCalls;
     private readonly string[] _contextCalls;
+    private readonly Library[] _allLibraries;
+    private readonly ILookup<VolatileStoreKind, CodePattern> _storeReplacements;
 
     private LibraryModels(Library[] custom, IEnumerable<Library> builtIn)
     {
         Custom = custom;
-        Libraries = [.. custom, .. builtIn];
+        _allLibraries = [.. custom, .. builtIn];
+        Libraries = Array.FindAll(_allLibraries, library => !library.HasOnlyVolatileStores);
+        VolatileStores = [.. _allLibraries.SelectMany(library => library.VolatileStores)];
+        _storeReplacements = VolatileStores
+            .SelectMany(store => store.ReplacedBy, (store, pattern) => (store.Kind, Pattern: pattern))
+            .ToLookup(pair => pair.Kind, pair => pair.Pattern);
         ClientApi[] apis = [.. Libraries.SelectMany(library => library.Apis)];
         ClientApi[] clients = Array.FindAll(apis, api => api.CreatesConnection);
         _methods = IndexByName(apis.Where(api => api.Form is ApiMemberKind.InstanceMethod or ApiMemberKind.StaticMethod));
@@ -72,7 +79,7 @@ internal sealed class LibraryModels
     /// <summary>A set without models.</summary>
     public static LibraryModels Empty { get; } = new([], []);
 
-    /// <summary>All models: those of users and packages, then the built-in ones.</summary>
+    /// <summary>The models that describe calls: those of users and packages, then the built-in ones.</summary>
     public IReadOnlyList<Library> Libraries { get; }
 
     /// <summary>The models of users and packages.</summary>
@@ -80,6 +87,9 @@ internal sealed class LibraryModels
 
     /// <summary>The consumers, jobs and background workers that the libraries invoke.</summary>
     public IReadOnlyList<EntryPointModel> EntryPoints { get; }
+
+    /// <summary>The stores that are lost with their process, in the order of precedence.</summary>
+    public IReadOnlyList<VolatileStore> VolatileStores { get; }
 
     /// <summary>The in-process mediators.</summary>
     public IReadOnlyList<MediatorModel> Mediators { get; }
@@ -135,8 +145,22 @@ internal sealed class LibraryModels
     {
         var definitions = new HashSet<string>(Custom.Select(library => library.Definition), StringComparer.Ordinal);
         Library[] added = [.. libraries.Where(library => definitions.Add(library.Definition))];
-        return added.Length == 0 ? this : new LibraryModels([.. added, .. Custom], BuiltIn.Libraries);
+        return added.Length == 0 ? this : new LibraryModels([.. added, .. Custom], BuiltIn._allLibraries);
     }
+
+    public IEnumerable<VolatileStore> GetVolatileStores(VolatileStoreKind kind) =>
+        VolatileStores.Where(store => store.Kind == kind);
+
+    /// <summary>Returns the names of the methods, types or properties at which stores of a kind are reported.</summary>
+    public IEnumerable<string> GetStoreTriggerNames(VolatileStoreKind kind, CodePatternKind form) =>
+        GetVolatileStores(kind)
+            .SelectMany(store => store.Triggers)
+            .Where(pattern => pattern.Kind == form)
+            .SelectMany(pattern => pattern.Names);
+
+    /// <summary>Returns true if a method with this name adds a shared cache, key store or backplane.</summary>
+    public bool ReplacesStore(VolatileStoreKind kind, string method) =>
+        _storeReplacements[kind].Any(pattern => pattern.MatchesName(method));
 
     /// <summary>Returns the models of all methods with this name, on any type.</summary>
     public ClientApi[] GetMethodModels(string name) => _methods.TryGetValue(name, out var apis) ? apis : [];

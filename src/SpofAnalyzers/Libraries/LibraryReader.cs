@@ -146,7 +146,9 @@ internal static class LibraryReader
             HealthChecks = ReadNames(fields, "healthChecks"),
             ImplicitHealthCheck = fields.GetObject("implicitHealthCheck", ReadImplicitHealthCheck),
             Mediator = fields.GetObject("mediator", ReadMediator),
+            HasOnlyVolatileStores = HasOnlyVolatileStores(fields),
         };
+        library.VolatileStores = fields.GetObjects("volatileStores", store => VolatileStoreReader.Read(store, library));
         library.SetApisAndEntryPoints(
             ClientApiReader.Read(fields, library),
             fields.GetObjects("entryPoints", entryPoint => ReadEntryPoint(entryPoint, library))
@@ -154,6 +156,10 @@ internal static class LibraryReader
         Validate(fields, library);
         return library;
     }
+
+    private static bool HasOnlyVolatileStores(JsonFields fields) =>
+        fields.Get("volatileStores") is not null
+        && fields.Value.Members.All(member => member.Name is "notes" or "packages" or "namespaces" or "volatileStores");
 
     private static void Validate(JsonFields fields, Library library)
     {

@@ -46,6 +46,7 @@ internal static class RuleIds
     public const string InMemorySaga = "SPOF4008";
     public const string JobWithoutLeader = "SPOF4009";
     public const string LocalFileStorage = "SPOF4011";
+    public const string InMemoryLibraryState = "SPOF4012";
 
     public const string MissingHealthEndpoint = "SPOF5001";
     public const string DevelopmentOnlyHealthEndpoint = "SPOF5002";

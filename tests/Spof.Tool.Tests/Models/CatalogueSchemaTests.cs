@@ -14,6 +14,7 @@ public sealed partial class CatalogueSchemaTests
     [
         "src/SpofAnalyzers/Libraries/LibraryReader.cs",
         "src/SpofAnalyzers/Libraries/ClientApiReader.cs",
+        "src/SpofAnalyzers/Libraries/VolatileStoreReader.cs",
         "src/Spof.Manifests/Kubernetes/OperatorModelReader.cs",
         "src/Spof.Manifests/Clouds/Terraform/TerraformModuleModel.cs",
     ];

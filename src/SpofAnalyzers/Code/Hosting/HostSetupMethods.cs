@@ -38,8 +38,8 @@ internal sealed class HostSetupMethods
 
     private readonly FactContext _context;
     private readonly object _gate = new();
+    private readonly HashSet<string> _unboundMethodNames = new(StringComparer.Ordinal);
     private IReadOnlyCollection<IMethodSymbol>? _methods;
-    private bool _hasUnboundSetupCall;
 
     private HostSetupMethods(FactContext context) => _context = context;
 
@@ -71,10 +71,13 @@ internal sealed class HostSetupMethods
     ) => MayConfigureInReference(assemblyNameParts, identifiers, cancellationToken) || CallsMissingPackage(cancellationToken);
 
     /// <summary>Returns true if the startup code calls a method of a missing package that may register any service.</summary>
-    public bool CallsMissingPackage(CancellationToken cancellationToken)
+    public bool CallsMissingPackage(CancellationToken cancellationToken) => GetUnboundMethodNames(cancellationToken).Count > 0;
+
+    /// <summary>Returns the names of the called methods of missing packages that may register any service.</summary>
+    public IReadOnlyCollection<string> GetUnboundMethodNames(CancellationToken cancellationToken)
     {
         GetMethods(cancellationToken);
-        return _hasUnboundSetupCall;
+        return _unboundMethodNames;
     }
 
     /// <summary>Returns what <see cref="MayConfigureElsewhere"/> does, but ignores setup calls that do not bind.</summary>
@@ -164,6 +167,8 @@ internal sealed class HostSetupMethods
         }
     }
 
+    public static bool IsSetupName(string method) => method != "Add" && MethodNameVerbs.StartsWithWord(method, SetupVerbs);
+
     public static bool IsFrameworkAssembly(string assembly) =>
         assembly.StartsWith("System", StringComparison.Ordinal)
         || assembly.StartsWith("Microsoft.", StringComparison.Ordinal)
@@ -181,7 +186,7 @@ internal sealed class HostSetupMethods
             }
 
             var names = SyntaxNameIndex.Get(tree, cancellationToken);
-            var setupNames = names.CallNames.Where(n => n != "Add" && MethodNameVerbs.StartsWithWord(n, SetupVerbs));
+            var setupNames = names.CallNames.Where(IsSetupName);
             foreach (var call in setupNames.SelectMany(names.GetCalls))
             {
                 switch (_context.GetSemanticModel(tree).GetOperation(call, cancellationToken))
@@ -189,10 +194,14 @@ internal sealed class HostSetupMethods
                     case IInvocationOperation { TargetMethod: var method } when IsBuilderMethod(method):
                         methods.Add((method.ReducedFrom ?? method).OriginalDefinition);
                         break;
-                    case IInvalidOperation invalid when !_hasUnboundSetupCall && !DevelopmentOnlyCode.IsDevelopmentOnly(invalid):
+                    case IInvalidOperation invalid when !DevelopmentOnlyCode.IsDevelopmentOnly(invalid):
                         var model = _context.GetSemanticModel(tree);
                         var receiverType = UnboundCalls.GetReceiverTypeOfUnknownCall(call, model, cancellationToken);
-                        _hasUnboundSetupCall = receiverType is not null && HostBuilderTypeNames.Contains(receiverType.Name);
+                        if (receiverType is not null && HostBuilderTypeNames.Contains(receiverType.Name))
+                        {
+                            _unboundMethodNames.Add(SyntaxNameIndex.GetSimpleName(call)!);
+                        }
+
                         break;
                 }
             }

@@ -8,20 +8,6 @@ internal static class CacheRegistrationAnalysis
 
     private static readonly string[] StoreInterfaceNames = [DistributedCaches.InterfaceName, "ISessionStore"];
 
-    /// <summary>The cache registration methods that add no <c>IDistributedCache</c>, or only the in-memory one.</summary>
-    private static readonly HashSet<string> NonSharedCacheMethodNames = new(StringComparer.Ordinal)
-    {
-        "AddMemoryCache",
-        "AddDistributedMemoryCache",
-        "AddOutputCache",
-        "AddHybridCache",
-        "AddFusionCache",
-        "AddResponseCaching",
-        "AddInMemoryTokenCaches",
-        "AddDistributedTokenCaches",
-        "AddLazyCache",
-    };
-
     /// <summary>
     /// The methods that register the in-memory <c>IDistributedCache</c>. The first does so explicitly, and the others as a default.
     /// </summary>
@@ -54,7 +40,9 @@ internal static class CacheRegistrationAnalysis
         context.Trees.Union(otherProjects.SelectMany(project => project.SyntaxTrees));
 
     private static bool HasCustomCache(SyntaxTree file, CancellationToken cancellationToken) =>
-        Array.Exists(StoreInterfaceNames, name => IsImplementedOrRegistered(name, file, cancellationToken));
+        Array.Exists(StoreInterfaceNames, name =>
+            IdentifierSearch.FindIdentifiers(name, file, cancellationToken).Any(IsImplementationOrRegistration)
+        );
 
     /// <summary>Returns the calls that add a library's cache. For the program's own methods, their bodies decide.</summary>
     private static IEnumerable<SyntaxNode> FindSharedCacheCalls(
@@ -65,7 +53,7 @@ internal static class CacheRegistrationAnalysis
     {
         var names = SyntaxNameIndex.Get(file, cancellationToken);
         return names
-            .CallNames.Where(IsSharedCacheMethodName)
+            .CallNames.Where(name => context.Options.Models.ReplacesStore(VolatileStoreKind.Cache, name))
             .SelectMany(names.GetCalls)
             .Where(call =>
                 SourceOperations.Get(context).GetOperation(call, cancellationToken)
@@ -82,34 +70,18 @@ internal static class CacheRegistrationAnalysis
                 && !DevelopmentOnlyCode.IsDevelopmentOnly(c)
             );
 
-    private static bool IsSharedCacheMethodName(string name)
-    {
-        if (!name.StartsWith("Add", StringComparison.Ordinal) || NonSharedCacheMethodNames.Contains(name))
-        {
-            return false;
-        }
-
-        return name.IndexOf("Cache", StringComparison.Ordinal) >= 0
-            || name.IndexOf("Caching", StringComparison.Ordinal) >= 0
-            || name.IndexOf("Memcached", StringComparison.Ordinal) >= 0;
-    }
-
     /// <summary>
-    /// Returns true if the file uses the interface as a base type, in <c>typeof</c>, or as the type argument of a method that is
+    /// Returns true if a type is named as a base type, in <c>typeof</c>, or as the type argument of a method that is
     /// not a <c>Get…</c> method.
     /// </summary>
-    private static bool IsImplementedOrRegistered(string interfaceName, SyntaxTree tree, CancellationToken cancellationToken) =>
-        IdentifierSearch
-            .FindIdentifiers(interfaceName, tree, cancellationToken)
-            .Any(mention =>
-                GetQualifiedName(mention).Parent switch
-                {
-                    BaseTypeSyntax or TypeOfExpressionSyntax => true,
-                    TypeArgumentListSyntax { Parent: GenericNameSyntax { Identifier.ValueText: var method } generic } =>
-                        SyntaxNameIndex.GetInvocation(generic) is not null && !method.StartsWith("Get", StringComparison.Ordinal),
-                    _ => false,
-                }
-            );
+    public static bool IsImplementationOrRegistration(SimpleNameSyntax mention) =>
+        GetQualifiedName(mention).Parent switch
+        {
+            BaseTypeSyntax or TypeOfExpressionSyntax => true,
+            TypeArgumentListSyntax { Parent: GenericNameSyntax { Identifier.ValueText: var method } generic } =>
+                SyntaxNameIndex.GetInvocation(generic) is not null && !method.StartsWith("Get", StringComparison.Ordinal),
+            _ => false,
+        };
 
     /// <summary>Returns the name including its namespace qualifiers.</summary>
     private static SyntaxNode GetQualifiedName(SyntaxNode name)
@@ -131,7 +103,11 @@ internal static class CacheRegistrationAnalysis
     {
         var sharedCacheCalls = context
             .Trees.Select(t => SyntaxNameIndex.Get(t, cancellationToken))
-            .SelectMany(names => names.CallNames.Where(IsSharedCacheMethodName).SelectMany(names.GetCalls))
+            .SelectMany(names =>
+                names
+                    .CallNames.Where(name => context.Options.Models.ReplacesStore(VolatileStoreKind.Cache, name))
+                    .SelectMany(names.GetCalls)
+            )
             .ToList();
         if (RegistrationConditions.IsInNonProductionBranch(memoryCacheCall))
         {

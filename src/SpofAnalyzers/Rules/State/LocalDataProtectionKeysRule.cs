@@ -346,7 +346,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
                 .Any(tree =>
                     SyntaxNameIndex
                         .Get(tree, cancellationToken)
-                        .CallNames.Any(name => name.StartsWith("PersistKeysTo", StringComparison.Ordinal))
+                        .CallNames.Any(name => context.Options.Models.ReplacesStore(VolatileStoreKind.Keys, name))
                 );
         return persistsKeys
             || features.Any(name => hosts.Any(host => FileWordFilter.FindFiles(host, name, cancellationToken).Count > 0));
@@ -364,7 +364,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
         from tree in context.Trees.Concat(HostSetupMethods.Get(context).GetLibraryFiles(cancellationToken))
         let names = SyntaxNameIndex.Get(tree, cancellationToken)
         from name in names.CallNames
-        where name.StartsWith("PersistKeysTo", StringComparison.Ordinal)
+        where context.Options.Models.ReplacesStore(VolatileStoreKind.Keys, name)
         from call in names.GetCalls(name)
         where SetupCalls.MayRun(call, context, cancellationToken)
         select call;

@@ -70,14 +70,13 @@ internal sealed class MissingBackplaneRule() : OperationRule(Rule)
 
     private static bool MayHaveBackplane(FactContext context, CancellationToken cancellationToken)
     {
-        var mentionsBackplane = CallSearch.ContainsAnyIdentifier(
-            context,
-            cancellationToken,
-            "AddStackExchangeRedis",
-            "AddAzureSignalR",
-            "AddNamedAzureSignalR",
-            "HubLifetimeManager"
-        );
+        var models = context.Options.Models;
+        var mentionsBackplane =
+            CallSearch.HasCallWithName(
+                name => models.ReplacesStore(VolatileStoreKind.Backplane, name),
+                context,
+                cancellationToken
+            ) || CallSearch.ContainsAnyIdentifier(context, cancellationToken, "HubLifetimeManager");
         if (mentionsBackplane)
         {
             return true;
@@ -89,9 +88,10 @@ internal sealed class MissingBackplaneRule() : OperationRule(Rule)
             return true;
         }
 
+        var backplanes = models.GetVolatileStores(VolatileStoreKind.Backplane).ToList();
         var mayBeConfiguredElsewhere = setupMethods.MayConfigureElsewhere(
-            ["SignalR.StackExchangeRedis", "Azure.SignalR", "SignalR.Redis", "SignalR.Orleans", "SignalR.SqlServer"],
-            ["AddStackExchangeRedis", "AddAzureSignalR", "HubLifetimeManager"],
+            [.. backplanes.SelectMany(store => store.Library.Packages)],
+            [.. backplanes.SelectMany(store => store.ReplacedBy).SelectMany(pattern => pattern.Names), "HubLifetimeManager"],
             cancellationToken
         );
         return mayBeConfiguredElsewhere || context.Trees.Any(t => HasUnresolvedBuilderExtension(t, context, cancellationToken));

@@ -18,7 +18,10 @@ internal sealed class InMemoryDatabaseRule() : OperationRule(Rule)
         "An in-memory database exists only as long as its process."
     );
 
-    public override IReadOnlyList<string> CalledMethodNames => ["UseInMemoryDatabase", "UseSqlite"];
+    public override IReadOnlyList<string> CalledMethodNames => ["UseSqlite"];
+
+    public override IEnumerable<string> GetModeledCalls(LibraryModels models) =>
+        models.GetStoreTriggerNames(VolatileStoreKind.Database, CodePatternKind.Method);
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
@@ -29,10 +32,13 @@ internal sealed class InMemoryDatabaseRule() : OperationRule(Rule)
 
         var isInMemory = method.ContainingType.Name switch
         {
-            "InMemoryDbContextOptionsExtensions" => true,
             "SqliteDbContextOptionsBuilderExtensions" => UsesInMemorySqlite(call, context, cancellationToken)
                 && !HasOtherDatabase(context, cancellationToken),
-            _ => false,
+            _ => context
+                .Options.Models.GetVolatileStores(VolatileStoreKind.Database)
+                .Any(store =>
+                    new VolatileStoreUsage(store, call.Syntax, context, cancellationToken).FindMemberName() is not null
+                ),
         };
         if (
             !isInMemory

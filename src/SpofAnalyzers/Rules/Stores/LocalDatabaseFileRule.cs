@@ -16,8 +16,6 @@ internal sealed class LocalDatabaseFileRule() : OperationRule(Rule)
         "An embedded database is a file on one machine, so it cannot fail over or be shared by replicas on other machines."
     );
 
-    private static readonly string[] EmbeddedProviderMethodNames = ["UseSqlite", "UseInMemoryDatabase"];
-
     private static readonly string[] EmbeddedClientTypeNames = ["SqliteConnection", "LiteDatabase"];
 
     public override IReadOnlyList<string> CalledMethodNames => ["UseSqlite", "AddSqlite", "UseSqlServer", "AddSqlServer"];
@@ -130,7 +128,8 @@ internal sealed class LocalDatabaseFileRule() : OperationRule(Rule)
         var currentName = operation is IInvocationOperation call ? call.TargetMethod.Name : operation.Type?.Name;
 
         var otherProviderCalls = models
-            .DbContextProviderMethods.Concat(EmbeddedProviderMethodNames)
+            .DbContextProviderMethods.Append("UseSqlite")
+            .Concat(models.GetStoreTriggerNames(VolatileStoreKind.Database, CodePatternKind.Method))
             .Where(name => name != currentName)
             .SelectMany(names.GetCalls);
         var callsOtherProvider = otherProviderCalls.Any(c =>

@@ -1,0 +1,194 @@
+namespace SpofAnalyzers.Rules;
+
+/// <summary>Decides whether a program keeps state in a volatile store, and how certain that is.</summary>
+/// <param name="store">The model of the store.</param>
+/// <param name="trigger">The code that may select the store, or register its library.</param>
+/// <param name="context">The analyzed program.</param>
+/// <param name="cancellationToken">Cancels the searches.</param>
+internal sealed class VolatileStoreUsage(
+    VolatileStore store,
+    SyntaxNode trigger,
+    FactContext context,
+    CancellationToken cancellationToken
+)
+{
+    private readonly CodePatternMatcher _matcher = new(store.Library, context, cancellationToken);
+
+    private bool IsDefault => !SelectsStore(trigger);
+
+    /// <summary>True if any project of the process can decide the finding, such as a host that replaces a default.</summary>
+    private bool SearchesAllProjects => store.DefaultOf.Length > 0 || store.Kind == VolatileStoreKind.State;
+
+    /// <summary>Returns the name of the member that the trigger uses, or null if the trigger is not about this store.</summary>
+    public string? FindMemberName() =>
+        _matcher.FindPattern(store.Triggers, trigger) is { } pattern && _matcher.UsesLibrary(trigger)
+            ? _matcher.GetMemberName(pattern, trigger)
+            : null;
+
+    /// <summary>Returns false if the store is replaced, unused, or reported at other code.</summary>
+    public bool IsReported()
+    {
+        if (IsDefault && (FindMajorVersion() >= store.DefaultBeforeVersion || Find(store.SelectedBy).Any(_matcher.UsesLibrary)))
+        {
+            return false;
+        }
+
+        return IsMet(store.Requires) && !store.ReplacedBy.Any(IsReplacedBy) && !HasAlternative();
+    }
+
+    /// <summary>Returns the reason why the program may not lose anything, or null if it does.</summary>
+    public string? FindUncertainty()
+    {
+        if (IsDefault && store.DefaultBeforeVersion is not null && FindMajorVersion() is null)
+        {
+            return "the default depends on the package version, which is unknown";
+        }
+
+        if (IsDefault && (MayBeReplacedByPackage() || HasUnknownSetupCall()))
+        {
+            return "a package or a setting may replace the default store";
+        }
+
+        return IsMet(store.ConfirmedBy) ? null : "no code is known to depend on this state";
+    }
+
+    /// <summary>Returns what limits the harm in a single instance, or null.</summary>
+    public string? FindCaveat()
+    {
+        if (store.IsNamed && GetStoreName(trigger)?.IndexOf("cache", StringComparison.OrdinalIgnoreCase) >= 0)
+        {
+            return "the provider is named like a cache";
+        }
+
+        return store.Caveat is { } caveat && IsMet(caveat.When) && !Contains(caveat.Unless) ? caveat.Text : null;
+    }
+
+    private bool SelectsStore(SyntaxNode node) => _matcher.FindPattern(store.SelectedBy, node) is not null;
+
+    private bool IsMet(CodePattern[] condition) => condition.Length == 0 || Contains(condition);
+
+    private bool Contains(CodePattern[] patterns) => patterns.Any(IsConfigured) || Find(patterns).Any();
+
+    private bool IsConfigured(CodePattern pattern) =>
+        pattern.Kind == CodePatternKind.Setting
+        && context.Configuration.HasKey(key =>
+            pattern.Names.Any(name => key.IndexOf(name, StringComparison.OrdinalIgnoreCase) >= 0)
+        );
+
+    private IEnumerable<SyntaxNode> Find(params CodePattern[] patterns)
+    {
+        var files = SearchesAllProjects
+            ? context.Sources.AllCompilations.SelectMany(project => project.SyntaxTrees)
+            : context.Trees;
+        return from pattern in patterns
+            from file in files
+            from node in _matcher.Find(pattern, file)
+            where !SearchesAllProjects || SetupCalls.MayRun(node, context, cancellationToken)
+            select node;
+    }
+
+    private bool IsReplacedBy(CodePattern pattern)
+    {
+        // The members that replace a default often have common names, such as 'UseSqlServer'.
+        var mustBeInLibrary =
+            store.DefaultOf.Length > 0
+            && pattern is { Kind: CodePatternKind.Method or CodePatternKind.Property, TypeArguments: [] };
+        return IsConfigured(pattern)
+            || Find(pattern).Any(node => !SelectsStore(node) && (!mustBeInLibrary || MayBeInLibrary(node)));
+
+        bool MayBeInLibrary(SyntaxNode node) => _matcher.GetMember(node) is not { } member || _matcher.IsLibraryMember(member);
+    }
+
+    private bool HasAlternative()
+    {
+        var alternatives = Find(store.Alternatives).Where(node => !SelectsStore(node));
+        if (RegistrationConditions.IsConditional(trigger))
+        {
+            return store.IsIgnoredInBranch || alternatives.Any();
+        }
+
+        return store.IsNamed && alternatives.Any(MayHaveSameName);
+
+        bool MayHaveSameName(SyntaxNode other) =>
+            GetStoreName(trigger) is not { } name || GetStoreName(other) is not { } otherName || name == otherName;
+    }
+
+    /// <summary>Returns the name under which a call registers a store, or null if it is not constant.</summary>
+    private string? GetStoreName(SyntaxNode node)
+    {
+        if (node is not InvocationExpressionSyntax call)
+        {
+            return null;
+        }
+
+        if (SyntaxNameIndex.GetSimpleName(call)!.EndsWith("AsDefault", StringComparison.Ordinal))
+        {
+            return "Default";
+        }
+
+        return UnboundNameMatcher.FindNamedOrFirstArgument(call.ArgumentList, "name") is { } name
+            ? context.GetSemanticModel(call.SyntaxTree).GetConstantValue(name, cancellationToken).Value as string
+            : null;
+    }
+
+    private int? FindMajorVersion() =>
+        _matcher.GetMember(trigger) is { } member
+            ? context.GetMajorVersion(member.ContainingAssembly)
+            : context
+                .RequestedMajorVersions.Where(package => _matcher.IsLibraryPackage(package.Id))
+                .Max(package => (int?)package.Major);
+
+    private bool MayBeReplacedByPackage()
+    {
+        var setup = HostSetupMethods.Get(context);
+        var stores = context.Options.Models.VolatileStores;
+        return setup.MayConfigureInReference(store.Library.Packages, [], cancellationToken)
+            || setup.GetUnboundMethodNames(cancellationToken).Any(name => !stores.Any(known => IsSetupMethodOf(known, name)));
+    }
+
+    private static bool IsSetupMethodOf(VolatileStore model, string name) =>
+        CodePattern.MatchesAny(model.SetupMethods, name) || model.Triggers.Any(pattern => pattern.MatchesName(name));
+
+    /// <summary>Returns true if the registration, or a statement that uses its builder, has a call whose effect is unknown.</summary>
+    private bool HasUnknownSetupCall()
+    {
+        if (store.SetupMethods.Length == 0)
+        {
+            return false;
+        }
+
+        var builderUses = trigger.FirstAncestorOrSelf<VariableDeclaratorSyntax>() is { } builder
+            ? IdentifierSearch.FindIdentifiers(builder.Identifier.ValueText, trigger.SyntaxTree, cancellationToken)
+            : [];
+        return builderUses
+            .Prepend(trigger)
+            .Select(use => use.Ancestors().FirstOrDefault(node => node is StatementSyntax or MemberDeclarationSyntax) ?? use)
+            .SelectMany(statement => statement.DescendantNodes().OfType<InvocationExpressionSyntax>())
+            .Any(IsUnknownSetupCall);
+    }
+
+    private bool IsUnknownSetupCall(InvocationExpressionSyntax call)
+    {
+        var name = SyntaxNameIndex.GetSimpleName(call) ?? "";
+        if (name == "Bind")
+        {
+            return true;
+        }
+
+        if (
+            !HostSetupMethods.IsSetupName(name)
+            || IsSetupMethodOf(store, name)
+            || !SetupCalls.MayRun(call, context, cancellationToken)
+        )
+        {
+            return false;
+        }
+
+        // The methods of the program are searched, and those of the framework do not know the library.
+        return _matcher.GetMember(call) is { } method
+            ? method.DeclaringSyntaxReferences.IsEmpty && !HostSetupMethods.IsFrameworkAssembly(method.ContainingAssembly.Name)
+            : !context.Sources.AllCompilations.Any(project =>
+                project.ContainsSymbolsWithName(name, SymbolFilter.Member, cancellationToken)
+            );
+    }
+}
