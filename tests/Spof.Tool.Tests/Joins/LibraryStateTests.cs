@@ -1,0 +1,104 @@
+using Spof.Model;
+
+namespace Spof.Tool.Tests.Joins;
+
+/// <summary>Verifies the built-in models of volatile stores, in projects that are not restored.</summary>
+public sealed class LibraryStateTests
+{
+    private const string Rule = "SPOF4012";
+    private const string Page = """app.MapGet("/", () => "open");""";
+    private const string McpPackage = "ModelContextProtocol.AspNetCore";
+    private const string OfflineClient = ".AddInMemoryClients([new Client { AllowOfflineAccess = true }])";
+
+    [Theory]
+    [InlineData("0.3.0-preview.1", "", FindingLevel.Warning)]
+    [InlineData("*", "", FindingLevel.Note)]
+    [InlineData("2.*", "", null)]
+    [InlineData("2.*", "o => o.SessionMode = HttpServerSessionMode.Stateful", FindingLevel.Warning)]
+    [InlineData("1.*", "o => o.Stateless = true", null)]
+    [InlineData("1.*", "o => builder.Configuration.Bind(o)", FindingLevel.Note)]
+    public async Task MCP_sessions_depend_on_the_version_and_the_options(string version, string options, FindingLevel? level) =>
+        Assert.Equal(level, await GetLevelAsync($"{McpPackage}@{version}", $"AddMcpServer().WithHttpTransport({options})"));
+
+    [Theory]
+    [InlineData(".AddInMemoryClients([new Client { AllowedGrantTypes = GrantTypes.Code }])", FindingLevel.Warning)]
+    [InlineData(".AddInMemoryClients([new Client { AllowedGrantTypes = GrantTypes.ClientCredentials }])", null)]
+    [InlineData(".AddConfigurationStore()", FindingLevel.Note)]
+    [InlineData(OfflineClient + ".AddOperationalStore()", null)]
+    [InlineData(OfflineClient + ".AddContosoStores()", FindingLevel.Note)]
+    [InlineData(OfflineClient + "; builder.AddContosoDefaults()", FindingLevel.Note)]
+    public async Task Grants_are_a_warning_if_a_client_needs_them_and_nothing_can_store_them(string calls, FindingLevel? level) =>
+        Assert.Equal(level, await GetLevelAsync("Duende.IdentityServer", "AddIdentityServer()" + calls));
+
+    [Theory]
+    [InlineData("App", "", FindingLevel.Warning)]
+    [InlineData("App", "[AuthorizeForScopes]", null)]
+    [InlineData("Api", "", null)]
+    public async Task User_tokens_are_a_warning_if_nothing_requests_them_again(string kind, string attribute, FindingLevel? level)
+    {
+        var calls =
+            $"AddMicrosoftIdentityWeb{kind}Authentication(builder.Configuration)"
+            + ".EnableTokenAcquisitionToCallDownstreamApi().AddInMemoryTokenCaches()";
+        var user = attribute + "class Mail(ITokenAcquisition tokens) { Task Read() => tokens.GetAccessTokenForUserAsync([]); }";
+
+        Assert.Equal(level, await GetLevelAsync("Microsoft.Identity.Web", calls, user));
+    }
+
+    [Theory]
+    [InlineData("HotChocolate", "AddGraphQLServer().AddInMemorySubscriptions()", "class News(ITopicEventSender sender);")]
+    [InlineData("WorkflowCore", "AddWorkflow()", "class Order { void Build(IWorkflowBuilder steps) => steps.WaitFor(); }")]
+    [InlineData("Elsa", "AddElsa(elsa => elsa.UseWorkflowsApi())", "")]
+    [InlineData("Duende.BFF", "AddBff().AddServerSideSessions()", "")]
+    public async Task State_that_requests_share_is_a_warning(string package, string calls, string types) =>
+        Assert.Equal(FindingLevel.Warning, await GetLevelAsync(package, calls, types));
+
+    [Theory]
+    [InlineData("Dapr.Workflow", "AddWorkflow()")]
+    [InlineData("WorkflowCore", "AddWorkflow(o => o.UseSqlServer(args[0], true, true))")]
+    [InlineData("Duende.BFF", "AddBff().AddServerSideSessions<TableSessions>()")]
+    public async Task Other_libraries_and_stores_are_not_reported(string package, string calls) =>
+        Assert.Null(await GetLevelAsync(package, calls));
+
+    [Theory]
+    [InlineData("", FindingLevel.Warning)]
+    [InlineData("builder.Services.Configure<HttpServerTransportOptions>(o => o.Stateless = true);", null)]
+    public async Task Hosts_can_replace_the_default_of_their_library(string setup, FindingLevel? level)
+    {
+        const string Library = """
+            using Microsoft.Extensions.DependencyInjection;
+            public static class Tools
+            {
+                public static void AddTools(this IServiceCollection services) => services.AddMcpServer().WithHttpTransport();
+            }
+            """;
+        var system = new SmallSystem()
+            .AddProgram("desk", "builder.Services.AddTools();" + setup, Page, "", McpPackage + "@1.*")
+            .AddProgram("post", "builder.Services.AddTools();" + setup, Page)
+            .AddLibrary("tools", Library, "desk", "post")
+            .Deploy("desk", 2);
+
+        Assert.Equal(level, (await system.GetFindingAsync(Rule))?.Level);
+    }
+
+    [Fact]
+    public async Task State_in_a_single_instance_is_a_note_and_blocks_a_second_instance()
+    {
+        var assessment = await new SmallSystem()
+            .AddProgram("desk", "builder.Services.AddMcpServer().WithHttpTransport();", Page, "", McpPackage + "@1.*")
+            .Deploy("desk", 1)
+            .ScanAsync();
+
+        var blockers = assessment.System.Targets[0].Components.SelectMany(component => component.ScaleOutBlockers);
+        Assert.Equal("the MCP sessions", Assert.Single(blockers).Name);
+        Assert.Equal(FindingLevel.Note, Assert.Single(assessment.Findings, finding => finding.RuleId == Rule).Level);
+    }
+
+    private static async Task<FindingLevel?> GetLevelAsync(string package, string calls, string types = "")
+    {
+        var system = new SmallSystem()
+            .AddProgram("desk", $"builder.Services.{calls};", Page, types, package)
+            .AddUsings("desk", package.Split('@')[0])
+            .Deploy("desk", 2);
+        return (await system.GetFindingAsync(Rule))?.Level;
+    }
+}
