@@ -25,6 +25,7 @@ internal sealed class FailureModeBuilder
     private readonly ImmutableArray<Advice> _advice;
     private readonly ILookup<(string ProjectId, string Route), SourcePosition> _unresolvedCalls;
     private readonly ILookup<string, UnlinkedEndpoint> _unresolvedByName;
+    private readonly HashSet<string> _unsharedStateNames;
 
     public FailureModeBuilder(Assessment assessment, DeploymentTarget target, PrimaryFunction function)
     {
@@ -43,6 +44,14 @@ internal sealed class FailureModeBuilder
         _findingsByNode = assessment.Findings.Where(f => f.TargetId == target.Id).ToLookup(f => f.NodeId);
         _advice = assessment.Targets.FirstOrDefault(t => t.TargetId == target.Id)?.Advice ?? [];
         _unresolvedByName = target.Unlinked.ToLookup(endpoint => endpoint.Describe());
+        _unsharedStateNames =
+        [
+            .. assessment
+                .Findings.Where(f =>
+                    f is { RuleId: RuleIds.InMemoryLibraryState, Level: >= FindingLevel.Warning, IsAccepted: false }
+                )
+                .Select(f => "the " + f.Properties.GetValueOrDefault("content")),
+        ];
     }
 
     public IEnumerable<FailureModeRow> Build()
@@ -212,6 +221,7 @@ internal sealed class FailureModeBuilder
         var hasOtherProblem =
             IsInOneNamedDomain(component)
             || _findingsByNode[component.Id].Any(f => f.Level >= FindingLevel.Warning)
+            || component.ScaleOutBlockers.Any(blocker => _unsharedStateNames.Contains(blocker.Name))
             || FailsWithDomain(component);
         if (
             component is not { CanFail: true, Instances.Min: > 1 }

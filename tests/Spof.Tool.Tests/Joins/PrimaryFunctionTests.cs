@@ -397,6 +397,29 @@ public sealed class PrimaryFunctionTests
         Assert.Equal(3, (await system.ScanAsync()).System.AnalyzedTargets.Single().Components.Single().Instances.Min);
     }
 
+    [Theory]
+    [InlineData("1.*", false)]
+    [InlineData("2.*", true)]
+    public async Task Replicas_are_not_safe_if_a_library_keeps_state_in_each(string version, bool isSafe)
+    {
+        var system = new SmallSystem()
+            .AddProgram(
+                "desk",
+                "builder.Services.AddMcpServer().WithHttpTransport();",
+                """app.MapGet("/", () => "open");""",
+                "",
+                $"ModelContextProtocol.AspNetCore@{version}"
+            )
+            .Deploy(
+                "desk",
+                3,
+                pod: "affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: "
+                    + "[{ topologyKey: topology.kubernetes.io/zone, labelSelector: { matchLabels: { app: desk } } }] } }"
+            );
+
+        Assert.Equal(isSafe, (await GetScreenAsync(system)).Contains("✓ desk"));
+    }
+
     private static SmallSystem CreateDesk(string setup, string routes = "", string types = "") =>
         new SmallSystem()
             .AddProgram(
