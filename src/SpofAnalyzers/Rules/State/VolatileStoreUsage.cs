@@ -131,12 +131,20 @@ internal sealed class VolatileStoreUsage(
             : null;
     }
 
-    private int? FindMajorVersion() =>
-        _matcher.GetMember(trigger) is { } member
-            ? context.GetMajorVersion(member.ContainingAssembly)
-            : context
-                .RequestedMajorVersions.Where(package => _matcher.IsLibraryPackage(package.Id))
-                .Max(package => (int?)package.Major);
+    private int? FindMajorVersion()
+    {
+        if (_matcher.GetMember(trigger) is { } member)
+        {
+            return context.GetMajorVersion(member.ContainingAssembly);
+        }
+
+        // A call into an available package does not bind either if the dependencies of that package are missing.
+        var available = context.Compilation.ReferencedAssemblyNames.Select(assembly => (assembly.Name, assembly.Version.Major));
+        return FindVersion(context.RequestedMajorVersions) ?? FindVersion(available);
+
+        int? FindVersion(IEnumerable<(string Id, int Major)> packages) =>
+            packages.Where(package => _matcher.IsLibraryPackage(package.Id)).Max(package => (int?)package.Major);
+    }
 
     private bool MayBeReplacedByPackage()
     {
