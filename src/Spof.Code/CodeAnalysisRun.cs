@@ -292,7 +292,12 @@ internal sealed class CodeAnalysisRun
             projects = await buildBasedLoader.EvaluateAsync(_parallelOptions.CancellationToken);
         }
 
-        var withSubstitutedPackages = PackageToProjectSubstitution.ReplacePackagesWithProjects(projects, _packages, _root);
+        var withSubstitutedPackages = PackageToProjectSubstitution.ReplacePackagesWithProjects(
+            projects,
+            _packages,
+            _options.IgnoredPackages,
+            _root
+        );
         var reclassified = TestProjectReclassifier.ReclassifyReferencedTestProjects(withSubstitutedPackages);
         return ProjectDependencyOrder.SortByReferences(_root, reclassified);
     }
@@ -321,7 +326,10 @@ internal sealed class CodeAnalysisRun
             _root,
             new FrameworkAssemblyLocator(SdkLocation.GetDotnetFolders(), _packages.Paths),
             _packages
-        );
+        )
+        {
+            IgnoredPackages = _options.IgnoredPackages,
+        };
         var sources = new ProjectSourceParser(_root, _budget, _options.Compilations);
         var analyzerConfigs = new AnalyzerConfigFiles(_root, _isExcluded);
         var catalogs = new ProjectCatalogLoader(_root, _isExcluded);
@@ -610,6 +618,8 @@ internal sealed class CodeAnalysisRun
                 PackagesLocal = project.References.PackagesLocal,
                 PackagesMissing = project.References.PackagesMissing,
                 PackagesStubbed = project.References.PackagesStubbed,
+                AllFoundPackageIds = [.. project.References.Packages.Select(package => package.Id)],
+                AllMissingPackageIds = project.References.AllMissingPackageIds,
                 Candidates = project.Facts.CandidateCallCount,
                 Bound = project.Facts.BoundCallCount,
                 MatchedByName = project.Facts.NameMatchedCallCount,

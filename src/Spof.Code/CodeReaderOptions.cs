@@ -40,6 +40,9 @@ public sealed record CodeReaderOptions
     /// </summary>
     public bool ShouldRestorePackages { get; init; }
 
+    /// <summary>The packages to treat as missing, in order to compare the result with that of a scan that lacked them.</summary>
+    public IReadOnlyList<ProjectPackages> IgnoredPackages { get; init; } = [];
+
     /// <summary>True to skip the entry point analysis, in order to measure its cost. Each program then reports a gap.</summary>
     public bool ShouldSkipEntryPoints { get; init; }
 

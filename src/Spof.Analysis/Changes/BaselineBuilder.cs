@@ -19,7 +19,10 @@ public static class BaselineBuilder
         var manifestTargets = system.Targets.Where(t => t.Kind.HasManifests).Select(DescribeTarget);
         var components = targets.SelectMany(t => t.Components).Select(c => c.Facts);
         var unresolvedAddresses = targets.SelectMany(t => t.UnresolvedAddresses).Select(a => a.Facts);
-        var pathsWithErrors = system.Gaps.Where(g => g.IsError).Select(g => g.At.Path).Distinct();
+        var pathsWithErrors = system
+            .Gaps.Where(g => g is { IsError: true, Subject: not GapSubject.Packages })
+            .Select(g => g.At.Path)
+            .Distinct();
         var unreadInputReasons = GetUnreadInputs(system).Select(g => g.Reason).Distinct();
         return new(
             findings,
@@ -32,6 +35,7 @@ public static class BaselineBuilder
         )
         {
             Source = assessment,
+            Packages = PackageAvailability.FromSystem(system),
             RetryingClients =
             [
                 .. system

@@ -134,7 +134,8 @@ public sealed class BaselineComparison
         ImmutableArray<Gap> newErrorGaps =
         [
             .. _current
-                .System.Gaps.Where(g => g.IsError && _baseline.UnreadHashes?.Contains(g.ContentHash!) != true)
+                .System.Gaps.Where(g => g is { IsError: true, Subject: not GapSubject.Packages })
+                .Where(g => _baseline.UnreadHashes?.Contains(g.ContentHash!) != true)
                 .ExceptBy(_baseline.Broken, g => g.At.Path),
         ];
 
@@ -180,6 +181,7 @@ public sealed class BaselineComparison
                     .. FindUnreadEdits().Concat(FindDeletedInvalidManifests()).Except(newErrorGaps.Select(gap => gap.At.Path)),
                 ],
                 KnownBefore = GetBaselineCoverageIfReduced(),
+                OneSidedPackages = PackageAvailability.FromSystem(_current.System).FindDifferences(_baseline.Packages),
             },
         };
 

@@ -10,8 +10,6 @@ namespace Spof.Code.Exact;
 /// </summary>
 internal static class PackageRestore
 {
-    private const string MessagePrefix = "--restore: ";
-
     /// <summary>Restores the projects that the options select.</summary>
     /// <param name="root">The scanned root.</param>
     /// <param name="options">The options that select the projects.</param>
@@ -44,14 +42,7 @@ internal static class PackageRestore
         }
         catch (Win32Exception)
         {
-            return
-            [
-                new Gap(
-                    root.CreatePosition(root.Folder),
-                    MessagePrefix + "the .NET SDK cannot be started; nothing is restored.",
-                    GapKind.Error
-                ),
-            ];
+            return [CreateGap(root.CreatePosition(root.Folder), "the .NET SDK cannot be started; nothing is restored.")];
         }
     }
 
@@ -82,16 +73,18 @@ internal static class PackageRestore
             "-warnAsError:NU1503",
         ];
 
+    private static Gap CreateGap(SourcePosition at, string reason) =>
+        new(at, $"--restore: {reason}", GapKind.Error) { Subject = GapSubject.Packages };
+
     private static ImmutableArray<Gap> CreateGaps(ScanRoot root, IReadOnlyList<DiscoveredProject> projects, SdkOutput output)
     {
         if (output.IsSdkMissing)
         {
             return
             [
-                new Gap(
+                CreateGap(
                     root.CreatePosition(root.FindFileAbove("global.json", root.Folder) ?? root.Folder),
-                    MessagePrefix + "the required .NET SDK is not installed; nothing is restored.",
-                    GapKind.Error
+                    "the required .NET SDK is not installed; nothing is restored."
                 ),
             ];
         }
@@ -101,19 +94,19 @@ internal static class PackageRestore
         [
             .. projects
                 .Where(p => errors.ContainsKey(p.Path))
-                .Select(p => new Gap(
-                    root.CreatePosition(p.Path),
-                    $"{MessagePrefix}restore failed for this project ({string.Join(", ", errors[p.Path])}); only local packages are used.",
-                    GapKind.Error
-                )),
+                .Select(p =>
+                    CreateGap(
+                        root.CreatePosition(p.Path),
+                        $"restore failed for this project ({string.Join(", ", errors[p.Path])}); only local packages are used."
+                    )
+                ),
         ];
         return gaps.IsEmpty && output.ExitCode != 0
             ?
             [
-                new Gap(
+                CreateGap(
                     root.CreatePosition(projects[0].Path),
-                    $"{MessagePrefix}the SDK exited with code {output.ExitCode}; only local packages are used.",
-                    GapKind.Error
+                    $"the SDK exited with code {output.ExitCode}; only local packages are used."
                 ),
             ]
             : gaps;

@@ -108,6 +108,9 @@ internal sealed record ProjectFile
 
     public ImmutableArray<PackageReference> Packages { get; init; } = [];
 
+    /// <summary>The IDs of the missing packages that were replaced with the scanned projects that build them.</summary>
+    public ImmutableArray<string> SubstitutedPackageIds { get; init; } = [];
+
     /// <summary>The full paths of referenced assemblies that are stored in the repository.</summary>
     public ImmutableArray<string> AssemblyReferences { get; init; } = [];
 

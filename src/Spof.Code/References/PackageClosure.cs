@@ -17,12 +17,13 @@ internal sealed record PackageClosure(IReadOnlyList<LocalPackage> Found, IReadOn
 
     /// <summary>
     /// Resolves the requested packages and their dependencies. A direct reference determines the version; otherwise the highest
-    /// minimum version wins.
+    /// minimum version wins. An ignored package counts as missing.
     /// </summary>
     public static PackageClosure Resolve(
         IEnumerable<PackageRequest> requests,
         LocalPackageCache packageCache,
-        NuGetFramework framework
+        NuGetFramework framework,
+        IReadOnlySet<string> ignoredIds
     )
     {
         var requestsById = new SortedDictionary<string, PackageRequest>(StringComparer.OrdinalIgnoreCase);
@@ -37,7 +38,11 @@ internal sealed record PackageClosure(IReadOnlyList<LocalPackage> Found, IReadOn
             }
 
             requestsById[request.Id] = request;
-            if (found.Count >= MaxPackages || packageCache.FindExactVersion(request.Id, request.Version) is not { } package)
+            if (
+                found.Count >= MaxPackages
+                || ignoredIds.Contains(request.Id)
+                || packageCache.FindExactVersion(request.Id, request.Version) is not { } package
+            )
             {
                 found.Remove(request.Id);
                 missing.Add(request.Id);

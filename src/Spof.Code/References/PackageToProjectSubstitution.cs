@@ -12,6 +12,7 @@ internal static class PackageToProjectSubstitution
     public static IReadOnlyDictionary<string, ProjectFile> ReplacePackagesWithProjects(
         IReadOnlyDictionary<string, ProjectFile> projects,
         LocalPackageCache packageCache,
+        IReadOnlyList<ProjectPackages> ignoredPackages,
         ScanRoot root
     )
     {
@@ -29,7 +30,7 @@ internal static class PackageToProjectSubstitution
                 // Skip the package if several projects build it or if the reference would create a cycle.
                 if (
                     projectsByPackageId[package.Id].ToArray() is [var source]
-                    && packageCache.FindExactVersion(package.Id, PackageVersions.ParseRange(package.Version)) is null
+                    && IsMissing(project, package)
                     && !IsReachableByReferences(source.Path, project.Path, result)
                 )
                 {
@@ -39,6 +40,10 @@ internal static class PackageToProjectSubstitution
         }
 
         return result;
+
+        bool IsMissing(ProjectFile project, PackageReference package) =>
+            ProjectPackages.GetIds(ignoredPackages, project.AssemblyName).Contains(package.Id)
+            || packageCache.FindExactVersion(package.Id, PackageVersions.ParseRange(package.Version)) is null;
     }
 
     private static ProjectFile ReplacePackagesWithProjects(
@@ -60,6 +65,7 @@ internal static class PackageToProjectSubstitution
             [
                 .. project.ProjectReferences.Append(source.Path).Distinct(ScanRoot.PathComparer).Order(StringComparer.Ordinal),
             ],
+            SubstitutedPackageIds = project.SubstitutedPackageIds.Add(package.Id),
             Gaps = project.Gaps.Add(note),
         };
     }

@@ -8,7 +8,13 @@ namespace Spof.Code.References;
 /// <param name="Folder">The full path of the package folder, or null if it is not available locally.</param>
 /// <param name="Assemblies">The full paths of the assemblies to compile against.</param>
 /// <param name="Version">The version as written in the assets file.</param>
-internal sealed record RestoredPackage(string? Folder, IReadOnlyList<string> Assemblies, string Version);
+/// <param name="Dependencies">The ID and the version range of each package that it depends on.</param>
+internal sealed record RestoredPackage(
+    string? Folder,
+    IReadOnlyList<string> Assemblies,
+    string Version,
+    IReadOnlyList<(string Id, string Range)> Dependencies
+);
 
 /// <summary>Represents the contents of <c>project.assets.json</c> for one target framework.</summary>
 /// <param name="Packages">The restored packages, keyed by ID.</param>
@@ -154,13 +160,19 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
                 packages[library.Name[..slash]] = new RestoredPackage(
                     packageFolder,
                     assemblies,
-                    Version: library.Name[(slash + 1)..]
+                    Version: library.Name[(slash + 1)..],
+                    ReadDependencies(library.Value)
                 );
             }
         }
 
         return packages;
     }
+
+    private static (string Id, string Range)[] ReadDependencies(JsonElement library) =>
+        GetPropertyOrNull(library, "dependencies") is { ValueKind: JsonValueKind.Object } dependencies
+            ? [.. dependencies.EnumerateObject().Select(dependency => (dependency.Name, dependency.Value.ToString()))]
+            : [];
 
     private static IEnumerable<string> ReadPackageFolders(JsonElement file) =>
         GetPropertyOrNull(file, "packageFolders") is { ValueKind: JsonValueKind.Object } folders

@@ -44,6 +44,9 @@ internal sealed record ResolvedReferences
     /// <summary>The IDs of the referenced packages that were not found and have no bundled replacement.</summary>
     public ImmutableArray<string> PackagesMissing { get; init; } = [];
 
+    /// <summary>The IDs of all packages that were not found, including indirect and replaced ones.</summary>
+    public ImmutableArray<string> AllMissingPackageIds { get; init; } = [];
+
     public ImmutableArray<Gap> Gaps { get; init; } = [];
 }
 
@@ -55,6 +58,9 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
 {
     private readonly ConcurrentDictionary<string, MetadataReference> _referencesByPath = new(ScanRoot.PathComparer);
     private readonly ConcurrentDictionary<string, Version?> _assemblyVersionsByPath = new(ScanRoot.PathComparer);
+
+    /// <inheritdoc cref="CodeReaderOptions.IgnoredPackages"/>
+    public IReadOnlyList<ProjectPackages> IgnoredPackages { get; init; } = [];
 
     /// <summary>Resolves the references of a project.</summary>
     /// <param name="project">The project.</param>
@@ -82,7 +88,8 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
         }
 
         var requests = GetPackageRequests(project, referenced);
-        var restored = ReadRestoredPackages(project, gaps);
+        var ignoredIds = ProjectPackages.GetIds(IgnoredPackages, project.AssemblyName);
+        var (restored, ignoredRequests) = RemoveIgnoredPackages(ReadRestoredPackages(project, gaps), requests, ignoredIds);
         var foundIds = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         var packages = new List<PackageFolder>();
         foreach (var (id, package) in restored)
@@ -101,8 +108,9 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
         var unrestoredByMissingVersion = requests
             .Where(r => !foundIds.Contains(r.Id))
+            .UnionBy(ignoredRequests, r => r.Id, StringComparer.OrdinalIgnoreCase)
             .ToLookup(r => idsWithoutCentralVersion.Contains(r.Id));
-        var closure = PackageClosure.Resolve(unrestoredByMissingVersion[false], folders, project.Framework);
+        var closure = PackageClosure.Resolve(unrestoredByMissingVersion[false], folders, project.Framework, ignoredIds);
         LocalPackage[] localPackages = [.. closure.Found.Where(p => !foundIds.Contains(p.Id))];
         foreach (var package in localPackages)
         {
@@ -148,6 +156,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
             .Where(id => requested.Contains(id) && !privateOnly.Contains(id))
             .ToImmutableArray();
         ReportUnspecifiedVersions(project, unresolvedIds, gaps);
+        var substitutedIds = referenced.Append(project).SelectMany(p => p.SubstitutedPackageIds);
 
         return new ResolvedReferences
         {
@@ -168,8 +177,42 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
             PackagesLocal = [.. localPackages.Select(p => $"{p.Id}/{p.Version.ToNormalizedString()}")],
             PackagesStubbed = [.. missingIdsByHasFallback[true]],
             PackagesMissing = unresolvedIds,
+            AllMissingPackageIds = [.. missing.Select(r => r.Id), .. substitutedIds],
             Gaps = [.. gaps],
         };
+    }
+
+    /// <summary>Removes the ignored packages, and the packages that only they depend on, from the result of a restore.</summary>
+    private static (IReadOnlyDictionary<string, RestoredPackage> Kept, List<PackageRequest> Ignored) RemoveIgnoredPackages(
+        IReadOnlyDictionary<string, RestoredPackage> restored,
+        List<PackageRequest> requests,
+        HashSet<string> ignoredIds
+    )
+    {
+        if (ignoredIds.Count == 0)
+        {
+            return (restored, []);
+        }
+
+        var kept = new Dictionary<string, RestoredPackage>(StringComparer.OrdinalIgnoreCase);
+        var ignored = new List<PackageRequest>();
+        var pending = new Queue<PackageRequest>(requests);
+        while (pending.TryDequeue(out var request))
+        {
+            if (ignoredIds.Contains(request.Id))
+            {
+                ignored.Add(request);
+            }
+            else if (restored.TryGetValue(request.Id, out var package) && kept.TryAdd(request.Id, package))
+            {
+                foreach (var (id, range) in package.Dependencies)
+                {
+                    pending.Enqueue(new(id, PackageVersions.ParseRange(range), IsDirect: false));
+                }
+            }
+        }
+
+        return (kept, ignored);
     }
 
     private void ReportFrameworkGaps(ProjectFile project, ImmutableArray<string> frameworkAssemblies, List<Gap> gaps)

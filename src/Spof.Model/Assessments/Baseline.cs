@@ -33,6 +33,12 @@ public sealed record Baseline(
     /// <summary>The <see cref="Gap.ContentHash"/> values; null for a baseline file of an earlier version.</summary>
     public ImmutableArray<string>? UnreadHashes { get; init; } = [];
 
+    /// <summary>The packages that the scan could and could not read.</summary>
+    public PackageAvailability Packages { get; init; } = PackageAvailability.Empty;
+
+    /// <summary>The same state as a scan without any package sees it; null if it was not recorded.</summary>
+    public Baseline? WithoutPackages { get; init; }
+
     /// <summary>The result that the baseline was created from; null if it was read from a baseline file.</summary>
     public Assessment? Source { get; init; }
 }

@@ -41,6 +41,12 @@ public sealed record SystemChanges
     /// <summary>The reasons why both the result and the baseline are incomplete. They do not fail the gate.</summary>
     public ImmutableArray<string> KnownGaps { get; init; } = [];
 
+    /// <summary>The IDs of the packages that the comparison leaves out, so that both sides have the same ones.</summary>
+    public ImmutableArray<string> IgnoredPackages { get; init; } = [];
+
+    /// <summary>The IDs of the packages that only one side could read and that could not be left out.</summary>
+    public ImmutableArray<string> OneSidedPackages { get; init; } = [];
+
     /// <summary>The changes of findings whose severity is or was warning or error.</summary>
     public IEnumerable<FindingChange> NotableChanges => Findings.Where(c => c.Level >= FindingLevel.Warning);
 

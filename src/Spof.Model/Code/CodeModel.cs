@@ -177,6 +177,14 @@ public sealed record LoadQuality
     /// <summary>The names of packages that are not restored and for which the tool's reference assemblies are used.</summary>
     public ImmutableArray<string> PackagesStubbed { get; init; } = [];
 
+    /// <summary>The IDs of the packages that were found, including indirect ones; null in a stored result.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<string>? AllFoundPackageIds { get; init; }
+
+    /// <summary>The IDs of the missing packages, including indirect and replaced ones; null in a stored result.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<string>? AllMissingPackageIds { get; init; }
+
     /// <summary>The number of calls that were examined because their method name suggests a call to another service.</summary>
     public int Candidates { get; init; }
 

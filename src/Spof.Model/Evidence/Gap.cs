@@ -24,7 +24,7 @@ public enum GapSubject
     /// <summary>A statement in a project file that only a build can evaluate.</summary>
     ProjectStatement,
 
-    /// <summary>Packages of a project that are not on this machine.</summary>
+    /// <summary>Packages of a project that are not on this machine. As an error, a restore that failed.</summary>
     Packages,
 
     /// <summary>The values or external files that are required to render a chart or an overlay.</summary>

@@ -10,23 +10,7 @@ public static class BaselineJson
     private const int Version = 2;
 
     /// <summary>Writes a baseline as UTF-8 JSON that ends with a line feed.</summary>
-    public static void Write(Stream stream, Baseline baseline) =>
-        SpofJson.WriteDocument(
-            stream,
-            new BaselineDocument(
-                Version,
-                baseline.Findings,
-                baseline.EntryPoints,
-                baseline.Targets,
-                baseline.Components,
-                baseline.Unresolved,
-                baseline.Broken,
-                baseline.Unread,
-                baseline.Gaps,
-                baseline.UnreadHashes,
-                baseline.RetryingClients
-            )
-        );
+    public static void Write(Stream stream, Baseline baseline) => SpofJson.WriteDocument(stream, ToDocument(baseline));
 
     /// <summary>Reads a baseline. Returns null for other JSON, such as a scan result.</summary>
     /// <exception cref="JsonException">The text is not valid JSON, lacks a member, or has another version.</exception>
@@ -57,7 +41,29 @@ public static class BaselineJson
         }
 
         var document = JsonSerializer.Deserialize(text, SpofJson.IndentedOptions.GetJsonTypeInfo<BaselineDocument>())!;
-        return new(
+        return FromDocument(document);
+    }
+
+    private static BaselineDocument ToDocument(Baseline baseline) =>
+        new(
+            Version,
+            baseline.Findings,
+            baseline.EntryPoints,
+            baseline.Targets,
+            baseline.Components,
+            baseline.Unresolved,
+            baseline.Broken,
+            baseline.Unread,
+            baseline.Gaps,
+            baseline.UnreadHashes,
+            baseline.RetryingClients,
+            baseline.Packages.Found,
+            baseline.Packages.Missing,
+            baseline.WithoutPackages is { } withoutPackages ? ToDocument(withoutPackages) : null
+        );
+
+    private static Baseline FromDocument(BaselineDocument document) =>
+        new(
             document.Findings,
             document.EntryPoints,
             document.Targets,
@@ -70,8 +76,9 @@ public static class BaselineJson
             Gaps = document.Gaps ?? [],
             RetryingClients = document.RetryingClients ?? [],
             UnreadHashes = document.UnreadHashes,
+            Packages = new(document.FoundPackages ?? [], document.MissingPackages ?? []),
+            WithoutPackages = document.WithoutPackages is { } withoutPackages ? FromDocument(withoutPackages) : null,
         };
-    }
 }
 
 internal sealed record BaselineDocument(
@@ -85,5 +92,8 @@ internal sealed record BaselineDocument(
     ImmutableArray<string> Unread,
     ImmutableArray<string>? Gaps = null,
     ImmutableArray<string>? UnreadHashes = null,
-    ImmutableArray<string>? RetryingClients = null
+    ImmutableArray<string>? RetryingClients = null,
+    ImmutableArray<string>? FoundPackages = null,
+    ImmutableArray<ProjectPackages>? MissingPackages = null,
+    BaselineDocument? WithoutPackages = null
 );

@@ -125,6 +125,7 @@ public static class SpofJson
                 new OneLineConverter<InputFile>(compact),
                 new OneLineConverter<CommonCauseFailure>(compact),
                 new OneLineConverter<BaselineAddress>(compact),
+                new OneLineConverter<ProjectPackages>(compact),
                 new OneLineConverter<BaselineComponent>(compact),
                 new OneLineConverter<BaselineEntryPoint>(compact),
                 new OneLineConverter<BaselineFinding>(compact),

@@ -75,6 +75,17 @@ internal static class ChangeText
             (figures, same) => (Phrases.FormatList(same.Select(d => d.EntryPoint).Distinct(), 4), figures.Before, figures.Now)
         );
 
+    /// <summary>Describes the packages that only one side of a comparison could read; null if there are none.</summary>
+    public static string? DescribePackageDifference(SystemChanges? changes) =>
+        changes switch
+        {
+            { OneSidedPackages: [_, ..] ids } =>
+                $"Findings may differ because only one side restored {SafeText.MakeSafe(Phrases.FormatList(ids, 1))}.",
+            { IgnoredPackages: [_, ..] ids } =>
+                $"The restored packages differ, so the comparison ignores {SafeText.MakeSafe(Phrases.FormatList(ids, 1))}.",
+            _ => null,
+        };
+
     /// <summary>Returns the warnings that are shown to a reviewer before the findings.</summary>
     public static IEnumerable<string> GetWarnings(Assessment assessment)
     {
@@ -93,6 +104,16 @@ internal static class ChangeText
         if (assessment.Changes?.Broken is [var unreadableInput, ..])
         {
             yield return $"Inconclusive: {unreadableInput.At} can no longer be read. {unreadableInput.Reason}";
+        }
+
+        if (assessment.System.Gaps.FirstOrDefault(g => g is { IsError: true, Subject: GapSubject.Packages }) is { } failure)
+        {
+            yield return $"Incomplete: {failure.At}: {failure.Reason}";
+        }
+
+        if (DescribePackageDifference(assessment.Changes) is { } difference)
+        {
+            yield return difference;
         }
 
         if (assessment.Changes?.RelaxedSettings is [_, ..] relaxed)

@@ -111,6 +111,11 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
             lines.AddRange(Wrap($"Compared with the baseline: {ChangeText.FormatCounts(assessment, changes)}"));
         }
 
+        if (ChangeText.DescribePackageDifference(assessment.Changes) is { } difference)
+        {
+            lines.AddRange(Wrap(difference));
+        }
+
         var fix = TopRecommendation.Find(headline.FailureModes);
         if (fix is not null)
         {

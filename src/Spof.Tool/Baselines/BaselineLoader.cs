@@ -73,13 +73,20 @@ internal sealed class BaselineLoader(
     }
 
     /// <inheritdoc cref="GitCommitCopy.Create"/>
-    public async Task<BaselineVersion> LoadCommitAsync(string reference, bool fromMergeBase)
+    public Task<BaselineVersion> LoadCommitAsync(string reference, bool fromMergeBase) =>
+        LoadCommitAsync(reference, fromMergeBase, ignoredPackages: []);
+
+    private async Task<BaselineVersion> LoadCommitAsync(
+        string reference,
+        bool fromMergeBase,
+        IReadOnlyList<ProjectPackages> ignoredPackages
+    )
     {
         reference = reference.StartsWith(RefPrefix, StringComparison.Ordinal) ? reference[RefPrefix.Length..] : reference;
         using var copy = GitCommitCopy.Create(root, reference, fromMergeBase, cancellationToken);
         try
         {
-            var request = createScanRequest(copy.Root);
+            var request = createScanRequest(copy.Root) with { IgnoredPackages = ignoredPackages };
             if (!Directory.Exists(request.Folder))
             {
                 return new(Baseline.Empty);
@@ -92,7 +99,10 @@ internal sealed class BaselineLoader(
 
             var assessment = await ScanPipeline.RunAsync(request, null, cancellationToken);
             copy.ThrowIfIncomplete();
-            return new(BaselineBuilder.Build(assessment), copy.Commit, request.Settings);
+            return new(BaselineBuilder.Build(assessment), copy.Commit, request.Settings)
+            {
+                RescanWithoutPackages = packages => LoadCommitAsync(reference, fromMergeBase, packages),
+            };
         }
         catch (Exception problem) when (problem is UserError or SettingsException)
         {

@@ -10,6 +10,9 @@ namespace Spof.Tool.Baselines;
 /// <param name="Settings">The settings that the commit was scanned with; null for a file.</param>
 internal sealed record BaselineVersion(Baseline Baseline, string? Commit = null, SpofSettings? Settings = null)
 {
+    /// <summary>Scans the commit again as if some packages were missing; null for a file.</summary>
+    public Func<IReadOnlyList<ProjectPackages>, Task<BaselineVersion>>? RescanWithoutPackages { get; init; }
+
     /// <summary>
     /// Compares the working tree with this version. If this version is a commit, it also finds the findings that an edit of
     /// <c>spof.yml</c> hides, and reports each new finding at the nearest edited line.
@@ -19,7 +22,7 @@ internal sealed record BaselineVersion(Baseline Baseline, string? Commit = null,
     /// <param name="cancellationToken">Cancels the additional scan.</param>
     public async Task<Assessment> CompareAsync(Assessment current, ScanRequest request, CancellationToken cancellationToken)
     {
-        var compared = Compare(current, request);
+        var compared = await CompareWithSamePackagesAsync(current, request, cancellationToken);
         if (Settings is not null && Settings.Hash != request.Settings.Hash)
         {
             compared = await AddEffectsOfSettingsAsync(compared, request, Settings, cancellationToken);
@@ -28,10 +31,51 @@ internal sealed record BaselineVersion(Baseline Baseline, string? Commit = null,
         return Commit is null ? compared : new ChangedLines(request, Commit).MoveFindingsToChangedLines(compared);
     }
 
-    private Assessment Compare(Assessment current, ScanRequest request) =>
-        BaselineComparison.Compare(current, Baseline, added =>
-            SystemAnalyzer.ApplySettings(added, request.Settings, request.Risks, request.Today)
-        );
+    /// <summary>Compares both sides without the packages that only one of them could read.</summary>
+    private async Task<Assessment> CompareWithSamePackagesAsync(
+        Assessment current,
+        ScanRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        var packages = PackageAvailability.FromSystem(current.System);
+        var baseline = await ReduceBaselineAsync(Baseline.Packages.FindMissingOnlyIn(packages));
+        var missingBefore = packages.FindMissingOnlyIn(baseline.Packages);
+        var reduced = missingBefore.IsEmpty
+            ? null
+            : await ScanPipeline.RunWithoutPackagesAsync(request, missingBefore, cancellationToken);
+        var compared =
+            reduced is not null && ReducedComparison.CanApply(current, reduced)
+                ? ReducedComparison.Apply(current, Compare(reduced))
+                : Compare(current);
+        var ignoredIds = packages
+            .FindDifferences(Baseline.Packages)
+            .Concat(missingBefore.SelectMany(project => project.Ids))
+            .Except(compared.Changes!.OneSidedPackages, StringComparer.OrdinalIgnoreCase);
+        return compared with { Changes = compared.Changes with { IgnoredPackages = [.. ignoredIds] } };
+
+        Assessment Compare(Assessment assessment) =>
+            BaselineComparison.Compare(assessment, baseline, added =>
+                SystemAnalyzer.ApplySettings(added, request.Settings, request.Risks, request.Today)
+            );
+    }
+
+    /// <summary>Returns this version without at least these packages, or unchanged if that is not possible.</summary>
+    private async Task<Baseline> ReduceBaselineAsync(IReadOnlyList<ProjectPackages> missingNow)
+    {
+        if (missingNow.Count == 0)
+        {
+            return Baseline;
+        }
+
+        if (RescanWithoutPackages is null)
+        {
+            return Baseline.WithoutPackages ?? Baseline;
+        }
+
+        var rescanned = await RescanWithoutPackages(missingNow);
+        return rescanned.Baseline;
+    }
 
     /// <summary>Rescans the working tree with the earlier settings, to detect findings that the new settings hide.</summary>
     private async Task<Assessment> AddEffectsOfSettingsAsync(
@@ -46,7 +90,8 @@ internal sealed record BaselineVersion(Baseline Baseline, string? Commit = null,
         {
             var requestWithEarlierSettings = request with { Settings = earlier };
             var scanned = await ScanPipeline.RunAsync(requestWithEarlierSettings, null, cancellationToken);
-            compared = BaselineComparison.AddFindingsHiddenBySettings(compared, Compare(scanned, requestWithEarlierSettings));
+            var withEarlierSettings = await CompareWithSamePackagesAsync(scanned, requestWithEarlierSettings, cancellationToken);
+            compared = BaselineComparison.AddFindingsHiddenBySettings(compared, withEarlierSettings);
             if (scanned.System.Gaps.Any(gap => gap.IsOverLimit))
             {
                 relaxed.Add("the scan with the earlier settings exceeds a limit, so its findings may be hidden");

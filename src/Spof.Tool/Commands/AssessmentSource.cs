@@ -37,6 +37,9 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
         command.Options.Add(_from);
     }
 
+    /// <summary>Returns true if the assessment is read from a result file.</summary>
+    public bool IsStored(ParseResult parsed) => parsed.GetValue(_from) is not null;
+
     /// <summary>Returns the builder of follow-up commands for the same system.</summary>
     public FollowUpCommands GetFollowUpCommands(ParseResult parsed) =>
         Scan.CreateFollowUpCommands(parsed, parsed.GetValue(_from));

@@ -32,7 +32,10 @@ internal static class BaselineCommand
                 cancellationToken
             );
             var request = createSource.CreateScanRequest(parsed);
-            var baseline = BaselineBuilder.Build(await createSource.LoadAsync(parsed, stderr, cancellationToken));
+            var assessment = await createSource.LoadAsync(parsed, stderr, cancellationToken);
+            var baseline = createSource.IsStored(parsed)
+                ? BaselineBuilder.Build(assessment)
+                : await new BaselineRecorder(assessment, request, cancellationToken).CreateAsync();
             Write(request.BaselineFile, baseline);
             var file = RepositoryFile.GetDisplayPath(request.BaselineFile);
             if (createSource.Output.IsJson(parsed))
@@ -64,18 +67,15 @@ internal static class BaselineCommand
                 stderr,
                 cancellationToken
             );
-            var file = pruneSource.CreateScanRequest(parsed).BaselineFile;
+            var request = pruneSource.CreateScanRequest(parsed);
+            var file = request.BaselineFile;
             var baseline = BaselineLoader.LoadFile(file);
             var assessment = await pruneSource.LoadCompleteAsync(parsed, stderr, cancellationToken);
-            var changes = BaselineComparison.Compare(assessment, baseline).Changes!;
-            BaselineFinding[] resolved =
-            [
-                .. changes.Findings.Where(c => c.Kind == FindingChangeKind.Gone).Select(c => c.Before!),
-            ];
-            var remainingGaps = baseline.Gaps.Intersect(BaselineBuilder.Build(assessment).Gaps);
-            Write(file, baseline with { Findings = [.. baseline.Findings.Except(resolved)], Gaps = [.. remainingGaps] });
+            var pruned = await new BaselineRecorder(assessment, request, cancellationToken).PruneAsync(baseline);
+            Write(file, pruned);
             var displayPath = RepositoryFile.GetDisplayPath(file);
-            var remainingCount = baseline.Findings.Length - resolved.Length;
+            var remainingCount = pruned.Findings.Length;
+            var removedCount = baseline.Findings.Length - remainingCount;
             if (pruneSource.Output.IsJson(parsed))
             {
                 JsonReports.Write(
@@ -84,13 +84,13 @@ internal static class BaselineCommand
                     {
                         ["file"] = displayPath,
                         ["findings"] = remainingCount,
-                        ["removed"] = resolved.Length,
+                        ["removed"] = removedCount,
                     }
                 );
             }
             else
             {
-                stdout.WriteLine($"{displayPath}: {resolved.Length} removed, {remainingCount} left.");
+                stdout.WriteLine($"{displayPath}: {removedCount} removed, {remainingCount} left.");
             }
 
             return (int)ExitCode.Passed;

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using Spof.Analysis;
-using Spof.Analysis.Changes;
 using Spof.Tool.Baselines;
 using Spof.Tool.Output;
 using Spof.Tool.Scanning;
@@ -65,16 +64,17 @@ internal static class InitCommand
             }
 
             var hasConfiguredBaseline = draft.Settings.BaselinePath is not null;
-            var setup = new RepositorySetup(request, parsed.GetValue(force));
+            var answeredRequest = request with { Settings = draft.Settings };
+            var setup = new RepositorySetup(answeredRequest, parsed.GetValue(force));
             SetupStep[] steps =
             [
                 draft.Save(),
-                setup.WriteBaseline(settings, assessment, hasConfiguredBaseline),
+                await setup.WriteBaselineAsync(settings, assessment, hasConfiguredBaseline, cancellationToken),
                 setup.AddToolManifest(),
                 setup.WritePipeline(parsed.GetValue(ci)),
                 setup.AddAgentInstructions(parsed.GetValue(agents)),
             ];
-            var warning = FindWarning(assessment, hasConfiguredBaseline ? request.BaselineFile : null);
+            var warning = await FindWarningAsync(assessment, answeredRequest, cancellationToken);
             if (options.Output.IsJson(parsed))
             {
                 WriteJson(report, steps, warning);
@@ -98,12 +98,17 @@ internal static class InitCommand
     /// <summary>
     /// Describes the settings that do not apply, and an existing baseline with which the gate fails; null if all is well.
     /// </summary>
-    private static string? FindWarning(Assessment assessment, string? baselineFile)
+    private static async Task<string?> FindWarningAsync(
+        Assessment assessment,
+        ScanRequest request,
+        CancellationToken cancellationToken
+    )
     {
         var lines = assessment.System.Remarks.Select(remark => SafeText.MakeSafe($"{remark.At}: {remark.Text}", 500)).ToList();
-        if (File.Exists(baselineFile))
+        if (request.Settings.BaselinePath is not null && File.Exists(request.BaselineFile))
         {
-            var compared = BaselineComparison.Compare(assessment, BaselineLoader.LoadFile(baselineFile));
+            var baseline = new BaselineVersion(BaselineLoader.LoadFile(request.BaselineFile));
+            var compared = await baseline.CompareAsync(assessment, request, cancellationToken);
             if (QualityGate.Evaluate(compared, FindingLevel.Error, strict: false) is { Outcome: not GateOutcome.Passed } gate)
             {
                 lines.Add($"The gate does not pass ({gate.Reason}). To start from today's result, run: spof baseline create");

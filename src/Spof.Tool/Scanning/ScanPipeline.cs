@@ -37,6 +37,13 @@ internal static class ScanPipeline
         return Analyze(system, request, budget, cancellationToken);
     }
 
+    /// <summary>Repeats a scan as if some packages were missing. It does not repeat the restore.</summary>
+    public static Task<Assessment> RunWithoutPackagesAsync(
+        ScanRequest request,
+        IReadOnlyList<ProjectPackages> packages,
+        CancellationToken cancellationToken
+    ) => RunAsync(request with { IgnoredPackages = packages, ShouldRestorePackages = false }, null, cancellationToken);
+
     /// <summary>Runs a scan that keeps its inputs in memory.</summary>
     public static async Task<EditableScan> RunEditableAsync(
         ScanRequest request,
@@ -223,6 +230,7 @@ internal static class ScanPipeline
             TargetPath = request.ProjectFile,
             UseDesignTimeBuild = request.ShouldEvaluateWithSdk,
             ShouldRestorePackages = request.ShouldRestorePackages,
+            IgnoredPackages = request.IgnoredPackages,
             ShouldSkipEntryPoints = request.ShouldSkipRouteAnalysis,
             BinaryLogPath = request.BinaryLog,
             CacheFolder = request.CacheFolder,

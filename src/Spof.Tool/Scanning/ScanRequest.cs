@@ -51,6 +51,9 @@ internal sealed record ScanRequest
     /// <summary>Whether NuGet packages are restored before the scan.</summary>
     public bool ShouldRestorePackages { get; init; }
 
+    /// <summary>The packages to treat as missing, in order to compare the result with that of a scan that lacked them.</summary>
+    public IReadOnlyList<ProjectPackages> IgnoredPackages { get; init; } = [];
+
     /// <summary>Whether the call-graph analysis of routes, consumers and jobs is skipped.</summary>
     public bool ShouldSkipRouteAnalysis { get; init; }
 

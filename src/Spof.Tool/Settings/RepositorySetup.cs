@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Spof.Analysis;
-using Spof.Analysis.Changes;
 using Spof.Tool.Baselines;
 using Spof.Tool.Commands;
 using Spof.Tool.Output;
@@ -57,7 +56,13 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
     /// <param name="settingsPath">Full path of the configuration file.</param>
     /// <param name="assessment">The current findings.</param>
     /// <param name="hasConfiguredBaseline">True if the configuration file already names a baseline, which is then not replaced.</param>
-    public SetupStep WriteBaseline(string settingsPath, Assessment assessment, bool hasConfiguredBaseline)
+    /// <param name="cancellationToken">Cancels the scan without packages.</param>
+    public async Task<SetupStep> WriteBaselineAsync(
+        string settingsPath,
+        Assessment assessment,
+        bool hasConfiguredBaseline,
+        CancellationToken cancellationToken
+    )
     {
         if (hasConfiguredBaseline)
         {
@@ -70,7 +75,11 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
         }
 
         var file = Path.Join(Path.GetDirectoryName(settingsPath), BaselineLoader.DefaultBaselineFile);
-        if (QualityGate.Evaluate(assessment, FindingLevel.Warning, strict: false).Outcome == GateOutcome.Passed)
+        var baseline = await new BaselineRecorder(assessment, request, cancellationToken).CreateAsync();
+
+        // The pipeline may find more than this scan, if it restores a missing package or fails to restore another one.
+        var lacksPackages = assessment.System.Gaps.Any(gap => gap.Subject == GapSubject.Packages);
+        if (!lacksPackages && IsClean(assessment) && IsClean(baseline.WithoutPackages?.Source ?? assessment))
         {
             return new(
                 SetupAction.Skipped,
@@ -80,7 +89,7 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
         }
 
         // The baseline comes first, so spof.yml never names a file that could not be written.
-        BaselineCommand.Write(RepositoryFile.RequireInsideRoot(request.Root, file), BaselineBuilder.Build(assessment));
+        BaselineCommand.Write(RepositoryFile.RequireInsideRoot(request.Root, file), baseline);
         var updatedSettings = SettingsEditor.AddBaselineSetting(RepositoryFile.Read(request.Root, settingsPath));
         RepositoryFile.Write(request.Root, settingsPath, updatedSettings);
         return new(
@@ -88,6 +97,9 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
             RepositoryFile.GetDisplayPath(file),
             "Added to spof.yml as gate.baseline. Only new findings fail a scan."
         );
+
+        static bool IsClean(Assessment result) =>
+            QualityGate.Evaluate(result, FindingLevel.Warning, strict: false).Outcome == GateOutcome.Passed;
     }
 
     /// <summary>Adds this version of the tool to the local tool manifest, which is created if needed.</summary>

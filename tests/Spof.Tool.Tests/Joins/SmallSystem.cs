@@ -105,6 +105,14 @@ internal sealed class SmallSystem
     public TemporaryFolder WriteTo(TemporaryFolder folder, string below) =>
         _files.Aggregate(folder, (all, file) => all.WithFile(Path.Join(below, file.Key), file.Value));
 
+    public void WriteTo(Action<string, string> writeFile)
+    {
+        foreach (var (path, text) in _files)
+        {
+            writeFile(path, text);
+        }
+    }
+
     public async Task<Assessment> ScanAsync(SpofSettings? settings = null)
     {
         using var folder = WriteTo(new TemporaryFolder(), "");

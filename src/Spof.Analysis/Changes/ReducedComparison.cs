@@ -1,0 +1,83 @@
+using Spof.Text;
+
+namespace Spof.Analysis.Changes;
+
+/// <summary>
+/// Applies the comparison of a reduced scan, which ignores the packages that the baseline lacks, to the full scan of the same
+/// files. The reduced scan decides what has changed, and the full scan decides what is reported.
+/// </summary>
+public static class ReducedComparison
+{
+    /// <summary>Returns the full result with the changes of the reduced one.</summary>
+    /// <param name="full">The result with all packages.</param>
+    /// <param name="reduced">The result of <see cref="BaselineComparison.Compare"/> for the reduced scan.</param>
+    public static Assessment Apply(Assessment full, Assessment reduced)
+    {
+        var changes = MapChanges(full, reduced).Distinct().ToImmutableArray();
+        var newOrWorseFingerprints = changes
+            .Where(change => change.Kind <= FindingChangeKind.Worse || change.Before is null)
+            .Select(change => change.Now!.Fingerprint)
+            .ToHashSet(StringComparer.Ordinal);
+        var markedFindings = full.Findings.Select(f => f with { IsInBaseline = IsCoveredByBaseline(f) });
+        var newGapIds = CoverageGap
+            .FindAll(reduced)
+            .ExceptBy(reduced.Changes!.KnownGaps, gap => gap.Reason)
+            .Select(gap => gap.Id);
+
+        // A part of the full scan that did not finish may hide a new finding, so only the baseline itself can excuse it.
+        var knownGaps = CoverageGap
+            .FindAll(full)
+            .ExceptBy(newGapIds, gap => gap.Id)
+            .Where(gap => gap.Scope != CoverageGapScope.AllResults || reduced.Changes.KnownGaps.Contains(gap.Reason));
+        return full with
+        {
+            Findings = [.. reduced.Findings.Where(f => RuleIds.IsChangeRule(f.RuleId)), .. markedFindings],
+            Changes = reduced.Changes with
+            {
+                Findings = changes,
+                KnownGaps = [.. knownGaps.Select(gap => gap.Reason)],
+                KnownBefore = full.System.Coverage.Share < reduced.Changes.KnownBefore ? reduced.Changes.KnownBefore : null,
+            },
+        };
+
+        bool IsCoveredByBaseline(Finding finding) =>
+            finding.TargetRole == TargetRole.Analyzed
+            && !newOrWorseFingerprints.Contains(finding.Fingerprint)
+            && (finding.Acceptance is null || finding.IsAccepted);
+    }
+
+    /// <summary>Returns false if a limit or an internal error ended a part of only the reduced scan.</summary>
+    public static bool CanApply(Assessment full, Assessment reduced) =>
+        CoverageGap.FindAll(reduced).Except(CoverageGap.FindAll(full)).All(gap => gap.Scope != CoverageGapScope.AllResults);
+
+    /// <summary>Returns the changes that the full result confirms, each with the finding of that result.</summary>
+    private static IEnumerable<FindingChange> MapChanges(Assessment full, Assessment reduced)
+    {
+        var byFingerprint = full.AnalyzedFindings.ToLookup(f => f.Fingerprint, StringComparer.Ordinal);
+
+        // A package can show the name of a client or server, which changes the fingerprint but not the line.
+        var byLine = full
+            .AnalyzedFindings.ExceptBy(reduced.Findings.Select(f => f.Fingerprint), f => f.Fingerprint)
+            .ToLookup(GetLineKey);
+        return reduced.Changes!.Findings.Select(Map).OfType<FindingChange>();
+
+        FindingChange? Map(FindingChange change)
+        {
+            if (change.Now is not { } now)
+            {
+                return byFingerprint.Contains(change.Before!.Fingerprint) ? null : change;
+            }
+
+            if (RuleIds.IsChangeRule(now.RuleId))
+            {
+                return change;
+            }
+
+            var match = byFingerprint[now.Fingerprint].Concat(byLine[GetLineKey(now)]).FirstOrDefault();
+            return match is null ? null : change with { Now = match };
+        }
+
+        static (string, string?, string?) GetLineKey(Finding finding) =>
+            (finding.RuleId, finding.TargetId, finding.PrimaryEvidence?.At.ToString());
+    }
+}

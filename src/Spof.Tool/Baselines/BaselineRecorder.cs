@@ -1,0 +1,55 @@
+using Spof.Analysis.Changes;
+using Spof.Tool.Scanning;
+
+namespace Spof.Tool.Baselines;
+
+/// <summary>Creates and prunes the content of a baseline file, so that it also works on a machine with other packages.</summary>
+/// <param name="assessment">The result of <paramref name="request"/>.</param>
+/// <param name="request">The scan of the working tree.</param>
+/// <param name="cancellationToken">Cancels the additional scans.</param>
+internal sealed class BaselineRecorder(Assessment assessment, ScanRequest request, CancellationToken cancellationToken)
+{
+    private readonly PackageAvailability _packages = PackageAvailability.FromSystem(assessment.System);
+
+    /// <summary>Returns the baseline. If the scan read packages, it includes the result of a scan without them.</summary>
+    public async Task<Baseline> CreateAsync()
+    {
+        var baseline = BaselineBuilder.Build(assessment);
+        if (_packages.Found.IsEmpty)
+        {
+            return baseline;
+        }
+
+        var all = assessment.System.Projects.Select(project => new ProjectPackages(project.AssemblyName, _packages.Found));
+        var reduced = await ScanPipeline.RunWithoutPackagesAsync(request, [.. all], cancellationToken);
+        return baseline with { WithoutPackages = BaselineBuilder.Build(reduced) };
+    }
+
+    /// <summary>Removes the findings and gaps that a scan with the packages of the baseline no longer has.</summary>
+    /// <exception cref="UserError">A package that the baseline was created with is missing.</exception>
+    public async Task<Baseline> PruneAsync(Baseline baseline)
+    {
+        if (!baseline.Packages.FindMissingOnlyIn(_packages).IsEmpty)
+        {
+            throw new UserError("Nothing was removed, because packages of the baseline are missing. Run: dotnet restore");
+        }
+
+        var missingBefore = _packages.FindMissingOnlyIn(baseline.Packages);
+        var current = missingBefore.IsEmpty
+            ? assessment
+            : await ScanPipeline.RunWithoutPackagesAsync(request, missingBefore, cancellationToken);
+        if (!ReducedComparison.CanApply(assessment, current))
+        {
+            return baseline;
+        }
+
+        var changes = BaselineComparison.Compare(current, baseline).Changes!;
+        var resolved = changes.Findings.Where(c => c.Kind == FindingChangeKind.Gone).Select(c => c.Before!);
+        return baseline with
+        {
+            Findings = [.. baseline.Findings.Except(resolved)],
+            Gaps = [.. baseline.Gaps.Intersect(BaselineBuilder.Build(current).Gaps)],
+            WithoutPackages = baseline.WithoutPackages is { } withoutPackages ? await PruneAsync(withoutPackages) : null,
+        };
+    }
+}
