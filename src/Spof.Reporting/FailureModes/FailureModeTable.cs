@@ -17,6 +17,9 @@ internal sealed class FailureModeTable
         var rowsByName = rows.ToLookup(row => row.Name);
         var targets = new TargetNames(assessment.System);
 
+        HasCallsIntoMissingPackages = functions.Exists(f =>
+            MissingPackageCalls.AffectFunction(assessment.System, f.Target, f.Function)
+        );
         ServedBy =
         [
             .. functions
@@ -53,6 +56,9 @@ internal sealed class FailureModeTable
 
     /// <summary>The rows, the greatest loss first. What is safe comes last.</summary>
     public ImmutableArray<FailureModeRow> Rows { get; }
+
+    /// <summary>True if a restore may add rows, because the primary function calls a package that was not found.</summary>
+    public bool HasCallsIntoMissingPackages { get; }
 
     public int QuestionCount => Rows.Count(row => row.Status == FailureModeStatus.Question);
 

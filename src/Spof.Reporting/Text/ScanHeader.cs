@@ -13,7 +13,7 @@ internal sealed class ScanHeader(
     private readonly SystemModel _system = assessment.System;
     private readonly DeploymentTarget[] _analyzed = [.. assessment.System.AnalyzedTargets];
 
-    /// <summary>Returns the headline, what was taken as the primary function, and the analyzed inputs.</summary>
+    /// <summary>Returns the headline, the primary function, the analyzed inputs, and whether to restore.</summary>
     public List<string> FormatTitle(ScanHeadline headline)
     {
         var severityCounts = headline.Findings.IsEmpty ? "" : $" ({headline.FormatSeverityCounts()})";
@@ -35,6 +35,11 @@ internal sealed class ScanHeader(
             string.Join(". ", [$"Analyzed: {list}{coverage}", .. sentences.Skip(1)])
         );
         lines.AddRange(joined.Length <= screen.Width ? Wrap(joined) : sentences.SelectMany(Wrap));
+        if (headline.FailureModes.HasCallsIntoMissingPackages)
+        {
+            lines.AddRange(Wrap("Missing packages hide some calls. Run 'dotnet restore' and scan again."));
+        }
+
         return lines;
 
         List<string> Wrap(string text) => WrappedText.Wrap("", text, screen.Width);
@@ -45,6 +50,7 @@ internal sealed class ScanHeader(
         [
             .. DescribeUnreadRepositories(),
             .. DescribeInvalidInputs(),
+            .. DescribeFailedRestores(),
             .. DescribeUnreadDeployments(),
             .. DescribeMissingJoins(),
             .. DescribeUnappliedInputs(),
@@ -150,8 +156,11 @@ internal sealed class ScanHeader(
     private IEnumerable<string> DescribeInvalidInputs() =>
         DescribeFirstGap(
             "Invalid input: ",
-            [.. _system.Gaps.Where(g => g is { IsError: true, Subject: not GapSubject.Repository })]
+            [.. _system.Gaps.Where(g => g is { IsError: true, Subject: not (GapSubject.Repository or GapSubject.Packages) })]
         );
+
+    private IEnumerable<string> DescribeFailedRestores() =>
+        DescribeFirstGap("Not restored: ", [.. _system.Gaps.Where(g => g is { IsError: true, Subject: GapSubject.Packages })]);
 
     private IEnumerable<string> DescribeUnappliedInputs() =>
         DescribeFirstGap(
