@@ -3,6 +3,8 @@ description: Finds the single points of failure of a .NET system and reports wha
 branding: { icon: zap-off, color: red }
 inputs:
   path: { description: "The folder, solution or project to scan.", default: "." }
+  restore: { description: "Whether to restore NuGet packages first. This runs the repository's MSBuild code, so use a read-only job, and turn off 'comment' and 'upload-sarif'.", default: "false" }
+  scan: { description: "Whether to scan. With false, the action only publishes the artifact of an earlier job as a comment and to code scanning.", default: "true" }
   config: { description: "The configuration file. Default: spof.yml.", default: "" }
   fail-on: { description: "The lowest severity that fails the job: error, warning, note or none. Default: the setting in spof.yml.", default: "" }
   baseline: { description: "A baseline file, or a Git ref such as git:main. 'auto' uses the base of a pull request, or else the setting in spof.yml. 'none' uses no baseline.", default: auto }
@@ -27,21 +29,25 @@ runs:
   using: composite
   steps:
     - uses: actions/setup-dotnet@v5
-      if: inputs.command == ''
+      if: inputs.scan == 'true' && inputs.command == ''
       with: { dotnet-version: 10.x }
     # The runner empties its temporary folder for each job, so a self-hosted runner keeps nothing from a pull request.
     - id: cache
       uses: actions/cache/restore@v4
-      if: inputs.cache == 'true'
+      if: inputs.scan == 'true' && inputs.cache == 'true'
       with:
         path: ${{ runner.temp }}/spof-cache
         key: spof:${{ runner.os }}:${{ inputs.path }}:${{ github.sha }}
         restore-keys: "spof:${{ runner.os }}:${{ inputs.path }}:"
     - id: scan
+      if: inputs.scan == 'true'
       shell: bash
       run: bash "$GITHUB_ACTION_PATH/templates/github/scan.sh"
       env:
         SCANNED: ${{ inputs.path }}
+        RESTORE_PACKAGES: ${{ inputs.restore }}
+        COMMENT: ${{ inputs.comment }}
+        UPLOAD_SARIF: ${{ inputs.upload-sarif }}
         SPOF_CACHE: ${{ runner.temp }}/spof-cache
         SPOF_CONFIG: ${{ inputs.config }}
         SPOF_FAIL_ON: ${{ inputs.fail-on }}
@@ -58,25 +64,34 @@ runs:
       with:
         path: ${{ runner.temp }}/spof-cache
         key: ${{ steps.cache.outputs.cache-primary-key }}
-    # Code scanning is not available in every repository.
-    - uses: github/codeql-action/upload-sarif@v4
-      if: inputs.upload-sarif == 'true' && steps.scan.outputs.sarif != ''
+    # The artifact is missing if the scan did not run, which its own job reports.
+    - id: download
+      uses: actions/download-artifact@v5
+      if: inputs.scan != 'true'
       continue-on-error: true
       with:
-        sarif_file: ${{ steps.scan.outputs.sarif }}
+        name: ${{ inputs.artifact-name }}
+        path: ${{ inputs.output-directory }}
+    # Code scanning is not available in every repository.
+    - uses: github/codeql-action/upload-sarif@v4
+      if: inputs.upload-sarif == 'true' && (steps.scan.outputs.sarif != '' || steps.download.outcome == 'success')
+      continue-on-error: true
+      with:
+        sarif_file: ${{ inputs.output-directory }}/spof.sarif
     - uses: actions/upload-artifact@v4
       if: inputs.artifact-name != '' && steps.scan.outputs.html != ''
       with:
         name: ${{ inputs.artifact-name }}
         path: ${{ inputs.output-directory }}
-    - if: inputs.comment == 'true' && github.event.pull_request.number && steps.scan.outputs.json != ''
+    - if: inputs.comment == 'true' && github.event.pull_request.number && (steps.scan.outputs.json != '' || steps.download.outcome == 'success')
       shell: bash
       run: bash "$GITHUB_ACTION_PATH/templates/github/comment.sh"
       env:
         REPORTS: ${{ inputs.output-directory }}
         PULL_REQUEST: ${{ github.event.pull_request.number }}
         TOKEN: ${{ inputs.token }}
-    - shell: bash
+    - if: inputs.scan == 'true'
+      shell: bash
       run: exit "$CODE"
       env:
         CODE: ${{ steps.scan.outputs.exit-code }}

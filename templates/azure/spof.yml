@@ -4,6 +4,10 @@ parameters:
     default: "."
   - name: args
     default: ""
+  # The restore runs the repository's MSBuild code. Use these steps in a job of their own, without secrets or service connections.
+  - name: restore
+    type: boolean
+    default: true
 steps:
   - task: UseDotNet@2
     inputs: { version: 10.x }
@@ -19,6 +23,7 @@ steps:
     env:
       SPOF_CACHE: $(Agent.TempDirectory)/spof-cache
       SCANNED: ${{ parameters.path }}
+      RESTORE_PACKAGES: ${{ lower(parameters.restore) }}
       MORE_OPTIONS: ${{ parameters.args }}
     bash: |
       set -eu
@@ -28,6 +33,13 @@ steps:
         base=$(git cat-file -p HEAD | awk '$1 == "parent" && !found++ { print $2 }')
         git cat-file -e "$base^{commit}" 2>/dev/null || echo "##vso[task.logissue type=warning]The base commit of this pull request is missing. Check out with fetchDepth 2."
         options+=("--since=git:$base")
+      fi
+      if [ "$RESTORE_PACKAGES" = true ]; then
+        if [ -n "${SYSTEM_ACCESSTOKEN:-}" ] || git config --get-regexp '^http\..*extraheader$' >/dev/null; then
+          echo "##vso[task.logissue type=warning]spof does not restore, because MSBuild could read the job's token. Remove persistCredentials and SYSTEM_ACCESSTOKEN."
+        else
+          options+=(--restore)
+        fi
       fi
       reports=$AGENT_TEMPDIRECTORY/spof
       mkdir -p "$reports" "$SPOF_CACHE"

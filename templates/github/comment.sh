@@ -8,6 +8,9 @@ api() { curl --silent --show-error --fail --max-time 60 --header "Authorization:
 # A pull request from a fork gets a read-only token.
 give_up() { echo "::notice::spof could not comment on the pull request. See the job summary for the results."; exit 0; }
 
+# The reports can come from a job that ran the repository's code. Another marker could select the comment of another bot.
+[[ $mark == '<!-- spof:'*' -->' ]] || give_up
+
 # Anyone can start a comment with the marker, so check the author too. A workflow token belongs to a bot and has no user.
 me=$(api "$GITHUB_API_URL/user" 2>/dev/null | jq -r .login) || me=
 earlier=

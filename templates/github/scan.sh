@@ -5,6 +5,17 @@ set -euo pipefail
 read -ra tool <<<"${TOOL_COMMAND:-dotnet tool exec --yes SpofAnalyzers.Tool@$TOOL_VERSION --}"
 read -ra options <<<"--sarif-titles finding ${MORE_OPTIONS:-}"
 
+# A step cannot see the permissions of its job, so these checks only find the usual signs of a token that can write.
+if [ "$RESTORE_PACKAGES" = true ]; then
+  if [ "$COMMENT" = true ] || [ "$UPLOAD_SARIF" = true ]; then
+    echo "::warning::spof does not restore in a job that publishes the results. Turn off 'comment' and 'upload-sarif'."
+  elif [[ ! ${GITHUB_EVENT_NAME:-} =~ ^(push|pull_request|merge_group|schedule|workflow_dispatch)$ ]]; then
+    echo "::warning::spof does not restore for this event, because it can run a pull request in the scope of the default branch."
+  else
+    options+=(--restore)
+  fi
+fi
+
 base=$BASELINE
 if [ "$base" = auto ]; then
   base=${BASE_SHA:-}

@@ -101,6 +101,7 @@ public sealed partial class PipelineTests : IAsyncLifetime
             string.Join('\n', Read("templates/gitlab/spof.yml")["spof"]!["script"]!.Items.Select(line => line.Text)),
             null,
             ("SCANNED", "."),
+            ("RESTORE_PACKAGES", "false"),
             ("CI_MERGE_REQUEST_DIFF_BASE_SHA", _base)
         );
 
@@ -154,6 +155,33 @@ public sealed partial class PipelineTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_action_restores_only_without_signs_of_a_token_that_can_write()
+    {
+        var workflow = Read("templates/github/spof.yml");
+        Assert.All(workflow["permissions"]!.Entries, permission => Assert.Equal("read", permission.Value.Text));
+        Assert.Null(workflow["jobs"]!["scan"]!["permissions"]);
+
+        Assert.True(await RestoresAsync("pull_request", restore: "true", comment: "false"));
+        Assert.False(await RestoresAsync("pull_request", restore: "false", comment: "false"));
+        Assert.False(await RestoresAsync("pull_request", restore: "true", comment: "true"));
+        Assert.False(await RestoresAsync("pull_request_target", restore: "true", comment: "false"));
+
+        async Task<bool> RestoresAsync(string eventName, string restore, string comment)
+        {
+            var (_, log, _) = await RunStepAsync(
+                "scan.sh",
+                null,
+                ("TOOL_COMMAND", "echo"),
+                ("GITHUB_EVENT_NAME", eventName),
+                ("RESTORE_PACKAGES", restore),
+                ("COMMENT", comment),
+                ("UPLOAD_SARIF", "false")
+            );
+            return log.Contains("--restore", StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
     public async Task A_tool_that_does_not_start_is_a_failure_and_not_a_finding()
     {
         await RunStepAsync("scan.sh", null, ("TOOL_COMMAND", "false"));
@@ -174,6 +202,9 @@ public sealed partial class PipelineTests : IAsyncLifetime
         Assert.Contains("no longer apply", Assert.Single(await CommentAsync("")), StringComparison.Ordinal);
         forge.IsReadOnly = true;
         Assert.Contains("no longer apply", Assert.Single(await CommentAsync(Mark + "of a fork")), StringComparison.Ordinal);
+        forge.IsReadOnly = false;
+        _runner.WithFile("reports/summary.md", "<!--");
+        Assert.Contains("no longer apply", Assert.Single(await CommentAsync("with a forged marker")), StringComparison.Ordinal);
 
         async Task<IEnumerable<string>> CommentAsync(string text)
         {
@@ -220,6 +251,7 @@ public sealed partial class PipelineTests : IAsyncLifetime
             ("SPOF_CACHE", _runner["spof-cache"]),
             ("SCANNED", "."),
             ("MORE_OPTIONS", ""),
+            ("RESTORE_PACKAGES", "true"),
             ("BUILD_REASON", "PullRequest"),
             ("AGENT_TEMPDIRECTORY", _runner.Root)
         );
