@@ -33,8 +33,8 @@ internal static class KnownAssemblies
         IsInterpreted(name) || HasPrefix(name, PlatformPrefixes) || models.IsLocalPackage(name) || FindModels(name, models).Any();
 
     /// <summary>Returns the models of an assembly. <c>Contoso.Redis</c> has none, although its name contains that of a library.</summary>
-    public static IEnumerable<Library> FindModels(string name, LibraryModels models) =>
-        models.Libraries.Where(library =>
+    private static IEnumerable<Library> FindModels(string name, LibraryModels models) =>
+        models.Libraries.Concat(models.VolatileStores.Select(store => store.Library)).Where(library =>
             library.MatchesPackage(name)
                 ? HasPrefix(name, library.Namespaces.Concat(library.Packages).Select(known => known.Split('.')[0]))
                 : HasPrefix(name, library.Namespaces)
