@@ -243,7 +243,7 @@ internal sealed class SingleFailureRule : ISystemRule
             _ => null,
         };
 
-    /// <summary>Adds the services that stay up but cannot restart, and the fix for them.</summary>
+    /// <summary>Adds the services that stay up, at least in part, but cannot restart, and the fix for them.</summary>
     private Finding AddBlockedRestarts(Finding finding, SingleFailureDescription failure)
     {
         if (failure.StartFix is not { } startFix)
@@ -257,7 +257,7 @@ internal sealed class SingleFailureRule : ISystemRule
             .. _analysis
                 .Index.Services.GetImpact(blockedIds)
                 .Where(service => service.Backends is null)
-                .Where(service => !finding.AffectedServices.Contains(service.ServiceId))
+                .Where(service => !finding.AffectedServices.ContainsWhole(service.ServiceId))
                 .Select(service => service.Name),
         ];
         return names.IsEmpty ? finding : finding with { CannotRestart = new(names, startFix.ToString()) };

@@ -53,6 +53,10 @@ internal sealed class AffectedServices
     /// <summary>Returns true if the service is affected in whole or in part.</summary>
     public bool Contains(string serviceId) => _contains(serviceId);
 
+    /// <summary>Returns true if all of the service is affected.</summary>
+    public bool ContainsWhole(string serviceId) =>
+        Contains(serviceId) && !PartialImpacts.Any(impact => impact.ServiceId == serviceId);
+
     /// <summary>Returns at most <paramref name="count"/> impacts, the most important first.</summary>
     public ServiceImpact[] GetFirst(int count) => [.. _impacts.Take(count)];
 
@@ -62,7 +66,7 @@ internal sealed class AffectedServices
     /// <summary>Removes a service if all of it is affected.</summary>
     public AffectedServices RemoveWholeService(string serviceId)
     {
-        if (!Contains(serviceId) || PartialImpacts.Any(impact => impact.ServiceId == serviceId))
+        if (!ContainsWhole(serviceId))
         {
             return this;
         }
