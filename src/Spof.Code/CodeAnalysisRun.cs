@@ -6,6 +6,7 @@ using Spof.Code.Entries;
 using Spof.Code.Exact;
 using Spof.Code.Mapping;
 using Spof.Code.Packages;
+using Spof.Code.ModelChecks;
 using Spof.Code.Projects;
 using Spof.Code.References;
 using Spof.Code.Sources;
@@ -118,9 +119,15 @@ internal sealed class CodeAnalysisRun
             .Concat(_projects.Values.SelectMany(r => r.GetGaps(_root)))
             .Concat(GetUnresolvedCallGaps())
             .Concat(GetVendorSdkGaps())
+            .Concat(CheckCatalogs())
             .Distinct()
             .OrderBy(g => g.At)
             .ThenBy(g => g.Reason, StringComparer.Ordinal);
+
+    private List<Gap> CheckCatalogs() =>
+        _budget.Run("checking the library models", () =>
+            CatalogChecker.Check(_projects.Values, _parallelOptions.CancellationToken).ToList()
+        );
 
     /// <summary>Finds, evaluates and parses the projects, and creates their compilations without binding them.</summary>
     public async Task<ProjectDependencyOrder> LoadAsync()

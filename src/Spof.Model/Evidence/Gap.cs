@@ -38,6 +38,9 @@ public enum GapSubject
 
     /// <summary>A pipeline that deploys or publishes a new version. The place where it runs may be declared elsewhere.</summary>
     Release,
+
+    /// <summary>A type, member or parameter that a library model names and its package does not have.</summary>
+    Model,
 }
 
 /// <summary>An input, or a part of one, that was not read. Everything that is skipped has a gap.</summary>

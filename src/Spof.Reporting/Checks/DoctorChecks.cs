@@ -30,6 +30,7 @@ public sealed class DoctorChecks
             checks.CheckCode(),
             .. checks.CheckProjectFiles(),
             .. checks.CheckPackages(),
+            .. checks.CheckModels(),
             .. checks.CheckRemoteCalls(),
             checks.CheckManifests(),
             .. checks.CheckUnreadDeployments(),
@@ -57,6 +58,24 @@ public sealed class DoctorChecks
         {
             Details = [.. _load.SourceFallbacksByReason.Select(r => $"{r.Value} from source because {r.Key}")],
         };
+    }
+
+    /// <summary>Reports the names in the library models of catalog files that their packages do not have.</summary>
+    private IEnumerable<SystemCheck> CheckModels()
+    {
+        var names = _system.Gaps.Where(g => g.Subject == GapSubject.Model).Select(DescribeGap).ToImmutableArray();
+        if (!names.IsEmpty)
+        {
+            yield return new(
+                "models",
+                CheckState.Warning,
+                $"{Phrases.FormatCount(names.Length, "name matches", "names match")} nothing"
+            )
+            {
+                Details = names,
+                Repair = "Correct each name, unless it belongs to another version or package of the library.",
+            };
+        }
     }
 
     /// <summary>Reports project file statements that only MSBuild can evaluate.</summary>

@@ -28,6 +28,9 @@ internal sealed class ServerCalls
         ReceiveMethodNames = [.. receiveCalls.SelectMany(group => group.Names)];
     }
 
+    /// <summary>The members as the model lists them.</summary>
+    public IReadOnlyList<MemberGroup> Groups => _groups;
+
     /// <summary>Simple names of the types that the calls are made on.</summary>
     public string[] ReceiverTypeNames { get; }
 

@@ -26,6 +26,24 @@ public sealed class DoctorTests : IDisposable
     }
 
     [Fact]
+    public async Task A_misspelled_name_in_a_model_is_reported()
+    {
+        _shop.Write(
+            "src/Billing.csproj",
+            """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
+        );
+        _shop.Write(
+            "spof.catalogue.json",
+            """{ "libraries": [{ "packages": ["System.Net.Mail"], "services": ["SmptClient"] }] }"""
+        );
+
+        var (_, text, _) = await RunDoctorAsync();
+
+        Assert.Contains("1 name matches nothing", text, StringComparison.Ordinal);
+        Assert.Contains("spof.catalogue.json:1: The type 'SmptClient'", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Each_analyzed_area_is_reported_separately()
     {
         _shop.Write(
