@@ -77,6 +77,7 @@ internal sealed class ApplicationRuleRunner
         new(_host.Compilation!, Configuration, Options, libraries: [.. _libraries.Select(library => library.Compilation!)])
         {
             ReferencedPackageIds = _host.References.ReferencedPackageIds,
+            PackageVersions = _host.References.VersionsById,
             RequestedMajorVersions = _host.References.RequestedMajorVersions,
             NonGeneratedTrees = Projects.SelectMany(project => project.Sources.HandwrittenTrees).ToHashSet(),
         };

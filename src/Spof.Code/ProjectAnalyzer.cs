@@ -82,6 +82,7 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
             project.Sources.HandwrittenTrees.Select(tree => tree.FilePath),
             project.References.ReferencedPackageIds,
             project.References.RequestedMajorVersions.Select(package => $"{package.Id} {package.Major}"),
+            project.References.VersionsById.Select(package => $"{package.Key} {package.Value}"),
             project.AnalyzerConfig?.Inputs ?? [],
             project.Catalogs.Texts.Select(file => $"{file.Path}\0{file.Text}"),
             project.Configuration.Texts.Select(file => $"{file.Path}\0{file.Text}"),
@@ -123,6 +124,7 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
         return new(_compilation, configuration, Options, consumers)
         {
             ReferencedPackageIds = project.References.ReferencedPackageIds,
+            PackageVersions = project.References.VersionsById,
             RequestedMajorVersions = project.References.RequestedMajorVersions,
             NonGeneratedTrees = project.Sources.HandwrittenTrees.ToHashSet(),
         };

@@ -35,6 +35,7 @@ internal static class PackageStubs
         ["Aspire.StackExchange.Redis.DistributedCaching"] = ["Microsoft.Extensions.Caching.StackExchangeRedis"],
         ["Microsoft.EntityFrameworkCore.Design"] = ["Microsoft.EntityFrameworkCore.Relational"],
         ["Microsoft.EntityFrameworkCore.Tools"] = ["Microsoft.EntityFrameworkCore.Relational"],
+        ["Microsoft.Extensions.AI.OpenAI"] = ["OpenAI"],
         ["MongoDB.Entities"] = ["MongoDB.Driver"],
         ["MongoDB.EntityFrameworkCore"] = ["MongoDB.Driver", "Microsoft.EntityFrameworkCore"],
         ["MySql.EntityFrameworkCore"] = ["MySql.Data", "Microsoft.EntityFrameworkCore.Relational"],

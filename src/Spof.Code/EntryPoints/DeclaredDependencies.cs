@@ -18,13 +18,17 @@ internal static class DeclaredDependencies
         return new(id, server, client.ExternalRegistration ?? client.Location)
         {
             TypeNames = client.TypeNames,
-            Calls = [.. calls.Select(call => call.Location)],
+            Calls = [.. calls.Select(call => call.Location), .. client.Vendor?.AdapterCalls ?? []],
             HasLibraryTypes = client.Kind == ClientKind.Library,
             ExceptionTypeNames = calls.Any(call => call.Failure == SpofAnalyzers.Resilience.CallFailureMode.RefitWrapped)
                 ? ["Refit.ApiRequestException"]
-                : [],
+                : GetVendorExceptions(client),
         };
     }
+
+    /// <summary>Returns the exceptions of a vendor SDK, unless it lets those of its <c>HttpClient</c> pass.</summary>
+    private static string[] GetVendorExceptions(ClientFact client) =>
+        client.Vendor?.Library.Exceptions is { } names and not ["System.Net.Http.HttpRequestException"] ? names : [];
 
     /// <summary>Creates the dependency for a connection to a database, cache or broker.</summary>
     public static RemoteDependency FromConnection(string id, ConnectionFact connection)

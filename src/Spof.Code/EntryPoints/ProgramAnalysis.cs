@@ -24,6 +24,8 @@ internal static class ProgramAnalysis
         graph.Intrinsics.InsertRange(
             graph.Intrinsics.FindIndex(intrinsic => intrinsic is ClientIntrinsics),
             [
+                new AbstractionIntrinsics(graph),
+                new RequestChainIntrinsics(graph),
                 new InterceptorIntrinsics(graph),
                 new OutboxIntrinsics(graph, libraryUses),
                 bus,
@@ -37,6 +39,7 @@ internal static class ProgramAnalysis
             new MapperIntrinsics(graph),
             new UnregisteredClientIntrinsics(graph),
             new SdkClientIntrinsics(graph),
+            new UntracedClientIntrinsics(graph),
             new PackageCallIntrinsics(graph, packages),
         ]);
         graph.Log.ObservedNames.UnionWith(

@@ -401,9 +401,24 @@ internal sealed class ClientIntrinsics : IIntrinsic
             return true;
         }
 
+        if (IsAsyncOnly(connection, type, models) && !IsAsynchronous(call))
+        {
+            return true;
+        }
+
         var libraries = GetLibraries(connection, models);
         return libraries.Any(library => library.LocalMembers.Contains(call.Name) || library.BuilderMembers.Contains(call.Name));
     }
+
+    private static bool IsAsyncOnly(ClientConnection connection, string type, LibraryModels models) =>
+        models.AsyncOnlyServices.Contains(type)
+        || connection.Candidates.Any(candidate => candidate.Library is { IsAsyncOnly: true });
+
+    /// <summary>Returns true for a call that returns a task or an asynchronous sequence, other than a disposal.</summary>
+    public static bool IsAsynchronous(EvaluatedCall call) =>
+        call.Kind == CallKind.Method
+        && !CommonObjectMemberNames.Contains(call.Name)
+        && (TaskIntrinsics.IsAwaited(call.Syntax) || (call.ResultType is { } result && TaskIntrinsics.IsAwaitable(result)));
 
     /// <summary>Returns true for a step of a fluent builder, such as <c>WithCredentials</c> or <c>Build</c>.</summary>
     private static bool BuildsClient(EvaluatedCall call) =>
@@ -455,8 +470,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
     public static Value CallServer(EvaluatedCall call, ClientConnection connection, CallScope scope)
     {
         var table = scope.Graph.Dependencies;
-        var type = call.ReceiverType?.Name ?? "";
-        var failure = table.Models.ReturnsFailure(type, call.Name) ? new ErrorValue(IsCausedByOutage: true) : null;
+        var failure = FindFailureResult(call, connection, table.Models);
         var remote = HttpClientIntrinsics.WithRequestDetails(
             new(connection, call.Syntax) { FailureResult = failure, Operation = GetOperation(call, connection, scope) },
             call,
@@ -486,6 +500,17 @@ internal sealed class ClientIntrinsics : IIntrinsic
                 || result.FindLibraryType("IDbTransaction") is not null
             );
         return isClient ? connection.GetClient(result) : Value.Unknown;
+    }
+
+    /// <summary>Returns the result with which a call reports an outage; null if it throws.</summary>
+    private static Value? FindFailureResult(EvaluatedCall call, ClientConnection connection, LibraryModels models)
+    {
+        if (connection.Candidates.Any(candidate => candidate.Library?.ConnectionStateProperties.Contains(call.Name) == true))
+        {
+            return Value.False;
+        }
+
+        return models.ReturnsFailure(call.ReceiverType?.Name ?? "", call.Name) ? new ErrorValue(IsCausedByOutage: true) : null;
     }
 
     private static StoreOperation GetOperation(EvaluatedCall call, ClientConnection connection, CallScope scope)

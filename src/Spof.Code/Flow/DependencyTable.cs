@@ -192,6 +192,33 @@ internal sealed class DependencyTable
         return Add(dependency);
     }
 
+    /// <summary>Returns the dependencies of an HTTP request that a library sends to a URL without a client.</summary>
+    public List<DependencyTarget> AddRequest(Library library, Value? url, SyntaxNode site)
+    {
+        var undeclared = CreateUndeclared(Server.Http, site);
+        var template = undeclared with { Id = undeclared.Id + "Request", Library = library };
+        var addresses = AddressValues.Find(url);
+        if (addresses.Count == 0)
+        {
+            return [new(Add(template), Condition.True)];
+        }
+
+        return [.. addresses.Select(address => new DependencyTarget(Add(WithAddress(address.Value)), address.Condition))];
+
+        RemoteDependency WithAddress(Value address)
+        {
+            var fact = AddressValues.ToFact(address, site.GetLocation());
+            return (fact.Key ?? FindHost(fact, Server.Http)) is { } name
+                ? template with
+                {
+                    Id = $"{template.Id}@{name}",
+                    Address = fact,
+                    Addresses = [name],
+                }
+                : template;
+        }
+    }
+
     /// <summary>Returns the dependency for a client that requires a majority of several servers.</summary>
     public RemoteDependency AddMajority(string name, IReadOnlyList<RemoteDependency> servers, Location location)
     {

@@ -83,7 +83,7 @@ internal static class HttpClientIntrinsics
     {
         var graph = scope.Graph;
         var callsByIsClientConfiguration = graph
-            .Log.Find("ConfigureHttpClient", "AddHttpMessageHandler")
+            .Log.Find(["ConfigureHttpClient", "AddHttpMessageHandler", .. graph.Dependencies.Models.HttpHandlers.Keys])
             .Where(call =>
                 call.GetChain().Any(link => registrations.Contains(link) || link.Name == "ConfigureHttpClientDefaults")
             )
@@ -161,12 +161,33 @@ internal static class HttpClientIntrinsics
         foreach (var addHandlerCall in connection.MessageHandlerCalls)
         {
             var inner = scope.WithCondition(addHandlerCall.Condition).WithCallbackMode();
+            if (scope.Graph.Dependencies.Models.HttpHandlers.TryGetValue(addHandlerCall.Name, out var library))
+            {
+                RunHandlerOfLibrary(library, addHandlerCall, inner);
+                continue;
+            }
+
             var handler =
                 addHandlerCall.TypeArguments is [{ IsSource: true } type] && addHandlerCall.Callback is null
                     ? scope.Graph.Services.Resolve(type, inner)
                     : inner.Invoke(addHandlerCall[0]);
             (inner with { IsFilter = true }).CallByName(handler, "SendAsync");
         }
+    }
+
+    private static void RunHandlerOfLibrary(Library library, EvaluatedCall registration, CallScope scope)
+    {
+        var table = scope.Graph.Dependencies;
+        if (!table.ExtractedDependencies.Any(IsOfLibrary))
+        {
+            scope.AddPackageCall($"the handler of '{registration.Name}' calls a server that the analyzed code does not name");
+            return;
+        }
+
+        var connection = new ClientConnection([]) { TargetResolver = () => table.FindClients(IsOfLibrary) };
+        scope.AddRemoteCall(new(connection, registration.Syntax));
+
+        bool IsOfLibrary(RemoteDependency dependency) => dependency.Library?.Definition == library.Definition;
     }
 
     private static Value EvaluateRegistration(EvaluatedCall call, CallScope scope)
@@ -196,8 +217,12 @@ internal static class HttpClientIntrinsics
             var client = inner.Allocate(call with { Name = "client " + text }, call.ResultType, isExact: true);
             if (client.Connection is null)
             {
+                var registrationsWithHandler = graph
+                    .Log.Find(graph.Dependencies.Models.HttpHandlers.Keys)
+                    .Where(added => added.ReceiverType?.Name == "IServiceCollection");
                 var registrations = graph
                     .Log.Find(AddHttpClient)
+                    .Concat(registrationsWithHandler)
                     .Where(added => (added[0].AsString ?? added.TypeArguments.FirstOrDefault()?.Name) == text);
                 ApplyRegistrations([.. registrations], client, inner);
             }

@@ -43,4 +43,10 @@ internal sealed record ServiceDescription(ClosedType Service, EvaluatedCall Call
     public IReadOnlyList<EvaluatedCall>? HttpRegistrations { get; init; }
 
     public bool IsOpenGeneric => Service.Arguments.Any(argument => argument.IsTypeParameter);
+
+    /// <summary>True if a library model names the service, which leaves out its type arguments.</summary>
+    public bool IsNamedByModel { get; init; }
+
+    /// <summary>Returns true if the registration applies to a requested type.</summary>
+    public bool Provides(ClosedType type) => IsNamedByModel ? !type.IsSource && type.Name == Service.Name : Service.Matches(type);
 }

@@ -127,6 +127,15 @@ internal sealed class ServiceIntrinsics : IIntrinsic
         }
     }
 
+    /// <summary>Registers the instance or the factory that a method of a library receives, as a singleton.</summary>
+    public static void AddSingleton(ClosedType service, EvaluatedCall call, CallScope scope)
+    {
+        if (ReadDescriptor(call with { TypeArguments = [service] }, scope) is ServiceDescription descriptor)
+        {
+            AddDescriptors(descriptor with { IsSingleton = true, IsNamedByModel = true }, RegistrationKind.Add, call, scope);
+        }
+    }
+
     private static Value ConvertToHostedService(Value value, CallScope scope)
     {
         if (value is not ServiceDescription descriptor)

@@ -49,7 +49,7 @@ internal sealed class ServiceResolver(CallGraph graph)
     }
 
     public bool IsRegistered(ClosedType type) =>
-        _registrations.TryGetValue(type.Name, out var all) && all.Exists(r => r.Service.Matches(type));
+        _registrations.TryGetValue(type.Name, out var all) && all.Exists(r => r.Provides(type));
 
     /// <summary>Returns the class that all registrations of a service name; null if there is no such class.</summary>
     public ClosedType? FindOnlyImplementation(ClosedType? service) =>
@@ -262,7 +262,7 @@ internal sealed class ServiceResolver(CallGraph graph)
         }
 
         var matching = named.FindAll(registration =>
-            registration.Service.Matches(type) && MayMatchKey(registration.Key, key) && CanImplement(registration, type)
+            registration.Provides(type) && MayMatchKey(registration.Key, key) && CanImplement(registration, type)
         );
         if (key is not (null or Constant or EnumMember or TypeValue { Type.IsTypeParameter: false }))
         {

@@ -13,6 +13,11 @@ internal static class ResilienceMapper
     /// <param name="calls">The calls that belong to the dependency.</param>
     public static Resilience ToResilience(ClientFact client, IReadOnlyList<ClientCallSite> calls)
     {
+        if (client.Vendor?.Defaults is { } defaults && calls.All(call => call.OuterResilience is null))
+        {
+            return ToResilience(defaults) with { Evidence = EvidenceMapper.ToEvidence(client.Resilience.Locations) };
+        }
+
         var bounds = ClientCallLimits.ComputeWorstCase(client, calls);
         var fact = bounds.Resilience;
         var hasTimeout = bounds.IsDefaultTimeout ? client.Resilience.HasTimeout : fact.HasTimeout;
@@ -47,15 +52,8 @@ internal static class ResilienceMapper
             );
         if (connection.Limits.LibraryDefaults is { } defaults)
         {
-            return new Resilience
-            {
-                HasRetry = true,
-                Retries = defaults.Retries,
-                TimeoutSeconds = seconds ?? GetFiniteOrNull(defaults.AttemptSeconds),
-                TotalSeconds = GetFiniteOrNull(defaults.AttemptSeconds * (defaults.Retries + 1)),
-                IsUnlimited = defaults.AttemptSeconds == double.PositiveInfinity,
-                DefaultLimit = defaults.AttemptSeconds is null ? null : defaults.MeasuredVersion,
-            };
+            var resilience = ToResilience(defaults);
+            return resilience with { TimeoutSeconds = seconds ?? resilience.TimeoutSeconds };
         }
 
         bool? hasRetry = connection.Options.Contains(ClientOptions.RetryOnFailure) ? true : null;
@@ -90,6 +88,18 @@ internal static class ResilienceMapper
                 TotalSeconds = null,
                 IsUnlimited = false,
             },
+        };
+
+    private static Resilience ToResilience(SdkDefaults defaults) =>
+        new()
+        {
+            HasRetry = defaults.Retries > 0,
+            Retries = defaults.Retries,
+            RetryDelaySeconds = defaults.RetryDelaySeconds,
+            TimeoutSeconds = GetFiniteOrNull(defaults.AttemptSeconds),
+            TotalSeconds = GetFiniteOrNull((defaults.AttemptSeconds * (defaults.Retries + 1)) + defaults.RetryDelaySeconds),
+            IsUnlimited = defaults.AttemptSeconds == double.PositiveInfinity,
+            DefaultLimit = defaults.AttemptSeconds is null ? null : defaults.MeasuredVersion,
         };
 
     private static double? GetFiniteOrNull(double? seconds) => seconds is { } value && double.IsFinite(value) ? value : null;

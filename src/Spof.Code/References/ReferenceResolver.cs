@@ -26,6 +26,9 @@ internal sealed record ResolvedReferences
     /// </summary>
     public ImmutableArray<(string Id, int Major)> RequestedMajorVersions { get; init; } = [];
 
+    /// <summary>The restored or else the requested version of each package whose version is known, ordered by ID.</summary>
+    public IReadOnlyDictionary<string, Version> VersionsById { get; init; } = ImmutableDictionary<string, Version>.Empty;
+
     /// <summary>The packages that were found locally. Empty if the build supplied the references.</summary>
     public ImmutableArray<PackageFolder> Packages { get; init; } = [];
 
@@ -168,6 +171,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
                     .Where(r => r.Version.MinVersion is { Major: > 0 } or { Minor: > 0 })
                     .Select(r => (r.Id, r.Version.MinVersion!.Major)),
             ],
+            VersionsById = GetVersions(requests, restored),
             Packages = [.. packages],
             ResolvedPackageCount = foundIds.Count,
             PackagesRestored =
@@ -213,6 +217,31 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
         }
 
         return (kept, ignored);
+    }
+
+    private static SortedDictionary<string, Version> GetVersions(
+        List<PackageRequest> requests,
+        IEnumerable<KeyValuePair<string, RestoredPackage>> restored
+    )
+    {
+        var versions = new SortedDictionary<string, Version>(StringComparer.OrdinalIgnoreCase);
+        foreach (var request in requests)
+        {
+            if (request.Version is { IsFloating: false, MinVersion: { } requested })
+            {
+                versions[request.Id] = requested.Version;
+            }
+        }
+
+        foreach (var (id, package) in restored)
+        {
+            if (PackageVersions.Parse(package.Version) is { } selected)
+            {
+                versions[id] = selected.Version;
+            }
+        }
+
+        return versions;
     }
 
     private void ReportFrameworkGaps(ProjectFile project, ImmutableArray<string> frameworkAssemblies, List<Gap> gaps)
@@ -280,6 +309,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
         {
             References = [.. assemblies.Select(GetMetadataReference)],
             ReferencedPackageIds = [.. GetPackageRequests(project, referenced).Select(r => r.Id)],
+            VersionsById = GetVersions(GetPackageRequests(project, referenced), restored: []),
             ResolvedPackageCount = assemblies
                 .Select(p => folders.FindContainingPackageId(p))
                 .OfType<string>()

@@ -25,20 +25,23 @@ internal sealed partial class ClientCollector
                 continue;
             }
 
+            var adapterCalls = Array.FindAll(calls, call => IsAdapterCall((InvocationExpressionSyntax)call.Syntax));
+            var defaults = SdkDefaults.Find(library, _context, _cancellationToken);
             var unknownResilience = ResilienceCombination.CreateUnknown(calls[0].GetNameLocation());
             var builder = new ClientFactBuilder(vendor.Name, ClientKind.Library, calls[0].GetNameLocation())
             {
                 IsDevelopmentOnly = Array.TrueForAll(calls, DevelopmentOnlyCode.IsDevelopmentOnly),
                 IsMatchedByName = Array.TrueForAll(calls, c => c is not IInvocationOperation),
                 Resilience = unknownResilience,
+                Vendor = new(library, defaults, Array.ConvertAll(adapterCalls, call => call.Syntax.GetLocation())),
             };
-            if (library.Defaults is { } defaults && defaults.AreInEffect(_context, _cancellationToken))
+            if (defaults is not null)
             {
-                builder.Resilience = unknownResilience with { HasRetry = true, Retries = defaults.Retries };
+                builder.Resilience = unknownResilience with { HasRetry = defaults.Retries > 0, Retries = defaults.Retries };
             }
             builder.Addresses.Add(ResolveVendorAddress(library, vendor, builder.Location));
             _builders.Add(builder);
-            foreach (var call in calls)
+            foreach (var call in calls.Except(adapterCalls))
             {
                 var method = SyntaxNameIndex.GetSimpleName((InvocationExpressionSyntax)call.Syntax)!;
                 var site = new ClientCallSite(
@@ -84,7 +87,15 @@ internal sealed partial class ClientCollector
     private IOperation? MatchVendorCall(Library library, Vendor vendor, InvocationExpressionSyntax invocation)
     {
         _cancellationToken.ThrowIfCancellationRequested();
-        if (!Vendor.MayBeRemoteCall(SyntaxNameIndex.GetSimpleName(invocation) ?? ""))
+        if (IsAdapterCall(invocation))
+        {
+            return IsCalledOnVendorClient(library, vendor, invocation)
+                ? _sourceOperations.GetOperation(invocation, _cancellationToken)
+                : null;
+        }
+
+        var name = SyntaxNameIndex.GetSimpleName(invocation) ?? "";
+        if (!Vendor.MayBeRemoteCall(name) || vendor.LocalMethods.Contains(name))
         {
             return null;
         }
@@ -112,15 +123,37 @@ internal sealed partial class ClientCollector
         return operation;
     }
 
+    private bool IsAdapterCall(InvocationExpressionSyntax call) =>
+        _context.Options.Models.Abstractions.Any(model => model.Adapters.Contains(SyntaxNameIndex.GetSimpleName(call)));
+
+    private bool IsCalledOnVendorClient(Library library, Vendor vendor, InvocationExpressionSyntax call)
+    {
+        if (UnboundNameMatcher.GetReceiverExpression(call) is not { } receiver)
+        {
+            return false;
+        }
+
+        var type = _context.GetSemanticModel(call.SyntaxTree).GetTypeInfo(receiver, _cancellationToken).Type;
+        return type.IsInNamespace(library.Namespaces[0])
+            || (_nameMatcher is not null && IsVendorCallByName(library, vendor, call, _nameMatcher));
+    }
+
+    private static ExpressionSyntax? FindPreviousInChain(ExpressionSyntax expression) =>
+        expression switch
+        {
+            MemberAccessExpressionSyntax { Expression: not ThisExpressionSyntax } access => access.Expression,
+            ElementAccessExpressionSyntax indexer => indexer.Expression,
+            InvocationExpressionSyntax call => call.Expression,
+            _ => null,
+        };
+
     /// <summary>Returns true if a call chain starts at an unresolved type named like a client of an imported library.</summary>
     private bool IsVendorCallByName(Library library, Vendor vendor, InvocationExpressionSyntax call, UnboundNameMatcher matcher)
     {
         var chainRoot = call.Expression;
-        while (chainRoot is MemberAccessExpressionSyntax { Expression: not ThisExpressionSyntax } or InvocationExpressionSyntax)
+        while (FindPreviousInChain(chainRoot) is { } previous)
         {
-            chainRoot = chainRoot is MemberAccessExpressionSyntax access
-                ? access.Expression
-                : ((InvocationExpressionSyntax)chainRoot).Expression;
+            chainRoot = previous;
         }
 
         var type = GetUnresolvedTypeName(chainRoot, matcher);
@@ -128,7 +161,7 @@ internal sealed partial class ClientCollector
             && type is not null
             && vendor.IsClientType(type)
             && matcher.IsLibraryReferenced([], library.Namespaces, call)
-            && MustComeFromLibrary(type, library, call.SyntaxTree);
+            && (vendor.ClientTypes.Contains(type) || MustComeFromLibrary(type, library, call.SyntaxTree));
     }
 
     /// <summary>Returns false if another missing package of the file may declare an unresolved type.</summary>
@@ -167,7 +200,7 @@ internal sealed partial class ClientCollector
             .. GetTreesImportingLibrary(library),
             .. _context
                 .Sources.OtherCompilations.SelectMany(o => o.SyntaxTrees)
-                .Where(t => FileWordFilter.Get(t, _cancellationToken).MayMention(library.Namespaces[0])),
+                .Where(t => library.Namespaces[0].Split('.').All(FileWordFilter.Get(t, _cancellationToken).MayMention)),
         ];
         var configured = EndpointSinks
             .Extract(_context, trees, _cancellationToken)

@@ -86,7 +86,16 @@ internal sealed record ClientFact
 
     /// <summary>The simple names of the types through which a typed client is injected; empty for other clients.</summary>
     public IReadOnlyCollection<string> TypeNames { get; init; } = [];
+
+    /// <summary>The vendor SDK that provides the client; null for other clients.</summary>
+    public VendorSdkUse? Vendor { get; init; }
 }
+
+/// <summary>Describes how a project uses a vendor SDK.</summary>
+/// <param name="Library">The model of the SDK.</param>
+/// <param name="Defaults">Its retries and timeouts; null if they are unknown.</param>
+/// <param name="AdapterCalls">The calls that convert its clients to the interface of an <see cref="AbstractionModel"/>.</param>
+internal sealed record VendorSdkUse(Library Library, SdkDefaults? Defaults, IReadOnlyList<Location> AdapterCalls);
 
 /// <summary>Represents one call that sends a request through a client.</summary>
 /// <param name="Method">The name of the called method, such as <c>GetAsync</c>.</param>

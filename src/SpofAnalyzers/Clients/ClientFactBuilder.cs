@@ -80,6 +80,9 @@ internal sealed class ClientFactBuilder(string name, ClientKind kind, Location l
     public IReadOnlyCollection<string> TypeNames =>
         [.. Types.Select(t => t.Name).Concat(IsGrpc ? [Name] : []).Where(n => n.Length > 0).Distinct()];
 
+    /// <inheritdoc cref="ClientFact.Vendor"/>
+    public VendorSdkUse? Vendor { get; init; }
+
     public ClientFact Build(ClientDefaults defaults, ClientUse use)
     {
         var resilience =
@@ -114,6 +117,7 @@ internal sealed class ClientFactBuilder(string name, ClientKind kind, Location l
             IsMatchedByName = IsMatchedByName,
             Use = use,
             TypeNames = TypeNames,
+            Vendor = Vendor,
         };
     }
 

@@ -51,6 +51,7 @@ internal sealed class FactContext
         _root = parent._root;
         _referencedAssemblies = parent._referencedAssemblies;
         ReferencedPackageIds = parent.ReferencedPackageIds;
+        PackageVersions = parent.PackageVersions;
         RequestedMajorVersions = parent.RequestedMajorVersions;
         Compilation = parent.Compilation;
         Configuration = parent.Configuration;
@@ -83,6 +84,9 @@ internal sealed class FactContext
     /// as when the analyzers run in the compiler.
     /// </summary>
     public IReadOnlyCollection<string>? ReferencedPackageIds { get; init; }
+
+    /// <summary>The restored or else the requested version of each package, by ID. Null in the compiler.</summary>
+    public IReadOnlyDictionary<string, Version>? PackageVersions { get; init; }
 
     /// <summary>True in the tool, which also reads the deployment. False in the compiler.</summary>
     public bool IsScan => ReferencedPackageIds is not null;

@@ -78,8 +78,7 @@ internal sealed record ConnectionLimits(int? Retries, double? CommandTimeoutSeco
         return new(retries, commandTimeoutSeconds, locations)
         {
             RetryDelaySeconds = SumRetryDelays(retries ?? 0, maxDelaySeconds ?? 0),
-            LibraryDefaults =
-                api.Library.Defaults is { } defaults && defaults.AreInEffect(context, cancellationToken) ? defaults : null,
+            LibraryDefaults = SdkDefaults.Find(api.Library, context, cancellationToken),
         };
     }
 

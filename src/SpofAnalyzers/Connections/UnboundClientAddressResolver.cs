@@ -26,7 +26,7 @@ internal sealed class UnboundClientAddressResolver(
             return Resolve(assignedAddress);
         }
 
-        if (api.Address.IsInPropertiesOnly)
+        if (api.Address.IsInPropertiesOnly || WrapsHttpClient(creation))
         {
             return null;
         }
@@ -86,8 +86,9 @@ internal sealed class UnboundClientAddressResolver(
 
         // The settings can follow a name, such as that of an authentication scheme.
         if (
-            call.ArgumentList.Arguments is [_, { Expression: BaseObjectCreationExpressionSyntax namedSettings }]
-            && ResolveAssignedAddress(namedSettings, api) is { } assignedAddress
+            call.ArgumentList.Arguments
+                is [_, { Expression: BaseObjectCreationExpressionSyntax or LambdaExpressionSyntax } namedSettings]
+            && ResolveAssignedAddress(namedSettings.Expression, api) is { } assignedAddress
         )
         {
             return assignedAddress;
@@ -138,6 +139,9 @@ internal sealed class UnboundClientAddressResolver(
 
     private AddressFact? ResolveAssignedAddress(SyntaxNode scope, ClientApi api) =>
         SyntacticAssignments.FindAssignedValue(scope, api.Address.Properties) is { } value ? Resolve(value) : null;
+
+    private bool WrapsHttpClient(BaseObjectCreationExpressionSyntax creation) =>
+        creation.ArgumentList?.Arguments is [var first, ..] && matcher.GetExpressionType(first.Expression)?.Name == "HttpClient";
 
     private bool IsUri(ExpressionSyntax value) => matcher.GetExpressionType(value)?.Name == nameof(Uri);
 

@@ -25,9 +25,6 @@ internal sealed class UnboundConnectionMatcher(
 
         var contextType = FindDbContextName(operation, node);
         var setup = new ClientSetupCalls(api, node, contextType, context.Options.Models, cancellationToken);
-        var hasDefaults =
-            api is { TakesConnectionOrServiceName: true, Library.Defaults: { } defaults }
-            && defaults.AreInEffect(context, cancellationToken);
         var explicitOptions = FailoverOptionReader.ReadFromUnboundCall(node).ToList();
 
         // The arguments of an unbound EnableRetryOnFailure call are not read.
@@ -42,7 +39,7 @@ internal sealed class UnboundConnectionMatcher(
             Location = operation.GetNameLocation(),
             Phase = api.Library.IsRequiredAtStartup ? UsePhase.Request | UsePhase.Startup : UsePhase.Request,
             IsStartupFailedByOutage = api.Library.IsRequiredAtStartup,
-            Limits = limits with { LibraryDefaults = hasDefaults ? api.Library.Defaults : null },
+            Limits = limits with { LibraryDefaults = SdkDefaults.Find(api.Library, context, cancellationToken) },
             Options = [.. setup.Options, .. explicitOptions],
             ConfigurationSections = setup.GetConfigurationSections(address),
             IsCallerFailedByOutage = IsCallerFailedByOutage(api),

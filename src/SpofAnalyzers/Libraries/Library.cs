@@ -55,7 +55,22 @@ internal sealed class Library
     /// <summary>Names of client members that make no remote call and return an object that is still the client.</summary>
     public string[] BuilderMembers { get; init; } = [];
 
-    /// <summary>Names of the Boolean client properties that are false while the server is unavailable.</summary>
+    /// <summary>True if the synchronous methods of a client make no remote call.</summary>
+    public bool IsAsyncOnly { get; init; }
+
+    /// <summary>Simple names of the types in a fluent chain that starts at a URL and ends with a request.</summary>
+    public string[] RequestBuilders { get; init; } = [];
+
+    /// <summary>The interfaces through which code calls the clients of other libraries.</summary>
+    public AbstractionModel[] Abstractions { get; init; } = [];
+
+    /// <summary>The middleware that calls a service before the handlers of routes.</summary>
+    public MiddlewareModel[] Middleware { get; init; } = [];
+
+    /// <summary>Names of the methods that make an <c>HttpClient</c> call the server of the library before its own.</summary>
+    public string[] HttpHandlerMethods { get; init; } = [];
+
+    /// <summary>Names of the Boolean client members that are false while the server is unavailable.</summary>
     public string[] ConnectionStateProperties { get; init; } = [];
 
     /// <summary>Names of the enumeration members that, as an argument, make a remote call ignore its failure.</summary>
@@ -132,8 +147,8 @@ internal sealed class Library
     /// <summary>The conventions that all clients of a cloud SDK share. Null for other libraries.</summary>
     public SdkModel? Sdk { get; init; }
 
-    /// <summary>The default retries and timeouts. Null if unknown.</summary>
-    public SdkDefaults? Defaults { get; init; }
+    /// <summary>The default retries and timeouts. The first item that applies to the package version counts.</summary>
+    public SdkDefaults[] Defaults { get; init; } = [];
 
     /// <summary>
     /// How long calls wait for a server that does not respond. The first item that applies to a program counts.

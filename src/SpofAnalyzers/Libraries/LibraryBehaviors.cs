@@ -43,6 +43,30 @@ internal sealed record StoreModel(string[] Methods, StoreNeed Need, string Conte
     }
 }
 
+/// <summary>An interface through which code calls the clients of several libraries.</summary>
+/// <param name="Service">The full name of the interface, without arity.</param>
+/// <param name="Registrations">Names of the methods that register an instance or a factory as this service.</param>
+/// <param name="Adapters">Names of the methods that convert the client of a vendor to this interface.</param>
+internal sealed record AbstractionModel(string Service, string[] Registrations, string[] Adapters);
+
+/// <summary>Middleware that calls a service before the handler of a route, and does not handle its failure.</summary>
+/// <param name="Methods">Names of the methods that add the middleware to the pipeline.</param>
+/// <param name="Service">The full name of the service that it calls.</param>
+internal sealed record MiddlewareModel(string[] Methods, string Service)
+{
+    /// <summary>The setup methods and registered classes, of which any one makes it use the service. Empty if it always does.</summary>
+    public string[] EnabledBy { get; init; } = [];
+
+    /// <summary>The setup methods that register an in-process implementation of the service.</summary>
+    public string[] LocalRegistrations { get; init; } = [];
+
+    /// <summary>
+    /// The methods and types that create an ASP.NET Core rate limiter. If there are any, only the routes with such a limiter call
+    /// the service.
+    /// </summary>
+    public string[] RateLimiters { get; init; } = [];
+}
+
 /// <summary>A call that waits for the first response of the server if a Boolean argument tells it to.</summary>
 /// <param name="Calls">The methods.</param>
 /// <param name="Parameter">The name of the Boolean parameter, whose default is false.</param>

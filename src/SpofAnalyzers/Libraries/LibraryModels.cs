@@ -67,6 +67,9 @@ internal sealed class LibraryModels
             shared => shared
         );
         EntryPoints = [.. Libraries.SelectMany(library => library.EntryPoints)];
+        Abstractions = [.. Libraries.SelectMany(library => library.Abstractions)];
+        AsyncOnlyServices = [.. Libraries.Where(library => library.IsAsyncOnly).SelectMany(library => library.Services)];
+        HttpHandlers = IndexByMethod(Libraries, library => library.HttpHandlerMethods, library => library);
         Mediators = [.. Libraries.Select(library => library.Mediator).OfType<MediatorModel>()];
         _degradingCalls = [.. Libraries.Select(library => library.RemoteCalls?.DegradingCalls).OfType<ServerCalls>()];
         _errorResultCalls = [.. Libraries.Select(library => library.ErrorResultCalls).OfType<ServerCalls>()];
@@ -90,6 +93,15 @@ internal sealed class LibraryModels
 
     /// <summary>The stores that are lost with their process, in the order of precedence.</summary>
     public IReadOnlyList<VolatileStore> VolatileStores { get; }
+
+    /// <summary>The interfaces through which code calls the clients of several libraries.</summary>
+    public IReadOnlyList<AbstractionModel> Abstractions { get; }
+
+    /// <summary>Simple names of the services whose synchronous methods make no remote call.</summary>
+    public HashSet<string> AsyncOnlyServices { get; }
+
+    /// <summary>Maps the name of each method that adds a message handler to the library whose server the handler calls.</summary>
+    public IReadOnlyDictionary<string, Library> HttpHandlers { get; }
 
     /// <summary>The in-process mediators.</summary>
     public IReadOnlyList<MediatorModel> Mediators { get; }

@@ -107,6 +107,11 @@ internal static class LibraryReader
             Exceptions = ReadNames(fields, "exceptions"),
             LocalMembers = ReadNames(fields, "localMembers"),
             BuilderMembers = ReadNames(fields, "builderMembers"),
+            IsAsyncOnly = fields.GetBoolean("asyncOnly"),
+            RequestBuilders = ReadNames(fields, "requestBuilders"),
+            Abstractions = fields.GetObjects("abstractions", ReadAbstraction),
+            Middleware = fields.GetObjects("middleware", ReadMiddleware),
+            HttpHandlerMethods = ReadNames(fields, "httpHandlerMethods"),
             ConnectionStateProperties = ReadNames(fields, "connectionStateProperties"),
             FireAndForgetFlags = ReadNames(fields, "fireAndForgetFlags"),
             ReadMethods = ReadNames(fields, "readMethods"),
@@ -133,7 +138,7 @@ internal static class LibraryReader
             DegradesOnOutage = fields.GetBoolean("degradesOnOutage"),
             UnknownStrengthReason = fields.GetString("unknownStrengthReason"),
             Vendor = fields.GetObject("vendor", ReadVendor),
-            Defaults = fields.GetObject("defaults", ReadDefaults),
+            Defaults = fields.GetObjects("defaults", ReadDefaults),
             Waits = fields.GetObjects("waits", ReadWait),
             Recoveries = fields.Get("recovery") is null ? null : fields.GetObjects("recovery", ReadRecovery),
             UsageNames = ReadNames(fields, "usageNames"),
@@ -277,6 +282,17 @@ internal static class LibraryReader
             ReadNames(fields, "routeMethods")
         );
 
+    private static AbstractionModel ReadAbstraction(JsonFields fields) =>
+        new(fields.GetRequiredString("service"), ReadNames(fields, "registrations"), ReadNames(fields, "adapters"));
+
+    private static MiddlewareModel ReadMiddleware(JsonFields fields) =>
+        new(ReadRequiredNames(fields, "methods"), fields.GetRequiredString("service"))
+        {
+            EnabledBy = ReadNames(fields, "enabledBy"),
+            LocalRegistrations = ReadNames(fields, "localRegistrations"),
+            RateLimiters = ReadNames(fields, "rateLimiters"),
+        };
+
     private static StoreModel ReadStore(JsonFields fields)
     {
         fields.Require("need");
@@ -303,6 +319,8 @@ internal static class LibraryReader
         new(fields.GetRequiredString("name"), fields.GetRequiredString("host"), ReadNames(fields, "clientSuffixes"))
         {
             OtherHostClientType = fields.GetString("otherHostClient"),
+            ClientTypes = ReadNames(fields, "clientTypes"),
+            LocalMethods = ReadNames(fields, "localMethods"),
         };
 
     private static SdkModel ReadSdk(JsonFields fields) =>
@@ -318,7 +336,19 @@ internal static class LibraryReader
         )
         {
             AttemptSeconds = ReadSecondsOrUnlimited(fields, "attemptSeconds"),
+            RetryDelaySeconds = fields.GetNonNegativeInteger("retryDelaySeconds") ?? 0,
+            Since = fields.GetObject("since", ReadMinimumVersion),
         };
+    }
+
+    private static MinimumPackageVersion ReadMinimumVersion(JsonFields fields)
+    {
+        if (!Version.TryParse(fields.GetRequiredString("version"), out var version))
+        {
+            fields.ReportError("'version' must have two to four numbers, such as 4.1", fields.Get("version"));
+        }
+
+        return new(fields.GetRequiredString("package"), version ?? new());
     }
 
     private static double? ReadSecondsOrUnlimited(JsonFields fields, string name) =>

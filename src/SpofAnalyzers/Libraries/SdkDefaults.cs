@@ -12,8 +12,38 @@ internal sealed record SdkDefaults(string MeasuredVersion, int Retries, params s
     /// <summary>The timeout of one attempt in seconds, infinite if there is none, or null if it has not been measured.</summary>
     public double? AttemptSeconds { get; init; }
 
+    /// <summary>The sum of the delays between the attempts, in seconds; 0 if it is below a second or unknown.</summary>
+    public int RetryDelaySeconds { get; init; }
+
+    /// <summary>The first version with these defaults. Null if they are assumed for any version.</summary>
+    public MinimumPackageVersion? Since { get; init; }
+
+    /// <summary>Returns the defaults of a library in a program; null if they are unknown or the program may override them.</summary>
+    public static SdkDefaults? Find(Library library, FactContext context, CancellationToken cancellationToken)
+    {
+        foreach (var defaults in library.Defaults)
+        {
+            if (defaults.Since is { } since)
+            {
+                if (context.PackageVersions is null || !context.PackageVersions.TryGetValue(since.Package, out var version))
+                {
+                    return null;
+                }
+
+                if (version < since.Version)
+                {
+                    continue;
+                }
+            }
+
+            return defaults.AreInEffect(context, cancellationToken) ? defaults : null;
+        }
+
+        return null;
+    }
+
     /// <summary>Returns true if no source file of the program mentions a name that can override the defaults.</summary>
-    public bool AreInEffect(FactContext context, CancellationToken cancellationToken)
+    private bool AreInEffect(FactContext context, CancellationToken cancellationToken)
     {
         var otherTrees = context.Sources.OtherCompilations.SelectMany(compilation => compilation.SyntaxTrees);
         return !context.Trees.Concat(otherTrees).Any(MayOverrideDefaults);
@@ -22,3 +52,6 @@ internal sealed record SdkDefaults(string MeasuredVersion, int Retries, params s
             Array.Exists(OverridingNames, name => FileWordFilter.Get(tree, cancellationToken).MayMention(name));
     }
 }
+
+/// <summary>The first version of a package that has a behavior.</summary>
+internal sealed record MinimumPackageVersion(string Package, Version Version);

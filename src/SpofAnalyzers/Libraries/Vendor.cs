@@ -43,6 +43,12 @@ internal sealed record Vendor(string Name, string Host, params string[] ClientTy
     /// <summary>The client type that always calls a host other than the vendor's, or null if there is none.</summary>
     public string? OtherHostClientType { get; init; }
 
+    /// <summary>The client types whose names identify the library in a file that also imports other missing packages.</summary>
+    public string[] ClientTypes { get; init; } = [];
+
+    /// <summary>The methods of the client types that send no request, although their names or results suggest one.</summary>
+    public string[] LocalMethods { get; init; } = [];
+
     /// <summary>
     /// Returns true for a client method that makes a network call: it is asynchronous or has an <c>Async</c> variant.
     /// </summary>

@@ -72,4 +72,26 @@ public sealed class StartupDependencyTests
             .Where(dependency =>
                 !dependency.CodeDependencyIds.IsEmpty && dependency.Targets[0].EndsWith(name, StringComparison.Ordinal)
             );
+
+    [Theory]
+    [InlineData("""await search.CreateIndexAsync("a");""", true)]
+    [InlineData("", false)]
+    public async Task A_service_that_loses_one_route_is_also_named_if_it_cannot_restart(string startup, bool isBlocked)
+    {
+        var scan = await new SmallSystem()
+            .Deploy("desk", 2)
+            .Deploy("finder", 1)
+            .AddUsings("desk", "Meilisearch")
+            .AddProgram(
+                "desk",
+                $"""var search = new MeilisearchClient("http://finder"); {startup}""",
+                """app.MapGet("/prices", () => 1); app.MapGet("/find", () => search.Index("a").SearchAsync<int>("b"));""",
+                "",
+                "MeiliSearch"
+            )
+            .ScanAsync();
+
+        var finding = scan.Findings.Single(f => f is { RuleId: "SPOF7001", NodeName: "finder" });
+        Assert.Equal(isBlocked, finding.Message.Contains("desk cannot restart", StringComparison.Ordinal));
+    }
 }

@@ -155,6 +155,42 @@ public sealed class BuiltInModelTests
                 "namespace FirebirdSql.Data.FirebirdClient; public class FbConnection(string connectionString) { public string Text => connectionString; }"
             },
             {
+                "ClickHouse Host=events",
+                "new ClickHouse.Driver.ClickHouseClient(\"Host=events\")",
+                "ClickHouse.Driver",
+                "namespace ClickHouse.Driver; public class ClickHouseClient(string connectionString) { public string Text => connectionString; }"
+            },
+            {
+                "LanguageModel http://ollama",
+                "new OllamaSharp.OllamaApiClient(\"http://ollama\")",
+                "OllamaSharp",
+                "namespace OllamaSharp; public class OllamaApiClient(string uriString) { public string Text => uriString; }"
+            },
+            {
+                "Vault http://vault",
+                "new VaultSharp.VaultClientSettings(\"http://vault\")",
+                "VaultSharp",
+                "namespace VaultSharp; public class VaultClientSettings(string vaultServerUriWithPort) { public string Text => vaultServerUriWithPort; }"
+            },
+            {
+                "KubernetesApi https://cluster",
+                "new k8s.Kubernetes(new() { Host = \"https://cluster\" })",
+                "KubernetesClient",
+                "namespace k8s; public record Kubernetes(Settings config); public class Settings { public string Host { get; set; } }"
+            },
+            {
+                "Http http://tools",
+                "new ModelContextProtocol.Client.HttpClientTransport(new() { Endpoint = new Uri(\"http://tools\") })",
+                "ModelContextProtocol.Core",
+                "namespace ModelContextProtocol.Client; public record HttpClientTransport(Options transportOptions); public class Options { public System.Uri Endpoint { get; set; } }"
+            },
+            {
+                "OpenId https://login",
+                "new ClientCredentialsTokenManagementBuilder().AddClient(\"a\", c => c.TokenEndpoint = \"https://login\")",
+                "Duende.AccessTokenManagement",
+                "public class ClientCredentialsTokenManagementBuilder { public void AddClient(string name, System.Action<Client> configure) { } } public class Client { public string TokenEndpoint { get; set; } }"
+            },
+            {
                 "ClickHouse Host=ch",
                 "new ClickHouse.Client.ADO.ClickHouseConnection(\"Host=ch\")",
                 "ClickHouse.Client",
@@ -353,7 +389,7 @@ public sealed class BuiltInModelTests
                 "RabbitMq amqp://one",
                 "new Wolverine.WolverineOptions().UseRabbitMq(\"amqp://one\")",
                 "Wolverine.RabbitMQ",
-                "namespace Wolverine; public class WolverineOptions { public void UseRabbitMq(string connectionString) { } }"
+                "namespace Wolverine; public class WolverineOptions { public void UseRabbitMq(string rabbitMqConnectionString) { } }"
             },
             {
                 "Kafka one:9092",

@@ -1,3 +1,4 @@
+using Spof.Libraries;
 using Spof.Text;
 using SpofAnalyzers.Flow;
 
@@ -37,8 +38,10 @@ internal sealed class RequestPipeline(WebApplicationModel web)
     ];
 
     private readonly CallGraph _graph = web.Graph;
+    private readonly LibraryMiddleware _libraryMiddleware = new(web);
     private readonly Dictionary<EvaluatedCall, CallNode> _endpointFilters = [];
     private List<PipelineStep>? _middleware;
+    private List<(MiddlewareModel Model, PipelineStep Step)>? _librarySteps;
     private ILookup<EntryKind, PipelineStep>? _filters;
 
     /// <summary>Returns the condition under which a request enters a pipeline branch.</summary>
@@ -66,11 +69,11 @@ internal sealed class RequestPipeline(WebApplicationModel web)
                 .. _graph
                     .Log.Find("UseMiddleware", "Use")
                     .Union([.. _graph.Log.StartupCalls.Where(IsPipelineExtension)])
-                    .Select(CreateMiddleware)
+                    .Select(call => CreateMiddleware(call, scope => RunMiddleware(call, scope)))
                     .Concat(FindPolicySteps())
                     .Where(step => step.Node.Edges.Count > 0),
             ];
-            steps = steps.Concat(_middleware.Where(step => IsOnBranchOfEntry(step.Call, entry)));
+            steps = steps.Concat(_middleware.Concat(FindLibrarySteps(entry)).Where(step => IsOnBranchOfEntry(step.Call, entry)));
         }
 
         foreach (var step in steps)
@@ -124,7 +127,8 @@ internal sealed class RequestPipeline(WebApplicationModel web)
             ?? (type is null ? Value.Unknown : HandlerInvoker.CreateInstance(type, scope with { IsFilter = false }));
     }
 
-    private static Condition CreateUnknownCondition(EvaluatedCall call) =>
+    /// <summary>Returns a condition that holds for only some of the requests that reach a step.</summary>
+    public static Condition CreateUnknownCondition(EvaluatedCall call) =>
         Condition.CreateEqualityTest(
             new(VariableKind.Choice, $"{call.Syntax.SyntaxTree.FilePath}:{call.Syntax.Span}", ConditionalStepReason)
         );
@@ -142,7 +146,24 @@ internal sealed class RequestPipeline(WebApplicationModel web)
     private static bool IsSeparateBranch(EvaluatedCall call) =>
         call is { IsCallback: true, Name: "Map" or "MapWhen" or "UseExceptionHandler" or "UseStatusCodePages" };
 
-    private PipelineStep CreateMiddleware(EvaluatedCall call)
+    private IEnumerable<PipelineStep> FindLibrarySteps(ProgramEntryPoint entry)
+    {
+        _librarySteps ??=
+        [
+            .. from model in _graph.Dependencies.Models.Libraries.SelectMany(library => library.Middleware)
+            from call in _graph.Log.Find(model.Methods)
+            select (model, CreateMiddleware(call, scope => _libraryMiddleware.CallService(model, call, scope))),
+        ];
+        foreach (var (model, step) in _librarySteps)
+        {
+            yield return step with
+            {
+                Condition = step.Condition.And(_libraryMiddleware.GetRouteCondition(model, step.Call, entry)),
+            };
+        }
+    }
+
+    private PipelineStep CreateMiddleware(EvaluatedCall call, Action<CallScope> run)
     {
         var condition = call.Condition;
         foreach (var branch in call.GetChain().Where(link => IsBranch(link) && !IsSeparateBranch(link)))
@@ -152,11 +173,7 @@ internal sealed class RequestPipeline(WebApplicationModel web)
             );
         }
 
-        return new(
-            call,
-            HandlerInvoker.CreateSharedStep(_graph, call.NameSyntax, scope => RunMiddleware(call, scope)),
-            condition
-        );
+        return new(call, HandlerInvoker.CreateSharedStep(_graph, call.NameSyntax, run), condition);
     }
 
     /// <summary>Returns the code that selects the policy, the rate limit or the culture of a request.</summary>

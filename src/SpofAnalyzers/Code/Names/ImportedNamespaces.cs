@@ -31,7 +31,7 @@ internal sealed class ImportedNamespaces
 
     /// <summary>Returns false if a file can neither import nor mention a namespace or one nested in it.</summary>
     public bool MayUseNamespaceOrChild(string namespaceName, SyntaxTree tree, CancellationToken cancellationToken) =>
-        FileWordFilter.Get(tree, cancellationToken).MayMention(namespaceName)
+        Array.TrueForAll(namespaceName.Split('.'), FileWordFilter.Get(tree, cancellationToken).MayMention)
         || _globalUsings.Any(n => IsSameOrChildNamespace(n, namespaceName));
 
     private static IEnumerable<string> GetNamespacesInScope(SyntaxNode node)
