@@ -5,8 +5,8 @@ using Spof.Code.Discovery;
 using Spof.Code.Entries;
 using Spof.Code.Exact;
 using Spof.Code.Mapping;
-using Spof.Code.Packages;
 using Spof.Code.ModelChecks;
+using Spof.Code.Packages;
 using Spof.Code.Projects;
 using Spof.Code.References;
 using Spof.Code.Sources;
@@ -238,14 +238,7 @@ internal sealed class CodeAnalysisRun
         using var loader = new DecompiledProjectLoader(usages, models, new(_root, _budget, _options.Compilations), _cache);
         foreach (var usage in usages)
         {
-            var at = _root.CreatePosition(usage.Host.File.Path);
-            _budget.AddInput(usage.Assembly.File.Path, usage.Assembly.Header.Length / AssemblyBytesPerSourceByte);
-            string? reason = null;
-            var overBudgetGap = _budget.RunUnit(at, "reading a package", token => reason = loader.Load(usage, token), _parallelOptions.CancellationToken);
-            if (reason is not null || overBudgetGap is not null)
-            {
-                _gaps.Add(new(at, usage.Assembly.DescribeGap(reason ?? "it exceeds a limit of the scan")));
-            }
+            LoadPackage(loader, usage);
         }
 
         foreach (var project in loader.ReplaceReferences())
@@ -253,12 +246,39 @@ internal sealed class CodeAnalysisRun
             _projects.Add(project.File.Path, project);
         }
 
-        return ProjectDependencyOrder.SortByReferences(_root, _projects.ToDictionary(p => p.Key, p => p.Value.File, ScanRoot.PathComparer));
+        return ProjectDependencyOrder.SortByReferences(
+            _root,
+            _projects.ToDictionary(p => p.Key, p => p.Value.File, ScanRoot.PathComparer)
+        );
+    }
+
+    private void LoadPackage(DecompiledProjectLoader loader, PackageUsage usage)
+    {
+        var (assembly, at) = (usage.Assembly, _root.CreatePosition(usage.Host.File.Path));
+        _budget.AddInput(assembly.File.Path, assembly.Header.Length / AssemblyBytesPerSourceByte);
+        string? reason = null;
+        var overBudgetGap = _budget.RunUnit(
+            at,
+            "reading a package",
+            token => reason = loader.Load(usage, token),
+            _parallelOptions.CancellationToken
+        );
+        if (overBudgetGap is not null)
+        {
+            _gaps.Add(overBudgetGap with { Reason = $"Package '{assembly.File.PackageId}': {overBudgetGap.Reason}" });
+        }
+        else if (reason is not null)
+        {
+            _gaps.Add(
+                new(at, $"Assembly '{assembly.Name}' of package '{assembly.File.PackageId}' is not analyzed, because {reason}.")
+            );
+        }
     }
 
     private PackageSet CreatePackageSet(ProjectAnalysisState project)
     {
-        var files = project.File.Kind == ProjectKind.AppHost ? [] : PackageFile.FindAll(project.File, project.References, _packages);
+        var files =
+            project.File.Kind == ProjectKind.AppHost ? [] : PackageFile.FindAll(project.File, project.References, _packages);
         return new(files.Select(file => _assemblies.GetOrAdd(file.Path, _ => new(file))), project.References.Packages);
     }
 
@@ -271,7 +291,9 @@ internal sealed class CodeAnalysisRun
         }
 
         bool IsReached(Evidence evidence) =>
-            _projects.Values.Any(program => program.EntryPointAnalysis.ReachedCode.GetReachability(evidence.At) == Reachability.Reached);
+            _projects.Values.Any(program =>
+                program.EntryPointAnalysis.ReachedCode.GetReachability(evidence.At) == Reachability.Reached
+            );
     }
 
     private async Task<ProjectDependencyOrder> EvaluateAndSortProjectsAsync(

@@ -17,6 +17,7 @@ internal sealed class EvidencePool(int entryPointCount)
     {
         if (!_evidenceByNode.TryGetValue(node, out var evidence))
         {
+            // Nothing looks up a step by its position in a package, so the cache of entry points does not store it.
             evidence = EvidenceMapper.ToEvidence(node);
             evidence = evidence.At.InPackage is null ? evidence : evidence with { At = evidence.At with { InPackage = null } };
             _evidenceByNode.Add(node, evidence);

@@ -39,8 +39,9 @@ internal static class ProgramAnalysis
             new MapperIntrinsics(graph),
             new UnregisteredClientIntrinsics(graph),
             new SdkClientIntrinsics(graph),
-            new UntracedClientIntrinsics(graph),
             new PackageCallIntrinsics(graph, packages),
+            new UntracedClientIntrinsics(graph),
+            new UnmodeledPackageIntrinsics(graph),
         ]);
         graph.Log.ObservedNames.UnionWith(
             QueuedJobEntryPoints.EnqueueMethodNames.Concat(MessageFactFinder.GetMethodNames(graph.Dependencies.Models))

@@ -80,9 +80,7 @@ internal static class UnreachedClassEntryPoints
         graph.Types.SourceTypes.Any(type =>
             type.IsConcrete
             && !graph.ReachedTypes.Contains(type.Definition)
-            && type.Supertypes.Any(supertype =>
-                IsPackageType(supertype) && !ExcludedBaseTypeNames.Contains(supertype.Name)
-            )
+            && type.Supertypes.Any(supertype => IsPackageType(supertype) && !ExcludedBaseTypeNames.Contains(supertype.Name))
         );
 
     private static bool IsPackageType(ClosedType type) => type.IsSource ? DecompiledFile.Declares(type.Symbol) : !type.IsSystem;

@@ -53,7 +53,11 @@ internal sealed class ServiceResolver(CallGraph graph)
 
     /// <summary>Returns the class that all registrations of a service name; null if there is no such class.</summary>
     public ClosedType? FindOnlyImplementation(ClosedType? service) =>
-        service is not null && FindRegistrations(service, key: null, prefersClosed: true) is [{ Source: null, Implementation: { IsConcrete: true } type }] ? type : null;
+        service is not null
+        && FindRegistrations(service, key: null, prefersClosed: true)
+            is [{ Source: null, Implementation: { IsConcrete: true } type }]
+            ? type
+            : null;
 
     /// <summary>Returns the registered service types of a name, such as each <c>IValidateOptions&lt;T&gt;</c>.</summary>
     public List<ClosedType> GetServiceTypes(string name) =>

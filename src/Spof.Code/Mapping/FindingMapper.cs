@@ -12,7 +12,8 @@ internal static class FindingMapper
         var properties = finding
             .Properties.Where(p => !string.IsNullOrEmpty(p.Value))
             .ToImmutableSortedDictionary(p => p.Key, p => Redaction.RedactText(p.Value!), StringComparer.Ordinal);
-        var package = DecompiledFile.Find(finding.Location.SourceTree)?.PackageId;
+        var cause = properties.ContainsKey("isRegisteredByLibrary") ? finding.AdditionalLocations[0] : finding.Location;
+        var package = DecompiledFile.Find(cause.SourceTree)?.PackageId;
         var prefix = package is null ? "" : $"In package '{package}': ";
 
         return new CodeFinding(

@@ -54,18 +54,24 @@ internal sealed record AssemblyHeader
     private static AssemblyHeader Read(MetadataReader reader)
     {
         var types = reader.TypeReferences.Select(reader.GetTypeReference).Select(GetFullName).ToHashSet();
-        var modules = Enumerable.Range(1, reader.GetTableRowCount(TableIndex.ModuleRef)).Select(MetadataTokens.ModuleReferenceHandle);
+        var modules = Enumerable
+            .Range(1, reader.GetTableRowCount(TableIndex.ModuleRef))
+            .Select(MetadataTokens.ModuleReferenceHandle);
         return new()
         {
             UnreadableReason = FindUnreadableReason(reader, types),
             BuildId = reader.GetGuid(reader.GetModuleDefinition().Mvid),
             Version = reader.GetAssemblyDefinition().Version,
-            ReferencedAssemblies = [.. reader.AssemblyReferences.Select(other => reader.GetString(reader.GetAssemblyReference(other).Name))],
+            ReferencedAssemblies =
+            [
+                .. reader.AssemblyReferences.Select(other => reader.GetString(reader.GetAssemblyReference(other).Name)),
+            ],
             ReferencedTypes = types,
             NativeLibraries = [.. modules.Select(module => reader.GetString(reader.GetModuleReference(module).Name))],
         };
 
-        string GetFullName(TypeReference type) => $"{reader.GetString(type.Namespace)}.{reader.GetString(type.Name)}".TrimStart('.');
+        string GetFullName(TypeReference type) =>
+            $"{reader.GetString(type.Namespace)}.{reader.GetString(type.Name)}".TrimStart('.');
     }
 
     private static string? FindUnreadableReason(MetadataReader reader, HashSet<string> referencedTypes)

@@ -36,6 +36,8 @@ internal static class CecilExtensions
     public static IEnumerable<TypeReference> GetTypeArguments(this MethodReference method) =>
         (method as GenericInstanceMethod)?.GenericArguments ?? [];
 
+    public static bool IsController(this TypeDefinition type) => type.BaseType?.Name is "ControllerBase" or "Controller";
+
     public static bool IsAsynchronous(this MethodReference method) =>
         method.ReturnType.GetSimpleName() is nameof(Task) or nameof(ValueTask) or "IAsyncEnumerable";
 }

@@ -7,8 +7,19 @@ internal static class KnownAssemblies
 {
     private static readonly string[] FrameworkPrefixes =
     [
-        "System", "mscorlib", "netstandard", "Microsoft.AspNetCore", "Microsoft.Bcl", "Microsoft.CSharp", "Microsoft.Extensions",
-        "Microsoft.JSInterop", "Microsoft.Net", "Microsoft.NETCore", "Microsoft.VisualBasic", "Microsoft.Win32", "WindowsBase",
+        "System",
+        "mscorlib",
+        "netstandard",
+        "Microsoft.AspNetCore",
+        "Microsoft.Bcl",
+        "Microsoft.CSharp",
+        "Microsoft.Extensions",
+        "Microsoft.JSInterop",
+        "Microsoft.Net",
+        "Microsoft.NETCore",
+        "Microsoft.VisualBasic",
+        "Microsoft.Win32",
+        "WindowsBase",
     ];
 
     /// <summary>The packages that have the prefix of the framework, but are the transport of an SDK.</summary>
@@ -17,8 +28,19 @@ internal static class KnownAssemblies
     /// <summary>The libraries that the interpreter and the rules recognize by their API, instead of by a model.</summary>
     private static readonly string[] InterpretedPrefixes =
     [
-        "Aspire", "Autofac", "Carter", "CommunityToolkit.Aspire", "Dapper", "Dapr", "FastEndpoints", "HealthChecks", "HotChocolate",
-        "LazyCache", "Polly", "Scrutor", "Yarp",
+        "Aspire",
+        "Autofac",
+        "Carter",
+        "CommunityToolkit.Aspire",
+        "Dapper",
+        "Dapr",
+        "FastEndpoints",
+        "HealthChecks",
+        "HotChocolate",
+        "LazyCache",
+        "Polly",
+        "Scrutor",
+        "Yarp",
     ];
 
     /// <summary>The publishers whose packages are either modeled or SDKs.</summary>
@@ -34,11 +56,13 @@ internal static class KnownAssemblies
 
     /// <summary>Returns the models of an assembly. <c>Contoso.Redis</c> has none, although its name contains that of a library.</summary>
     private static IEnumerable<Library> FindModels(string name, LibraryModels models) =>
-        models.Libraries.Concat(models.VolatileStores.Select(store => store.Library)).Where(library =>
-            library.MatchesPackage(name)
-                ? HasPrefix(name, library.Namespaces.Concat(library.Packages).Select(known => known.Split('.')[0]))
-                : HasPrefix(name, library.Namespaces)
-        );
+        models
+            .Libraries.Concat(models.VolatileStores.Select(store => store.Library))
+            .Where(library =>
+                library.MatchesPackage(name)
+                    ? HasPrefix(name, library.Namespaces.Concat(library.Packages).Select(known => known.Split('.')[0]))
+                    : HasPrefix(name, library.Namespaces)
+            );
 
     /// <summary>Returns true if a dotted name equals one of the prefixes, or extends it after a dot.</summary>
     public static bool HasPrefix(string name, IEnumerable<string> prefixes) =>

@@ -64,7 +64,13 @@ internal static class NetworkApis
 
     /// <summary>Returns true for a read or write that is remote if its stream belongs to a connection.</summary>
     public static bool IsStreamCall(MethodReference method) =>
-        method.DeclaringType.Name is nameof(Stream) or nameof(TextWriter) or nameof(TextReader) or "PipeWriter" or "Socket" or "WebSocket"
+        method.DeclaringType.Name
+            is nameof(Stream)
+                or nameof(TextWriter)
+                or nameof(TextReader)
+                or "PipeWriter"
+                or "Socket"
+                or "WebSocket"
         && HasPrefix(method, ["Read", "Write", "Flush", "Send", "BeginSend", "BeginWrite"]);
 
     /// <summary>Returns true for a call that runs or waits for code that the IL does not name.</summary>
@@ -73,7 +79,8 @@ internal static class NetworkApis
         || method.DeclaringType.GetSimpleName() is nameof(TaskCompletionSource) or "ChannelWriter" or "ChannelReader" or "Lazy";
 
     private static bool Matches(MethodReference method, Dictionary<string, string[]> prefixesByType) =>
-        prefixesByType.TryGetValue(method.DeclaringType.GetElementType().FullName, out var prefixes) && HasPrefix(method, prefixes);
+        prefixesByType.TryGetValue(method.DeclaringType.GetElementType().FullName, out var prefixes)
+        && HasPrefix(method, prefixes);
 
     private static bool HasPrefix(MethodReference method, string[] prefixes) =>
         prefixes.Any(prefix => method.Name.StartsWith(prefix, StringComparison.Ordinal));

@@ -24,10 +24,6 @@ internal sealed class PackageAssembly(PackageFile file)
     /// <summary>Returns true for an exception that invalid metadata can cause. The readers have no common type for these.</summary>
     public static bool IsReadError(Exception exception) => !InternalErrors.IsCancellation(exception);
 
-    /// <summary>Returns a sentence that names the assembly and says why it was not read.</summary>
-    public string DescribeGap(string reason) =>
-        $"Assembly '{Name}' of package '{File.PackageId}' cannot be analyzed, because {reason}. Calls into it are unknown.";
-
     private ModuleDefinition ReadModule()
     {
         using var stream = RegularFile.OpenRead(File.Path);

@@ -67,5 +67,6 @@ internal sealed class PackageSet(IEnumerable<PackageAssembly> assemblies, Immuta
         return forwarder is null ? null : FindModule(forwarder.Scope.Name)?.GetType(fullName);
     }
 
-    private ModuleDefinition? FindModule(string name) => Find(name) is { Header.UnreadableReason: null } assembly ? assembly.Module : null;
+    private ModuleDefinition? FindModule(string name) =>
+        Find(name) is { Header.UnreadableReason: null } assembly ? assembly.Module : null;
 }

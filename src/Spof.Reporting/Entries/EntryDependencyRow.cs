@@ -99,7 +99,9 @@ public sealed record EntryDependencyRow(
 
     /// <summary>The name of a package keeps its spelling.</summary>
     private static string FormatTechnology(CodeDependency dependency) =>
-        dependency.CustomServer?.Product is [>= 'A' and <= 'Z', ..] product ? product : char.ToUpperInvariant(dependency.Technology[0]) + dependency.Technology[1..];
+        dependency.CustomServer?.Product is [>= 'A' and <= 'Z', ..] product
+            ? product
+            : char.ToUpperInvariant(dependency.Technology[0]) + dependency.Technology[1..];
 
     private static string FormatDependencyName(CodeDependency dependency) =>
         FormatTechnology(dependency)

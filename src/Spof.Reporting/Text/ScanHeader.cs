@@ -95,7 +95,8 @@ internal sealed class ScanHeader(
         }
 
         string[] sources = [.. _analyzed.Where(t => t.Kind.HasManifests).Select(GetSource).Distinct()];
-        return sources.Length > 0 ? sources : [Phrases.FormatCount(_system.Projects.Length, "project", "projects")];
+        var projectCount = _system.Projects.Count(project => project.Load.Loader != LoadQuality.PackageLoader);
+        return sources.Length > 0 ? sources : [Phrases.FormatCount(projectCount, "project", "projects")];
     }
 
     /// <summary>Returns the manifest of a target, or the folder that holds its manifests, or else their format.</summary>

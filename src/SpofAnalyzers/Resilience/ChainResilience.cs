@@ -47,7 +47,10 @@ internal readonly record struct ChainResilience(ResilienceFact? AddedResilience,
             && builder != "IHttpClientBuilder";
         var mayAddResilience =
             context.Options.ResilienceMethods.Contains(method.Name)
-            || PackageResilience.MayAddHandlers(method.ContainingAssembly)
+            || (
+                !context.Options.Models.HttpHandlers.ContainsKey(method.Name)
+                && PackageResilience.MayAddHandlers(method.ContainingAssembly)
+            )
             || (!isBodyAnalyzed && !configuresExistingHandler && ResilienceNames.SuggestsResilience(method.Name));
         return mayAddResilience
             ? new(ResilienceCombination.CreateUnknown(call.Syntax.GetLocation()), RemovesAllHandlers: false)

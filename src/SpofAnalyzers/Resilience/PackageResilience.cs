@@ -14,19 +14,22 @@ internal static class PackageResilience
             ? HostSetupMethods
                 .Get(context)
                 .GetMethods(cancellationToken)
-                .FirstOrDefault(method => CallsMethod(method.ContainingAssembly, SetsDefaults) && MayAddHandlers(method.ContainingAssembly))
+                .FirstOrDefault(method =>
+                    CallsMethod(method.ContainingAssembly, SetsDefaults) && MayAddHandlers(method.ContainingAssembly)
+                )
             : null;
 
     private static bool SetsDefaults(string method) => method == "ConfigureHttpClientDefaults";
 
     private static bool AddsHandler(string method) =>
-        method == "AddHttpMessageHandler" || (method.StartsWith("Add", StringComparison.Ordinal) && ResilienceNames.SuggestsResilience(method));
+        method.StartsWith("Add", StringComparison.Ordinal) && ResilienceNames.SuggestsResilience(method);
 
     private static bool IsPackage(IAssemblySymbol assembly) =>
         !HostSetupMethods.IsFrameworkAssembly(assembly.Name) && assembly.Locations is [{ IsInMetadata: true }, ..];
 
     private static bool CallsMethod(IAssemblySymbol assembly, Func<string, bool> isMatch) =>
-        new FlowSearch<IAssemblySymbol>([assembly], GetReferencedPackages).Any(package => CallsMethodDirectly(package, isMatch)) != false;
+        new FlowSearch<IAssemblySymbol>([assembly], GetReferencedPackages).Any(package => CallsMethodDirectly(package, isMatch))
+        != false;
 
     private static IEnumerable<IAssemblySymbol> GetReferencedPackages(IAssemblySymbol assembly) =>
         IsPackage(assembly) ? assembly.Modules.SelectMany(module => module.ReferencedAssemblySymbols).Where(IsPackage) : [];

@@ -35,7 +35,8 @@ public sealed class GluePackageTests
         """;
 
     private const string OwnClient = """builder.Services.AddHttpClient("own"); builder.Services.AddPlatform();""";
-    private const string OwnRoute = """app.MapGet("/", (IHttpClientFactory clients) => clients.CreateClient("own").GetStringAsync("/"));""";
+    private const string OwnRoute =
+        """app.MapGet("/", (IHttpClientFactory clients) => clients.CreateClient("own").GetStringAsync("/"));""";
 
     [Fact]
     public async Task A_client_behind_the_interface_of_another_package_is_reported_at_the_setup_call()
@@ -64,7 +65,11 @@ public sealed class GluePackageTests
         Assert.Equal(first, CodeModelJson.ToBytes(model));
         Assert.NotEmpty(Directory.GetFiles(cache, "*EncryptedSources*"));
         var steps = model.Projects.SelectMany(p => p.Entries).SelectMany(entry => entry.Needs).SelectMany(need => need.Chain);
-        var text = string.Concat([Encoding.UTF8.GetString(first), .. steps.Select(step => step.Text), .. Directory.GetFiles(cache).Select(File.ReadAllText)]);
+        var text = string.Concat([
+            Encoding.UTF8.GetString(first),
+            .. steps.Select(step => step.Text),
+            .. Directory.GetFiles(cache).Select(File.ReadAllText),
+        ]);
         Assert.Contains("Mill.GrindAsync in package Contoso.Clients", text, StringComparison.Ordinal);
         Assert.DoesNotContain("GetStringAsync(", text, StringComparison.Ordinal);
         Assert.DoesNotContain("text of the package", text, StringComparison.Ordinal);
@@ -79,7 +84,10 @@ public sealed class GluePackageTests
 
         var model = await program.AddProgram("\n" + AddMill, Routes).ReadAsync(program.Repository.Outside);
 
-        Assert.Equal(PackagedProgram.SetupLine + 1, model.Findings.Single(finding => finding.RuleId == "SPOF3001").Evidence[0].At.Line);
+        Assert.Equal(
+            PackagedProgram.SetupLine + 1,
+            model.Findings.Single(finding => finding.RuleId == "SPOF3001").Evidence[0].At.Line
+        );
     }
 
     [Fact]
@@ -115,7 +123,11 @@ public sealed class GluePackageTests
     [InlineData("app.UseQuota();", 0, "Hard Cache")]
     [InlineData("", 0, "local")]
     [InlineData("app.UseQuota();", 9000, "Unknown Cache")]
-    public async Task The_middleware_and_hosted_services_of_a_package_make_calls_for_the_program(string pipeline, int padding, string expected)
+    public async Task The_middleware_and_hosted_services_of_a_package_make_calls_for_the_program(
+        string pipeline,
+        int padding,
+        string expected
+    )
     {
         // With enough fields, the package is too large to decompile.
         var fields = string.Concat(Enumerable.Range(0, padding).Select(index => $"public static int F{index};"));
@@ -138,8 +150,11 @@ public sealed class GluePackageTests
                 public static void UseQuota(this IApplicationBuilder app) => app.UseMiddleware<Quota>();
             }
             """;
-        const string Setup = """builder.Services.AddStackExchangeRedisCache(o => o.Configuration = builder.Configuration["Cache"]).AddQuota();""";
-        using var program = new PackagedProgram().AddPackage("Contoso.Redis", source).AddProgram(Setup, pipeline + """app.MapGet("/", () => 1);""");
+        const string Setup =
+            """builder.Services.AddStackExchangeRedisCache(o => o.Configuration = builder.Configuration["Cache"]).AddQuota();""";
+        using var program = new PackagedProgram()
+            .AddPackage("Contoso.Redis", source)
+            .AddProgram(Setup, pipeline + """app.MapGet("/", () => 1);""");
 
         var model = await program.ReadAsync();
 
@@ -147,9 +162,31 @@ public sealed class GluePackageTests
         Assert.EndsWith(" Cache", model.Describe("start-up"), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_controller_of_a_package_is_a_route()
+    {
+        const string Controller = """
+            using Microsoft.AspNetCore.Mvc;
+
+            public class TidesController(HttpClient http) : ControllerBase
+            {
+                [HttpGet("tides")]
+                public Task<string> Get() => http.GetStringAsync("https://api.tideworks.com/");
+            }
+            """;
+        using var program = new PackagedProgram()
+            .AddPackage("Contoso.Api", Controller)
+            .AddProgram("builder.Services.AddControllers();", "app.MapControllers();");
+
+        Assert.Equal("Hard api.tideworks.com", (await program.ReadAsync()).Describe("GET /tides"));
+    }
+
     private static string CreatePlatform(string body) =>
         $$"""public static class Platform { public static void AddPlatform(this IServiceCollection services) { {{body}} } }""";
 
     private static PackagedProgram CreateProgramWithClients() =>
-        new PackagedProgram().AddPackage("Contoso.Contracts", Contracts).AddPackage("Contoso.Clients", Clients).AddProgram(AddMill, Routes);
+        new PackagedProgram()
+            .AddPackage("Contoso.Contracts", Contracts)
+            .AddPackage("Contoso.Clients", Clients)
+            .AddProgram(AddMill, Routes);
 }

@@ -46,7 +46,9 @@ internal sealed class PackagedProgram : IDisposable
         _packages.Remove(id);
         using var image = new MemoryStream();
         var options = new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, optimizationLevel: Optimization);
-        var result = CSharpCompilation.Create(id, [CSharpSyntaxTree.ParseText(Usings + source)], [.. Libraries, .. _packages.Values], options).Emit(image);
+        var result = CSharpCompilation
+            .Create(id, [CSharpSyntaxTree.ParseText(Usings + source)], [.. Libraries, .. _packages.Values], options)
+            .Emit(image);
         Assert.True(result.Success, string.Join('\n', result.Diagnostics.Where(d => d.Severity == DiagnosticSeverity.Error)));
         var path = GetAssemblyPath(id, version);
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
@@ -69,7 +71,8 @@ internal sealed class PackagedProgram : IDisposable
               </ItemGroup>
             </Project>
             """;
-        var program = $"var builder = WebApplication.CreateBuilder(args);\n{setup}\nvar app = builder.Build();\n{routes}\napp.Run();";
+        var program =
+            $"var builder = WebApplication.CreateBuilder(args);\n{setup}\nvar app = builder.Build();\n{routes}\napp.Run();";
         Repository.AddFile($"{name}/{name}.csproj", project).AddFile($"{name}/Program.cs", program);
         return this;
     }

@@ -36,6 +36,8 @@ public sealed class SdkCallTests
 
         public class Orders(MillClient client) { public Task<string> PlaceAsync() => client.GrindAsync(); }
 
+        public static class Extensions { extension(MillClient client) { public string Crush() => client.Grind(); } }
+
         public static class Documents
         {
             public static string Render(string text) => text.Contains("<img") ? RenderImage(text) : text;
@@ -66,6 +68,7 @@ public sealed class SdkCallTests
             ("() => mill.Grind()", "Hard api.millworks.com"),
             ("() => mill.Orders.PlaceAsync()", "Hard api.millworks.com"),
             ("() => mill.LocateAsync(\"8.8.8.8\")", "Hard api.millworks.com"),
+            ("() => mill.Crush()", "Hard api.millworks.com"),
             ("() => mill.ListAsync()", "Hard api.millworks.com"),
             ("(IMill service) => service.GrindAsync()", "Hard api.millworks.com"),
             ("() => Documents.PublishAsync()", "Hard Mill.Sdk"),
@@ -126,14 +129,20 @@ public sealed class SdkCallTests
             file.SetLength(length ?? file.Length);
         }
 
-        var model = await program.AddProgram("", """app.MapGet("/", () => Scale.Weigh()); app.MapGet("/ok", () => 1);""").ReadAsync();
+        var model = await program
+            .AddProgram("", """app.MapGet("/", () => Scale.Weigh()); app.MapGet("/ok", () => 1);""")
+            .ReadAsync();
 
         var gap = Assert.Single(model.Gaps, candidate => candidate.Reason.Contains("'Mill.Scale'", StringComparison.Ordinal));
         Assert.Contains(reason, gap.Reason, StringComparison.Ordinal);
         Assert.Equal(("unknown", "local"), (model.Describe("GET /"), model.Describe("GET /ok")));
     }
 
-    private static async Task AssertHandlersAsync(PackagedProgram program, string setup, params (string Handler, string Result)[] expected)
+    private static async Task AssertHandlersAsync(
+        PackagedProgram program,
+        string setup,
+        params (string Handler, string Result)[] expected
+    )
     {
         var routes = expected.Select((route, index) => $"app.MapGet(\"/{index}\", {route.Handler});\n");
         program.AddPackage("Mill.Contracts", Contracts).AddPackage("Mill.Sdk", Sdk).AddProgram(setup, string.Concat(routes));

@@ -11,13 +11,37 @@ internal sealed class PackageClientAddresses(PackageSet packages)
 {
     private static readonly HashSet<string> AddressWords = new(StringComparer.OrdinalIgnoreCase)
     {
-        "url", "uri", "endpoint", "host", "hostname", "address", "server", "domain", "authority", "connection", "base",
+        "url",
+        "uri",
+        "endpoint",
+        "host",
+        "hostname",
+        "address",
+        "server",
+        "domain",
+        "authority",
+        "connection",
+        "base",
     };
 
     /// <summary>The words that can stand beside those. Any other word, as in <c>CallbackUrl</c>, indicates data.</summary>
     private static readonly HashSet<string> NeutralWords = new(StringComparer.OrdinalIgnoreCase)
     {
-        "api", "service", "default", "instance", "root", "name", "with", "port", "string", "path", "rest", "http", "grpc", "or", "ip",
+        "api",
+        "service",
+        "default",
+        "instance",
+        "root",
+        "name",
+        "with",
+        "port",
+        "string",
+        "path",
+        "rest",
+        "http",
+        "grpc",
+        "or",
+        "ip",
     };
 
     private readonly List<EvaluatedCall> _setupCalls = [];
@@ -47,7 +71,12 @@ internal sealed class PackageClientAddresses(PackageSet packages)
         if (setup.Count == 0)
         {
             // The object has an unknown origin, so any client of the package may be meant.
-            setup = [.. _remoteCalls[package].SelectMany(FindSetupCalls).Union(_setupCalls.Where(other => ConfiguresPackage(other, package)))];
+            setup =
+            [
+                .. _remoteCalls[package]
+                    .SelectMany(FindSetupCalls)
+                    .Union(_setupCalls.Where(other => ConfiguresPackage(other, package))),
+            ];
         }
 
         var location = (setup.FirstOrDefault() ?? call.GetChain().Last()).NameSyntax.GetLocation();
@@ -55,7 +84,10 @@ internal sealed class PackageClientAddresses(PackageSet packages)
         return values switch
         {
             [] when defaultAddress is not null => AddressValues.ToFact(new Constant(defaultAddress), location),
-            [var value and not Setting { IsSection: true }] when AddressValues.Find(value) is [var only] => AddressValues.ToFact(only.Value, location),
+            [var value and not Setting { IsSection: true }] when AddressValues.Find(value) is [var only] => AddressValues.ToFact(
+                only.Value,
+                location
+            ),
             _ => AddressFact.CreateUnknown("the code does not show the address of this client", location),
         };
     }
@@ -78,19 +110,34 @@ internal sealed class PackageClientAddresses(PackageSet packages)
         var words = NameTokenizer.SplitIntoWords(call.Kind == CallKind.Set ? call.Name : argument.Name ?? "");
         var assembly = call.DeclaringType?.AssemblyName ?? "";
         return words.Any(AddressWords.Contains)
-            && words.All(word => AddressWords.Contains(word) || NeutralWords.Contains(word) || assembly.Contains(word, StringComparison.OrdinalIgnoreCase));
+            && words.All(word =>
+                AddressWords.Contains(word)
+                || NeutralWords.Contains(word)
+                || assembly.Contains(word, StringComparison.OrdinalIgnoreCase)
+            );
     }
 
     /// <summary>Returns true for a type that holds settings or is a client, as opposed to the data of a request.</summary>
     private static bool IsClientOrSettings(ClosedType? type) =>
         type is not null
         && NameTokenizer.SplitIntoWords(type.Name).LastOrDefault()?.ToLowerInvariant()
-            is "client" or "api" or "service" or "connection" or "builder" or "factory" or "options" or "settings" or "config" or "configuration";
+            is "client"
+                or "api"
+                or "service"
+                or "connection"
+                or "builder"
+                or "factory"
+                or "options"
+                or "settings"
+                or "config"
+                or "configuration";
 
     /// <summary>Returns true for a call that creates or configures a client. The arguments of any other call are data.</summary>
     private static bool ConfiguresClient(EvaluatedCall call) =>
         call.Kind == CallKind.Method
-            ? IsConnectCall(call) || IsClientOrSettings(call.ResultType?.Arguments.FirstOrDefault() ?? call.ResultType) || CodePhase.IsSetupType(call.ReceiverType?.Name ?? "")
+            ? IsConnectCall(call)
+                || IsClientOrSettings(call.ResultType?.Arguments.FirstOrDefault() ?? call.ResultType)
+                || CodePhase.IsSetupType(call.ReceiverType?.Name ?? "")
             : IsClientOrSettings(call.DeclaringType);
 
     private static bool IsConnectCall(EvaluatedCall call) => call.Name.StartsWith("Connect", StringComparison.Ordinal);
@@ -102,9 +149,11 @@ internal sealed class PackageClientAddresses(PackageSet packages)
 
     /// <summary>Returns the calls that give an address to the object of a call, or to the objects from which it is created.</summary>
     private IEnumerable<EvaluatedCall> FindSetupCalls(EvaluatedCall call) =>
-        GraphSearch.Traverse(ConfiguresClient(call) ? [call] : FindWrites(call.Receiver), link =>
-            link.ArgumentValues.Append(link.Receiver).SelectMany(FindWrites)
-        ).Where(_setupCalls.Contains);
+        GraphSearch
+            .Traverse(ConfiguresClient(call) ? [call] : FindWrites(call.Receiver), link =>
+                link.ArgumentValues.Append(link.Receiver).SelectMany(FindWrites)
+            )
+            .Where(_setupCalls.Contains);
 
     private IEnumerable<EvaluatedCall> FindWrites(Value? value) =>
         value is Instance { Origin: { } origin } instance

@@ -1,3 +1,4 @@
+using Spof.Libraries;
 using Spof.Text;
 using SpofAnalyzers.Flow;
 
@@ -112,21 +113,23 @@ internal sealed class UnmodeledPackageIntrinsics(CallGraph graph) : IIntrinsic
         // The call that has returned a sequence stands for its pages.
         return (isAwaitable || hasAsyncVersion)
             && type.FindLibraryType("IAsyncEnumerable") is null
-            && !HasModel(type)
+            && !FindModels(type, graph.Dependencies.Models).Any()
             && UsesNetwork(assembly);
     }
 
     /// <summary>
-    /// The core assembly of a cloud SDK has no model, although its clients do. It requests credentials, for example.
+    /// Returns the models of a type's package. The core assembly of a cloud SDK has none, although its clients do. It requests
+    /// credentials, for example.
     /// </summary>
-    public bool HasModel(ClosedType type)
+    public static IEnumerable<Library> FindModels(ClosedType type, LibraryModels models)
     {
         var assembly = type.Symbol.ContainingAssembly;
-        var libraries = graph.Dependencies.Models.Libraries;
-        return libraries.Any(library => library.MatchesPackage(assembly.Name) && DescribesNamespace(library.Namespaces, type))
-            && !libraries
-                .SelectMany(library => library.Sdk?.PipelineTypes ?? [])
-                .Any(name => assembly.GetTypeByMetadataName(name) is not null);
+        var isCoreOfSdk = models
+            .Libraries.SelectMany(library => library.Sdk?.PipelineTypes ?? [])
+            .Any(name => assembly.GetTypeByMetadataName(name) is not null);
+        return models.Libraries.Where(library =>
+            !isCoreOfSdk && library.MatchesPackage(assembly.Name) && DescribesNamespace(library.Namespaces, type)
+        );
     }
 
     private bool UsesNetwork(IAssemblySymbol assembly)

@@ -13,7 +13,11 @@ internal static class DefaultAddresses
     /// <param name="client">The class that has the called method.</param>
     /// <param name="fieldTypes">The types that its fields lead to.</param>
     /// <param name="remoteMethods">The methods on the paths to the network.</param>
-    public static string? Find(TypeDefinition client, IEnumerable<TypeReference> fieldTypes, IEnumerable<PackageMethod> remoteMethods)
+    public static string? Find(
+        TypeDefinition client,
+        IEnumerable<TypeReference> fieldTypes,
+        IEnumerable<PackageMethod> remoteMethods
+    )
     {
         var types = fieldTypes.OfType<TypeDefinition>().Append(client).Where(type => type.Module == client.Module);
         var initializers = GraphSearch.Traverse(types.SelectMany(GetConstructors), GetRelatedInitializers, maxDepth: 2);
@@ -23,11 +27,17 @@ internal static class DefaultAddresses
             .Concat(initializers.SelectMany(method => method.GetInstructions()))
             .Select(instruction => ParseBaseUrl(instruction.Operand as string))
             .OfType<Uri>();
-        return urls.DistinctBy(url => url.Host).ToList() is [var only] && IsPublic(only.Host) ? $"{only.Scheme}://{only.Authority}" : null;
+        return urls.DistinctBy(url => url.Host).ToList() is [var only] && IsPublic(only.Host)
+            ? $"{only.Scheme}://{only.Authority}"
+            : null;
     }
 
     /// <summary>Any other host is a placeholder, or a default for development.</summary>
-    private static bool IsPublic(string host) => HostClassifier.Classify(host, HostClassifierOptions.Empty).Class is HostClass.Saas or HostClass.CloudManaged or HostClass.PublicName;
+    private static bool IsPublic(string host) =>
+        HostClassifier.Classify(host, HostClassifierOptions.Empty).Class
+            is HostClass.Saas
+                or HostClass.CloudManaged
+                or HostClass.PublicName;
 
     private static IEnumerable<MethodDefinition> GetConstructors(TypeDefinition? type) =>
         type?.Methods.Where(method => method.IsConstructor) ?? [];

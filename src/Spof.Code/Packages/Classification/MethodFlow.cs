@@ -1,5 +1,6 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using SpofAnalyzers.Flow;
 using OpCodeName = Mono.Cecil.Cil.Code;
 
 namespace Spof.Code.Packages;
@@ -39,17 +40,20 @@ internal sealed class MethodFlow
         {
             switch (next.Operand)
             {
-                case FieldReference field when next.OpCode.Code is OpCodeName.Stfld or OpCodeName.Stsfld && field.Name is not ['<', ..]:
+                case FieldReference field
+                    when next.OpCode.Code is OpCodeName.Stfld or OpCodeName.Stsfld && field.Name is not ['<', ..]:
                     return true;
-                case MethodReference consumer when consumer.Parameters.Any(parameter => parameter.ParameterType.Name == delegateType):
-                    return consumer.Name is ".ctor" or ['s', 'e', 't', '_', ..] or ['a', 'd', 'd', '_', ..] || DiscardsTask(next);
+                case MethodReference consumer
+                    when consumer.Parameters.Any(parameter => parameter.ParameterType.Name == delegateType):
+                    return StoresDelegate(consumer) || DiscardsTask(next);
             }
         }
 
         return true;
     }
 
-    public static bool CreatesDelegate(Instruction instruction) => instruction.OpCode.Code is OpCodeName.Ldftn or OpCodeName.Ldvirtftn;
+    public static bool CreatesDelegate(Instruction instruction) =>
+        instruction.OpCode.Code is OpCodeName.Ldftn or OpCodeName.Ldvirtftn;
 
     /// <summary>Returns true if the method can return without an exception and without running any of the instructions.</summary>
     public bool CanAvoid(IReadOnlySet<Instruction> instructions) =>
@@ -67,12 +71,19 @@ internal sealed class MethodFlow
             && !GraphSearch.Traverse([handler.HandlerStart], GetSuccessors).Any(ReportsFailure)
         );
 
+    private static bool StoresDelegate(MethodReference method) =>
+        method.Name.Split('_')[0] is ".ctor" or "set" or "add"
+        || (LibraryCalls.IsSetupMethodName(method.Name) && !method.IsAsynchronous());
+
     private static bool DiscardsTask(Instruction call) =>
         ((MethodReference)call.Operand).IsAsynchronous() && call.Next?.OpCode.Code == OpCodeName.Pop;
 
     private static bool ReportsFailure(Instruction instruction) =>
         instruction.OpCode.FlowControl == FlowControl.Throw
-        || instruction.Operand is MethodReference { Name: "SetException" or "TrySetException" or ['T', 'h', 'r', 'o', 'w', ..] };
+        || (
+            instruction.Operand is MethodReference { Name: var name }
+            && (name.EndsWith("SetException", StringComparison.Ordinal) || name.StartsWith("Throw", StringComparison.Ordinal))
+        );
 
     /// <summary>Returns true for a branch that compares the first local, in which an async method has its state, with a constant.</summary>
     private static bool TestsState(Instruction branch)
@@ -88,7 +99,9 @@ internal sealed class MethodFlow
 
     /// <summary>Returns the branch that an async method takes when it is not resumed. Its state is then -1.</summary>
     private static Instruction GetSuccessorAtStart(Instruction branch) =>
-        branch.OpCode.Name.Split('.') is ["brtrue" or "bne" or "blt", ..] or ["bgt", "un", ..] ? (Instruction)branch.Operand : branch.Next;
+        branch.OpCode.Name.Split('.') is ["brtrue" or "bne" or "blt", ..] or ["bgt", "un", ..]
+            ? (Instruction)branch.Operand
+            : branch.Next;
 
     /// <summary>An async method is followed as if every awaited task had already completed.</summary>
     private Instruction[] GetSuccessors(Instruction instruction) =>

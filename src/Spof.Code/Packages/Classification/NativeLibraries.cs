@@ -11,8 +11,22 @@ internal sealed class NativeLibraries(PackageSet packages)
     /// <summary>The libraries of operating systems that managed code uses for memory, files, graphics and cryptography.</summary>
     private static readonly HashSet<string> SystemLibraries = new(StringComparer.OrdinalIgnoreCase)
     {
-        "advapi32", "bcrypt", "crypt32", "gdi32", "gdiplus", "kernel32", "libc", "libdl", "libSystem", "msvcrt", "ncrypt", "ntdll",
-        "ole32", "oleaut32", "shell32", "user32",
+        "advapi32",
+        "bcrypt",
+        "crypt32",
+        "gdi32",
+        "gdiplus",
+        "kernel32",
+        "libc",
+        "libdl",
+        "libSystem",
+        "msvcrt",
+        "ncrypt",
+        "ntdll",
+        "ole32",
+        "oleaut32",
+        "shell32",
+        "user32",
     };
 
     private static readonly string[] NetworkImports = ["getaddrinfo", "gethostbyname", "libcurl", "WS2_32", "ws2_32", "WINHTTP"];
@@ -26,7 +40,8 @@ internal sealed class NativeLibraries(PackageSet packages)
             !SystemLibraries.Contains(name) && (FindFiles(name).FirstOrDefault() is not { } path || ImportsNetworkFunction(path))
         );
 
-    private static string GetName(string path) => Path.GetFileName(path).Split([".dll", ".so", ".dylib"], StringSplitOptions.None)[0];
+    private static string GetName(string path) =>
+        Path.GetFileName(path).Split([".dll", ".so", ".dylib"], StringSplitOptions.None)[0];
 
     private static bool ImportsNetworkFunction(string path)
     {

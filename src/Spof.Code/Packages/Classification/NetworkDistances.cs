@@ -61,7 +61,8 @@ internal sealed class NetworkDistances
         return distance != Unreachable && MethodFlow.IsDeferred(call.Instruction) ? MaxDistance : distance;
     }
 
-    private static int Add(int distance, int branches) => distance == Unreachable ? distance : Math.Min(distance + branches, MaxDistance);
+    private static int Add(int distance, int branches) =>
+        distance == Unreachable ? distance : Math.Min(distance + branches, MaxDistance);
 
     private int Compute(PackageMethod method)
     {

@@ -8,11 +8,12 @@ namespace Spof.Code.Packages;
 internal sealed class PackageCallClassifier
 {
     private const int MaxMethods = 30_000;
+    private const string NoImplementationReason = "has no implementation that can be read";
 
     /// <summary>The largest <see cref="NetworkDistances"/> of a remote call. It allows for a retry loop and a cache.</summary>
     private const int MaxRemoteDistance = 2;
 
-    /// <summary>The same limit for an object that holds a connection. It also allows for a pipeline of handlers.</summary>
+    /// <summary>The same limit for a method of an object that holds a connection. It also allows for a pipeline of handlers.</summary>
     private const int MaxRemoteDistanceOfClient = 7;
 
     private static readonly string[] NetworkExceptions =
@@ -47,7 +48,10 @@ internal sealed class PackageCallClassifier
     public CallClassification ClassifyRegisteredMethods(IMethodSymbol setup, string registration, params string[] names) =>
         ReadOrUnknown(() =>
         {
-            if (!_hierarchy.MayLeadToNetwork(setup.ContainingAssembly.Name) || FindDefinition(setup, setup.ContainingType) is not { } start)
+            if (
+                !_hierarchy.MayLeadToNetwork(setup.ContainingAssembly.Name)
+                || FindDefinition(setup, setup.ContainingType) is not { } start
+            )
             {
                 return CallClassification.Local;
             }
@@ -63,6 +67,17 @@ internal sealed class PackageCallClassifier
             return Classify([.. methods], clientTypes: []);
         });
 
+    /// <summary>Classifies the code with which the configuration providers of an assembly load their settings.</summary>
+    public CallClassification ClassifyConfigurationProviders(string assembly) =>
+        ReadOrUnknown(() =>
+        {
+            var providers = _packages.Find(assembly)!.TypesByBaseType["Microsoft.Extensions.Configuration.ConfigurationProvider"];
+            return Classify(
+                [.. providers.SelectMany(type => type.Methods).Where(method => method.Name == "Load")],
+                clientTypes: []
+            );
+        });
+
     private static CallClassification ReadOrUnknown(Func<CallClassification> classify)
     {
         try
@@ -75,7 +90,11 @@ internal sealed class PackageCallClassifier
         }
     }
 
-    private string? FindUnknownReason(List<MethodDefinition> targets, List<PackageCall> calls, IEnumerable<TypeReference> clientTypes)
+    private string? FindUnknownReason(
+        List<MethodDefinition> targets,
+        List<PackageCall> calls,
+        IEnumerable<TypeReference> clientTypes
+    )
     {
         if (calls.Exists(call => call.IsRemote))
         {
@@ -92,9 +111,13 @@ internal sealed class PackageCallClassifier
             return "may use a database";
         }
 
-        var mayAwaitServer = calls.Exists(call => call.IsIndirect)
-            && targets.Exists(target => target.IsAsynchronous() && _hierarchy.MayUseNetwork(target.DeclaringType.GetAssemblyName()));
-        var mayUseOpenConnection = calls.Exists(call => call.IsIndirect || call.UsesStream) && clientTypes.Any(NetworkApis.IsSocket);
+        var mayAwaitServer =
+            calls.Exists(call => call.IsIndirect)
+            && targets.Exists(target =>
+                target.IsAsynchronous() && _hierarchy.MayUseNetwork(target.DeclaringType.GetAssemblyName())
+            );
+        var mayUseOpenConnection =
+            calls.Exists(call => call.IsIndirect || call.UsesStream) && clientTypes.Any(NetworkApis.IsSocket);
         return mayAwaitServer || mayUseOpenConnection ? "may use the network indirectly" : null;
     }
 
@@ -112,7 +135,9 @@ internal sealed class PackageCallClassifier
 
     private CallClassification ClassifyCall(IMethodSymbol method, ITypeSymbol? receiver, bool isExact)
     {
-        var owner = _packages.Find(method.ContainingAssembly.Name) is null ? receiver! : method.ContainingType;
+        method = method.AssociatedExtensionImplementation ?? method;
+        var isInherited = _packages.Find(method.ContainingAssembly.Name) is null;
+        var owner = isInherited ? receiver! : method.ContainingType;
         var assembly = _packages.Find(owner.ContainingAssembly.Name)!;
         if (!_hierarchy.MayLeadToNetwork(assembly.Name))
         {
@@ -126,19 +151,27 @@ internal sealed class PackageCallClassifier
 
         if (FindDefinition(method, owner) is not { } definition)
         {
-            return CallClassification.Local;
+            return isInherited ? CallClassification.Local : new() { UnknownReason = NoImplementationReason };
         }
 
         if (NetworkApis.IsProxyMethod(definition))
         {
-            return new() { RemotePackage = assembly, HasOwnConnection = true, Exceptions = NetworkExceptions };
+            return new()
+            {
+                RemotePackage = assembly,
+                HasOwnConnection = true,
+                Exceptions = NetworkExceptions,
+            };
         }
 
         var type = (receiver is null ? null : _packages.Resolve(receiver)) ?? definition.DeclaringType;
-        var targets = isExact && definition.IsVirtual ? [_hierarchy.FindOverride(definition, type)] : _hierarchy.FindImplementations(definition, type);
+        var targets =
+            isExact && definition.IsVirtual
+                ? [_hierarchy.FindOverride(definition, type)]
+                : _hierarchy.FindImplementations(definition, type);
         if (targets.Count == 0)
         {
-            return new() { UnknownReason = "has no implementation that can be read" };
+            return new() { UnknownReason = NoImplementationReason };
         }
 
         return Classify(targets, _hierarchy.GetReachableTypes(type));
@@ -151,13 +184,16 @@ internal sealed class PackageCallClassifier
         var overloads = _packages
             .GetSelfAndBaseClasses(_packages.Resolve(owner))
             .SelectMany(type => type.Methods)
-            .Where(candidate => candidate.Name == method.MetadataName);
+            .Where(candidate => candidate.Name == method.MetadataName || candidate.Name + "Async" == method.Name);
 
-        // A method of .NET, such as DbConnection.OpenAsync(), can forward to the overload that a package overrides.
+        // A method of .NET, such as DbConnection.OpenAsync(), can forward to an overload or a synchronous version in the package.
         return overloads.MaxBy(candidate =>
             (
+                candidate.Name == method.MetadataName,
                 candidate.Parameters.Count == method.Parameters.Length && candidate.GenericParameters.Count == method.Arity,
-                candidate.Parameters.Zip(method.Parameters).Count(pair => pair.First.ParameterType.Name == pair.Second.Type.MetadataName),
+                candidate
+                    .Parameters.Zip(method.Parameters)
+                    .Count(pair => pair.First.ParameterType.Name == pair.Second.Type.MetadataName),
                 candidate.Parameters.Zip(method.Parameters).Count(pair => pair.First.Name == pair.Second.Name)
             )
         );
@@ -174,11 +210,17 @@ internal sealed class PackageCallClassifier
             StoreClients = [.. calls.Select(call => call.StoreClient?.GetElementType().FullName).OfType<string>().Distinct()],
             HasOwnConnection = calls.Exists(call => call is { IsRemote: true, StoreClient: null }),
         };
-        var isNear = distance <= MaxRemoteDistance
-            || (distance <= MaxRemoteDistanceOfClient && clientTypes.Any(type => NetworkApis.IsNetworkType(type.FullName)));
+        var isNear =
+            distance <= MaxRemoteDistance
+            || (
+                distance <= MaxRemoteDistanceOfClient
+                && !targets[0].IsSpecialName
+                && clientTypes.Any(type => NetworkApis.IsNetworkType(type.FullName))
+            );
         if (!isNear || targets.Exists(target => distances.Get(target) == NetworkDistances.Unreachable))
         {
-            var reason = methods.Count == MaxMethods ? "runs too much code to analyze" : FindUnknownReason(targets, calls, clientTypes);
+            var reason =
+                methods.Count == MaxMethods ? "runs too much code to analyze" : FindUnknownReason(targets, calls, clientTypes);
             return result with { UnknownReason = reason };
         }
 
@@ -197,7 +239,9 @@ internal sealed class PackageCallClassifier
     /// <summary>Examines a method and the overloads that it forwards to. Deeper code often returns a failure that is thrown later.</summary>
     private bool SwallowsFailure(PackageMethod entry, NetworkDistances distances)
     {
-        return GraphSearch.Traverse([entry], GetOverloads).Any(method => GetRemoteCalls(method).All(call => method.Flow.SwallowsFailure(call.Instruction)));
+        return GraphSearch
+            .Traverse([entry], GetOverloads)
+            .Any(method => GetRemoteCalls(method).All(call => method.Flow.SwallowsFailure(call.Instruction)));
 
         IEnumerable<PackageCall> GetRemoteCalls(PackageMethod method) =>
             method.Calls.Where(call => distances.Get(call) <= distances.Get(method.Definition));

@@ -75,7 +75,9 @@ internal sealed class PackageCallGraph(PackageHierarchy hierarchy)
         }
 
         var assembly = callee.DeclaringType.GetAssemblyName();
-        var receiver = callee is { HasThis: false, HasParameters: true } ? callee.Parameters[0].ParameterType : callee.DeclaringType;
+        var receiver = callee is { HasThis: false, HasParameters: true }
+            ? callee.Parameters[0].ParameterType
+            : callee.DeclaringType;
         if (hierarchy.IsLocal(assembly))
         {
             return ReadFrameworkCall(call, callee, receiver);
@@ -94,7 +96,10 @@ internal sealed class PackageCallGraph(PackageHierarchy hierarchy)
 
         return _definitions.GetOrAdd(callee, hierarchy.Packages.Resolve) is { } target
             ? ReadPackageCall(call, target)
-            : call with { UnreadableCode = $"code of '{assembly}' that cannot be read" };
+            : call with
+            {
+                UnreadableCode = $"code of '{assembly}' that cannot be read",
+            };
     }
 
     private PackageCall? ReadFrameworkCall(PackageCall call, MethodReference callee, TypeReference receiver)
@@ -130,7 +135,8 @@ internal sealed class PackageCallGraph(PackageHierarchy hierarchy)
             return hierarchy.NativeLibraries.MayConnect(library) ? call with { UnreadableCode = "native code" } : null;
         }
 
-        var isVirtual = call.Instruction.OpCode == OpCodes.Callvirt || call.Instruction.OpCode == OpCodes.Ldvirtftn || target.IsAbstract;
+        var isVirtual =
+            call.Instruction.OpCode == OpCodes.Callvirt || call.Instruction.OpCode == OpCodes.Ldvirtftn || target.IsAbstract;
         List<MethodDefinition> targets = isVirtual
             ? _implementations.GetOrAdd(target, _ => hierarchy.FindImplementations(target, target.DeclaringType))
             : [target];
@@ -138,10 +144,19 @@ internal sealed class PackageCallGraph(PackageHierarchy hierarchy)
         // Code creates a sequence in order to enumerate it, which can request its pages.
         if (call.Instruction.OpCode == OpCodes.Newobj)
         {
-            targets.AddRange(hierarchy.Packages.GetSelfAndBaseClasses(target.DeclaringType).SelectMany(type => type.Methods).Where(IsEnumeration));
+            targets.AddRange(
+                hierarchy
+                    .Packages.GetSelfAndBaseClasses(target.DeclaringType)
+                    .SelectMany(type => type.Methods)
+                    .Where(IsEnumeration)
+            );
         }
 
-        return call with { Targets = targets, IsIndirect = targets.Count == 0 || target is { IsRuntime: true, IsConstructor: false } };
+        return call with
+        {
+            Targets = targets,
+            IsIndirect = targets.Count == 0 || target is { IsRuntime: true, IsConstructor: false },
+        };
     }
 
     private static bool IsEnumeration(MethodDefinition method) =>

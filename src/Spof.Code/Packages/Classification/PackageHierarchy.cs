@@ -33,7 +33,8 @@ internal sealed class PackageHierarchy(PackageSet packages, LibraryModels models
 
     /// <summary>Returns true for a call through a cache abstraction that a model lists, such as that of .NET.</summary>
     public bool IsCacheCall(TypeReference receiver, string method) =>
-        IsCacheType(receiver.Namespace) && models.Libraries.Any(library => library.RemoteCalls?.Contains(receiver.Name, method) == true);
+        IsCacheType(receiver.Namespace)
+        && models.Libraries.Any(library => library.RemoteCalls?.Contains(receiver.Name, method) == true);
 
     /// <summary>Returns false if neither an assembly nor any that it references can contact a server.</summary>
     public bool MayUseNetwork(string assembly) =>
@@ -62,7 +63,8 @@ internal sealed class PackageHierarchy(PackageSet packages, LibraryModels models
         packages
             .GetSelfAndBaseClasses(type)
             .Select(owner => owner.Methods.FirstOrDefault(candidate => Overrides(candidate, method)))
-            .FirstOrDefault(candidate => candidate is not null) ?? method;
+            .FirstOrDefault(candidate => candidate is not null)
+        ?? method;
 
     /// <summary>Returns a type, and the types of the objects that its fields can lead to.</summary>
     public IEnumerable<TypeReference> GetReachableTypes(TypeDefinition type) =>
@@ -76,9 +78,11 @@ internal sealed class PackageHierarchy(PackageSet packages, LibraryModels models
     public TypeDefinition[] GetSubtypes(TypeDefinition type) =>
         _subtypes.GetOrAdd(type, _ => [.. GraphSearch.Traverse([type], GetDirectSubtypes)]);
 
-    public static bool IsCacheType(string name) => name.StartsWith("Microsoft.Extensions.Caching.Distributed", StringComparison.Ordinal);
+    public static bool IsCacheType(string name) =>
+        name.StartsWith("Microsoft.Extensions.Caching.Distributed", StringComparison.Ordinal);
 
-    private static bool IsStore(Library library) => library is { Server.Kind: not ServerKind.Service } or { ContextCalls.Length: > 0 };
+    private static bool IsStore(Library library) =>
+        library is { Server.Kind: not ServerKind.Service } or { ContextCalls.Length: > 0 };
 
     private static bool Overrides(MethodDefinition candidate, MethodDefinition method) =>
         candidate.IsVirtual
@@ -95,12 +99,16 @@ internal sealed class PackageHierarchy(PackageSet packages, LibraryModels models
 
     private bool MayUseNetworkDirectly(string assembly) =>
         packages.Find(assembly)?.Header is not { UnreadableReason: null } header
-        || header.ReferencedTypes.Any(type => NetworkApis.IsNetworkType(type) || NetworkApis.IsDatabaseType(type) || IsCacheType(type))
+        || header.ReferencedTypes.Any(type =>
+            NetworkApis.IsNetworkType(type) || NetworkApis.IsDatabaseType(type) || IsCacheType(type)
+        )
         || header.NativeLibraries.Any(NativeLibraries.MayConnect);
 
     /// <summary>Returns the assemblies that reference an assembly, except local ones.</summary>
     private PackageAssembly[] GetDependents(string assembly) =>
-        _dependents.GetOrAdd(assembly, name => [.. packages.Assemblies.Where(other => !IsLocal(other.Name) && other.Header.ReferencedAssemblies.Contains(name))]);
+        _dependents.GetOrAdd(assembly, name =>
+            [.. packages.Assemblies.Where(other => !IsLocal(other.Name) && other.Header.ReferencedAssemblies.Contains(name))]
+        );
 
     private IEnumerable<TypeDefinition> GetDirectSubtypes(TypeDefinition type)
     {
@@ -110,7 +118,9 @@ internal sealed class PackageHierarchy(PackageSet packages, LibraryModels models
         }
 
         return GetDependents(owner.Name)
-            .Where(other => other.Header.UnreadableReason is null && other.Header.ReferencedTypes.Contains(type.GetOutermostType().FullName))
+            .Where(other =>
+                other.Header.UnreadableReason is null && other.Header.ReferencedTypes.Contains(type.GetOutermostType().FullName)
+            )
             .Prepend(owner)
             .SelectMany(assembly => assembly.TypesByBaseType[type.FullName]);
     }
@@ -126,5 +136,6 @@ internal sealed class PackageHierarchy(PackageSet packages, LibraryModels models
                 .Distinct(),
         ];
 
-    private TypeReference ResolveUnlessLocal(TypeReference type) => IsLocal(type.GetAssemblyName()) ? type : packages.Resolve(type) ?? type;
+    private TypeReference ResolveUnlessLocal(TypeReference type) =>
+        IsLocal(type.GetAssemblyName()) ? type : packages.Resolve(type) ?? type;
 }

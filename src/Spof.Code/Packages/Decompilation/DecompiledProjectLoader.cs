@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis.Text;
+using Mono.Cecil;
 using Spof.Code.Caching;
 using Spof.Code.Projects;
 using Spof.Code.References;
@@ -12,8 +13,12 @@ namespace Spof.Code.Packages;
 /// <param name="models">The library models.</param>
 /// <param name="parser">Parses the decompiled source.</param>
 /// <param name="cache">Stores the decompiled source.</param>
-internal sealed class DecompiledProjectLoader(List<PackageUsage> usages, LibraryModels models, ProjectSourceParser parser, AnalysisCache cache)
-    : IDisposable
+internal sealed class DecompiledProjectLoader(
+    List<PackageUsage> usages,
+    LibraryModels models,
+    ProjectSourceParser parser,
+    AnalysisCache cache
+) : IDisposable
 {
     private readonly List<(PackageUsage Usage, TypeClosure Closure, ProjectAnalysisState Project)> _loaded = [];
     private PackageDecompiler? _decompiler;
@@ -29,10 +34,17 @@ internal sealed class DecompiledProjectLoader(List<PackageUsage> usages, Library
 
         try
         {
-            var mentions = new SourceMentions([.. usage.Projects.SelectMany(project => project.Sources.AllTrees)], cancellationToken);
+            var mentions = new SourceMentions(
+                [.. usage.Projects.SelectMany(project => project.Sources.AllTrees)],
+                cancellationToken
+            );
             if (SelectTypes(usage, mentions) is { } closure)
             {
-                _loaded.Add((usage, closure, CreateProject(usage, closure, mentions, cancellationToken)));
+                var project = CreateProject(usage, closure, mentions, cancellationToken);
+
+                // After a cancellation, the caller has continued on another thread.
+                cancellationToken.ThrowIfCancellationRequested();
+                _loaded.Add((usage, closure, project));
             }
 
             return null;
@@ -72,7 +84,9 @@ internal sealed class DecompiledProjectLoader(List<PackageUsage> usages, Library
 
     private static void ReplaceReference(ProjectAnalysisState project, ProjectAnalysisState package)
     {
-        var references = project.References.References.RemoveAll(reference => GetAssemblyName(reference) == package.File.AssemblyName);
+        var references = project.References.References.RemoveAll(reference =>
+            GetAssemblyName(reference) == package.File.AssemblyName
+        );
         project.References = project.References with { References = references };
         project.File = project.File with { ProjectReferences = project.File.ProjectReferences.Add(package.File.Path) };
     }
@@ -89,10 +103,16 @@ internal sealed class DecompiledProjectLoader(List<PackageUsage> usages, Library
             References = [.. host.References, .. hidden],
             ReferencedPackageIds = [.. host.ReferencedPackageIds.Union(usage.Assembly.Header.ReferencedAssemblies)],
             RequestedMajorVersions = host.RequestedMajorVersions,
+            VersionsById = host.VersionsById,
         };
     }
 
-    private static DecompiledFile MapToUserCode(PackageUsage usage, Mono.Cecil.TypeDefinition type, SourcePosition use, SourceMentions mentions)
+    private static DecompiledFile MapToUserCode(
+        PackageUsage usage,
+        TypeDefinition type,
+        SourcePosition use,
+        SourceMentions mentions
+    )
     {
         var calls = mentions.FindStaticMethods(type).Select(call => (call.Method.Name, call.Position)).Distinct();
         return new(usage.Assembly.File.PackageId, use, calls.ToDictionary());
@@ -114,15 +134,29 @@ internal sealed class DecompiledProjectLoader(List<PackageUsage> usages, Library
         return new GlueSelector(usage.Assembly, mentions, models).Select(usesByGlue, usesByMetadata);
     }
 
-    private ProjectAnalysisState CreateProject(PackageUsage usage, TypeClosure closure, SourceMentions mentions, CancellationToken cancellationToken)
+    private ProjectAnalysisState CreateProject(
+        PackageUsage usage,
+        TypeClosure closure,
+        SourceMentions mentions,
+        CancellationToken cancellationToken
+    )
     {
         var file = CreateProjectFile(usage);
         var mappings = closure.Types.Select(type => MapToUserCode(usage, type.Key, type.Value, mentions)).ToList();
         var sources = Decompile(usage, closure, cancellationToken)
             .Zip(closure.Types.Keys, mappings)
-            .Select(type => new GeneratedSource($"{file.LogicalName}/{type.Second.FullName}", SourceText.From(type.First + type.Third.FormatComment())));
+            .Select(type => new GeneratedSource(
+                $"{file.LogicalName}/{type.Second.FullName}",
+                SourceText.From(type.First + type.Third.FormatComment())
+            ));
         var version = SourceText.From($"[assembly: System.Reflection.AssemblyVersion(\"{usage.Assembly.Header.Version}\")]");
-        var parsed = parser.Parse(file with { GeneratedSources = [.. sources, new("AssemblyInfo.g.cs", version)] }, cancellationToken);
+        var parsed = parser.Parse(
+            file with
+            {
+                GeneratedSources = [.. sources, new("AssemblyInfo.g.cs", version)],
+            },
+            cancellationToken
+        );
         foreach (var (mapping, tree) in mappings.Zip(parsed.AllTrees))
         {
             mapping.AttachTo(tree);
@@ -165,10 +199,11 @@ internal sealed class DecompiledProjectLoader(List<PackageUsage> usages, Library
         var path = usage.Assembly.File.Path;
         var rows = closure.Types.Keys.Select(type => (int)type.MetadataToken.RID).ToList();
         var references = CreateReferences(usage).References;
-        var usedReferences = references.Where(reference => usage.Assembly.Header.ReferencedAssemblies.Contains(GetAssemblyName(reference)));
-        return cache.GetOrDecompile(
- path, usedReferences.Select(Fingerprints.GetReferenceId).Append(string.Join(' ', rows)),
-            () => (_decompiler ??= new()).Decompile(path, rows, references.Select(reference => reference.Display!), cancellationToken)
+        var usedReferences = references.Where(reference =>
+            usage.Assembly.Header.ReferencedAssemblies.Contains(GetAssemblyName(reference))
+        );
+        return cache.GetOrDecompile(path, usedReferences.Select(Fingerprints.GetReferenceId).Append(string.Join(' ', rows)), () =>
+            (_decompiler ??= new()).Decompile(path, rows, references.Select(reference => reference.Display!), cancellationToken)
         );
     }
 }

@@ -17,12 +17,20 @@ internal static class DecompiledSourceCache
     /// <param name="path">The full path of the assembly.</param>
     /// <param name="inputs">Everything else that the source depends on.</param>
     /// <param name="decompile">Creates the source files.</param>
-    public static string[] GetOrDecompile(this AnalysisCache cache, string path, IEnumerable<string> inputs, Func<string[]> decompile)
+    public static string[] GetOrDecompile(
+        this AnalysisCache cache,
+        string path,
+        IEnumerable<string> inputs,
+        Func<string[]> decompile
+    )
     {
         using var assembly = RegularFile.OpenRead(path);
         using var cipher = Aes.Create();
         cipher.Key = SHA256.HashData(assembly);
-        var files = cache.GetOrAnalyze(() => [Convert.ToHexString(cipher.Key), .. inputs], () => new EncryptedSources([.. decompile().Select(Encrypt)]));
+        var files = cache.GetOrAnalyze(
+            () => [Convert.ToHexString(cipher.Key), .. inputs],
+            () => new EncryptedSources([.. decompile().Select(Encrypt)])
+        );
         return Array.ConvertAll(files.Files, Decrypt);
 
         byte[] Encrypt(string source)
@@ -31,6 +39,7 @@ internal static class DecompiledSourceCache
             return [.. vector, .. cipher.EncryptCbc(Encoding.UTF8.GetBytes(source), vector)];
         }
 
-        string Decrypt(byte[] file) => Encoding.UTF8.GetString(cipher.DecryptCbc(file.AsSpan(VectorLength), file.AsSpan(0, VectorLength)));
+        string Decrypt(byte[] file) =>
+            Encoding.UTF8.GetString(cipher.DecryptCbc(file.AsSpan(VectorLength), file.AsSpan(0, VectorLength)));
     }
 }

@@ -35,7 +35,11 @@ internal sealed class GlueSelector(PackageAssembly assembly, SourceMentions ment
     {
         var header = assembly.Header;
         var mayBeInfrastructure = header.ReferencedAssemblies.Concat(header.ReferencedTypes).Any(IsInfrastructure);
-        if (usesByGlue.Count == 0 && !mayBeInfrastructure && !header.ReferencedTypes.Any(type => IsSetupType(type) || IsHttpClient(type)))
+        if (
+            usesByGlue.Count == 0
+            && !mayBeInfrastructure
+            && !header.ReferencedTypes.Any(type => IsSetupType(type) || IsHttpClient(type))
+        )
         {
             return null;
         }
@@ -47,7 +51,10 @@ internal sealed class GlueSelector(PackageAssembly assembly, SourceMentions ment
         // A type belongs to the call that registers it, rather than to another method of the same class or to a later use.
         foreach (var (method, position) in calls[true])
         {
-            closure.Add(TypeClosure.GetUsedTypes(method).Where(type => type.GetOutermostType() != method.DeclaringType), position);
+            closure.Add(
+                TypeClosure.GetUsedTypes(method).Where(type => type.GetOutermostType() != method.DeclaringType),
+                position
+            );
         }
 
         foreach (var (method, position) in calls[true].Concat(calls[false]))
@@ -57,7 +64,10 @@ internal sealed class GlueSelector(PackageAssembly assembly, SourceMentions ment
 
         foreach (var type in module.Types)
         {
-            if ((usesByGlue.GetValueOrDefault(type.FullName) ?? mentions.FindType(type)) is { } position)
+            if (
+                (usesByGlue.GetValueOrDefault(type.FullName) ?? mentions.FindType(type) ?? mentions.FindControllerSetup(type)) is
+                { } position
+            )
             {
                 closure.Add([type], position);
             }
@@ -75,12 +85,17 @@ internal sealed class GlueSelector(PackageAssembly assembly, SourceMentions ment
 
     private static bool IsSetupType(string fullName) =>
         MemberGroup.RemoveQualifier(fullName) is var name
-        && (CodePhase.IsSetupType(name) || name is "IHttpClientBuilder" or "IHealthChecksBuilder" or "RequestDelegate");
+        && (
+            CodePhase.IsSetupType(name)
+            || name is "IHttpClientBuilder" or "IHealthChecksBuilder" or "RequestDelegate" or "ControllerBase" or "Controller"
+        );
 
-    private static bool IsSetupMethod(MethodDefinition method) => method.Parameters.Any(parameter => IsSetupType(parameter.ParameterType.Name));
+    private static bool IsSetupMethod(MethodDefinition method) =>
+        method.Parameters.Any(parameter => IsSetupType(parameter.ParameterType.Name));
 
     private static bool IsHttpClient(string fullName) =>
-        fullName.StartsWith("System.Net.Http.", StringComparison.Ordinal) && (NetworkApis.IsNetworkType(fullName) || fullName.EndsWith(nameof(DelegatingHandler), StringComparison.Ordinal));
+        fullName.StartsWith("System.Net.Http.", StringComparison.Ordinal)
+        && (NetworkApis.IsNetworkType(fullName) || fullName.EndsWith(nameof(DelegatingHandler), StringComparison.Ordinal));
 
     private static bool CreatesConnection(MethodReference method) =>
         method.Name == ".ctor" && NetworkApis.IsNetworkType(method.DeclaringType.FullName);
@@ -90,7 +105,8 @@ internal sealed class GlueSelector(PackageAssembly assembly, SourceMentions ment
 
     private string[] StoreNamespaces =>
         field ??= [
-            .. models.Libraries.Where(library => library is { Server.IsWeb: false } or { ContextCalls.Length: > 0 })
+            .. models
+                .Libraries.Where(library => library is { Server.IsWeb: false } or { ContextCalls.Length: > 0 })
                 .SelectMany(library => library.Namespaces)
                 .Distinct(),
         ];
@@ -109,7 +125,9 @@ internal sealed class GlueSelector(PackageAssembly assembly, SourceMentions ment
         callee.IsAsynchronous()
         || models.ConnectingMethods.Contains(callee.Name)
         || models.ConnectingTypes.Contains(callee.DeclaringType.GetSimpleName())
-        || models.Libraries.Any(library => library.ContextCalls.Contains(callee.Name) || library.RemoteCalls?.MethodNames.Contains(callee.Name) == true);
+        || models.Libraries.Any(library =>
+            library.ContextCalls.Contains(callee.Name) || library.RemoteCalls?.MethodNames.Contains(callee.Name) == true
+        );
 
     private bool IsGlue(TypeClosure closure, bool isUsedByGlue)
     {

@@ -18,17 +18,24 @@ internal sealed class PackageDecompiler : IDisposable
     /// <param name="references">The full paths of the only other assemblies that may be opened.</param>
     /// <param name="cancellationToken">Cancels the decompilation.</param>
     /// <exception cref="InvalidDataException">A member cannot be decompiled.</exception>
-    public string[] Decompile(string path, IEnumerable<int> typeRows, IEnumerable<string> references, CancellationToken cancellationToken)
+    public string[] Decompile(
+        string path,
+        IEnumerable<int> typeRows,
+        IEnumerable<string> references,
+        CancellationToken cancellationToken
+    )
     {
         var settings = new DecompilerSettings
         {
             ThrowOnAssemblyResolveErrors = false,
             ShowXmlDocumentation = false,
             UseDebugSymbols = false,
-            NullableReferenceTypes = false,
         };
         var file = Open(path) ?? throw new InvalidDataException(AssemblyHeader.DamagedReason);
-        var decompiler = new CSharpDecompiler(file, new ReferenceResolver(this, references), settings) { CancellationToken = cancellationToken };
+        var decompiler = new CSharpDecompiler(file, new ReferenceResolver(this, references), settings)
+        {
+            CancellationToken = cancellationToken,
+        };
         decompiler.AstTransforms.Add(new EscapeInvalidIdentifiers());
         return [.. typeRows.Select(DecompileType)];
 
@@ -47,8 +54,7 @@ internal sealed class PackageDecompiler : IDisposable
         }
     }
 
-    private PEFile? Open(string path) =>
-        _filesByPath.GetOrAdd(path, _ =>
+    private PEFile? Open(string path) => _filesByPath.GetOrAdd(path, _ =>
         {
             try
             {
@@ -64,13 +70,15 @@ internal sealed class PackageDecompiler : IDisposable
     {
         private readonly ILookup<string, string> _pathsByName = paths.ToLookup(path => Path.GetFileNameWithoutExtension(path));
 
-        public MetadataFile? Resolve(IAssemblyReference reference) => _pathsByName[reference.Name].Select(owner.Open).FirstOrDefault();
+        public MetadataFile? Resolve(IAssemblyReference reference) =>
+            _pathsByName[reference.Name].Select(owner.Open).FirstOrDefault();
 
         public Task<MetadataFile?> ResolveAsync(IAssemblyReference reference) => Task.FromResult(Resolve(reference));
 
         public MetadataFile? ResolveModule(MetadataFile mainModule, string moduleName) => null;
 
-        public Task<MetadataFile?> ResolveModuleAsync(MetadataFile mainModule, string moduleName) => Task.FromResult<MetadataFile?>(null);
+        public Task<MetadataFile?> ResolveModuleAsync(MetadataFile mainModule, string moduleName) =>
+            Task.FromResult<MetadataFile?>(null);
 
         public IDisposable? BeginSnapshot() => null;
     }

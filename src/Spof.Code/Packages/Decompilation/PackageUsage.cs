@@ -1,3 +1,4 @@
+using Spof.Code.Projects;
 using Spof.Code.Sources;
 
 namespace Spof.Code.Packages;
@@ -11,7 +12,8 @@ internal sealed record PackageUsage(PackageAssembly Assembly, IReadOnlyList<Proj
     public ProjectAnalysisState Host { get; } = Projects.MaxBy(project => project.References.References.Length)!;
 
     /// <summary>The names of the package assemblies that it references, directly or indirectly.</summary>
-    public HashSet<string> Dependencies => field ??= [.. Host.Packages.GetSelfAndReferences(Assembly).Skip(1).Select(other => other.Name)];
+    public HashSet<string> Dependencies =>
+        field ??= [.. Host.Packages.GetSelfAndReferences(Assembly).Skip(1).Select(other => other.Name)];
 
     /// <summary>Returns the usages of the selected assemblies, each before those that it depends on.</summary>
     public static List<PackageUsage> FindAll(
@@ -22,10 +24,14 @@ internal sealed record PackageUsage(PackageAssembly Assembly, IReadOnlyList<Proj
     {
         var assemblies = order
             .SortedProjects.Reverse()
-            .ToDictionary(file => projects[file.Path], file => projects[file.Path].Packages.Assemblies.Where(isSelected).ToDictionary(a => a.Name));
+            .Where(IsDeployed)
+            .ToDictionary(
+                file => projects[file.Path],
+                file => projects[file.Path].Packages.Assemblies.Where(isSelected).ToDictionary(a => a.Name)
+            );
         var references =
             from project in assemblies.Keys
-            from library in order.GetTransitiveReferences(project.File)
+            from library in order.GetTransitiveReferences(project.File).Where(IsDeployed)
             select (assemblies[project], assemblies[projects[library.Path]]);
         UnifyVersions([.. references]);
         var usages =
@@ -35,13 +41,23 @@ internal sealed record PackageUsage(PackageAssembly Assembly, IReadOnlyList<Proj
             let paths = string.Join('\n', set.GetSelfAndReferences(assembly).Select(other => other.File.Path))
             group project.Key by (assembly, paths) into users
             select new PackageUsage(users.Key.assembly, [.. users]);
-        return [.. usages.OrderByDescending(usage => usage.Dependencies.Count).ThenBy(usage => usage.Assembly.Name, StringComparer.Ordinal)];
+        return
+        [
+            .. usages
+                .OrderByDescending(usage => usage.Dependencies.Count)
+                .ThenBy(usage => usage.Assembly.Name, StringComparer.Ordinal),
+        ];
     }
 
-    public bool DependsOn(PackageUsage other) => Dependencies.Contains(other.Assembly.Name) && Projects.Intersect(other.Projects).Any();
+    public bool DependsOn(PackageUsage other) =>
+        Dependencies.Contains(other.Assembly.Name) && Projects.Intersect(other.Projects).Any();
+
+    private static bool IsDeployed(ProjectFile project) => project.Kind is not (ProjectKind.Test or ProjectKind.AppHost);
 
     /// <summary>Gives a project and its libraries the highest of their versions of each assembly, because a process loads only one.</summary>
-    private static void UnifyVersions(List<(Dictionary<string, PackageAssembly> Project, Dictionary<string, PackageAssembly> Library)> references)
+    private static void UnifyVersions(
+        List<(Dictionary<string, PackageAssembly> Project, Dictionary<string, PackageAssembly> Library)> references
+    )
     {
         var conflicts =
             from reference in references

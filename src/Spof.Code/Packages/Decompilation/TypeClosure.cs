@@ -61,17 +61,26 @@ internal sealed class TypeClosure(ModuleDefinition module, int maxSize)
         {
             count = Types.Count;
             var scansAssembly = Callees.Any(TakesAssembly);
-            Add([.. module.Types.Where(type => type.GetDirectBaseTypes().Any(baseType => IsDiscoverable(baseType, scansAssembly)))], use);
+            Add(
+                [
+                    .. module.Types.Where(type =>
+                        type.IsController() || type.GetDirectBaseTypes().Any(baseType => IsDiscoverable(baseType, scansAssembly))
+                    ),
+                ],
+                use
+            );
         } while (Types.Count > count);
     }
 
     private static bool TakesAssembly(MethodReference method) =>
-        method.Name.Contains("Assembl", StringComparison.Ordinal) && !KnownAssemblies.HasPrefix(method.DeclaringType.Namespace, ["System"])
+        method.Name.Contains("Assembl", StringComparison.Ordinal)
+            && !KnownAssemblies.HasPrefix(method.DeclaringType.Namespace, ["System"])
         || method.Name is "GetTypes" or "GetExportedTypes" or "get_DefinedTypes" or "get_ExportedTypes"
         || method.Parameters.Any(parameter => parameter.ParameterType.GetNamedTypes().Any(type => type.Name == "Assembly"));
 
     private static bool IsCompilerGenerated(TypeDefinition type) =>
-        type.Name is ['<', ..] || KnownAssemblies.HasPrefix(type.Namespace, ["System.Runtime", "System.Diagnostics", "Microsoft.CodeAnalysis"]);
+        type.Name is ['<', ..]
+        || KnownAssemblies.HasPrefix(type.Namespace, ["System.Runtime", "System.Diagnostics", "Microsoft.CodeAnalysis"]);
 
     private static IEnumerable<TypeReference> GetConstraints(IGenericParameterProvider owner) =>
         owner.GenericParameters.SelectMany(parameter => parameter.Constraints, (_, constraint) => constraint.ConstraintType);
@@ -86,14 +95,17 @@ internal sealed class TypeClosure(ModuleDefinition module, int maxSize)
         };
 
     private bool IsDiscoverable(TypeReference baseType, bool scansAssembly) =>
-        baseType.Name is "ControllerBase" or "Controller"
-        || (scansAssembly && !KnownAssemblies.HasPrefix(baseType.Namespace, ["System"]))
+        (scansAssembly && !KnownAssemblies.HasPrefix(baseType.Namespace, ["System"]))
         || baseType.GetNamedTypes().OfType<TypeDefinition>().Any(Types.ContainsKey);
 
     private IEnumerable<TypeReference> ReadType(TypeDefinition type)
     {
-        Size += type.Methods.Sum(method => DeclarationSize + (method.Body?.CodeSize ?? 0)) + (type.Fields.Count * DeclarationSize);
-        Callees.UnionWith(type.Methods.SelectMany(method => method.GetInstructions(), (_, instruction) => instruction.Operand).OfType<MethodReference>());
+        Size +=
+            type.Methods.Sum(method => DeclarationSize + (method.Body?.CodeSize ?? 0)) + (type.Fields.Count * DeclarationSize);
+        Callees.UnionWith(
+            type.Methods.SelectMany(method => method.GetInstructions(), (_, instruction) => instruction.Operand)
+                .OfType<MethodReference>()
+        );
         return type.GetDirectBaseTypes()
             .Concat(type.Fields.Select(field => field.FieldType))
             .Concat(type.CustomAttributes.Select(attribute => attribute.AttributeType))
