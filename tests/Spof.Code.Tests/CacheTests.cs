@@ -288,14 +288,10 @@ public sealed class CacheTests
     }
 
     [Theory]
-    [InlineData("1.1.0", false, true)]
-    [InlineData("2.0.0", false, false)]
+    [InlineData("1.0.0", false, true)]
+    [InlineData("1.1.0", false, false)]
     [InlineData("1.0.0", true, false)]
-    public async Task A_package_invalidates_the_cache_by_its_major_version_or_assemblies(
-        string version,
-        bool isInstalled,
-        bool isHit
-    )
+    public async Task A_package_invalidates_the_cache_by_its_version_or_assemblies(string version, bool isInstalled, bool isHit)
     {
         const string Items = """<Project><ItemGroup><PackageReference Include="Acme" Version="1.0.0" /></ItemGroup></Project>""";
         using var repository = CreateShop().AddFile("Directory.Build.props", Items);

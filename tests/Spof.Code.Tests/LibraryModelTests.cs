@@ -75,7 +75,9 @@ public sealed class LibraryModelTests
     }
 
     private static CodeDependency? FindFlowmill(CodeModel model) =>
-        model.Projects.Single().Dependencies.SingleOrDefault(dependency => dependency.Technology == "flowmill");
+        model
+            .Projects.SelectMany(project => project.Dependencies)
+            .SingleOrDefault(dependency => dependency.Technology == "flowmill");
 
     /// <summary>Lists the technologies that the entry point requires, in alphabetical order.</summary>
     private static string ListRequired(CodeModel model, Func<ProgramEntry, bool> isEntry)

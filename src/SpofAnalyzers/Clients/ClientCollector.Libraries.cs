@@ -45,6 +45,21 @@ internal sealed partial class ClientCollector
 
     private void VisitSettingsAndCalls(SyntaxTree tree)
     {
+        // A library can wrap one of these clients in a Refit interface.
+        foreach (
+            var creation in GetCandidateExpressions<InvocationExpressionSyntax>(tree, m => m.Constructions).OfType<SyntaxNode>()
+        )
+        {
+            if (
+                _sourceOperations.GetOperation(creation, _cancellationToken) is IInvocationOperation call
+                && call.Arguments.FindArgument("client") is { } client
+                && FindClients(client).Any()
+            )
+            {
+                VisitConstruction(call);
+            }
+        }
+
         var assignments = GetCandidateExpressions<AssignmentExpressionSyntax>(tree, m => m.Settings).OfType<SyntaxNode>();
         foreach (var assignment in assignments)
         {

@@ -8,10 +8,10 @@ public sealed class UnmodeledPackageTests
     private const string Network = "System.Net.Sockets.Socket _socket;";
 
     [Theory]
-    [InlineData(Network + "public Task Run() => null;", 0, 1)]
-    [InlineData(Network + "public void Run() { } public Task RunAsync() => null;", 0, 1)]
+    [InlineData(Network + "public Task Run() => new TaskCompletionSource().Task;", 0, 1)]
+    [InlineData(Network + "public void Run() => _socket.Send(new byte[1]);", 1, 0)]
     [InlineData(Network + "public void Run() { }", 0, 0)]
-    [InlineData("public Task Run() => null;", 0, 0)]
+    [InlineData("public Task Run() => new TaskCompletionSource().Task;", 0, 0)]
     [InlineData("public Task<Reply> Run() => null; public class Reply : Amazon.Runtime.AmazonWebServiceResponse;", 1, 0)]
     [InlineData("public Azure.Pageable<int> Run() => null;", 1, 0)]
     public async Task A_call_is_remote_unknown_or_local(string members, int dependencyCount, int unknownCount)

@@ -18,6 +18,9 @@ public sealed class SdkCallTests
         {
             private readonly HttpClient _http = new() { BaseAddress = new(options.BaseUrl) };
 
+            private readonly Func<Task> _connect = () => new HttpClient().GetAsync("");
+
+            public Task StartAsync() => _connect();
             public Orders Orders => new(this);
             public async Task<string> GrindAsync() => await RetryAsync(() => _http.GetStringAsync("grind"), new Version(1, 0));
             public string Grind() => GrindAsync().Result;
@@ -69,6 +72,7 @@ public sealed class SdkCallTests
             ("() => mill.Orders.PlaceAsync()", "Hard api.millworks.com"),
             ("() => mill.LocateAsync(\"8.8.8.8\")", "Hard api.millworks.com"),
             ("() => mill.Crush()", "Hard api.millworks.com"),
+            ("() => mill.StartAsync()", "Hard api.millworks.com"),
             ("() => mill.ListAsync()", "Hard api.millworks.com"),
             ("(IMill service) => service.GrindAsync()", "Hard api.millworks.com"),
             ("() => Documents.PublishAsync()", "Hard Mill.Sdk"),

@@ -174,7 +174,14 @@ internal sealed class PackageCallClassifier
             return new() { UnknownReason = NoImplementationReason };
         }
 
-        return Classify(targets, _hierarchy.GetReachableTypes(type));
+        // The SDKs of one vendor often inherit their methods from a common package.
+        var result = Classify(targets, _hierarchy.GetReachableTypes(type));
+        return result.RemotePackage is null || type.IsAbstract || method.IsStatic
+            ? result
+            : result with
+            {
+                RemotePackage = _packages.Find(type.GetAssemblyName()),
+            };
     }
 
     /// <summary>Finds a method by its signature, because the compiler may have read a reference assembly with other tokens.</summary>

@@ -74,6 +74,15 @@ internal sealed class PackageCallGraph(PackageHierarchy hierarchy)
             return null;
         }
 
+        if (
+            callee.Name == nameof(Action.Invoke)
+            && callee.HasThis
+            && FindStoredDelegates(caller, callee.DeclaringType) is [_, ..] stored
+        )
+        {
+            return call with { Targets = stored, IsIndirect = true };
+        }
+
         var assembly = callee.DeclaringType.GetAssemblyName();
         var receiver = callee is { HasThis: false, HasParameters: true }
             ? callee.Parameters[0].ParameterType
@@ -158,6 +167,17 @@ internal sealed class PackageCallGraph(PackageHierarchy hierarchy)
             IsIndirect = targets.Count == 0 || target is { IsRuntime: true, IsConstructor: false },
         };
     }
+
+    /// <summary>Returns the methods from which the constructors of the caller's class create delegates of a type.</summary>
+    private static List<MethodDefinition> FindStoredDelegates(MethodDefinition caller, TypeReference delegateType) =>
+        [
+            .. from constructor in caller.DeclaringType.Methods
+            where constructor.IsConstructor
+            from instruction in constructor.GetInstructions()
+            where MethodFlow.CreatesDelegate(instruction) && instruction.Operand is MethodDefinition
+            where (instruction.Next?.Operand as MethodReference)?.DeclaringType.FullName == delegateType.FullName
+            select (MethodDefinition)instruction.Operand,
+        ];
 
     private static bool IsEnumeration(MethodDefinition method) =>
         MemberGroup.RemoveQualifier(method.Name) is "GetEnumerator" or "GetAsyncEnumerator" or "MoveNext" or "MoveNextAsync";

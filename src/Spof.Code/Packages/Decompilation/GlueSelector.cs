@@ -98,7 +98,11 @@ internal sealed class GlueSelector(PackageAssembly assembly, SourceMentions ment
         && (NetworkApis.IsNetworkType(fullName) || fullName.EndsWith(nameof(DelegatingHandler), StringComparison.Ordinal));
 
     private static bool CreatesConnection(MethodReference method) =>
-        method.Name == ".ctor" && NetworkApis.IsNetworkType(method.DeclaringType.FullName);
+        method.Name == ".ctor"
+        && (
+            NetworkApis.IsNetworkType(method.DeclaringType.FullName)
+            || method.DeclaringType.Name is nameof(HttpClientHandler) or nameof(SocketsHttpHandler)
+        );
 
     private bool IsInfrastructure(string fullName) =>
         KnownAssemblies.HasPrefix(fullName, InfrastructureNamespaces) || KnownAssemblies.HasPrefix(fullName, StoreNamespaces);
