@@ -16,7 +16,7 @@ public sealed class PackedEntriesTests
     );
     private static readonly Evidence Call = new(
         EvidenceLayer.Config,
-        new("src/Sizes.cs", 7, 200),
+        new("src/Sizes.cs", 7, 200) { InPackage = new("Contoso.Sizes", "Contoso.Sizes/Setup", 12, 3) },
         "await store.ReadAsync();",
         EvidenceCertainty.Resolved
     );

@@ -1,5 +1,4 @@
 using Spof.Code.Mapping;
-using Spof.Code.Packages;
 
 namespace Spof.Code.Entries;
 
@@ -17,10 +16,7 @@ internal sealed class EvidencePool(int entryPointCount)
     {
         if (!_evidenceByNode.TryGetValue(node, out var evidence))
         {
-            // Nothing looks up a step by its position in a package, so the cache of entry points does not store it.
-            evidence = EvidenceMapper.ToEvidence(node);
-            evidence = evidence.At.InPackage is null ? evidence : evidence with { At = evidence.At with { InPackage = null } };
-            _evidenceByNode.Add(node, evidence);
+            _evidenceByNode.Add(node, evidence = EvidenceMapper.ToEvidence(node));
         }
 
         return evidence;
@@ -36,7 +32,7 @@ internal sealed class EvidencePool(int entryPointCount)
             if (GetEvidence(node) is var evidence && _seenLines.Add((node.SyntaxTree, evidence.At.Line)))
             {
                 // A step inside a package is shown at the call that enters the package.
-                var isInPackage = _chain.Count > 0 && DecompiledFile.Find(node.SyntaxTree) is not null;
+                var isInPackage = _chain.Count > 0 && evidence.At.InPackage is not null;
                 _chain.Add(isInPackage ? evidence with { At = _chain[^1].At } : evidence);
             }
         }

@@ -1,3 +1,5 @@
+using System.Data;
+using System.Data.Common;
 using Mono.Cecil;
 
 namespace Spof.Code.Packages;
@@ -42,10 +44,10 @@ internal static class NetworkApis
     /// <summary>The abstractions of .NET behind which the application chooses a store, with the prefixes of their remote methods.</summary>
     private static readonly Dictionary<string, string[]> StoreMethodPrefixesByType = new()
     {
-        ["System.Data.Common.DbConnection"] = ["Open"],
-        ["System.Data.IDbConnection"] = ["Open"],
-        ["System.Data.Common.DbCommand"] = ["Execute"],
-        ["System.Data.IDbCommand"] = ["Execute"],
+        [typeof(DbConnection).FullName!] = ["Open"],
+        [typeof(IDbConnection).FullName!] = ["Open"],
+        [typeof(DbCommand).FullName!] = ["Execute"],
+        [typeof(IDbCommand).FullName!] = ["Execute"],
     };
 
     /// <summary>Returns true for the full metadata name of a type that can contact a server.</summary>

@@ -132,6 +132,18 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
             {
                 Write7BitEncodedInt(position.Line);
                 Write7BitEncodedInt(position.Column);
+                Pack(position.InPackage);
+            }
+        }
+
+        private void Pack(PackagePosition? position)
+        {
+            Pack(position?.Id);
+            if (position is not null)
+            {
+                Pack(position.Type);
+                Write7BitEncodedInt(position.Line);
+                Write7BitEncodedInt(position.Column);
             }
         }
 
@@ -220,7 +232,12 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
             );
 
         private SourcePosition? ReadPosition() =>
-            ReadSharedString() is { } path ? new(path, Read7BitEncodedInt(), Read7BitEncodedInt()) : null;
+            ReadSharedString() is { } path
+                ? new(path, Read7BitEncodedInt(), Read7BitEncodedInt()) { InPackage = ReadPackagePosition() }
+                : null;
+
+        private PackagePosition? ReadPackagePosition() =>
+            ReadSharedString() is { } id ? new(id, ReadSharedString()!, Read7BitEncodedInt(), Read7BitEncodedInt()) : null;
 
         private string? ReadSharedString() => ReadSharedValue(ReadString);
 

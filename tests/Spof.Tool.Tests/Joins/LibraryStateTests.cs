@@ -16,6 +16,7 @@ public sealed class LibraryStateTests
     [InlineData("2.*", "", null)]
     [InlineData("2.*", "o => o.SessionMode = HttpServerSessionMode.Stateful", FindingLevel.Warning)]
     [InlineData("1.*", "o => o.Stateless = true", null)]
+    [InlineData("1.*", "o => o.Stateless = args.Length > 0", FindingLevel.Note)]
     [InlineData("1.*", "o => builder.Configuration.Bind(o)", FindingLevel.Note)]
     public async Task MCP_sessions_depend_on_the_version_and_the_options(string version, string options, FindingLevel? level) =>
         Assert.Equal(level, await GetLevelAsync($"{McpPackage}@{version}", $"AddMcpServer().WithHttpTransport({options})"));
@@ -76,6 +77,23 @@ public sealed class LibraryStateTests
             .AddProgram("post", "builder.Services.AddTools();" + setup, Page)
             .AddLibrary("tools", Library, "desk", "post")
             .Deploy("desk", 2);
+
+        Assert.Equal(level, (await system.GetFindingAsync(Rule))?.Level);
+    }
+
+    [Theory]
+    [InlineData("true", null)]
+    [InlineData("false", FindingLevel.Warning)]
+    public async Task A_store_that_a_setting_adds_counts_where_it_is_on(string value, FindingLevel? level)
+    {
+        const string Setup = $"""
+            var server = builder.Services.AddIdentityServer(){OfflineClient};
+            if (builder.Configuration.GetValue<bool>("Store")) server.AddOperationalStore();
+            """;
+        var system = new SmallSystem()
+            .AddProgram("desk", Setup, Page, "", "Duende.IdentityServer")
+            .AddUsings("desk", "Duende.IdentityServer")
+            .Deploy("desk", 2, SmallSystem.FormatVariable("Store", value));
 
         Assert.Equal(level, (await system.GetFindingAsync(Rule))?.Level);
     }

@@ -142,7 +142,9 @@ public sealed class ExtensionBlockTests
             }
             """;
         var classic = await AnalyzeAsync(Program, "", CreateReference(Library, isBuilt));
-        Assert.Contains("without retries or a fallback", classic, StringComparison.Ordinal);
+
+        // The metadata of a built library does not show which of its setup methods adds the defaults.
+        Assert.Equal(!isBuilt, classic.Contains("without retries or a fallback", StringComparison.Ordinal));
         Assert.DoesNotContain("no probe", classic, StringComparison.Ordinal);
         Assert.Equal(classic, await AnalyzeAsync(Program, "", CreateReference(BlockWriter.Rewrite(Library), isBuilt)));
     }

@@ -85,7 +85,9 @@ internal sealed class VolatileStoreRule(VolatileStoreKind kind, string? dependen
             {
                 var location = (operation.Syntax as AssignmentExpressionSyntax)?.Right.GetLocation()
                     ?? operation.GetNameLocation();
-                return usage.IsReported() ? CreateStoreFinding(store, usage, member, location) : null;
+                return usage.IsReported()
+                    ? CreateStoreFinding(store, usage, member, location)?.WithProtection(usage.FindOptionalReplacement())
+                    : null;
             }
         }
 

@@ -14,6 +14,8 @@ internal sealed class VolatileStoreUsage(
 {
     private readonly CodePatternMatcher _matcher = new(store.Library, context, cancellationToken);
 
+    private List<SyntaxNode> Replacements => field ??= [.. store.ReplacedBy.SelectMany(FindReplacements).Select(GetCallOrSelf)];
+
     private bool IsDefault => !SelectsStore(trigger);
 
     /// <summary>True if any project of the process can decide the finding, such as a host that replaces a default.</summary>
@@ -33,8 +35,15 @@ internal sealed class VolatileStoreUsage(
             return false;
         }
 
-        return IsMet(store.Requires) && !store.ReplacedBy.Any(IsReplacedBy) && !HasAlternative();
+        var mayRemain = Replacements.TrueForAll(IsComputedSwitch) || FindOptionalReplacement() is not null;
+        return mayRemain && IsMet(store.Requires) && !store.ReplacedBy.Any(IsConfigured) && !HasAlternative();
     }
+
+    /// <summary>Returns the calls that replace a default store, if a deployment or a host may skip all of them; otherwise null.</summary>
+    public OptionalProtection? FindOptionalReplacement() =>
+        IsDefault && Replacements.TrueForAll(node => node is InvocationExpressionSyntax)
+            ? OptionalProtection.Find([trigger], Replacements, context, cancellationToken)
+            : null;
 
     /// <summary>Returns the reason why the program may not lose anything, or null if it does.</summary>
     public string? FindUncertainty()
@@ -44,7 +53,7 @@ internal sealed class VolatileStoreUsage(
             return "the default depends on the package version, which is unknown";
         }
 
-        if (IsDefault && (MayBeReplacedByPackage() || HasUnknownSetupCall()))
+        if (IsDefault && (Replacements.Exists(IsComputedSwitch) || MayBeReplacedByPackage() || HasUnknownSetupCall()))
         {
             return "a package or a setting may replace the default store";
         }
@@ -62,6 +71,9 @@ internal sealed class VolatileStoreUsage(
 
         return store.Caveat is { } caveat && IsMet(caveat.When) && !Contains(caveat.Unless) ? caveat.Text : null;
     }
+
+    private static SyntaxNode GetCallOrSelf(SyntaxNode node) =>
+        node is SimpleNameSyntax name ? SyntaxNameIndex.GetInvocation(name) ?? node : node;
 
     private bool SelectsStore(SyntaxNode node) => _matcher.FindPattern(store.SelectedBy, node) is not null;
 
@@ -87,14 +99,21 @@ internal sealed class VolatileStoreUsage(
             select node;
     }
 
-    private bool IsReplacedBy(CodePattern pattern)
+    /// <summary>Returns true in a scan for an option that replaces a default only if a value that is computed at run time is true.</summary>
+    private bool IsComputedSwitch(SyntaxNode replacement) =>
+        context.IsScan
+        && IsDefault
+        && replacement is AssignmentExpressionSyntax assignment
+        && SourceOperations.Get(context).GetOperation(assignment.Right, cancellationToken)
+            is { Type.SpecialType: SpecialType.System_Boolean, ConstantValue.HasValue: false };
+
+    private IEnumerable<SyntaxNode> FindReplacements(CodePattern pattern)
     {
         // The members that replace a default often have common names, such as 'UseSqlServer'.
         var mustBeInLibrary =
             store.DefaultOf.Length > 0
             && pattern is { Kind: CodePatternKind.Method or CodePatternKind.Property, TypeArguments: [] };
-        return IsConfigured(pattern)
-            || Find(pattern).Any(node => !SelectsStore(node) && (!mustBeInLibrary || MayBeInLibrary(node)));
+        return Find(pattern).Where(node => !SelectsStore(node) && (!mustBeInLibrary || MayBeInLibrary(node)));
 
         bool MayBeInLibrary(SyntaxNode node) => _matcher.GetMember(node) is not { } member || _matcher.IsLibraryMember(member);
     }
@@ -155,7 +174,8 @@ internal sealed class VolatileStoreUsage(
     }
 
     private static bool IsSetupMethodOf(VolatileStore model, string name) =>
-        CodePattern.MatchesAny(model.SetupMethods, name) || model.Triggers.Any(pattern => pattern.MatchesName(name));
+        CodePattern.MatchesAny(model.SetupMethods, name)
+        || model.Triggers.Concat(model.ReplacedBy).Any(pattern => pattern.MatchesName(name));
 
     /// <summary>Returns true if the registration, or a statement that uses its builder, has a call whose effect is unknown.</summary>
     private bool HasUnknownSetupCall()
