@@ -19,7 +19,10 @@ public sealed class SdkCallTests
             private readonly HttpClient _http = new() { BaseAddress = new(options.BaseUrl) };
 
             private readonly Func<Task> _connect = () => new HttpClient().GetAsync("");
+            private readonly Lazy<string> _token = new(() => new HttpClient().GetStringAsync("").Result);
 
+            public string this[int key] { set => Grind(); }
+            public string GetToken() => _token.Value;
             public Task StartAsync() => _connect();
             public Orders Orders => new(this);
             public async Task<string> GrindAsync() => await RetryAsync(() => _http.GetStringAsync("grind"), new Version(1, 0));
@@ -78,6 +81,8 @@ public sealed class SdkCallTests
             ("() => Documents.PublishAsync()", "Hard Mill.Sdk"),
             ("() => mill.TryGrindAsync()", "Unknown api.millworks.com"),
             ("() => { try { return mill.Grind(); } catch { return \"\"; } }", "Soft api.millworks.com"),
+            ("() => { mill[1] = null; }", "Hard api.millworks.com"),
+            ("() => mill.GetToken()", "unknown"),
             ("() => mill.SignAsync()", "local"),
             ("() => new MillClient(new()).Orders.ToString()", "local"),
             ("() => mill.GrindLater()", "unknown"),

@@ -28,7 +28,7 @@ internal sealed class PackageCallIntrinsics(CallGraph graph, PackageSet packages
 
         _addresses.Record(call);
         if (
-            call.Kind is CallKind.Set or CallKind.Subscription
+            call.Kind == CallKind.Subscription
             || call.Name is nameof(IDisposable.Dispose) or nameof(IAsyncDisposable.DisposeAsync)
         )
         {
@@ -116,7 +116,7 @@ internal sealed class PackageCallIntrinsics(CallGraph graph, PackageSet packages
     /// <summary>Keeps the origin of an object such as <c>client.Orders</c>, so that its calls have the address of the client.</summary>
     private Value? EvaluatePartOfClient(EvaluatedCall call, CallScope scope) =>
         !scope.IsStartup
-        && call is { PreviousInChain: not null, Callback: null, Receiver: Instance owner }
+        && call is { Kind: not CallKind.Set, PreviousInChain: not null, Callback: null, Receiver: Instance owner }
         && owner.FindMember(call.Name) is null
         && IsClassified(call.ResultType)
         && _addresses.IsInChain(call)

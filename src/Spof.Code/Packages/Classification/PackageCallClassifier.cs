@@ -117,7 +117,8 @@ internal sealed class PackageCallClassifier
                 target.IsAsynchronous() && _hierarchy.MayUseNetwork(target.DeclaringType.GetAssemblyName())
             );
         var mayUseOpenConnection =
-            calls.Exists(call => call.IsIndirect || call.UsesStream) && clientTypes.Any(NetworkApis.IsSocket);
+            (calls.Exists(call => call.IsIndirect) && clientTypes.Any(type => NetworkApis.IsNetworkType(type.FullName)))
+            || (calls.Exists(call => call.UsesStream) && clientTypes.Any(NetworkApis.IsSocket));
         return mayAwaitServer || mayUseOpenConnection ? "may use the network indirectly" : null;
     }
 
