@@ -25,7 +25,7 @@ internal enum CodePatternKind
 /// <summary>Describes code by its simple names, so that it is also found if its package is not restored.</summary>
 internal sealed record CodePattern(CodePatternKind Kind, string[] Names)
 {
-    /// <summary>The method names that are excluded from the wildcards of <see cref="Names"/>.</summary>
+    /// <summary>The methods that do not match. Neither does the code in their callbacks.</summary>
     public string[] Except { get; init; } = [];
 
     /// <summary>The types of which a call must have one as a type argument, or as the type of an argument.</summary>
@@ -34,7 +34,7 @@ internal sealed record CodePattern(CodePatternKind Kind, string[] Names)
     /// <summary>The parameter for which a call must have an argument.</summary>
     public string? Parameter { get; init; }
 
-    /// <summary>The constants or enumeration members of which one must be assigned.</summary>
+    /// <summary>The constants or enumeration members of which one must be assigned or passed.</summary>
     public string[] Values { get; init; } = [];
 
     /// <summary>True if the assigned value or an argument must be a list with one item.</summary>

@@ -17,6 +17,7 @@ public sealed class LibraryStateTests
     [InlineData("2.*", "o => o.SessionMode = HttpServerSessionMode.Stateful", FindingLevel.Warning)]
     [InlineData("1.*", "o => o.Stateless = true", null)]
     [InlineData("1.*", "o => o.Stateless = args.Length > 0", FindingLevel.Note)]
+    [InlineData("1.*", """o => { if (builder.Configuration["Mode"] == "Cloud") o.Stateless = true; }""", FindingLevel.Warning)]
     [InlineData("1.*", "o => builder.Configuration.Bind(o)", FindingLevel.Note)]
     public async Task MCP_sessions_depend_on_the_version_and_the_options(string version, string options, FindingLevel? level) =>
         Assert.Equal(level, await GetLevelAsync($"{McpPackage}@{version}", $"AddMcpServer().WithHttpTransport({options})"));
@@ -54,6 +55,17 @@ public sealed class LibraryStateTests
         Assert.Equal(FindingLevel.Warning, await GetLevelAsync(package, calls, types));
 
     [Theory]
+    [InlineData("Elsa", "AddElsa(e => e.UseWorkflowsApi().UseIdentity(i => i.UseEntityFrameworkCore()))", true)]
+    [InlineData("Elsa", "AddElsa(e => e.UseWorkflowsApi().UseWorkflowManagement(m => m.UseEntityFrameworkCore()))", false)]
+    [InlineData("MagicOnion", "AddMagicOnion().UseRedisGroup(o => { }, registerAsDefault: false)", true)]
+    [InlineData("MagicOnion", "AddMagicOnion().UseRedisGroup(o => { }, registerAsDefault: true)", false)]
+    public async Task A_store_for_other_state_replaces_nothing(string package, string calls, bool isReported) =>
+        Assert.Equal(
+            isReported,
+            await GetLevelAsync(package, calls, "class Room { Task Join() => Group.AddAsync(); }") is not null
+        );
+
+    [Theory]
     [InlineData("Dapr.Workflow", "AddWorkflow()")]
     [InlineData("WorkflowCore", "AddWorkflow(o => o.UseSqlServer(args[0], true, true))")]
     [InlineData("Duende.BFF", "AddBff().AddServerSideSessions<TableSessions>()")]
@@ -82,16 +94,18 @@ public sealed class LibraryStateTests
     }
 
     [Theory]
-    [InlineData("true", null)]
-    [InlineData("false", FindingLevel.Warning)]
-    public async Task A_store_that_a_setting_adds_counts_where_it_is_on(string value, FindingLevel? level)
+    [InlineData("server.AddOperationalStore()", "true", null)]
+    [InlineData("server.AddOperationalStore()", "false", FindingLevel.Warning)]
+    [InlineData("builder.Services.AddScoped<IPersistedGrantStore, Grants>()", "true", null)]
+    [InlineData("builder.Services.AddScoped<IPersistedGrantStore, Grants>()", "false", FindingLevel.Warning)]
+    public async Task A_store_that_a_setting_adds_counts_where_it_is_on(string call, string value, FindingLevel? level)
     {
-        const string Setup = $"""
+        var setup = $"""
             var server = builder.Services.AddIdentityServer(){OfflineClient};
-            if (builder.Configuration.GetValue<bool>("Store")) server.AddOperationalStore();
+            if (builder.Configuration.GetValue<bool>("Store")) {call};
             """;
         var system = new SmallSystem()
-            .AddProgram("desk", Setup, Page, "", "Duende.IdentityServer")
+            .AddProgram("desk", setup, Page, "", "Duende.IdentityServer")
             .AddUsings("desk", "Duende.IdentityServer")
             .Deploy("desk", 2, SmallSystem.FormatVariable("Store", value));
 

@@ -136,7 +136,7 @@ public sealed class DevelopmentClusterRuleTests
         "builder.Services.WithClustering(new ClusterOptions { SeedNodes = builder.Configuration.GetSection(\"Seeds\").Get<string[]>() });"
     )]
     [InlineData(
-        "builder.Services.WithClustering(new ClusterOptions { SeedNodes = new[] { \"akka.tcp://shop@seed-1:4053\" } }).WithClusterBootstrap();"
+        "if (builder.Configuration[\"Seed\"] is { } seed) builder.Services.WithClustering(new ClusterOptions { SeedNodes = [seed] }); else builder.Services.WithClusterBootstrap();"
     )]
     [InlineData("builder.Services.WithClustering(new ClusterOptions { Roles = new[] { \"web\" } });")]
     [InlineData(

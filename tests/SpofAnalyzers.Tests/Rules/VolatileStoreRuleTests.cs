@@ -58,6 +58,35 @@ public sealed class VolatileStoreRuleTests
         VerifyAsync("services.[|AddQuartz|](); SetProperty(); void SetProperty() { }", "SPOF4006");
 
     [Theory]
+    [InlineData("Rebus", "bus.[|StoreInMemory|]();")]
+    [InlineData("Rebus", "if (args.Length > 0) { bus.StoreInMemory(); }")]
+    [InlineData("Wolverine", "bus.UseWolverine();")]
+    [InlineData("Wolverine", "bus.[|UseWolverine|](); class Order : Saga;")]
+    [InlineData("Wolverine", "bus.UseWolverine().PersistMessagesWithPostgresql(); class Order : Saga;")]
+    [InlineData("Wolverine", "bus.[|UseDurableLocalQueues|]();")]
+    [InlineData("Wolverine", "bus.UseDurableLocalQueues().PersistMessagesWithPostgresql();")]
+    public Task A_bus_needs_a_database_for_its_state(string library, string setup)
+    {
+        var declarations = $$"""
+            namespace {{library}};
+            public class Saga;
+            public class BusSetup
+            {
+                public BusSetup StoreInMemory() => this;
+                public BusSetup UseWolverine() => this;
+                public BusSetup UseDurableLocalQueues() => this;
+                public BusSetup PersistMessagesWithPostgresql() => this;
+            }
+            """;
+        return new RuleTest
+        {
+            Analyzer = new DefaultRulesAnalyzer(),
+            Rule = "SPOF4008",
+            More = [DeclaredLibrary.CreateReference(library, declarations)],
+        }.VerifyAsync($"using {library};\nWebApplication.CreateBuilder(args);\nvar bus = new BusSetup();\n{setup}");
+    }
+
+    [Theory]
     [InlineData("SPOF4003", "services.[|AddDistributedMemoryCache|]();")]
     [InlineData("SPOF4004", "services.AddAuthentication().[|AddCookie|]();")]
     [InlineData("SPOF4005", "services.[|AddSignalR|]();")]

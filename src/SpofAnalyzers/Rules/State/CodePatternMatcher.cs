@@ -126,7 +126,11 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
 
     private bool HasRequiredArguments(CodePattern pattern, SyntaxNode node) =>
         (pattern.TypeArguments.Length == 0 || FindTypeArgument(pattern, node) is not null)
-        && (pattern.Values.Length == 0 || pattern.Values.Contains(GetAssignedValue(node), StringComparer.OrdinalIgnoreCase))
+        && (
+            pattern.Values.Length == 0
+            || pattern.Values.Intersect(GetOperands(node).Select(GetValue), StringComparer.OrdinalIgnoreCase).Any()
+        )
+        && (pattern.Except.Length == 0 || !IsInCallbackOf(pattern.Except, node))
         && (pattern.Parameter is null || MayHaveArgument(node, pattern.Parameter))
         && (!pattern.HasSingleItem || HasSingleItem(node));
 
@@ -145,15 +149,25 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
             .FirstOrDefault(name => name is not null && CodePattern.MatchesAny(pattern.TypeArguments, name));
     }
 
-    /// <summary>Returns the assigned constant or the name of the assigned member, or null for another value.</summary>
-    private string? GetAssignedValue(SyntaxNode node)
-    {
-        if (node is not AssignmentExpressionSyntax { Right: var value })
-        {
-            return null;
-        }
+    private static bool IsInCallbackOf(string[] methods, SyntaxNode node) =>
+        node.Ancestors()
+            .OfType<InvocationExpressionSyntax>()
+            .Any(call =>
+                call.ArgumentList.Contains(node) && CodePattern.MatchesAny(methods, SyntaxNameIndex.GetSimpleName(call) ?? "")
+            );
 
-        var constant = context.GetSemanticModel(node.SyntaxTree).GetConstantValue(value, cancellationToken).Value;
+    private static IEnumerable<ExpressionSyntax> GetOperands(SyntaxNode node) =>
+        node switch
+        {
+            AssignmentExpressionSyntax assignment => [assignment.Right],
+            InvocationExpressionSyntax call => call.ArgumentList.Arguments.Select(argument => argument.Expression),
+            _ => [],
+        };
+
+    /// <summary>Returns a constant or the name of a member, or null for another value.</summary>
+    private string? GetValue(ExpressionSyntax value)
+    {
+        var constant = context.GetSemanticModel(value.SyntaxTree).GetConstantValue(value, cancellationToken).Value;
         return constant is bool or string
             ? constant.ToString()
             : (value as MemberAccessExpressionSyntax)?.Name.Identifier.ValueText;

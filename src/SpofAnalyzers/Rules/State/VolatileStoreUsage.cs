@@ -39,11 +39,13 @@ internal sealed class VolatileStoreUsage(
         return mayRemain && IsMet(store.Requires) && !store.ReplacedBy.Any(IsConfigured) && !HasAlternative();
     }
 
-    /// <summary>Returns the calls that replace a default store, if a deployment or a host may skip all of them; otherwise null.</summary>
-    public OptionalProtection? FindOptionalReplacement() =>
-        IsDefault && Replacements.TrueForAll(node => node is InvocationExpressionSyntax)
-            ? OptionalProtection.Find([trigger], Replacements, context, cancellationToken)
-            : null;
+    /// <summary>Returns the code that replaces a default store, if a deployment or a host may skip all of it; otherwise null.</summary>
+    public OptionalProtection? FindOptionalReplacement()
+    {
+        // The declaration of a store class counts only if no registration is visible.
+        var steps = Replacements.FindAll(node => node.FirstAncestorOrSelf<BaseListSyntax>() is null).ConvertAll(GetSetupStep);
+        return IsDefault ? OptionalProtection.Find([trigger], steps, context, cancellationToken) : null;
+    }
 
     /// <summary>Returns the reason why the program may not lose anything, or null if it does.</summary>
     public string? FindUncertainty()
@@ -73,7 +75,18 @@ internal sealed class VolatileStoreUsage(
     }
 
     private static SyntaxNode GetCallOrSelf(SyntaxNode node) =>
-        node is SimpleNameSyntax name ? SyntaxNameIndex.GetInvocation(name) ?? node : node;
+        node.AncestorsAndSelf().FirstOrDefault(outer => outer is InvocationExpressionSyntax or AssignmentExpressionSyntax)
+        ?? node;
+
+    /// <summary>An options callback can run after startup, so the call that receives it stands for its unconditional assignments.</summary>
+    private static SyntaxNode GetSetupStep(SyntaxNode replacement) =>
+        replacement is AssignmentExpressionSyntax assignment
+            ? assignment
+                .Ancestors()
+                .TakeWhile(outer => !RegistrationConditions.IsBranch(outer))
+                .FirstOrDefault(outer => outer is InvocationExpressionSyntax)
+                ?? assignment.Left
+            : replacement;
 
     private bool SelectsStore(SyntaxNode node) => _matcher.FindPattern(store.SelectedBy, node) is not null;
 
