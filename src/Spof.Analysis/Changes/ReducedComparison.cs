@@ -11,9 +11,19 @@ public static class ReducedComparison
     /// <summary>Returns the full result with the changes of the reduced one.</summary>
     /// <param name="full">The result with all packages.</param>
     /// <param name="reduced">The result of <see cref="BaselineComparison.Compare"/> for the reduced scan.</param>
-    public static Assessment Apply(Assessment full, Assessment reduced)
+    /// <param name="direct">
+    /// The comparison of the full result with a baseline that has all of its packages; null if there is none. It decides the
+    /// findings that the reduced scan lacks.
+    /// </param>
+    public static Assessment Apply(Assessment full, Assessment reduced, Assessment? direct = null)
     {
-        var changes = MapChanges(full, reduced).Distinct().ToImmutableArray();
+        var mapped = MapChanges(full, reduced).Distinct().ToList();
+        var decided = reduced.Findings.Concat(mapped.Select(change => change.Now).OfType<Finding>()).Select(f => f.Fingerprint);
+        var inPackages = (direct?.Changes!.Findings ?? [])
+            .Where(change => change.Kind <= FindingChangeKind.Worse)
+            .ExceptBy(decided, change => change.Now!.Fingerprint)
+            .ToList();
+        ImmutableArray<FindingChange> changes = [.. inPackages, .. mapped];
         var newOrWorseFingerprints = changes
             .Where(change => change.Kind <= FindingChangeKind.Worse || change.Before is null)
             .Select(change => change.Now!.Fingerprint)
@@ -31,7 +41,11 @@ public static class ReducedComparison
             .Where(gap => gap.Scope != CoverageGapScope.AllResults || reduced.Changes.KnownGaps.Contains(gap.Reason));
         return full with
         {
-            Findings = [.. reduced.Findings.Where(f => RuleIds.IsChangeRule(f.RuleId)), .. markedFindings],
+            Findings =
+            [
+                .. reduced.Findings.Concat(inPackages.Select(change => change.Now!)).Where(f => RuleIds.IsChangeRule(f.RuleId)),
+                .. markedFindings,
+            ],
             Changes = reduced.Changes with
             {
                 Findings = changes,

@@ -44,18 +44,22 @@ internal sealed record BaselineVersion(Baseline Baseline, string? Commit = null,
         var reduced = missingBefore.IsEmpty
             ? null
             : await ScanPipeline.RunWithoutPackagesAsync(request, missingBefore, cancellationToken);
+
+        // A baseline file is reduced by all of its packages, which would also hide new calls into those that are present.
+        var direct =
+            reduced is not null && packages.FindMissingOnlyIn(Baseline.Packages).IsEmpty ? Compare(current, Baseline) : null;
         var compared =
             reduced is not null && ReducedComparison.CanApply(current, reduced)
-                ? ReducedComparison.Apply(current, Compare(reduced))
-                : Compare(current);
+                ? ReducedComparison.Apply(current, Compare(reduced, baseline), direct)
+                : Compare(current, baseline);
         var ignoredIds = packages
             .FindDifferences(Baseline.Packages)
             .Concat(missingBefore.SelectMany(project => project.Ids))
             .Except(compared.Changes!.OneSidedPackages, StringComparer.OrdinalIgnoreCase);
         return compared with { Changes = compared.Changes with { IgnoredPackages = [.. ignoredIds] } };
 
-        Assessment Compare(Assessment assessment) =>
-            BaselineComparison.Compare(assessment, baseline, added =>
+        Assessment Compare(Assessment assessment, Baseline before) =>
+            BaselineComparison.Compare(assessment, before, added =>
                 SystemAnalyzer.ApplySettings(added, request.Settings, request.Risks, request.Today)
             );
     }

@@ -58,6 +58,32 @@ public sealed class RestoredSideTests : IDisposable
         Assert.DoesNotContain("api.billing.com", text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(false, 0)]
+    [InlineData(true, 1)]
+    public async Task A_missing_package_does_not_hide_a_new_call_into_another(bool isCallNew, int expected)
+    {
+        _repository.Write("spof.yml", "gate: { coverage: 0 }");
+        WriteSystem(replicas: 2, "Billing", "Mail");
+        var path = _repository.GetPath("desk/Program.cs");
+        if (isCallNew)
+        {
+            File.WriteAllText(
+                path,
+                File.ReadAllText(path).Replace("new MailClient().SendAsync()", "Task.Yield()", StringComparison.Ordinal)
+            );
+        }
+
+        Restore("Billing", "Mail");
+        await _repository.RunOnFolderAsync("baseline", "create");
+        WriteSystem(replicas: 2, "Billing", "Mail");
+        Restore("Mail");
+
+        var (code, text, error) = await CompareWithFileAsync();
+
+        Assert.True(code == expected, text + error);
+    }
+
     [Fact]
     public async Task A_finding_is_neither_resolved_nor_pruned_because_its_package_is_missing()
     {
