@@ -126,7 +126,7 @@ internal sealed class CodeAnalysisRun
 
     private List<Gap> CheckCatalogs() =>
         _budget.Run("checking the library models", () =>
-            CatalogChecker.Check(_projects.Values, _parallelOptions.CancellationToken).ToList()
+            CatalogChecker.Check(_projects.Values, _cache, _parallelOptions.CancellationToken).ToList()
         );
 
     /// <summary>Finds, evaluates and parses the projects, and creates their compilations without binding them.</summary>
@@ -263,6 +263,7 @@ internal sealed class CodeAnalysisRun
             token => reason = loader.Load(usage, token),
             _parallelOptions.CancellationToken
         );
+        assembly.IsSkipped |= overBudgetGap is not null || reason is not null;
         if (overBudgetGap is not null)
         {
             _gaps.Add(overBudgetGap with { Reason = $"Package '{assembly.File.PackageId}': {overBudgetGap.Reason}" });
@@ -270,7 +271,10 @@ internal sealed class CodeAnalysisRun
         else if (reason is not null)
         {
             _gaps.Add(
-                new(at, $"Assembly '{assembly.Name}' of package '{assembly.File.PackageId}' is not analyzed, because {reason}.")
+                new(
+                    at,
+                    $"Assembly '{assembly.Name}' of package '{assembly.File.PackageId}' is not fully analyzed, because {reason}."
+                )
             );
         }
     }
@@ -519,7 +523,7 @@ internal sealed class CodeAnalysisRun
         ProgramAnalysisResult Analyze()
         {
             var source = ProgramSource.FromProjects(programProjects, _root, cancellationToken);
-            return ProgramEntryPointMapper.Analyze(source, maxSteps, cancellationToken);
+            return ProgramEntryPointMapper.Analyze(source, _cache, maxSteps, cancellationToken);
         }
     }
 

@@ -1,4 +1,5 @@
 using Spof.Code.Tests.Harness;
+using Spof.Code.Tests.Packages;
 using Spof.Model;
 
 namespace Spof.Code.Tests;
@@ -50,6 +51,37 @@ public sealed class ModelCheckTests
     [InlineData("Ledger;Ledger.Hosting")]
     public async Task Nothing_is_reported_if_a_package_of_the_library_is_absent(string references) =>
         Assert.Empty(await CheckAsync(MisspelledModel, references));
+
+    [Fact]
+    public async Task A_remote_method_that_the_model_hides_is_reported_and_an_omitted_client_is_classified()
+    {
+        const string Source = """
+            namespace Ledger;
+            public class Client(string url)
+            {
+                public Task PostAsync() => new HttpClient().GetAsync(url);
+                public void Post() => PostAsync().Wait();
+                public string Describe() => url;
+            }
+            public class Importer(string url) { public void Import() => new Client(url).Post(); }
+            """;
+        const string Catalog = """
+            { "libraries": [{
+              "server": { "name": "Ledger", "kind": "database" }, "packages": ["Ledger"], "namespaces": ["Ledger"], "asyncOnly": true,
+              "clients": [{ "constructor": "Ledger.Client", "address": { "parameter": "url" } }]
+            }] }
+            """;
+        using var program = new PackagedProgram()
+            .AddPackage("Ledger", Source)
+            .AddProgram("", """app.MapGet("/", () => new Ledger.Importer("https://ledger.contoso.com").Import());""");
+        program.Repository.AddFile("spof.catalogue.json", Catalog);
+
+        var model = await program.ReadAsync();
+
+        var notes = model.Gaps.Where(gap => gap.Subject == GapSubject.Model);
+        Assert.Equal("Hard ledger.contoso.com", model.Describe("GET /"));
+        Assert.Equal(["Client.Post"], notes.Select(gap => gap.Reason.Split('\'')[1]));
+    }
 
     private static async Task<IEnumerable<string>> CheckAsync(string model, string references = "Ledger")
     {

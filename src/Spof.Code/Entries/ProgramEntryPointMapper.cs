@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Spof.Code.Caching;
 using Spof.Code.EntryPoints;
 using Spof.Code.Mapping;
 using Spof.Libraries;
@@ -13,9 +14,15 @@ internal static class ProgramEntryPointMapper
 {
     /// <summary>Builds the call graph of a program and finds the dependencies that each entry point uses.</summary>
     /// <param name="source">The source code that the program runs.</param>
+    /// <param name="cache">Stores the classifications of calls into packages.</param>
     /// <param name="maxSteps">The maximum number of steps for building the call graph.</param>
     /// <param name="cancellationToken">Cancels the analysis.</param>
-    public static ProgramAnalysisResult Analyze(ProgramSource source, long maxSteps, CancellationToken cancellationToken)
+    public static ProgramAnalysisResult Analyze(
+        ProgramSource source,
+        AnalysisCache cache,
+        long maxSteps,
+        CancellationToken cancellationToken
+    )
     {
         var idPrefix = NodeId.FormatCode(source.Name, member: "");
         var table = new DependencyTable(source.Dependencies, source.Models, idPrefix);
@@ -27,7 +34,7 @@ internal static class ProgramEntryPointMapper
         var dapr = new DaprIntrinsics(idPrefix);
         var subscriptions = new DaprSubscriptions(dapr, graph);
         graph.Intrinsics.Insert(0, dapr);
-        var results = ProgramAnalysis.Run(graph, source.Packages, subscriptions.ApplySubscriptions);
+        var results = ProgramAnalysis.Run(graph, new(source.Packages, source.Models, cache), subscriptions.ApplySubscriptions);
 
         var used = results
             .SelectMany(result => result.Dependencies, (_, entryDependency) => entryDependency.Dependency)

@@ -46,6 +46,7 @@ internal sealed record ProgramSource(
             root.GetRelativePath(projects[0].File.Path),
             Fingerprints.HashCompilation(projects[0].Compilation!),
             .. projects.Select(project => project.HashCallGraphInputs()),
-            .. projects[0].Packages.Assemblies.Select(assembly => $"{assembly.File.PackageId} {assembly.Header.BuildId}"),
+            projects[0].Packages.Fingerprint,
+            projects[0].Packages.FindSkippedSetup()?.Name ?? "",
         ]);
 }

@@ -8,11 +8,11 @@ internal static class ProgramAnalysis
 {
     /// <summary>Evaluates the startup code, then each entry point, then the failure of each remote call.</summary>
     /// <param name="graph">An empty call graph of the program.</param>
-    /// <param name="packages">The assemblies of its packages.</param>
+    /// <param name="classifier">Classifies the calls into its packages.</param>
     /// <param name="adjustEntries">Adjusts the entry points before their dependencies are determined; null to keep them.</param>
     public static IReadOnlyList<EntryPointAnalysisResult> Run(
         CallGraph graph,
-        PackageSet packages,
+        PackageCallClassifier classifier,
         Func<IReadOnlyList<ProgramEntryPoint>, IEnumerable<ProgramEntryPoint>>? adjustEntries = null
     )
     {
@@ -39,7 +39,7 @@ internal static class ProgramAnalysis
             new MapperIntrinsics(graph),
             new UnregisteredClientIntrinsics(graph),
             new SdkClientIntrinsics(graph),
-            new PackageCallIntrinsics(graph, packages),
+            new PackageCallIntrinsics(graph, classifier),
             new UntracedClientIntrinsics(graph),
             new UnmodeledPackageIntrinsics(graph),
         ]);
@@ -80,25 +80,37 @@ internal static class ProgramAnalysis
             .OfType<EntryPointAnalysisResult>()
             .ToList();
         var timeoutFlow = new ExceptionFlow(graph, OutageExceptions.CreateForTimeout) { IgnoresUnresolvedCalls = true };
-        return results.ConvertAll(result => AddUnresolvedSetup(MarkUnhandledTimeouts(result, timeoutFlow), graph));
+        var skipped = classifier.Packages.FindSkippedSetup();
+        return results.ConvertAll(result => AddUnresolvedSetup(MarkUnhandledTimeouts(result, timeoutFlow), graph, skipped));
     }
 
-    /// <summary>Prevents the claim that an entry point has no dependencies, if the setup of a missing package may add some.</summary>
-    private static EntryPointAnalysisResult AddUnresolvedSetup(EntryPointAnalysisResult result, CallGraph graph)
+    /// <summary>Prevents the claim that an entry point has no dependencies, if the setup of an unread package may add some.</summary>
+    private static EntryPointAnalysisResult AddUnresolvedSetup(
+        EntryPointAnalysisResult result,
+        CallGraph graph,
+        PackageAssembly? skipped
+    )
     {
-        var (call, reason) = result.Entry switch
+        var (location, reason) = result.Entry switch
         {
+            _ when skipped is not null => (
+                result.Entry.Location,
+                $"package '{skipped.File.PackageId}' is not fully analyzed, and may add calls"
+            ),
             { Category: EntryKind.Startup or EntryKind.Health or EntryKind.Consumer } => (
-                graph.UnresolvedSetupCall,
+                graph.UnresolvedSetupCall?.Syntax,
                 "the setup methods of packages that were not found may add calls"
             ),
-            { IsWeb: true } => (graph.UnresolvedMiddlewareCall, "the middleware of a package that was not found may make calls"),
+            { IsWeb: true } => (
+                graph.UnresolvedMiddlewareCall?.Syntax,
+                "the middleware of a package that was not found may make calls"
+            ),
             _ => default,
         };
-        return call is not null && result is { Dependencies: [], UnresolvedCalls: [] or [(_, _, UnresolvedTarget.Optional)] }
+        return location is not null && result is { Dependencies: [], UnresolvedCalls: [] or [(_, _, UnresolvedTarget.Optional)] }
             ? result with
             {
-                UnresolvedCalls = [(reason, call.Syntax, UnresolvedTarget.PackageSetup)],
+                UnresolvedCalls = [(reason, location, UnresolvedTarget.PackageSetup)],
             }
             : result;
     }

@@ -48,6 +48,11 @@ internal sealed class StartupEvaluator : IIntrinsic
         }
 
         EvaluateModules(graph, scope);
+        if (scope is not null)
+        {
+            EvaluateStartupFilters(scope);
+        }
+
         graph.RunDeferred();
 
         graph.IsHostStartMissing = scope is not null && graph.HostCondition.IsFalse;
@@ -96,7 +101,34 @@ internal sealed class StartupEvaluator : IIntrinsic
             return Value.Unknown;
         }
 
+        if (call.Name is "Add" or "Insert" && call.GetNamedTypes().Any(IsConfigurationSource))
+        {
+            var inner = scope.WithCallbackMode();
+            var source = RequestPipeline.GetOrCreateTargetObject(call, inner);
+            inner.CallByName(inner.CallByName(source, "Build"), "Load");
+        }
+
         return null;
+    }
+
+    private static bool IsConfigurationSource(ClosedType type) =>
+        type.IsSource && type.FindLibraryType("IConfigurationSource") is not null;
+
+    /// <summary>Evaluates each <c>IStartupFilter</c>. It returns a function that adds middleware.</summary>
+    private static void EvaluateStartupFilters(CallScope main)
+    {
+        var type = main.Types.GetByName("Microsoft.AspNetCore.Hosting.IStartupFilter");
+        var builderType = main.Types.GetByName("Microsoft.AspNetCore.Builder.IApplicationBuilder");
+        foreach (var (registration, filter) in main.Graph.Services.CreateServiceForEachRegistration(type, key: null, main))
+        {
+            var scope = (main with { Location = registration.Call.NameSyntax })
+                .WithCondition(registration.Call.Condition)
+                .WithCallbackMode();
+            if (scope.CallByName(filter, "Configure", (_, _) => Value.NextStep) is Function configure)
+            {
+                scope.Invoke(configure, CreateArgument(builderType, new(CallKind.Method, "Configure", scope.Location), scope));
+            }
+        }
     }
 
     private static Value CreateStartup(EvaluatedCall call, CallScope scope) =>

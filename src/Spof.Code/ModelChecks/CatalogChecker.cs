@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis.Text;
+using Spof.Code.Caching;
 using Spof.Code.References;
 using Spof.Libraries;
 using Spof.Text;
@@ -14,8 +15,12 @@ internal static class CatalogChecker
 
     private const int MaxNameLength = 200;
 
-    /// <summary>Returns a note for each name that matches nothing in any project.</summary>
-    public static IEnumerable<Gap> Check(IEnumerable<ProjectAnalysisState> projects, CancellationToken cancellationToken)
+    /// <summary>Returns a note for each name that matches nothing in any project, and for each remote method that a model hides.</summary>
+    public static IEnumerable<Gap> Check(
+        IEnumerable<ProjectAnalysisState> projects,
+        AnalysisCache cache,
+        CancellationToken cancellationToken
+    )
     {
         var catalogs =
             from project in projects
@@ -23,13 +28,14 @@ internal static class CatalogChecker
             from file in project.Catalogs.Texts
             where file.Text is not null
             group project by file;
-        return catalogs.SelectMany(users => CheckFile(users.Key.Path, users.Key.Text!, [.. users], cancellationToken));
+        return catalogs.SelectMany(users => CheckFile(users.Key.Path, users.Key.Text!, [.. users], cache, cancellationToken));
     }
 
     private static IEnumerable<Gap> CheckFile(
         string path,
         string content,
         List<ProjectAnalysisState> projects,
+        AnalysisCache cache,
         CancellationToken cancellationToken
     )
     {
@@ -47,16 +53,29 @@ internal static class CatalogChecker
             cancellationToken.ThrowIfCancellationRequested();
             foreach (var name in names.Where(name => name.Name.Length <= MaxNameLength).Take(MaxNamesPerModel))
             {
-                var line = text.Lines.GetLinePosition(start + FindOffset(library, name.Name)).Line + 1;
                 var advice = name.FindNearest() is { } nearest ? $" The nearest name is '{nearest}'." : "";
-                yield return new(
-                    new(path, line),
-                    $"The {name.Kind} '{name.Name}' matches nothing in the referenced packages.{advice}",
-                    GapKind.Note
-                )
-                {
-                    Subject = GapSubject.Model,
-                };
+                yield return CreateNote(
+                    name.Name,
+                    $"The {name.Kind} '{name.Name}' matches nothing in the referenced packages.{advice}"
+                );
+            }
+
+            var packages = projects
+                .Select(project => project.Packages)
+                .MaxBy(set => set.Assemblies.Count(assembly => library.MatchesPackage(assembly.Name)))!;
+            var coverage = new ModelCoverage(library, types, new(packages, LibraryModels.BuiltIn, cache));
+            foreach (var method in coverage.FindHiddenMethods().Take(MaxNamesPerModel))
+            {
+                yield return CreateNote(
+                    method.Name,
+                    $"The method '{method.ContainingType.Name}.{method.Name}' contacts a server, but the model does not list it in 'remoteCalls'."
+                );
+            }
+
+            Gap CreateNote(string name, string reason)
+            {
+                var line = text.Lines.GetLinePosition(start + FindOffset(library, name)).Line + 1;
+                return new(new(path, line), reason, GapKind.Note) { Subject = GapSubject.Model };
             }
         }
     }

@@ -12,13 +12,20 @@ internal sealed record AssemblyHeader
 
     private const long MaxMegabytes = 64;
 
+    private static readonly string[] HostingAssemblies =
+    [
+        "Microsoft.AspNetCore",
+        "Microsoft.Extensions.DependencyInjection",
+        "Microsoft.Extensions.Hosting",
+    ];
+
     /// <summary>Why the IL cannot be analyzed, as a clause; null if it can.</summary>
     public string? UnreadableReason { get; init; }
 
     /// <summary>The module version ID, which the compiler derives from the content.</summary>
     public Guid BuildId { get; init; }
 
-    /// <summary>The size of the file in bytes; 0 if it has no valid metadata.</summary>
+    /// <summary>The size of the file in bytes; 0 if it was not read.</summary>
     public long Length { get; init; }
 
     public Version Version { get; init; } = new();
@@ -30,6 +37,10 @@ internal sealed record AssemblyHeader
 
     /// <summary>The names of the native libraries that it imports functions from.</summary>
     public string[] NativeLibraries { get; init; } = [];
+
+    /// <summary>False if its references show that it cannot add services, middleware or routes.</summary>
+    public bool MayExtendHost =>
+        Length == 0 || ReferencedAssemblies.Any(name => KnownAssemblies.HasPrefix(name, HostingAssemblies));
 
     /// <summary>Reads a file. Invalid input sets <see cref="UnreadableReason"/> and throws no exception.</summary>
     public static AssemblyHeader Read(string path)
@@ -43,7 +54,8 @@ internal sealed record AssemblyHeader
             }
 
             using var image = new PEReader(stream);
-            return Read(image.GetMetadataReader()) with { Length = stream.Length };
+            var header = image.HasMetadata ? Read(image.GetMetadataReader()) : new() { UnreadableReason = DamagedReason };
+            return header with { Length = stream.Length };
         }
         catch (Exception e) when (PackageAssembly.IsReadError(e))
         {

@@ -57,7 +57,20 @@ internal static class NetworkApis
 
     public static bool IsDatabaseType(string name) => StoreMethodPrefixesByType.ContainsKey(name);
 
-    public static bool IsNetworkCall(MethodReference method) => Matches(method, MethodPrefixesByType);
+    public static bool IsNetworkCall(MethodReference method) =>
+        Matches(method, MethodPrefixesByType)
+        || method is { Name: ".ctor", DeclaringType.Name: "TcpClient", Parameters.Count: 2 };
+
+    /// <summary>Returns true for a call that reads a document from a path or a URL.</summary>
+    public static bool IsXmlLoad(MethodReference method) =>
+        method
+            is {
+                Name: "Load" or "Create",
+                DeclaringType.Namespace: "System.Xml" or "System.Xml.Linq",
+                Parameters: [{ ParameterType.Name: nameof(String) }, ..]
+            };
+
+    public static bool IsProxyAttribute(string name) => ProxyAttributes.Contains(name);
 
     public static bool IsDatabaseCall(MethodReference method) => Matches(method, StoreMethodPrefixesByType);
 

@@ -9,7 +9,13 @@ internal sealed class PackageAssembly(PackageFile file)
 
     public string Name => File.AssemblyName;
 
-    public AssemblyHeader Header => field ??= AssemblyHeader.Read(File.Path);
+    public AssemblyHeader Header =>
+        field ??= File.IsOutsidePackage
+            ? new() { UnreadableReason = "it is a link that leads outside its package" }
+            : AssemblyHeader.Read(File.Path);
+
+    /// <summary>True if it may contain glue code, but could not be decompiled. It is set before any program is analyzed.</summary>
+    public bool IsSkipped { get; set; }
 
     /// <summary>The types and their IL. Any access to them can throw an exception that <see cref="IsReadError"/> accepts.</summary>
     public ModuleDefinition Module => LazyInitializer.EnsureInitialized(ref field, ReadModule);

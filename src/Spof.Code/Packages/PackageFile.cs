@@ -10,6 +10,9 @@ internal sealed record PackageFile(string PackageId, string Path)
 {
     public string AssemblyName { get; } = System.IO.Path.GetFileNameWithoutExtension(Path);
 
+    /// <summary>True for a symbolic link to a file outside the package. Such a file is not opened.</summary>
+    public bool IsOutsidePackage { get; init; }
+
     /// <summary>Returns the assemblies that run with a project, except those of the framework and the bundled libraries.</summary>
     public static IEnumerable<PackageFile> FindAll(ProjectFile project, ResolvedReferences references, LocalPackageCache folders)
     {
@@ -19,8 +22,7 @@ internal sealed record PackageFile(string PackageId, string Path)
             where !KnownAssemblies.IsFramework(package.Id)
             let folder = new ScanRoot(package.Path)
             from path in folders.GetRuntimeAssemblies(package.Path, project.Framework)
-            where folder.Contains(path)
-            select new PackageFile(package.Id, path);
+            select new PackageFile(package.Id, path) { IsOutsidePackage = !folder.Contains(path) };
         var stored = project.AssemblyReferences.Select(path => new PackageFile(GetName(path), path));
         return files
             .Concat(stored)

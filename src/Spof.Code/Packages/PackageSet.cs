@@ -1,4 +1,5 @@
 using Mono.Cecil;
+using Spof.Code.Caching;
 using Spof.Code.References;
 
 namespace Spof.Code.Packages;
@@ -14,6 +15,19 @@ internal sealed class PackageSet(IEnumerable<PackageAssembly> assemblies, Immuta
 
     /// <summary>The folders of all packages, including those that have only native libraries.</summary>
     public ImmutableArray<PackageFolder> Folders { get; } = folders;
+
+    /// <summary>A hash of the builds of all assemblies, and of the versions of all packages.</summary>
+    public string Fingerprint =>
+        field ??= Fingerprints.HashTexts([
+            .. Assemblies.Select(assembly =>
+                $"{assembly.File.PackageId} {assembly.Header.BuildId} {assembly.Header.UnreadableReason}"
+            ),
+            .. Folders.Select(folder => $"{folder.Id} {Path.GetFileName(folder.Path)}"),
+        ]);
+
+    /// <summary>Returns an assembly that may extend the host, but whose setup code is not analyzed; null if there is none.</summary>
+    public PackageAssembly? FindSkippedSetup() =>
+        Assemblies.FirstOrDefault(assembly => assembly.IsSkipped && assembly.Header.MayExtendHost);
 
     public PackageAssembly? Find(string name) => _assembliesByName.GetValueOrDefault(name);
 

@@ -14,6 +14,7 @@ namespace Spof.Model.Json;
 [JsonSerializable(typeof(ProjectRuleResult))]
 [JsonSerializable(typeof(ProgramAnalysisResult))]
 [JsonSerializable(typeof(EncryptedSources))]
+[JsonSerializable(typeof(CallClassification))]
 [JsonSerializable(typeof(FragmentHeader))]
 [JsonSerializable(typeof(FragmentBody))]
 internal sealed partial class SpofJsonTypes : JsonSerializerContext

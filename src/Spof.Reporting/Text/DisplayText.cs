@@ -74,7 +74,13 @@ internal static class DisplayText
             load.ProjectsByLoader.Select(l => $"{Phrases.FormatCount(l.Value, "project", "projects")} {DescribeLoader(l.Key)}")
         );
 
-    private static string DescribeLoader(string loader) => loader == "source" ? "from source" : "by --" + loader;
+    private static string DescribeLoader(string loader) =>
+        loader switch
+        {
+            "source" => "from source",
+            LoadQuality.PackageLoader => "from packages",
+            _ => "by --" + loader,
+        };
 
     /// <summary>
     /// Counts the manifests by format, most common first, as in "Kubernetes 12, Compose 1"; empty if there are none.

@@ -103,7 +103,7 @@ internal sealed partial class ClientCollector
         var operation = _sourceOperations.GetOperation(invocation, _cancellationToken);
         if (operation is IInvocationOperation bound)
         {
-            if (!vendor.IsRemoteCall(bound.TargetMethod, library))
+            if (!vendor.IsRemoteCall(bound.TargetMethod, library) && !IsCallOnTransport(bound, library))
             {
                 return null;
             }
@@ -122,6 +122,12 @@ internal sealed partial class ClientCollector
         _candidateCount++;
         return operation;
     }
+
+    /// <summary>Returns true for a request through a property of a client, as in <c>client.RequestAdapter.SendAsync</c>.</summary>
+    private static bool IsCallOnTransport(IInvocationOperation call, Library library) =>
+        call is { Instance: IPropertyReferenceOperation { Instance.Type: { } client }, Type.Name: nameof(Task) }
+        && library.Vendor!.ClientTypes.Contains(client.Name)
+        && client.IsInNamespace(library.Namespaces[0]);
 
     private bool IsAdapterCall(InvocationExpressionSyntax call) =>
         _context.Options.Models.Abstractions.Any(model => model.Adapters.Contains(SyntaxNameIndex.GetSimpleName(call)));

@@ -111,6 +111,9 @@ internal sealed class Library
     /// <summary>True if the library connects while the host starts, so the host cannot start without the server.</summary>
     public bool IsRequiredAtStartup { get; init; }
 
+    /// <summary>How long an optional configuration provider waits for its server by default, in seconds; null if unknown.</summary>
+    public int? StartupWaitSeconds { get; init; }
+
     /// <summary>Names of the setup methods that make the library connect while the host starts.</summary>
     public string[] ConnectAtStartupMethods { get; init; } = [];
 

@@ -126,6 +126,7 @@ internal static class LibraryReader
             Messages = fields.GetObjects("messages", ReadMessageCall),
             ReplicationNames = fields.GetStrings("replicationNames"),
             RetryMembers = fields.GetStrings("retryMembers"),
+            StartupWaitSeconds = fields.GetNonNegativeInteger("startupWaitSeconds"),
             IsRequiredAtStartup = fields.GetBoolean("requiredAtStartup"),
             IsCachedAfterFirstUse = fields.GetBoolean("cachedAfterFirstUse"),
             RefreshesInBackground = fields.GetBoolean("refreshesInBackground"),

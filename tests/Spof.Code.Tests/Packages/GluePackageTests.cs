@@ -123,6 +123,9 @@ public sealed class GluePackageTests
     [InlineData("app.UseQuota();", 0, "Hard Cache")]
     [InlineData("", 0, "local")]
     [InlineData("app.UseQuota();", 9000, "Unknown Cache")]
+    [InlineData("app.UseMiddleware<Quota>();", 9000, "Unknown Cache")]
+    [InlineData("app.UseInlineQuota();", 9000, "Unknown Cache")]
+    [InlineData("", 9000, "unknown")]
     public async Task The_middleware_and_hosted_services_of_a_package_make_calls_for_the_program(
         string pipeline,
         int padding,
@@ -132,7 +135,7 @@ public sealed class GluePackageTests
         // With enough fields, the package is too large to decompile.
         var fields = string.Concat(Enumerable.Range(0, padding).Select(index => $"public static int F{index};"));
         var source = $$"""
-            internal class Quota(RequestDelegate next, IDistributedCache cache)
+            public class Quota(RequestDelegate next, IDistributedCache cache)
             {
                 public async Task InvokeAsync(HttpContext context) { await cache.GetStringAsync("count"); await next(context); }
             }
@@ -148,6 +151,8 @@ public sealed class GluePackageTests
                 {{fields}}
                 public static void AddQuota(this IServiceCollection services) => services.AddHostedService<Warmup>();
                 public static void UseQuota(this IApplicationBuilder app) => app.UseMiddleware<Quota>();
+                public static void UseInlineQuota(this IApplicationBuilder app) =>
+                    app.Use((context, next) => new Quota(next, context.RequestServices.GetService<IDistributedCache>()).InvokeAsync(context));
             }
             """;
         const string Setup =
@@ -160,6 +165,57 @@ public sealed class GluePackageTests
 
         Assert.Equal(expected, model.Describe("GET /"));
         Assert.EndsWith(" Cache", model.Describe("start-up"), StringComparison.Ordinal);
+        Assert.Equal(padding > 0, model.Gaps.Any(gap => gap.Reason.Contains("too large", StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData("async Task RunAsync() => await Task.WhenAll(mill.GrindAsync(), mill.GrindAsync());", "Hard Mill:Url")]
+    [InlineData("async Task RunAsync() => await Task.WhenAll((IEnumerable<Task>)[mill.GrindAsync()]);", "Hard Mill:Url")]
+    [InlineData(
+        "async Task RunAsync() => await Task.WhenAll((IEnumerable<Task>)[mill.GrindAsync(), mill.GrindAsync()]);",
+        "Hard Mill:Url"
+    )]
+    [InlineData(
+        "async Task RunAsync() => await Task.WhenAll((List<Task>)[mill.GrindAsync(), mill.GrindAsync()]);",
+        "Hard Mill:Url"
+    )]
+    [InlineData("async Task RunAsync() { try { await mill.GrindAsync(); } catch { } }", "Soft Mill:Url")]
+    [InlineData("async IAsyncEnumerable<string> RunAsync() { yield return await mill.GrindAsync(); }", "Hard Mill:Url")]
+    [InlineData("async IAsyncEnumerable<long> RunAsync() { yield return (await mill.GrindAsync()).Length; }", "unknown")]
+    public async Task A_package_with_only_domain_logic_uses_the_clients_that_it_receives(string method, string expected)
+    {
+        using var program = CreateProgramWithClients()
+            .AddPackage("Contoso.Domain", $"public class Bakery(IMill mill) {{ public {method} }}")
+            .AddProgram(AddMill, """app.MapGet("/", (IMill mill) => new Bakery(mill).RunAsync());""");
+
+        Assert.Equal(expected, (await program.ReadAsync()).Describe("GET /"));
+    }
+
+    [Theory]
+    [InlineData("builder.Services.AddTransient<IStartupFilter, Guard>();", "Hard guard.tideworks.com", "local")]
+    [InlineData("builder.Configuration.Sources.Add(new Remote());", "local", "Hard settings.tideworks.com")]
+    public async Task Startup_filters_and_configuration_providers_run(string setup, string route, string startup)
+    {
+        const string Source = """
+            public class Guard : Microsoft.AspNetCore.Hosting.IStartupFilter
+            {
+                public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> rest) => app =>
+                    rest(app.Use(async (context, next) => { await new HttpClient().GetStringAsync("https://guard.tideworks.com"); await next(context); }));
+            }
+
+            public class Remote : ConfigurationProvider, IConfigurationSource
+            {
+                public IConfigurationProvider Build(IConfigurationBuilder builder) => this;
+                public override void Load() => Data["all"] = new HttpClient().GetStringAsync("https://settings.tideworks.com").Result;
+            }
+            """;
+        using var program = new PackagedProgram()
+            .AddPackage("Contoso.Hosting", Source)
+            .AddProgram(setup, """app.MapGet("/", () => 1);""");
+
+        var model = await program.ReadAsync();
+
+        Assert.Equal((route, startup), (model.Describe("GET /"), model.Describe("start-up")));
     }
 
     [Fact]

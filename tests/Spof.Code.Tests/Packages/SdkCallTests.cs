@@ -40,6 +40,12 @@ public sealed class SdkCallTests
             }
         }
 
+        public static class Rates
+        {
+            private static readonly string Table = new HttpClient().GetStringAsync("").Result;
+            public static string Read() => Table;
+        }
+
         public class Orders(MillClient client) { public Task<string> PlaceAsync() => client.GrindAsync(); }
 
         public static class Extensions { extension(MillClient client) { public string Crush() => client.Grind(); } }
@@ -82,6 +88,7 @@ public sealed class SdkCallTests
             ("() => mill.TryGrindAsync()", "Unknown api.millworks.com"),
             ("() => { try { return mill.Grind(); } catch { return \"\"; } }", "Soft api.millworks.com"),
             ("() => { mill[1] = null; }", "Hard api.millworks.com"),
+            ("() => Rates.Read()", "unknown"),
             ("() => mill.GetToken()", "unknown"),
             ("() => mill.SignAsync()", "local"),
             ("() => new MillClient(new()).Orders.ToString()", "local"),
@@ -89,6 +96,52 @@ public sealed class SdkCallTests
             ("() => Documents.Render(\"text\")", "unknown"),
             ("() => Documents.Hash()", "unknown")
         );
+    }
+
+    [Fact]
+    public async Task A_package_without_network_types_can_reach_the_client_of_another()
+    {
+        // The padding keeps the package from being decompiled.
+        var padding = string.Concat(Enumerable.Range(0, 2000).Select(index => $"public int F{index};"));
+        using var program = new PackagedProgram()
+            .AddPackage("Mill.Contracts", Contracts)
+            .AddPackage("Mill.Sdk", Sdk)
+            .AddPackage("Bakery", $"public class Oven(IMill mill) {{ public Task BakeAsync() => mill.GrindAsync(); {padding} }}")
+            .AddProgram("", """app.MapGet("/", (Oven oven) => oven.BakeAsync());""");
+
+        Assert.Equal("Hard Bakery", (await program.ReadAsync()).Describe("GET /"));
+    }
+
+    [Theory]
+    [InlineData("RabbitMQ.Stream.Client")]
+    [InlineData("Microsoft.WindowsAzure.Storage")]
+    public async Task A_model_does_not_apply_to_another_client_with_a_similar_name(string name)
+    {
+        using var program = new PackagedProgram()
+            .AddPackage(name, $"namespace {name};" + Contracts + Sdk)
+            .AddProgram("", $"""app.MapGet("/", () => {name}.Documents.PublishAsync());""");
+
+        Assert.Equal($"Hard {name}", (await program.ReadAsync()).Describe("GET /"));
+    }
+
+    [Fact]
+    public async Task A_cached_classification_ends_with_its_assembly()
+    {
+        using var program = new PackagedProgram()
+            .AddPackage("Mill.Sdk", Contracts + Sdk)
+            .AddProgram("", """app.MapGet("/", () => new MillClient(new()).Grind());""");
+        var cache = program.Repository.Outside;
+        await program.ReadAsync(cache);
+
+        var cached = await program
+            .AddProgram("", """app.MapGet("/moved", () => new MillClient(new()).Grind());""")
+            .ReadAsync(cache);
+        var changed = await program
+            .AddPackage("Mill.Sdk", Contracts + Sdk.Replace("GrindAsync().Result", "null", StringComparison.Ordinal))
+            .ReadAsync(cache);
+
+        Assert.NotEmpty(Directory.GetFiles(cache, "*CallClassification*"));
+        Assert.Equal(("Hard api.millworks.com", "local"), (cached.Describe("GET /moved"), changed.Describe("GET /moved")));
     }
 
     [Fact]
@@ -144,7 +197,10 @@ public sealed class SdkCallTests
 
         var gap = Assert.Single(model.Gaps, candidate => candidate.Reason.Contains("'Mill.Scale'", StringComparison.Ordinal));
         Assert.Contains(reason, gap.Reason, StringComparison.Ordinal);
-        Assert.Equal(("unknown", "local"), (model.Describe("GET /"), model.Describe("GET /ok")));
+        Assert.Equal("unknown", model.Describe("GET /"));
+
+        // Only the references of an assembly show that it cannot extend the host.
+        Assert.Equal(length is null ? "local" : "unknown", model.Describe("GET /ok"));
     }
 
     private static async Task AssertHandlersAsync(

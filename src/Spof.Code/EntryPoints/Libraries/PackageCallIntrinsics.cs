@@ -6,78 +6,103 @@ using SpofAnalyzers.Flow;
 namespace Spof.Code.EntryPoints;
 
 /// <summary>Evaluates the calls into packages that no model describes, according to their IL.</summary>
-internal sealed class PackageCallIntrinsics(CallGraph graph, PackageSet packages) : IIntrinsic
+internal sealed class PackageCallIntrinsics(CallGraph graph, PackageCallClassifier classifier) : IIntrinsic
 {
-    private readonly PackageCallClassifier _classifier = new(packages, graph.Dependencies.Models);
-    private readonly PackageClientAddresses _addresses = new(packages);
+    private readonly PackageSet _packages = classifier.Packages;
+    private readonly PackageClientAddresses _addresses = new(classifier.Packages);
     private readonly Dictionary<ClosedType, Library[]> _modelsByType = [];
     private readonly Dictionary<ClosedType, bool> _isClassifiedByType = [];
     private readonly Dictionary<(ISymbol, ClosedType?, bool), CallClassification> _classifications = [];
 
     public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
-        var receiver = call.Receiver as Instance;
-        var implementsAbstraction =
-            call is { Kind: CallKind.Method, Method.IsStatic: false }
-            && receiver is { IsExact: true }
-            && IsClassified(receiver.Type);
-        if (call.Method is not { } method || !(IsClassified(call.DeclaringType) || implementsAbstraction))
+        if (FindMethodLeftAsIL(call) is { } undecompiled)
+        {
+            scope.AddUnresolvedCall($"'{call.Name}' of package '{undecompiled.ContainingAssembly.Name}' cannot be decompiled");
+            return Value.Unknown;
+        }
+
+        if (call.Method is not { } method || !(IsClassified(call.DeclaringType) || IsOnClassifiedObject(call)))
         {
             return null;
         }
 
         _addresses.Record(call);
-        if (
-            call.Kind == CallKind.Subscription
-            || call.Name is nameof(IDisposable.Dispose) or nameof(IAsyncDisposable.DisposeAsync)
-        )
-        {
-            return null;
-        }
-
-        var models = GetModels(call.DeclaringType!);
-        if (models.Any(model => model.LocalMembers.Contains(call.Name) || model.BuilderMembers.Contains(call.Name)))
+        var owner = _packages.Find(method.ContainingAssembly.Name) is null
+            ? ((Instance)call.Receiver!).Type!
+            : call.DeclaringType!;
+        var models = GetModels(owner);
+        if (call.Kind == CallKind.Subscription || models.Any(model => IsLocalInModel(call, model)))
         {
             return null;
         }
 
         var classification = Classify(call, method);
-        if (classification.RemotePackage is { } package && (classification.HasOwnConnection || !FindStores(classification).Any()))
+        var isDisposal = call.Name is nameof(IDisposable.Dispose) or nameof(IAsyncDisposable.DisposeAsync);
+        if (
+            classification.RemoteAssembly is { } assembly
+            && !isDisposal
+            && (classification.HasOwnConnection || !FindStores(classification).Any())
+        )
         {
-            AddRemoteCall(call, classification, package, scope);
+            AddRemoteCall(call, classification, _packages.Find(assembly)!, scope);
         }
-        else if (models.Length > 0)
+        else if (models.Length > 0 && !(classification.IsOnClient && ClientIntrinsics.IsAsynchronous(call)))
         {
             return null;
         }
-        else if (scope.IsStartup && LibraryCalls.IsSetupMethodName(call.Name) && IsOnBuilder(call))
+        else if (scope.IsStartup && IsSetupCall(call))
         {
             // Such a method registers clients. Only the code that the host runs at its start can make calls.
-            AddPossibleCalls(call, ClassifyStartupWork(call, method), scope);
+            AddCallbackCalls(method, HostPhase.Startup, call.Syntax, scope);
         }
-        else if (call.Kind == CallKind.Method)
+        else if (call.Kind == CallKind.Method && !isDisposal)
         {
-            AddPossibleCalls(call, classification, scope);
+            var suggestsServer =
+                classification.IsOnClient || (call.ResultType is { } result && TaskIntrinsics.IsAwaitable(result));
+            AddPossibleCalls(Describe(call.Name, owner.Symbol), classification, suggestsServer, call.Syntax, scope);
+        }
+        else if (classification.HasOwnConnection && !scope.IsStartup)
+        {
+            AddPossibleCalls(Describe(call.Name, owner.Symbol), classification, suggestsServer: false, call.Syntax, scope);
         }
 
         return EvaluatePartOfClient(call, scope) ?? LibraryCalls.EvaluateDefault(call, scope);
     }
 
-    /// <summary>Adds the calls that the middleware of a package may make, if a setup call adds any.</summary>
-    public void AddMiddlewareCalls(EvaluatedCall setup, CallScope scope)
+    public static PackageCallIntrinsics Get(CallGraph graph) => graph.Intrinsics.OfType<PackageCallIntrinsics>().Single();
+
+    /// <summary>Returns true if a call is a setup method of a package without a model.</summary>
+    public bool IsPackageSetup(EvaluatedCall call) =>
+        call.Method is not null && IsUnmodeled(call.DeclaringType) && IsSetupCall(call);
+
+    /// <summary>Adds the calls that a package may make when the host calls it.</summary>
+    /// <param name="symbol">A class with callbacks, or a method that registers some. It is ignored unless it is in a package without a model.</param>
+    /// <param name="phase">Selects the callbacks.</param>
+    /// <param name="location">The user's code that names the symbol.</param>
+    /// <param name="scope">The code that runs the callbacks.</param>
+    public void AddCallbackCalls(ISymbol? symbol, HostPhase phase, SyntaxNode location, CallScope scope)
     {
-        if (setup.Method is { } method && IsClassified(setup.DeclaringType) && GetModels(setup.DeclaringType!) is [])
+        if (symbol is not null && IsUnmodeled(graph.Types.Close(symbol as ITypeSymbol ?? symbol.ContainingType, bindings: null)))
         {
+            var classification = classifier.ClassifyCallbacks(symbol, phase);
             AddPossibleCalls(
-                setup,
-                _classifier.ClassifyRegisteredMethods(method, "UseMiddleware", "Invoke", "InvokeAsync"),
+                Describe(symbol.Name, symbol),
+                classification,
+                classification.RemoteAssembly is not null,
+                location,
                 scope
             );
         }
     }
 
-    private static bool IsOnBuilder(EvaluatedCall call) =>
-        call.ReceiverType is { } type
+    /// <summary>A model lists the constructors and properties that contact its server.</summary>
+    private static bool IsLocalInModel(EvaluatedCall call, Library model) =>
+        call.Kind != CallKind.Method || model.LocalMembers.Contains(call.Name) || model.BuilderMembers.Contains(call.Name);
+
+    private static bool IsSetupCall(EvaluatedCall call) =>
+        LibraryCalls.IsSetupMethodName(call.Name)
+        && call.ReceiverType is { } type
         && (CodePhase.IsSetupType(type.Name) || type.IsInRootNamespace("Microsoft") || type == call.ResultType);
 
     /// <summary>The model of an SDK lists only its main clients. IL shows the remote calls of the others.</summary>
@@ -87,10 +112,40 @@ internal sealed class PackageCallIntrinsics(CallGraph graph, PackageSet packages
     private Library[] GetModels(ClosedType type) =>
         _modelsByType.GetOrAdd(type, _ => [.. UnmodeledPackageIntrinsics.FindModels(type, graph.Dependencies.Models)]);
 
+    /// <summary>Returns the target of a call if <see cref="LoweredCodeRewriter"/> has removed its body; otherwise null.</summary>
+    private static IMethodSymbol? FindMethodLeftAsIL(EvaluatedCall call)
+    {
+        var overrides =
+            call.Receiver is Instance { Type: { IsSource: true } type } && DecompiledFile.Declares(type.Symbol)
+                ? MemberLookup.FindByName(type, call.Name).Select(found => found.Method)
+                : [];
+        return overrides
+            .Append(call.Method)
+            .FirstOrDefault(method => method is { IsExtern: true } && DecompiledFile.Declares(method));
+    }
+
+    /// <summary>Returns true for a call through an abstraction of .NET, or on a client that the model of its store omits.</summary>
+    private bool IsOnClassifiedObject(EvaluatedCall call) =>
+        call switch
+        {
+            { Kind: CallKind.Method, Method.IsStatic: false, Receiver: Instance { IsExact: true, Type: var type } } =>
+                IsClassified(type) || IsOmittedClient(type),
+            { Kind: CallKind.Construction } => IsOmittedClient(call.DeclaringType),
+            _ => false,
+        };
+
+    private bool IsOmittedClient(ClosedType? type) =>
+        type is { IsSource: false, AssemblyName: { } assembly, Symbol: INamedTypeSymbol symbol }
+        && _packages.Find(assembly) is not null
+        && GetModels(type).Any(model => model.Server is { Kind: not ServerKind.Service })
+        && new ModeledClients(GetModels(type)).MayOmit(symbol);
+
+    private bool IsUnmodeled(ClosedType? type) => IsClassified(type) && GetModels(type!) is [];
+
     private bool IsClassified(ClosedType? type) =>
         type is { IsSource: false, AssemblyName: { } assembly }
         && _isClassifiedByType.GetOrAdd(type, _ =>
-            packages.Find(assembly) is not null
+            _packages.Find(assembly) is not null
             && !graph.Dependencies.Models.IsLocalPackage(assembly)
             && !KnownAssemblies.IsInterpreted(assembly)
             && Array.TrueForAll(GetModels(type), MayOmitCalls)
@@ -104,14 +159,9 @@ internal sealed class PackageCallIntrinsics(CallGraph graph, PackageSet packages
         var isExact = exactType is { IsSource: false } || !call.IsVirtual;
         var type = exactType is { IsSource: false } ? exactType : call.ReceiverType;
         return _classifications.GetOrAdd((method.OriginalDefinition, type, isExact), _ =>
-            _classifier.Classify(method, type?.Symbol, isExact)
+            classifier.Classify(method, type?.Symbol, isExact)
         );
     }
-
-    private CallClassification ClassifyStartupWork(EvaluatedCall setup, IMethodSymbol method) =>
-        setup.ReceiverType?.FindLibraryType("IConfigurationBuilder") is null
-            ? _classifier.ClassifyRegisteredMethods(method, "AddHostedService", "StartAsync")
-            : _classifier.ClassifyConfigurationProviders(method.ContainingAssembly.Name);
 
     /// <summary>Keeps the origin of an object such as <c>client.Orders</c>, so that its calls have the address of the client.</summary>
     private Value? EvaluatePartOfClient(EvaluatedCall call, CallScope scope) =>
@@ -129,21 +179,26 @@ internal sealed class PackageCallIntrinsics(CallGraph graph, PackageSet packages
             .Select(type => graph.Dependencies.FindByType(type))
             .OfType<ClientConnection>();
 
-    private void AddPossibleCalls(EvaluatedCall call, CallClassification classification, CallScope scope)
+    private string Describe(string member, ISymbol owner) =>
+        $"'{member}' of package '{_packages.Find(owner.ContainingAssembly.Name)!.File.PackageId}'";
+
+    private void AddPossibleCalls(
+        string name,
+        CallClassification classification,
+        bool suggestsServer,
+        SyntaxNode location,
+        CallScope scope
+    )
     {
-        var owner = IsClassified(call.DeclaringType) ? call.DeclaringType : (call.Receiver as Instance)?.Type;
-        var name = $"'{call.Name}' of package '{packages.Find(owner!.AssemblyName!)!.File.PackageId}'";
         var stores = FindStores(classification).ToList();
         foreach (var store in stores)
         {
-            scope.WithMaxStrength(CallDependencyStrength.Unknown, $"{name} may call it").AddRemoteCall(new(store, call.Syntax));
+            scope.WithMaxStrength(CallDependencyStrength.Unknown, $"{name} may call it").AddRemoteCall(new(store, location));
         }
 
-        var reason = classification.RemotePackage is null ? classification.UnknownReason : "adds code that uses the network";
+        var reason = classification.RemoteAssembly is null ? classification.UnknownReason : "has code that uses the network";
         if (reason is not null && (stores.Count == 0 || classification.HasOwnConnection))
         {
-            var suggestsServer =
-                classification.RemotePackage is not null || (call.ResultType is { } result && TaskIntrinsics.IsAwaitable(result));
             scope.AddPackageCall($"{name} {reason}", suggestsServer ? UnresolvedTarget.Package : UnresolvedTarget.PackageHelper);
         }
     }
@@ -166,7 +221,7 @@ internal sealed class PackageCallIntrinsics(CallGraph graph, PackageSet packages
                 _addresses.Find(call, package, classification.DefaultAddress)
             ) with
             {
-                ExceptionTypeNames = classification.Exceptions,
+                ExceptionTypeNames = [.. classification.Exceptions],
             };
     }
 }

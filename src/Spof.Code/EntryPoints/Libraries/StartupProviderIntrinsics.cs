@@ -69,7 +69,9 @@ internal sealed class StartupProviderIntrinsics(CallGraph graph, LibraryUses use
 
         var connection = ClientIntrinsics.FindClient(call.ArgumentValues)?.Connection ?? named;
         var isOptional = call.FindArgument("optional") == Value.True;
-        var providerScope = isOptional ? scope.WithMaxStrength(CallDependencyStrength.Soft, "the provider is optional") : scope;
+        var providerScope = isOptional
+            ? scope.WithMaxStrength(CallDependencyStrength.Soft, DescribeOptionalProvider(call))
+            : scope;
         if (!scope.IsStartup && !isOptional)
         {
             // A field initializer of the startup class is evaluated wherever the field is read.
@@ -81,6 +83,16 @@ internal sealed class StartupProviderIntrinsics(CallGraph graph, LibraryUses use
         {
             uses.Add(connection, call, CallDependencyStrength.Soft, "the provider keeps the settings that it has loaded");
         }
+    }
+
+    private string DescribeOptionalProvider(EvaluatedCall call)
+    {
+        var models = graph.Dependencies.Models;
+        var server = models.FindServerNamedIn(call.Name);
+        return
+            models.Libraries.Where(library => library.Server == server).Max(library => library.StartupWaitSeconds) is { } seconds
+            ? $"the provider is optional, but by default it delays startup by {seconds} s"
+            : "the provider is optional";
     }
 
     /// <summary>Records the store of a registration. Returns the result of the call, or null to evaluate it as usual.</summary>

@@ -128,8 +128,31 @@ internal sealed class UnmodeledPackageIntrinsics(CallGraph graph) : IIntrinsic
             .Libraries.SelectMany(library => library.Sdk?.PipelineTypes ?? [])
             .Any(name => assembly.GetTypeByMetadataName(name) is not null);
         return models.Libraries.Where(library =>
-            !isCoreOfSdk && library.MatchesPackage(assembly.Name) && DescribesNamespace(library.Namespaces, type)
+            !isCoreOfSdk
+            && library.MatchesPackage(assembly.Name)
+            && DescribesNamespace(library.Namespaces, type)
+            && !IsSeparateClient(assembly, library)
         );
+    }
+
+    /// <summary>Returns true for an assembly that opens connections, and neither declares nor uses a namespace of the model.</summary>
+    private static bool IsSeparateClient(IAssemblySymbol assembly, Library model)
+    {
+        var related = assembly.Modules.SelectMany(module => module.ReferencedAssemblySymbols).Prepend(assembly);
+        return model.Namespaces.Length > 0
+            && !related.Any(other => model.Namespaces.Any(name => DeclaresNamespace(other, name)))
+            && assembly.Modules.Any(ReferencesNetworkType);
+    }
+
+    private static bool DeclaresNamespace(IAssemblySymbol assembly, string name)
+    {
+        INamespaceSymbol? current = assembly.GlobalNamespace;
+        foreach (var part in name.Split('.'))
+        {
+            current = current?.GetMembers(part).OfType<INamespaceSymbol>().FirstOrDefault();
+        }
+
+        return current is not null;
     }
 
     private bool UsesNetwork(IAssemblySymbol assembly)

@@ -136,6 +136,7 @@ internal sealed class MvcFilters(CallGraph graph, string[] filterMethodNames)
                 ? AttributeValues.Instantiate(attribute, step with { IsFilter = false })
                 : RequestPipeline.GetOrCreateTargetObject(call, step);
             RunFilter(filter, step);
+            RequestPipeline.AddPackageCalls(attribute.AttributeClass, call, step);
         });
     }
 

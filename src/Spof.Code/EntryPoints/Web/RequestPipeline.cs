@@ -1,3 +1,4 @@
+using Spof.Code.Packages;
 using Spof.Libraries;
 using Spof.Text;
 using SpofAnalyzers.Flow;
@@ -68,8 +69,9 @@ internal sealed class RequestPipeline(WebApplicationModel web)
             [
                 .. _graph
                     .Log.Find("UseMiddleware", "Use")
-                    .Union([.. _graph.Log.StartupCalls.Where(IsPipelineExtension)])
+                    .ToList()
                     .Select(call => CreateMiddleware(call, scope => RunMiddleware(call, scope)))
+                    .Concat(FindPackageSteps())
                     .Concat(FindPolicySteps())
                     .Where(step => step.Node.Edges.Count > 0),
             ];
@@ -121,6 +123,7 @@ internal sealed class RequestPipeline(WebApplicationModel web)
         if (type is null && call.GetNamedTypes().LastOrDefault() is { } external)
         {
             UnresolvedCalls.RecordFilterIfUnresolved(external, call.Syntax, scope);
+            AddPackageCalls(external.Symbol, call, scope);
         }
 
         return passedInstance
@@ -233,13 +236,19 @@ internal sealed class RequestPipeline(WebApplicationModel web)
         }
         else
         {
-            _graph.Intrinsics.OfType<PackageCallIntrinsics>().Single().AddMiddlewareCalls(call, scope);
+            AddPackageCalls(call.GetNamedTypes().FirstOrDefault()?.Symbol, call, scope);
         }
     }
 
-    private static bool IsPipelineExtension(EvaluatedCall call) =>
-        call is { Method.IsExtensionMethod: true, ReceiverType.Name: "WebApplication" or "IApplicationBuilder" }
-        && !call.GetNamedTypes().Any(type => type.IsSource);
+    /// <summary>Adds the calls of a middleware or filter class of a package, or of those that its setup method registers.</summary>
+    public static void AddPackageCalls(ISymbol? symbol, EvaluatedCall registration, CallScope scope) =>
+        PackageCallIntrinsics.Get(scope.Graph).AddCallbackCalls(symbol, HostPhase.Request, registration.Syntax, scope);
+
+    private List<PipelineStep> FindPackageSteps() =>
+        _graph
+            .Log.StartupCalls.Where(PackageCallIntrinsics.Get(_graph).IsPackageSetup)
+            .ToList()
+            .ConvertAll(call => CreateMiddleware(call, scope => AddPackageCalls(call.Method, call, scope)));
 
     private ILookup<EntryKind, PipelineStep> FindFilters()
     {

@@ -1,3 +1,4 @@
+using Spof.Code.Packages;
 using SpofAnalyzers.Flow;
 
 namespace Spof.Code.EntryPoints;
@@ -33,14 +34,23 @@ internal static class HostedServiceEntryPoints
         var hostedServiceType = graph.Types.GetByName(ServiceIntrinsics.HostedServiceTypeName);
         foreach (var (registration, value) in graph.Services.CreateServiceForEachRegistration(hostedServiceType, key: null, host))
         {
+            var registrationScope = (host with { Location = registration.Call.NameSyntax }).WithCondition(
+                registration.Call.Condition
+            );
+            PackageCallIntrinsics
+                .Get(graph)
+                .AddCallbackCalls(
+                    registration.Implementation?.Symbol,
+                    HostPhase.Startup,
+                    registration.Call.Syntax,
+                    registrationScope
+                );
             foreach (var (option, condition) in value.GetAlternatives())
             {
                 if (option is Instance { Type: { IsSource: true } type } service)
                 {
                     service.IsWorker = true;
-                    var registrationScope = host with { Location = registration.Call.NameSyntax };
-                    var serviceScope = registrationScope.WithCondition(registration.Call.Condition.And(condition));
-                    entries.Add(CreateEntryPoint(service, type, serviceScope));
+                    entries.Add(CreateEntryPoint(service, type, registrationScope.WithCondition(condition)));
                 }
             }
         }

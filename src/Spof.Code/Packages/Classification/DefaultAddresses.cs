@@ -1,4 +1,5 @@
 using Mono.Cecil;
+using Mono.Cecil.Cil;
 using Spof.Text;
 
 namespace Spof.Code.Packages;
@@ -25,12 +26,17 @@ internal static class DefaultAddresses
             .Where(method => method.Definition.Module == client.Module)
             .SelectMany(method => method.Flow.Instructions)
             .Concat(initializers.SelectMany(method => method.GetInstructions()))
+            .Where(instruction => !IsPartOfException(instruction))
             .Select(instruction => ParseBaseUrl(instruction.Operand as string))
             .OfType<Uri>();
         return urls.DistinctBy(url => url.Host).ToList() is [var only] && IsPublic(only.Host)
             ? $"{only.Scheme}://{only.Authority}"
             : null;
     }
+
+    private static bool IsPartOfException(Instruction operand) =>
+        operand.Next?.Operand is MethodReference consumer
+        && consumer.DeclaringType.Name.EndsWith(nameof(Exception), StringComparison.Ordinal);
 
     /// <summary>Any other host is a placeholder, or a default for development.</summary>
     private static bool IsPublic(string host) =>
@@ -55,7 +61,7 @@ internal static class DefaultAddresses
 
     private static Uri? ParseBaseUrl(string? text) =>
         text is not null
-        && !text.Contains(' ')
+        && !text.ContainsAny(' ', '#')
         && Uri.TryCreate(text, UriKind.Absolute, out var url)
         && (url.Scheme == Uri.UriSchemeHttps || (url.Scheme == Uri.UriSchemeHttp && url.AbsolutePath == "/"))
         && url.Segments.Length <= MaxPathSegments + 1

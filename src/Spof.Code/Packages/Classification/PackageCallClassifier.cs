@@ -1,6 +1,8 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using Spof.Code.Caching;
 using Spof.Libraries;
+using Spof.Text;
 
 namespace Spof.Code.Packages;
 
@@ -16,73 +18,84 @@ internal sealed class PackageCallClassifier
     /// <summary>The same limit for a method of an object that holds a connection. It also allows for a pipeline of handlers.</summary>
     private const int MaxRemoteDistanceOfClient = 7;
 
-    private static readonly string[] NetworkExceptions =
+    private static readonly ImmutableArray<string> NetworkExceptions =
     [
         typeof(HttpRequestException).FullName!,
         typeof(System.Net.Sockets.SocketException).FullName!,
         typeof(IOException).FullName!,
     ];
 
-    private readonly PackageSet _packages;
     private readonly PackageHierarchy _hierarchy;
     private readonly PackageCallGraph _graph;
+    private readonly HostCallbacks _callbacks;
+    private readonly LibraryModels _models;
+    private readonly AnalysisCache _cache;
+    private readonly Dictionary<TypeDefinition, bool> _hasRemoteConstructor = [];
 
-    public PackageCallClassifier(PackageSet packages, LibraryModels models)
+    public PackageCallClassifier(PackageSet packages, LibraryModels models, AnalysisCache cache)
     {
-        _packages = packages;
         _hierarchy = new(packages, models);
         _graph = new(_hierarchy);
+        _callbacks = new(packages, _graph);
+        _models = models;
+        _cache = cache;
     }
+
+    public PackageSet Packages => _hierarchy.Packages;
 
     /// <summary>Classifies a call. Invalid IL makes it unknown.</summary>
     /// <param name="method">The called method. Either it or the receiver belongs to a package.</param>
     /// <param name="receiver">The most specific known type of the object; null for a static method.</param>
     /// <param name="isExact">True if the object cannot be of a derived class.</param>
-    public CallClassification Classify(IMethodSymbol method, ITypeSymbol? receiver, bool isExact) =>
-        ReadOrUnknown(() => ClassifyCall(method, receiver, isExact));
+    public CallClassification Classify(IMethodSymbol method, ITypeSymbol? receiver, bool isExact)
+    {
+        method = method.AssociatedExtensionImplementation ?? method;
+        var owner = IsInPackage(method) ? method.ContainingType : receiver!;
+        return GetOrClassify(owner, $"{GetId(method)} {GetId(receiver)} {isExact}", () =>
+            ClassifyCall(method, owner, receiver, isExact)
+        );
+    }
 
-    /// <summary>Classifies the methods that the host calls on the classes that a setup method registers.</summary>
-    /// <param name="setup">The setup method of a package.</param>
-    /// <param name="registration">The generic method that registers the classes, such as <c>UseMiddleware</c>.</param>
-    /// <param name="names">The names of the methods that the host calls.</param>
-    public CallClassification ClassifyRegisteredMethods(IMethodSymbol setup, string registration, params string[] names) =>
-        ReadOrUnknown(() =>
+    /// <summary>Classifies the methods that the host calls in one phase.</summary>
+    /// <param name="symbol">The class of a package that has them, or the setup method of a package that registers them.</param>
+    /// <param name="phase">The phase.</param>
+    public CallClassification ClassifyCallbacks(ISymbol symbol, HostPhase phase) =>
+        GetOrClassify(symbol, $"{GetId(symbol)} {phase}", () =>
         {
-            if (
-                !_hierarchy.MayLeadToNetwork(setup.ContainingAssembly.Name)
-                || FindDefinition(setup, setup.ContainingType) is not { } start
-            )
+            var callbacks = symbol switch
+            {
+                ITypeSymbol type => _callbacks.FindInClass(Packages.Resolve(type), phase),
+                IMethodSymbol setup when FindDefinition(setup, setup.ContainingType) is { } start => _callbacks.FindRegisteredBy(
+                    start,
+                    phase
+                ),
+                _ => [],
+            };
+            return Classify([.. callbacks], clientTypes: []);
+        });
+
+    private static string? GetId(ISymbol? symbol) =>
+        ((symbol as IMethodSymbol)?.ReducedFrom ?? symbol)?.OriginalDefinition.GetDocumentationCommentId();
+
+    private bool IsInPackage(ISymbol symbol) => Packages.Find(symbol.ContainingAssembly.Name) is not null;
+
+    /// <summary>Reads IL only if neither the header of the owner's assembly nor the cache has the result.</summary>
+    private CallClassification GetOrClassify(ISymbol owner, string key, Func<CallClassification> classify)
+    {
+        var assembly = Packages.Find(owner.ContainingAssembly.Name)!;
+        try
+        {
+            if (!_hierarchy.MayLeadToNetwork(assembly.Name))
             {
                 return CallClassification.Local;
             }
 
-            var methods =
-                from caller in GraphSearch.Traverse([start], GetStaticCallees)
-                from callee in caller.GetInstructions().Select(instruction => instruction.Operand).OfType<MethodReference>()
-                where callee.Name == registration
-                from type in callee.GetTypeArguments().Select(_packages.Resolve).SelectMany(_packages.GetSelfAndBaseClasses)
-                from method in type.Methods
-                where names.Contains(method.Name)
-                select method;
-            return Classify([.. methods], clientTypes: []);
-        });
-
-    /// <summary>Classifies the code with which the configuration providers of an assembly load their settings.</summary>
-    public CallClassification ClassifyConfigurationProviders(string assembly) =>
-        ReadOrUnknown(() =>
-        {
-            var providers = _packages.Find(assembly)!.TypesByBaseType["Microsoft.Extensions.Configuration.ConfigurationProvider"];
-            return Classify(
-                [.. providers.SelectMany(type => type.Methods).Where(method => method.Name == "Load")],
-                clientTypes: []
-            );
-        });
-
-    private static CallClassification ReadOrUnknown(Func<CallClassification> classify)
-    {
-        try
-        {
-            return classify();
+            return assembly.Header.UnreadableReason is { } reason
+                ? new() { UnknownReason = $"cannot be analyzed, because {reason}" }
+                : _cache.GetOrAnalyze(
+                    () => [Packages.Fingerprint, assembly.Name, key, .. _models.Custom.Select(model => model.Definition)],
+                    classify
+                );
         }
         catch (Exception e) when (PackageAssembly.IsReadError(e))
         {
@@ -131,41 +144,24 @@ internal sealed class PackageCallClassifier
         where !KnownAssemblies.IsFramework(type.Namespace)
         select type.GetElementType().FullName;
 
-    private IEnumerable<MethodDefinition> GetStaticCallees(MethodDefinition caller) =>
-        _graph.GetMethod(caller).Calls.SelectMany(call => call.Targets).Where(target => target.IsStatic);
-
-    private CallClassification ClassifyCall(IMethodSymbol method, ITypeSymbol? receiver, bool isExact)
+    private CallClassification ClassifyCall(IMethodSymbol method, ITypeSymbol owner, ITypeSymbol? receiver, bool isExact)
     {
-        method = method.AssociatedExtensionImplementation ?? method;
-        var isInherited = _packages.Find(method.ContainingAssembly.Name) is null;
-        var owner = isInherited ? receiver! : method.ContainingType;
-        var assembly = _packages.Find(owner.ContainingAssembly.Name)!;
-        if (!_hierarchy.MayLeadToNetwork(assembly.Name))
-        {
-            return CallClassification.Local;
-        }
-
-        if (assembly.Header.UnreadableReason is { } reason)
-        {
-            return new() { UnknownReason = $"cannot be analyzed, because {reason}" };
-        }
-
         if (FindDefinition(method, owner) is not { } definition)
         {
-            return isInherited ? CallClassification.Local : new() { UnknownReason = NoImplementationReason };
+            return IsInPackage(method) ? new() { UnknownReason = NoImplementationReason } : CallClassification.Local;
         }
 
         if (NetworkApis.IsProxyMethod(definition))
         {
             return new()
             {
-                RemotePackage = assembly,
+                RemoteAssembly = owner.ContainingAssembly.Name,
                 HasOwnConnection = true,
                 Exceptions = NetworkExceptions,
             };
         }
 
-        var type = (receiver is null ? null : _packages.Resolve(receiver)) ?? definition.DeclaringType;
+        var type = (receiver is null ? null : Packages.Resolve(receiver)) ?? definition.DeclaringType;
         var targets =
             isExact && definition.IsVirtual
                 ? [_hierarchy.FindOverride(definition, type)]
@@ -175,22 +171,35 @@ internal sealed class PackageCallClassifier
             return new() { UnknownReason = NoImplementationReason };
         }
 
-        // The SDKs of one vendor often inherit their methods from a common package.
         var result = Classify(targets, _hierarchy.GetReachableTypes(type));
-        return result.RemotePackage is null || type.IsAbstract || method.IsStatic
+        if (result is { RemoteAssembly: null, UnknownReason: null } && !definition.IsSpecialName && HasRemoteConstructor(type))
+        {
+            // The runtime or the service container can run that constructor, so no call in the source shows it.
+            return result with { UnknownReason = "belongs to a class whose constructor uses the network" };
+        }
+
+        // The SDKs of one vendor often inherit their methods from a common package.
+        return result.RemoteAssembly is null || type.IsAbstract || method.IsStatic
             ? result
             : result with
             {
-                RemotePackage = _packages.Find(type.GetAssemblyName()),
+                RemoteAssembly = type.GetAssemblyName(),
             };
     }
+
+    private bool HasRemoteConstructor(TypeDefinition type) =>
+        _hasRemoteConstructor.GetOrAdd(type, _ =>
+            type.Methods.Where(method => method.IsConstructor)
+                .GroupBy(method => method.IsStatic)
+                .Any(constructors => Classify([.. constructors], clientTypes: []).RemoteAssembly is not null)
+        );
 
     /// <summary>Finds a method by its signature, because the compiler may have read a reference assembly with other tokens.</summary>
     private MethodDefinition? FindDefinition(IMethodSymbol method, ITypeSymbol owner)
     {
         method = (method.ReducedFrom ?? method).OriginalDefinition;
-        var overloads = _packages
-            .GetSelfAndBaseClasses(_packages.Resolve(owner))
+        var overloads = Packages
+            .GetSelfAndBaseClasses(Packages.Resolve(owner))
             .SelectMany(type => type.Methods)
             .Where(candidate => candidate.Name == method.MetadataName || candidate.Name + "Async" == method.Name);
 
@@ -217,14 +226,12 @@ internal sealed class PackageCallClassifier
         {
             StoreClients = [.. calls.Select(call => call.StoreClient?.GetElementType().FullName).OfType<string>().Distinct()],
             HasOwnConnection = calls.Exists(call => call is { IsRemote: true, StoreClient: null }),
+            IsOnClient =
+                distance != NetworkDistances.Unreachable && clientTypes.Any(type => NetworkApis.IsNetworkType(type.FullName)),
         };
         var isNear =
             distance <= MaxRemoteDistance
-            || (
-                distance <= MaxRemoteDistanceOfClient
-                && !targets[0].IsSpecialName
-                && clientTypes.Any(type => NetworkApis.IsNetworkType(type.FullName))
-            );
+            || (distance <= MaxRemoteDistanceOfClient && !targets[0].IsSpecialName && result.IsOnClient);
         if (!isNear || targets.Exists(target => distances.Get(target) == NetworkDistances.Unreachable))
         {
             var reason =
@@ -237,7 +244,7 @@ internal sealed class PackageCallClassifier
         var owner = entry.Definition.DeclaringType;
         return result with
         {
-            RemotePackage = _packages.Find(owner.GetAssemblyName()),
+            RemoteAssembly = owner.GetAssemblyName(),
             SwallowsFailure = SwallowsFailure(entry, distances),
             Exceptions = [.. remoteMethods.SelectMany(FindCreatedExceptions).Union(NetworkExceptions)],
             DefaultAddress = DefaultAddresses.Find(owner, clientTypes, remoteMethods),

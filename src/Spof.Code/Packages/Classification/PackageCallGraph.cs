@@ -33,6 +33,9 @@ internal sealed record PackageMethod(MethodDefinition Definition, MethodFlow Flo
 /// <summary>Builds the call graph of a program's packages on demand. Not thread-safe.</summary>
 internal sealed class PackageCallGraph(PackageHierarchy hierarchy)
 {
+    /// <summary>A call on a type with more subtypes counts as indirect. Such a type is the base of the data classes of an SDK.</summary>
+    private const int MaxSubtypes = 300;
+
     private readonly Dictionary<MethodDefinition, PackageMethod> _methods = [];
     private readonly Dictionary<MethodReference, MethodDefinition?> _definitions = [];
     private readonly Dictionary<MethodDefinition, List<MethodDefinition>> _implementations = [];
@@ -64,7 +67,15 @@ internal sealed class PackageCallGraph(PackageHierarchy hierarchy)
     /// <summary>Returns null for a call that is known to be local.</summary>
     private PackageCall? ReadCall(PackageCall call, MethodReference callee, MethodDefinition caller)
     {
-        if (NetworkApis.IsNetworkCall(callee) || (NetworkApis.IsStreamCall(callee) && HasSocket(caller.DeclaringType)))
+        var loadsUrl =
+            NetworkApis.IsXmlLoad(callee)
+            && call.Instruction.Previous?.Operand is string text
+            && text.StartsWith(Uri.UriSchemeHttp, StringComparison.Ordinal);
+        if (
+            loadsUrl
+            || NetworkApis.IsNetworkCall(callee)
+            || (NetworkApis.IsStreamCall(callee) && HasSocket(caller.DeclaringType))
+        )
         {
             return call with { IsRemote = true };
         }
@@ -146,6 +157,16 @@ internal sealed class PackageCallGraph(PackageHierarchy hierarchy)
 
         var isVirtual =
             call.Instruction.OpCode == OpCodes.Callvirt || call.Instruction.OpCode == OpCodes.Ldvirtftn || target.IsAbstract;
+        if (
+            isVirtual
+            && target is { IsVirtual: true, IsFinal: false }
+            && !target.IsAsynchronous()
+            && hierarchy.GetSubtypes(target.DeclaringType).Length > MaxSubtypes
+        )
+        {
+            return call with { Targets = target.IsAbstract ? [] : [target], IsIndirect = true };
+        }
+
         List<MethodDefinition> targets = isVirtual
             ? _implementations.GetOrAdd(target, _ => hierarchy.FindImplementations(target, target.DeclaringType))
             : [target];

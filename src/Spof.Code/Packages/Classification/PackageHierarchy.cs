@@ -12,10 +12,12 @@ internal sealed class PackageHierarchy(PackageSet packages, LibraryModels models
 
     private readonly Dictionary<string, bool> _isLocalByAssembly = [];
     private readonly Dictionary<string, bool> _usesNetworkByAssembly = [];
+    private readonly Dictionary<string, bool> _leadsToNetworkByAssembly = [];
     private readonly Dictionary<string, Library[]> _storeModelsByAssembly = [];
     private readonly Dictionary<string, PackageAssembly[]> _dependents = [];
     private readonly Dictionary<TypeDefinition, TypeDefinition[]> _subtypes = [];
     private readonly Dictionary<TypeDefinition, TypeReference[]> _fieldTypes = [];
+    private readonly Dictionary<TypeDefinition, ILookup<string, MethodDefinition>> _virtualMethods = [];
 
     public PackageSet Packages => packages;
 
@@ -42,9 +44,18 @@ internal sealed class PackageHierarchy(PackageSet packages, LibraryModels models
             !IsLocal(name) && GraphSearch.Traverse([name], GetNonLocalReferences).Any(MayUseNetworkDirectly)
         );
 
-    /// <summary>Returns false if a call into an assembly is local, even if another package implements its abstractions.</summary>
+    /// <summary>Returns false if a call into an assembly is local, even if another package implements the abstractions that it uses.</summary>
     public bool MayLeadToNetwork(string assembly) =>
-        MayUseNetwork(assembly) || (!IsLocal(assembly) && GetDependents(assembly).Any(other => MayUseNetwork(other.Name)));
+        _leadsToNetworkByAssembly.GetOrAdd(assembly, name =>
+            MayUseNetwork(name)
+            || (
+                !IsLocal(name)
+                && GraphSearch
+                    .Traverse([name], GetNonLocalReferences)
+                    .SelectMany(GetDependents)
+                    .Any(other => MayUseNetwork(other.Name))
+            )
+        );
 
     /// <summary>Returns the methods that a virtual call on a type can run (class hierarchy analysis).</summary>
     public List<MethodDefinition> FindImplementations(MethodDefinition method, TypeDefinition receiver)
@@ -62,8 +73,8 @@ internal sealed class PackageHierarchy(PackageSet packages, LibraryModels models
     public MethodDefinition FindOverride(MethodDefinition method, TypeDefinition type) =>
         packages
             .GetSelfAndBaseClasses(type)
-            .Select(owner => owner.Methods.FirstOrDefault(candidate => Overrides(candidate, method)))
-            .FirstOrDefault(candidate => candidate is not null)
+            .SelectMany(owner => _virtualMethods.GetOrAdd(owner, IndexVirtualMethods)[method.Name])
+            .FirstOrDefault(candidate => HasSameSignature(candidate, method))
         ?? method;
 
     /// <summary>Returns a type, and the types of the objects that its fields can lead to.</summary>
@@ -84,10 +95,14 @@ internal sealed class PackageHierarchy(PackageSet packages, LibraryModels models
     private static bool IsStore(Library library) =>
         library is { Server.Kind: not ServerKind.Service } or { ContextCalls.Length: > 0 };
 
-    private static bool Overrides(MethodDefinition candidate, MethodDefinition method) =>
-        candidate.IsVirtual
-        && (candidate.Name == method.Name || candidate.Overrides.Any(overridden => overridden.Name == method.Name))
-        && candidate.Parameters.Count == method.Parameters.Count
+    /// <summary>An explicit implementation is indexed by the name of the method that it implements.</summary>
+    private static ILookup<string, MethodDefinition> IndexVirtualMethods(TypeDefinition type) =>
+        type
+            .Methods.Where(method => method.IsVirtual)
+            .ToLookup(method => method.HasOverrides ? method.Overrides[0].Name : method.Name);
+
+    private static bool HasSameSignature(MethodDefinition candidate, MethodDefinition method) =>
+        candidate.Parameters.Count == method.Parameters.Count
         && candidate.GenericParameters.Count == method.GenericParameters.Count
         && candidate.Parameters.Zip(method.Parameters, MayHaveSameType).All(isSame => isSame);
 

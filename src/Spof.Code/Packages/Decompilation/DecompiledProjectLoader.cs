@@ -38,7 +38,8 @@ internal sealed class DecompiledProjectLoader(
                 [.. usage.Projects.SelectMany(project => project.Sources.AllTrees)],
                 cancellationToken
             );
-            if (SelectTypes(usage, mentions) is { } closure)
+            var selector = new GlueSelector(usage, mentions, models);
+            if (SelectTypes(usage, selector) is { } closure)
             {
                 var project = CreateProject(usage, closure, mentions, cancellationToken);
 
@@ -47,7 +48,7 @@ internal sealed class DecompiledProjectLoader(
                 _loaded.Add((usage, closure, project));
             }
 
-            return null;
+            return selector.IsTooLarge ? "its setup code is too large to decompile" : null;
         }
         catch (Exception e) when (PackageAssembly.IsReadError(e))
         {
@@ -118,7 +119,7 @@ internal sealed class DecompiledProjectLoader(
         return new(usage.Assembly.File.PackageId, use, calls.ToDictionary());
     }
 
-    private TypeClosure? SelectTypes(PackageUsage usage, SourceMentions mentions)
+    private TypeClosure? SelectTypes(PackageUsage usage, GlueSelector selector)
     {
         var name = usage.Assembly.Name;
         var glue = _loaded.FindAll(other => other.Usage.DependsOn(usage));
@@ -131,7 +132,7 @@ internal sealed class DecompiledProjectLoader(
             .Except(glue.Select(other => other.Usage.Assembly))
             .Where(other => other.Header.ReferencedAssemblies.Contains(name))
             .SelectMany(other => other.Header.ReferencedTypes);
-        return new GlueSelector(usage.Assembly, mentions, models).Select(usesByGlue, usesByMetadata);
+        return selector.Select(usesByGlue, usesByMetadata);
     }
 
     private ProjectAnalysisState CreateProject(

@@ -8,10 +8,10 @@ namespace Spof.Code.Packages;
 /// Selects the types of a package that are analyzed as source. Such glue code configures the host or uses the application's
 /// clients. An SDK, which has its own connection and much code, is only classified from its IL.
 /// </summary>
-/// <param name="assembly">The assembly.</param>
+/// <param name="usage">The assembly and its dependencies.</param>
 /// <param name="mentions">The source of the projects that reference it.</param>
 /// <param name="models">The library models.</param>
-internal sealed class GlueSelector(PackageAssembly assembly, SourceMentions mentions, LibraryModels models)
+internal sealed class GlueSelector(PackageUsage usage, SourceMentions mentions, LibraryModels models)
 {
     /// <summary>The limit in bytes of IL for code that may as well be an SDK or a utility. It is about 1,000 lines.</summary>
     private const int MaxSize = 24 * 1024;
@@ -28,23 +28,34 @@ internal sealed class GlueSelector(PackageAssembly assembly, SourceMentions ment
         "Microsoft.Extensions.Http.Resilience",
     ];
 
+    /// <summary>True if <see cref="Select"/> has rejected code that extends the host and can contact a server, because of its size.</summary>
+    public bool IsTooLarge { get; private set; }
+
+    /// <summary>True for a small assembly that can reach a server only through the objects that it receives, as domain logic does.</summary>
+    private bool IsPlainLibrary =>
+        usage.Assembly.Header.Length <= MaxSizeOfInfrastructure
+        && !usage
+            .Host.Packages.GetSelfAndReferences(usage.Assembly)
+            .Any(other => other.Header.ReferencedTypes.Any(NetworkApis.IsNetworkType));
+
     /// <summary>Returns the types to decompile; null if the assembly is unused or is not glue.</summary>
     /// <param name="usesByGlue">The full names of the types that decompiled code uses, with the user's code that leads there.</param>
     /// <param name="usesByMetadata">The full names of the types that the other packages use.</param>
     public TypeClosure? Select(IReadOnlyDictionary<string, SourcePosition> usesByGlue, IEnumerable<string> usesByMetadata)
     {
-        var header = assembly.Header;
+        var header = usage.Assembly.Header;
         var mayBeInfrastructure = header.ReferencedAssemblies.Concat(header.ReferencedTypes).Any(IsInfrastructure);
         if (
             usesByGlue.Count == 0
             && !mayBeInfrastructure
+            && !IsPlainLibrary
             && !header.ReferencedTypes.Any(type => IsSetupType(type) || IsHttpClient(type))
         )
         {
             return null;
         }
 
-        var module = assembly.Module;
+        var module = usage.Assembly.Module;
         var closure = new TypeClosure(module, mayBeInfrastructure ? MaxSizeOfInfrastructure : MaxSize);
         var calls = module.Types.SelectMany(mentions.FindStaticMethods).ToLookup(call => IsSetupMethod(call.Method));
 
@@ -80,15 +91,43 @@ internal sealed class GlueSelector(PackageAssembly assembly, SourceMentions ment
 
         closure.Add(usesByMetadata.Select(module.GetType).OfType<TypeReference>(), firstUse);
         closure.AddDiscoverableTypes(firstUse);
-        return IsGlue(closure, isUsedByGlue: usesByGlue.Count > 0) ? closure : null;
+        if (IsGlue(closure, isUsedByGlue: usesByGlue.Count > 0))
+        {
+            return closure;
+        }
+
+        // The closure is incomplete here, so the references of the whole assembly decide.
+        var hasCallbacks = header.ReferencedTypes.Any(IsHostCallbackType);
+        var mayContactServer = mayBeInfrastructure || (hasCallbacks && header.ReferencedTypes.Any(IsHttpClient));
+        IsTooLarge = closure.IsCutShort && mayContactServer && (hasCallbacks || calls[true].Any());
+        return null;
     }
 
     private static bool IsSetupType(string fullName) =>
         MemberGroup.RemoveQualifier(fullName) is var name
         && (
             CodePhase.IsSetupType(name)
-            || name is "IHttpClientBuilder" or "IHealthChecksBuilder" or "RequestDelegate" or "ControllerBase" or "Controller"
+            || name is "IHttpClientBuilder" or "IHealthChecksBuilder" or "IConfigurationSource"
+            || IsHostCallbackType(fullName)
         );
+
+    /// <summary>Returns true for a type that identifies code that the host calls.</summary>
+    private static bool IsHostCallbackType(string fullName) =>
+        MemberGroup.RemoveQualifier(fullName)
+            is "RequestDelegate"
+                or "IEndpointRouteBuilder"
+                or "ControllerBase"
+                or "Controller"
+                or "BackgroundService"
+                or "IHostedService"
+                or "AuthorizationHandlerContext"
+        || fullName.StartsWith("Microsoft.AspNetCore.Mvc.Filters.", StringComparison.Ordinal);
+
+    private static bool MayWaitForServer(MethodReference callee) =>
+        callee.IsAsynchronous()
+        || callee.Name == nameof(Task.GetAwaiter)
+        || NetworkApis.IsDatabaseCall(callee)
+        || NetworkApis.IsXmlLoad(callee);
 
     private static bool IsSetupMethod(MethodDefinition method) =>
         method.Parameters.Any(parameter => IsSetupType(parameter.ParameterType.Name));
@@ -137,11 +176,13 @@ internal sealed class GlueSelector(PackageAssembly assembly, SourceMentions ment
     {
         var usedTypes = closure.ExternalTypes.Keys.Select(type => type.FullName).ToList();
         var isSetupCode = isUsedByGlue || usedTypes.Exists(IsSetupType);
-        var hasOwnConnection = closure.Callees.Any(CreatesConnection);
+        var hasOwnConnection = closure.Callees.Any(CreatesConnection) || usedTypes.Exists(NetworkApis.IsProxyAttribute);
+        var usesCallerClients =
+            (usedTypes.Exists(IsHttpClient) && !hasOwnConnection) || (IsPlainLibrary && closure.Callees.Any(MayWaitForServer));
         var usesInfrastructure = closure.Callees.Any(UsesInfrastructure);
         return closure.Size switch
         {
-            <= MaxSize => isSetupCode || usesInfrastructure || (usedTypes.Exists(IsHttpClient) && !hasOwnConnection),
+            <= MaxSize => isSetupCode || usesInfrastructure || usesCallerClients,
             <= MaxSizeOfInfrastructure => usesInfrastructure && (isSetupCode || !hasOwnConnection),
             _ => false,
         };

@@ -42,7 +42,9 @@ internal sealed class PackageDecompiler : IDisposable
         string DecompileType(int row)
         {
             var source = decompiler.DecompileTypesAsString([MetadataTokens.TypeDefinitionHandle(row)]);
-            return decompiler.Errors.Count == 0 ? source : throw new InvalidDataException(AssemblyHeader.DamagedReason);
+            return decompiler.Errors.Count == 0
+                ? LoweredCodeRewriter.Rewrite(source)
+                : throw new InvalidDataException(AssemblyHeader.DamagedReason);
         }
     }
 

@@ -24,8 +24,8 @@ internal sealed class SourceMentions(IReadOnlyList<SyntaxTree> trees, Cancellati
     public IEnumerable<(MethodDefinition Method, SourcePosition Position)> FindStaticMethods(TypeDefinition type) =>
         from method in type is { IsAbstract: true, IsSealed: true } && IsVisible(type) ? type.Methods : []
         where method.IsPublic
-        let position = FindName(method.Name)
-        where position is not null
+        let position = HasExtensions(type) ? FindName(method.Name) : FindType(type)
+        where position is not null && FindName(method.Name) is not null
         select (method, position);
 
     /// <summary>Returns the call that adds MVC if a type is a controller, because MVC also finds those of packages; otherwise null.</summary>
@@ -33,6 +33,9 @@ internal sealed class SourceMentions(IReadOnlyList<SyntaxTree> trees, Cancellati
         type is { IsPublic: true, IsAbstract: false } && type.IsController()
             ? MvcSetupMethods.Select(FindName).FirstOrDefault(position => position is not null)
             : null;
+
+    private static bool HasExtensions(TypeDefinition type) =>
+        type.CustomAttributes.Any(attribute => attribute.AttributeType.Name == "ExtensionAttribute");
 
     private bool IsVisible(TypeDefinition type) =>
         type.IsPublic

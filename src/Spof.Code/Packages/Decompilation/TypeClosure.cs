@@ -22,6 +22,9 @@ internal sealed class TypeClosure(ModuleDefinition module, int maxSize)
     /// <summary>The approximate size of the types, in bytes of IL.</summary>
     public int Size { get; private set; }
 
+    /// <summary>True if the search has ended at its limit, so that types may be missing.</summary>
+    public bool IsCutShort => Size > maxSize;
+
     /// <summary>Returns the types that a method's signature, attributes and IL name.</summary>
     public static IEnumerable<TypeReference> GetUsedTypes(MethodDefinition method) =>
         method
@@ -37,7 +40,7 @@ internal sealed class TypeClosure(ModuleDefinition module, int maxSize)
     public void Add(IEnumerable<TypeReference> roots, SourcePosition use)
     {
         var pending = new Queue<IEnumerable<TypeReference>>([roots]);
-        while (Size <= maxSize && pending.TryDequeue(out var next))
+        while (!IsCutShort && pending.TryDequeue(out var next))
         {
             foreach (var type in next.SelectMany(CecilExtensions.GetNamedTypes).Select(CecilExtensions.GetOutermostType))
             {

@@ -2,15 +2,30 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using NuGet.Frameworks;
 using Spof.Code.ModelChecks;
+using Spof.Code.Packages;
 using Spof.Code.References;
 using Spof.Libraries;
 
 namespace Spof.Code.Tests;
 
 /// <summary>Checks the built-in models against the bundled libraries. <c>eng/check-models</c> adds more packages.</summary>
-public sealed class BuiltInModelNameTests(ITestOutputHelper output)
+public sealed class BuiltInModelPackageTests(ITestOutputHelper output)
 {
     private static readonly string? AssetsPath = Environment.GetEnvironmentVariable("SPOF_MODEL_ASSETS");
+
+    /// <summary>The methods that sign a URL, or create an object whose own calls count as remote.</summary>
+    private static readonly string[] DeliberatelyLocalMethods =
+    [
+        "GetPreSignedURL",
+        "GetPreSignedURLAsync",
+        "Clone",
+        "GetServer",
+        "OpenSession",
+        "LightweightSession",
+        "QuerySession",
+        "GetItemQueryIterator",
+        "GetItemLinqQueryable",
+    ];
 
     [Fact]
     public void Every_name_exists_in_its_package_or_is_listed_with_a_reason()
@@ -40,6 +55,31 @@ public sealed class BuiltInModelNameTests(ITestOutputHelper output)
 
         Assert.NotEmpty(results);
         Assert.True(problems.Count == 0, "Correct the models or UnmatchedModelNames.txt:\n" + string.Join('\n', problems));
+    }
+
+    [Fact]
+    public void No_model_hides_a_remote_method()
+    {
+        var files = ListRestoredAssemblies()
+            .Concat(File.ReadLines(Path.Combine(AppContext.BaseDirectory, "refs.txt")))
+            .Select(path => new PackageFile(Path.GetFileNameWithoutExtension(path), path))
+            .Where(file => !KnownAssemblies.IsFramework(file.AssemblyName))
+            .DistinctBy(file => file.AssemblyName);
+        var packages = new PackageSet(files.Select(file => new PackageAssembly(file)), []);
+        var classifier = new PackageCallClassifier(
+            packages,
+            LibraryModels.BuiltIn,
+            new(new() { RootPath = AppContext.BaseDirectory })
+        );
+        var types = new PublicTypes(LoadAssemblies());
+
+        var hidden = LibraryModels
+            .BuiltIn.Libraries.SelectMany(library => new ModelCoverage(library, types, classifier).FindHiddenMethods())
+            .Where(method => !DeliberatelyLocalMethods.Contains(method.Name))
+            .Select(method => $"{method.ContainingType}.{method.Name}")
+            .ToHashSet();
+
+        Assert.True(hidden.Count == 0, "Add these to the models:\n" + string.Join('\n', hidden));
     }
 
     private static string GetLabel(Library library) => library.Packages.FirstOrDefault() ?? library.Server!.Name;
