@@ -124,7 +124,7 @@ public sealed class GluePackageTests
     [InlineData("", 0, "local")]
     [InlineData("app.UseQuota();", 9000, "Unknown Cache")]
     [InlineData("app.UseMiddleware<Quota>();", 9000, "Unknown Cache")]
-    [InlineData("app.UseInlineQuota();", 9000, "Unknown Cache")]
+    [InlineData("app.EnforceQuota();", 9000, "Unknown Cache")]
     [InlineData("", 9000, "unknown")]
     public async Task The_middleware_and_hosted_services_of_a_package_make_calls_for_the_program(
         string pipeline,
@@ -151,7 +151,7 @@ public sealed class GluePackageTests
                 {{fields}}
                 public static void AddQuota(this IServiceCollection services) => services.AddHostedService<Warmup>();
                 public static void UseQuota(this IApplicationBuilder app) => app.UseMiddleware<Quota>();
-                public static void UseInlineQuota(this IApplicationBuilder app) =>
+                public static void EnforceQuota(this IApplicationBuilder app) =>
                     app.Use((context, next) => new Quota(next, context.RequestServices.GetService<IDistributedCache>()).InvokeAsync(context));
             }
             """;

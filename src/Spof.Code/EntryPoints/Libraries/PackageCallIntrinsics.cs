@@ -51,7 +51,7 @@ internal sealed class PackageCallIntrinsics(CallGraph graph, PackageCallClassifi
         {
             return null;
         }
-        else if (scope.IsStartup && IsSetupCall(call))
+        else if (scope.IsStartup && LibraryCalls.IsSetupMethodName(call.Name) && IsOnBuilder(call))
         {
             // Such a method registers clients. Only the code that the host runs at its start can make calls.
             AddCallbackCalls(method, HostPhase.Startup, call.Syntax, scope);
@@ -74,7 +74,7 @@ internal sealed class PackageCallIntrinsics(CallGraph graph, PackageCallClassifi
 
     /// <summary>Returns true if a call is a setup method of a package without a model.</summary>
     public bool IsPackageSetup(EvaluatedCall call) =>
-        call.Method is not null && IsUnmodeled(call.DeclaringType) && IsSetupCall(call);
+        call is { Kind: CallKind.Method, Method: not null } && IsUnmodeled(call.DeclaringType) && IsOnBuilder(call);
 
     /// <summary>Adds the calls that a package may make when the host calls it.</summary>
     /// <param name="symbol">A class with callbacks, or a method that registers some. It is ignored unless it is in a package without a model.</param>
@@ -100,9 +100,8 @@ internal sealed class PackageCallIntrinsics(CallGraph graph, PackageCallClassifi
     private static bool IsLocalInModel(EvaluatedCall call, Library model) =>
         call.Kind != CallKind.Method || model.LocalMembers.Contains(call.Name) || model.BuilderMembers.Contains(call.Name);
 
-    private static bool IsSetupCall(EvaluatedCall call) =>
-        LibraryCalls.IsSetupMethodName(call.Name)
-        && call.ReceiverType is { } type
+    private static bool IsOnBuilder(EvaluatedCall call) =>
+        call.ReceiverType is { } type
         && (CodePhase.IsSetupType(type.Name) || type.IsInRootNamespace("Microsoft") || type == call.ResultType);
 
     /// <summary>The model of an SDK lists only its main clients. IL shows the remote calls of the others.</summary>
