@@ -218,6 +218,22 @@ public sealed class GluePackageTests
         Assert.Equal((route, startup), (model.Describe("GET /"), model.Describe("start-up")));
     }
 
+    [Theory]
+    [InlineData("services.AddSingleton(provider => provider.GetService<IDistributedCache>().GetString(\"\"));", "local")]
+    [InlineData("services.AddStackExchangeRedisCache(options => options.Configuration = \"cache\");", "unknown")]
+    public async Task A_large_package_affects_other_routes_only_if_it_may_register_a_store(string setup, string expected)
+    {
+        var padding = string.Concat(Enumerable.Range(0, 9000).Select(index => $"public int F{index};"));
+        using var program = new PackagedProgram()
+            .AddPackage(
+                "Contoso.Platform",
+                CreatePlatform(setup + "services.AddSingleton<Large>();") + $"class Large {{ {padding} }}"
+            )
+            .AddProgram("builder.Services.AddPlatform();", """app.MapGet("/", () => 1);""");
+
+        Assert.Equal(expected, (await program.ReadAsync()).Describe("GET /"));
+    }
+
     [Fact]
     public async Task A_controller_of_a_package_is_a_route()
     {

@@ -96,11 +96,25 @@ internal sealed class GlueSelector(PackageUsage usage, SourceMentions mentions, 
             return closure;
         }
 
-        // The closure is incomplete here, so the references of the whole assembly decide.
-        var hasCallbacks = header.ReferencedTypes.Any(IsHostCallbackType);
-        var mayContactServer = mayBeInfrastructure || (hasCallbacks && header.ReferencedTypes.Any(IsHttpClient));
-        IsTooLarge = closure.IsCutShort && mayContactServer && (hasCallbacks || calls[true].Any());
+        IsTooLarge = closure.IsCutShort && MayAddCalls(isSetupCalled: calls[true].Any());
         return null;
+    }
+
+    /// <summary>Returns true if the assembly may add remote calls to code that does not call it.</summary>
+    private bool MayAddCalls(bool isSetupCalled)
+    {
+        var header = usage.Assembly.Header;
+        var infrastructure = header.ReferencedAssemblies.Concat(header.ReferencedTypes).Where(IsInfrastructure);
+        if (header.ReferencedTypes.Any(IsHostCallbackType))
+        {
+            return infrastructure.Any() || header.ReferencedTypes.Any(IsHttpClient);
+        }
+
+        // A library that only uses the cache of the application does so when it is called.
+        var isRemoteCache =
+            header.ReferencedTypes.Any(NetworkApis.IsNetworkType)
+            && usage.Assembly.TypesByBaseType.Contains("Microsoft.Extensions.Caching.Distributed.IDistributedCache");
+        return isSetupCalled && (isRemoteCache || !infrastructure.All(PackageHierarchy.IsCacheType));
     }
 
     private static bool IsSetupType(string fullName) =>
