@@ -113,6 +113,19 @@ public sealed class LibraryStateTests
     }
 
     [Fact]
+    public async Task A_method_of_the_same_name_on_a_database_model_registers_nothing()
+    {
+        const string Tables =
+            "class Tables { void Map(Microsoft.EntityFrameworkCore.ModelBuilder model) => model.AddWorkflow(); }";
+        var system = new SmallSystem()
+            .AddProgram("desk", "", Page, Tables, "WorkflowCore", "Microsoft.EntityFrameworkCore")
+            .AddUsings("desk", "WorkflowCore")
+            .Deploy("desk", 2);
+
+        Assert.Null(await system.GetFindingAsync(Rule));
+    }
+
+    [Fact]
     public async Task State_in_a_single_instance_is_a_note_and_blocks_a_second_instance()
     {
         var assessment = await new SmallSystem()

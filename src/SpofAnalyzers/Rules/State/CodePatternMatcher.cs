@@ -63,7 +63,7 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
         }
 
         return names.GetExpressionType(receiver) is { TypeKind: not TypeKind.Error } type
-            ? IsLibraryType(type) || type.IsInNamespace("Microsoft")
+            ? IsLibraryType(type) || type.IsInNamespace("Microsoft.Extensions") || type.IsInNamespace("Microsoft.AspNetCore")
             : !IsAmbiguous(call, names);
     }
 
