@@ -25,8 +25,11 @@ internal enum CodePatternKind
 /// <summary>Describes code by its simple names, so that it is also found if its package is not restored.</summary>
 internal sealed record CodePattern(CodePatternKind Kind, string[] Names)
 {
-    /// <summary>The methods that do not match. Neither does the code in their callbacks.</summary>
+    /// <summary>The method names that are excluded from the wildcards of <see cref="Names"/>.</summary>
     public string[] Except { get; init; } = [];
+
+    /// <summary>The methods in whose callbacks the code does not match.</summary>
+    public string[] Outside { get; init; } = [];
 
     /// <summary>The types of which a call must have one as a type argument, or as the type of an argument.</summary>
     public string[] TypeArguments { get; init; } = [];

@@ -116,6 +116,7 @@ internal static class VolatileStoreReader
         return pattern with
         {
             Except = fields.GetStrings("except"),
+            Outside = fields.GetStrings("outside"),
             TypeArguments = fields.GetStrings("typeArgument"),
             Parameter = fields.GetString("parameter"),
             Values = fields.GetStrings("value"),

@@ -113,7 +113,7 @@ internal sealed class GlueSelector(PackageUsage usage, SourceMentions mentions, 
         // A library that only uses the cache of the application does so when it is called.
         var isRemoteCache =
             header.ReferencedTypes.Any(NetworkApis.IsNetworkType)
-            && usage.Assembly.TypesByBaseType.Contains("Microsoft.Extensions.Caching.Distributed.IDistributedCache");
+            && usage.Assembly.TypesByBaseType.Any(subtypes => PackageHierarchy.IsCacheType(subtypes.Key));
         return isSetupCalled && (isRemoteCache || !infrastructure.All(PackageHierarchy.IsCacheType));
     }
 

@@ -130,7 +130,7 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
             pattern.Values.Length == 0
             || pattern.Values.Intersect(GetOperands(node).Select(GetValue), StringComparer.OrdinalIgnoreCase).Any()
         )
-        && (pattern.Except.Length == 0 || !IsInCallbackOf(pattern.Except, node))
+        && (pattern.Outside.Length == 0 || !IsInCallbackOf(pattern.Outside, node))
         && (pattern.Parameter is null || MayHaveArgument(node, pattern.Parameter))
         && (!pattern.HasSingleItem || HasSingleItem(node));
 
