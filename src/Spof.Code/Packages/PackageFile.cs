@@ -10,7 +10,7 @@ internal sealed record PackageFile(string PackageId, string Path)
 {
     public string AssemblyName { get; } = System.IO.Path.GetFileNameWithoutExtension(Path);
 
-    /// <summary>True for a symbolic link to a file outside the package. Such a file is not opened.</summary>
+    /// <summary>True for a symbolic link to a file outside the package. Its IL is not read.</summary>
     public bool IsOutsidePackage { get; init; }
 
     /// <summary>Returns the assemblies that run with a project, except those of the framework and the bundled libraries.</summary>

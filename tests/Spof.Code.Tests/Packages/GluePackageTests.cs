@@ -235,6 +235,25 @@ public sealed class GluePackageTests
     }
 
     [Fact]
+    public async Task Routes_between_the_two_size_limits_are_a_gap()
+    {
+        // The unused class makes the higher limit apply to the search, and the lower one to the result.
+        var padding = string.Concat(Enumerable.Range(0, 2000).Select(index => $"public static int F{index};"));
+        var source = $$"""
+            internal class Unused { public IDistributedCache Cache; }
+            public static class Tides
+            {
+                {{padding}}
+                public static void MapTides(this Microsoft.AspNetCore.Routing.IEndpointRouteBuilder app) =>
+                    app.MapGet("/tides", (HttpClient http) => http.GetStringAsync("/"));
+            }
+            """;
+        using var program = new PackagedProgram().AddPackage("Contoso.Api", source).AddProgram("", "app.MapTides();");
+
+        Assert.Contains((await program.ReadAsync()).Gaps, gap => gap.Reason.Contains("too large", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task A_controller_of_a_package_is_a_route()
     {
         const string Controller = """

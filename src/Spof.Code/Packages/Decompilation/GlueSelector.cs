@@ -96,8 +96,14 @@ internal sealed class GlueSelector(PackageUsage usage, SourceMentions mentions, 
             return closure;
         }
 
-        IsTooLarge = closure.IsCutShort && MayAddCalls(isSetupCalled: calls[true].Any());
+        IsTooLarge = closure.IsCutShort ? MayAddCalls(isSetupCalled: calls[true].Any()) : HasCallbacksAndClient(closure);
         return null;
+    }
+
+    private static bool HasCallbacksAndClient(TypeClosure closure)
+    {
+        var types = closure.ExternalTypes.Keys.Select(type => type.FullName).ToList();
+        return types.Exists(IsHostCallbackType) && types.Exists(IsHttpClient);
     }
 
     /// <summary>Returns true if the assembly may add remote calls to code that does not call it.</summary>
