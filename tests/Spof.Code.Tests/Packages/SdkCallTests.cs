@@ -142,6 +142,22 @@ public sealed class SdkCallTests
     }
 
     [Fact]
+    public async Task A_call_with_too_many_implementations_is_unknown()
+    {
+        const string Source = """
+            public abstract class Step { public abstract void Run(); }
+            public class Upload : Step { public override void Run() => new HttpClient().GetAsync("").Wait(); }
+            public static class Steps { public static void Run(Step step) => step.Run(); }
+            """;
+        var subtypes = string.Concat(Enumerable.Range(0, 300).Select(index => $"class Upload{index} : Upload;"));
+        using var program = new PackagedProgram()
+            .AddPackage("Mill.Sdk", Source + subtypes)
+            .AddProgram("", """app.MapGet("/", () => Steps.Run(new Upload()));""");
+
+        Assert.Equal("unknown", (await program.ReadAsync()).Describe("GET /"));
+    }
+
+    [Fact]
     public async Task A_cached_classification_ends_with_its_assembly()
     {
         using var program = new PackagedProgram()

@@ -33,7 +33,7 @@ internal sealed record PackageMethod(MethodDefinition Definition, MethodFlow Flo
 /// <summary>Builds the call graph of a program's packages on demand. Not thread-safe.</summary>
 internal sealed class PackageCallGraph(PackageHierarchy hierarchy)
 {
-    /// <summary>A call on a type with more subtypes counts as indirect. Such a type is the base of the data classes of an SDK.</summary>
+    /// <summary>A call on a type with more subtypes is unknown. Such a type is usually the base of the data classes of an SDK.</summary>
     private const int MaxSubtypes = 300;
 
     private readonly Dictionary<MethodDefinition, PackageMethod> _methods = [];
@@ -164,7 +164,11 @@ internal sealed class PackageCallGraph(PackageHierarchy hierarchy)
             && hierarchy.GetSubtypes(target.DeclaringType).Length > MaxSubtypes
         )
         {
-            return call with { Targets = target.IsAbstract ? [] : [target], IsIndirect = true };
+            return call with
+            {
+                Targets = target.IsAbstract ? [] : [target],
+                UnreadableCode = "a method with too many implementations",
+            };
         }
 
         List<MethodDefinition> targets = isVirtual
