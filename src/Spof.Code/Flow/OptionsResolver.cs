@@ -134,7 +134,7 @@ internal sealed class OptionsResolver(CallGraph graph)
                 : call.ArgumentValues.OfType<Setting>().FirstOrDefault();
         if (source is not null)
         {
-            AbstractHeap.BindConfigurationSection(options, source);
+            scope.Graph.Heap.BindConfigurationSection(options, source);
         }
         else if (call.Callback is { } callback)
         {
@@ -142,7 +142,7 @@ internal sealed class OptionsResolver(CallGraph graph)
         }
         else if (call.Arguments.Any(argument => ConfigurationIntrinsics.IsConfiguration(argument.Type)))
         {
-            AbstractHeap.BindConfigurationSection(options, Setting.Root);
+            scope.Graph.Heap.BindConfigurationSection(options, Setting.Root);
         }
         else
         {

@@ -25,7 +25,7 @@ internal sealed class AbstractHeap(CallGraph graph)
     }
 
     /// <summary>Binds a configuration section to an object. Values that the object already has become defaults.</summary>
-    public static Value BindConfigurationSection(Instance instance, Setting section)
+    public Value BindConfigurationSection(Instance instance, Setting section)
     {
         if (instance.Section is null && !instance.IsPlaceholder)
         {
@@ -157,7 +157,10 @@ internal sealed class AbstractHeap(CallGraph graph)
 
     private static bool IsSettingOrClient(Value value) => value is Setting or Instance { Connection: not null };
 
-    private static Value OverrideWithSetting(Value initial, Setting setting) =>
+    private Value OverrideWithSetting(Value initial, Setting setting) =>
+        AssignedSettings.Apply(setting).Map(value => value == setting ? UseAsDefault(initial, setting) : value);
+
+    private Value UseAsDefault(Value initial, Setting setting) =>
         initial switch
         {
             Instance { Type.IsSource: true } nested => BindConfigurationSection(nested, setting with { IsSection = true }),
@@ -170,8 +173,7 @@ internal sealed class AbstractHeap(CallGraph graph)
         var initial = EvaluateInitializer(instance, member, owner, scope);
         if (instance.Section is { } section && member is IPropertySymbol { DeclaredAccessibility: Accessibility.Public } bound)
         {
-            var setting = section.GetChild(bound);
-            return AssignedSettings.Apply(setting).Map(value => value == setting ? OverrideWithSetting(initial, setting) : value);
+            return OverrideWithSetting(initial, section.GetChild(bound));
         }
 
         if (initial.IsUnknown && member is IPropertySymbol property && instance.Connection is not null)

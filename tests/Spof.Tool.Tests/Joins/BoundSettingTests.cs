@@ -14,6 +14,13 @@ public sealed class BoundSettingTests
             public bool IsOn { get; set; }
             public bool? MayBeOn { get; set; }
             [ConfigurationKeyName("use_it")] public bool IsUsed { get; set; }
+
+            public static Options Load(IConfiguration configuration)
+            {
+                var options = new Options { IsOn = false };
+                configuration.Bind("Store", options);
+                return options;
+            }
         }
         """;
 
@@ -42,6 +49,8 @@ public sealed class BoundSettingTests
     [InlineData("""!c["Mode"].Equals("full", StringComparison.OrdinalIgnoreCase)""", false)]
     [InlineData("""(c["Store:IsOn"] = "true") != null && c.GetSection("Store").Get<Options>().IsOn""", true)]
     [InlineData("""(c["Other:IsOn"] = "true") != null && c.GetSection("Store").Get<Options>().IsOn""", false)]
+    [InlineData("""(c["Store:IsOn"] = "true") != null && Options.Load(c).IsOn""", true)]
+    [InlineData("""(c["Other:IsOn"] = "true") != null && Options.Load(c).IsOn""", false)]
     public async Task A_route_exists_if_its_condition_can_hold(string condition, bool exists) =>
         Assert.Equal(exists, await FindRouteAsync(condition, container: "") is not null);
 

@@ -92,7 +92,7 @@ internal sealed class ConfigurationIntrinsics : IIntrinsic
             "GetValue" => EvaluateGetValue(setting, call),
             "Value" => setting with { IsSection = false },
             "Get" => EvaluateGet(setting, call, scope),
-            "Bind" => EvaluateBind(setting, call),
+            "Bind" => EvaluateBind(setting, call, scope),
             "First" or "FirstOrDefault" or "Single" when call.Arguments.IsEmpty => setting.GetChild("0"),
             _ => null,
         };
@@ -135,12 +135,12 @@ internal sealed class ConfigurationIntrinsics : IIntrinsic
                 or BaseObjectCreationExpressionSyntax { Initializer: null, ArgumentList.Arguments: [] }
             );
 
-    private static Value EvaluateBind(Setting root, EvaluatedCall call)
+    private static Value EvaluateBind(Setting root, EvaluatedCall call, CallScope scope)
     {
         var section = call[0].AsString is null ? root : GetChild(root, call[0], isSection: true);
         if (section is Setting bound && call.ArgumentValues.OfType<Instance>().FirstOrDefault() is { } target)
         {
-            AbstractHeap.BindConfigurationSection(target, bound);
+            scope.Graph.Heap.BindConfigurationSection(target, bound);
         }
 
         return Value.Unknown;
