@@ -4,6 +4,7 @@ namespace Spof.Model;
 public static class LossText
 {
     private const int MaxNamesLength = 22;
+    private const int MaxResourceLength = 32;
 
     /// <summary>Returns a text such as "173 routes; cannot restart".</summary>
     public static string DescribeLoss(this FailureModeRow row)
@@ -79,6 +80,7 @@ public static class LossText
             { Routes: 0 } => null,
             { RouteNames: [] } or { Services: > 0 } => count,
             { RouteNames: [{ Length: <= MaxNamesLength } only] } => only,
+            _ when resources[0].Length > MaxResourceLength => count,
             _ =>
                 $"{Phrases.FormatToFit(MaxNamesLength, resources.Count, shown => Phrases.FormatList(resources, shown))} ({count})",
         };
@@ -88,7 +90,7 @@ public static class LossText
     private static string GetResourceName(string route)
     {
         var path = route[(route.LastIndexOf(' ') + 1)..];
-        return path.Split('/').FirstOrDefault(IsDistinctive) ?? path;
+        return path.Split('/', '(').FirstOrDefault(IsDistinctive) ?? path;
 
         static bool IsDistinctive(string segment) =>
             segment.ToLowerInvariant() is not ("" or "api" or ['v', >= '0' and <= '9', ..]) && !segment.Contains('{');

@@ -35,12 +35,11 @@ internal static class BlazorEntryPoints
         foreach (var page in pages)
         {
             var components = GetLayouts(page, views, graph).Prepend(page).Concat(roots).Select(views.Render).ToList();
-            var hasEvents = views.Render(page).Events.Edges.Any(edge => edge.Callee is not { Context: null, Edges.Count: 0 });
             var routeAttributes = page.Symbol.GetAttributes().Where(attribute => attribute.IsOrDerivesFrom("Route"));
             foreach (var route in routeAttributes.Select(attribute => attribute.ToCall(graph)))
             {
                 entries.Add(CreateEntryPoint("GET", route, components.Select(component => component.Render)));
-                if (hasEvents)
+                if (HasHandlers(views.Render(page).Events))
                 {
                     entries.Add(
                         CreateEntryPoint(
@@ -61,8 +60,21 @@ internal static class BlazorEntryPoints
             }
         }
 
+        // The forms of a layout are on each of its pages, but count as one route.
+        var layouts = pages.SelectMany(page => GetLayouts(page, views, graph)).Distinct();
+        if (layouts.Where(layout => HasHandlers(views.Render(layout).Events)).ToList() is [var first, ..] layoutsWithHandlers)
+        {
+            var scope = graph.CreateScope(first.Symbol.GetSyntax());
+            layoutsWithHandlers.ForEach(layout => scope.AddEdge(views.Render(layout).Events));
+            var path = RouteNames.Join(WebApplicationModel.GetPrefix(mapping), "{**page}");
+            entries.Add(web.CreateEndpoint(EntryKind.Route, $"POST {path}", scope, mapping, []));
+        }
+
         return entries;
     }
+
+    private static bool HasHandlers(CallNode events) =>
+        events.Edges.Any(edge => edge.Callee is not { Context: null, Edges.Count: 0 });
 
     private static List<ClosedType> GetLayouts(ClosedType page, RazorViewRenderer views, CallGraph graph)
     {

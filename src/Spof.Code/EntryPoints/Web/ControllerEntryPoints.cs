@@ -6,8 +6,9 @@ namespace Spof.Code.EntryPoints;
 /// <summary>Finds the actions of MVC controllers with their attribute routes or conventional routes.</summary>
 internal sealed class ControllerEntryPoints(WebApplicationModel web)
 {
+    public const string AnyHttpMethod = "ANY";
+
     private const string ControllerSuffix = "Controller";
-    private const string AnyHttpMethod = "ANY";
 
     private static readonly string[] HttpMethods = ["Get", "Post", "Put", "Delete", "Patch", "Head", "Options"];
     private static readonly Regex RouteTokenPattern = new(@"\[(controller|action|area)\]", RegexOptions.IgnoreCase);
@@ -17,6 +18,7 @@ internal sealed class ControllerEntryPoints(WebApplicationModel web)
     private readonly MvcFilters _filters = new(web.Graph, MvcFilters.ActionFilterMethodNames);
     private readonly MvcModelBinding _binding = new(web.Graph);
     private readonly ConventionalRoutes _conventionalRoutes = new(web);
+    private readonly ODataRoutes _odataRoutes = new(web.Graph);
 
     /// <summary>True if a route token transformer is registered, which nearly always produces kebab case.</summary>
     private readonly bool _usesKebabCase = web.Graph.Log.Find("RouteTokenTransformerConvention").Count > 0;
@@ -153,6 +155,12 @@ internal sealed class ControllerEntryPoints(WebApplicationModel web)
         {
             var isConventional = prefixes is null && template is null;
             var paths = isConventional ? _conventionalRoutes.GetPaths(values) : GetAttributePaths(template);
+            if (isConventional && _odataRoutes.AppliesTo(type, hasOtherRoute: paths.Any()))
+            {
+                yield return (_odataRoutes.GetName(method, values, httpMethod == AnyHttpMethod ? null : httpMethod), mapping);
+                continue;
+            }
+
             foreach (var path in paths)
             {
                 var route = RouteNames.Join(WebApplicationModel.GetPrefix(path.Mapping), path.Path);
