@@ -417,19 +417,30 @@ internal sealed class DependencyTable
             return [.. connection.Candidates.Take(1).Select(candidate => new DependencyTarget(candidate, Condition.True))];
         }
 
-        // A branch that computes the connection string has the same store, as in MergeUnknownAddresses.
-        var whenComputed = AddressValues.GetUnknownCondition(connection.Address);
         var site = connection.CreationCall?.NameSyntax;
-        return
-        [
-            .. addresses.Select(
-                (address, index) =>
-                    new DependencyTarget(
-                        RefineByAddress(connection.Candidates, address.Value, connection.Server!, site),
-                        index == 0 ? address.Condition.Or(whenComputed) : address.Condition
-                    )
-            ),
-        ];
+        var known = addresses
+            .Select(address => new DependencyTarget(
+                RefineByAddress(connection.Candidates, address.Value, connection.Server!, site),
+                address.Condition
+            ))
+            .ToList();
+        return AddressValues.GetUnknownCondition(connection.Address) is { IsFalse: false } whenComputed
+            ? [.. known, new(AddWithComputedAddress(known[0].Dependency), whenComputed)]
+            : known;
+    }
+
+    /// <summary>Adds a copy of a client for the branches that compute its address, which may be that of any server.</summary>
+    private RemoteDependency AddWithComputedAddress(RemoteDependency client)
+    {
+        var template = client.RefinedFrom ?? client;
+        var copy = template with
+        {
+            Id = $"{template.Id}@computed",
+            RefinedFrom = template,
+            Addresses = [],
+            Address = AddressFact.CreateUnknown("the code computes the address", template.CreatedAt),
+        };
+        return Add(copy);
     }
 
     /// <summary>Keeps a request from losing its server in a branch that computes the URL.</summary>
