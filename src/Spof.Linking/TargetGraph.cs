@@ -226,9 +226,13 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
         _resolvedEndpointCount += callCount;
     }
 
-    /// <summary>Records which groups of routes use an unresolved address.</summary>
-    public void SetUnlinkedEndpointUses(UnlinkedEndpointKey key, ImmutableArray<EndpointUse> uses) =>
-        _unlinked[key] = _unlinked[key] with { UsedBy = uses };
+    /// <summary>Records which clients and groups of routes use an unresolved address.</summary>
+    public void SetUnlinkedEndpointUses(UnlinkedEndpointKey key, IReadOnlyList<Dependency> calls) =>
+        _unlinked[key] = _unlinked[key] with
+        {
+            UsedBy = [.. calls.Select(call => new EndpointUse(call.From, call.Strength, call.Phase)).Distinct()],
+            CodeDependencyIds = [.. calls.SelectMany(call => call.CodeDependencyIds).Distinct()],
+        };
 
     /// <summary>
     /// Marks a component's unresolved endpoints as resolved by a user-declared dependency of a compatible kind. That

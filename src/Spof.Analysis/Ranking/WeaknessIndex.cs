@@ -37,14 +37,7 @@ internal sealed class WeaknessIndex
             .Where(f => (f.TargetId ?? target.Id) == target.Id);
         _function = function;
         _serversByLine = IndexServersByLine();
-        _serversByClientId = (
-            from call in target.Dependencies
-            from clientId in call.CodeDependencyIds
-            from id in call.Targets
-            select (ClientId: clientId, Key: function.Services.GetOwnerId(id))
-        )
-            .Distinct()
-            .ToLookup(call => call.ClientId, call => call.Key);
+        _serversByClientId = IndexServersByClientId();
         _code = new(assessment.System.Projects);
         _programsByProjectId = target
             .Components.SelectMany(_code.GetProjects, (program, project) => (project.Id, Program: program))
@@ -93,6 +86,20 @@ internal sealed class WeaknessIndex
         return linked.Concat(unlinked).Distinct().ToLookup(call => call.Line, call => call.Key);
     }
 
+    private ILookup<string, string> IndexServersByClientId()
+    {
+        var linked =
+            from call in _function.Target.Dependencies
+            from clientId in call.CodeDependencyIds
+            from id in call.Targets
+            select (ClientId: clientId, Key: _function.Services.GetOwnerId(id));
+        var unlinked =
+            from endpoint in _function.Target.Unlinked
+            from clientId in endpoint.CodeDependencyIds ?? []
+            select (ClientId: clientId, Key: _function.GetKey(endpoint));
+        return linked.Concat(unlinked).Distinct().ToLookup(call => call.ClientId, call => call.Key);
+    }
+
     private string? FindKey(Finding finding) =>
         finding switch
         {
@@ -120,41 +127,15 @@ internal sealed class WeaknessIndex
             .ToList();
         var clientIds = CodeWitnesses.FindClientIds(clients, projectId, finding.Chain.FirstOrDefault()?.At, finding.Properties);
         var servers = clientIds.SelectMany(id => _serversByClientId[id]).ToList();
-        if (servers.Count == 0)
+        if (servers.Count == 0 && !finding.Properties.ContainsKey("clientName"))
         {
-            var name = finding.Properties.GetValueOrDefault("clientName");
-            var line = finding.Chain.FirstOrDefault()?.At;
-            servers.AddRange(
-                _function.Target.Unlinked.Where(u => u.Text == name && u.Evidence.Any(e => e.At == line)).Select(_function.GetKey)
-            );
-        }
-
-        if (servers.Count == 0)
-        {
-            // An unresolved address has only the lines of its client, and a finding about a call names no client.
-            var declarations = clients
-                .Where(client => clientIds.Contains(client.Id))
-                .SelectMany(client => client.Evidence.Take(1));
-            servers.AddRange(GetCodeLines(finding.Chain.Take(1).Concat(declarations)).SelectMany(line => _serversByLine[line]));
+            // A finding about a call or an address names no client.
+            servers.AddRange(GetCodeLines(finding.Chain.Take(1)).SelectMany(line => _serversByLine[line]));
         }
 
         return servers
-            .Where(key => _function.Uses.ContainsKey(key) && MayServe(key, finding))
+            .Where(_function.Uses.ContainsKey)
             .MaxBy(key => _function.Uses[key].Count(use => use.Value == DependencyKind.Required));
-    }
-
-    /// <summary>One line, such as the call of a library's setup method, can register clients of both stores and services.</summary>
-    private bool MayServe(string key, Finding client)
-    {
-        var target = _function.Target;
-        var server = target.Components.FirstOrDefault(component => component.Id == key);
-        var kind = server?.BackingStore ?? server?.Kind ?? target.Unlinked.FirstOrDefault(u => _function.GetKey(u) == key)?.Kind;
-        return client.RuleId switch
-        {
-            RuleIds.UnprotectedClient => kind?.IsStore() != true,
-            RuleIds.DatabaseWithoutRetry => server is { IsExternal: false } || kind?.IsStore() != false,
-            _ => true,
-        };
     }
 
     /// <summary>Returns null for a library of several programs, because not all of them may run its code.</summary>

@@ -48,10 +48,7 @@ internal sealed class UnresolvedCalls
 
         foreach (var edges in _graph.Dependencies.Where(IsPlaceholder).GroupBy(d => d.Targets[0]))
         {
-            _graph.SetUnlinkedEndpointUses(
-                _placeholders[edges.Key],
-                [.. edges.Select(d => new EndpointUse(d.From, d.Strength, d.Phase)).Distinct()]
-            );
+            _graph.SetUnlinkedEndpointUses(_placeholders[edges.Key], [.. edges]);
         }
 
         _graph.ReplaceDependencies(d => IsPlaceholder(d) ? null : d);

@@ -150,6 +150,7 @@ internal sealed class FragmentIdQualifier(string repository, string prefix, bool
         {
             From = QualifyId(endpoint.From),
             Candidates = QualifyIds(endpoint.Candidates),
+            CodeDependencyIds = endpoint.CodeDependencyIds?.Select(QualifyCodeId).ToImmutableArray(),
             UsedBy = endpoint.UsedBy?.Select(use => use with { ComponentId = QualifyId(use.ComponentId) }).ToImmutableArray(),
         };
 

@@ -33,6 +33,9 @@ public sealed record UnlinkedEndpoint(
     /// <summary>The configuration key from which the client reads the address; null when there is none.</summary>
     public string? Key { get; init; }
 
+    /// <summary>The IDs of the <see cref="CodeDependency"/> items that use the address; null when no client is known.</summary>
+    public ImmutableArray<string>? CodeDependencyIds { get; init; }
+
     /// <summary>True if no host is known, so that <see cref="Text"/> names the client or the class that creates it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsNamedAfterClient { get; init; }

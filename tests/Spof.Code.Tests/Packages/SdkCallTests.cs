@@ -265,6 +265,25 @@ public sealed class SdkCallTests
         Assert.Equal(length is null ? "local" : "unknown", model.Describe("GET /ok"));
     }
 
+    [Fact]
+    public async Task An_interface_that_two_SDKs_implement_has_an_unknown_server()
+    {
+        const string Other = """
+            public class PressClient : IMill
+            {
+                public Task<string> GrindAsync() => new HttpClient().GetStringAsync("https://api.pressworks.com");
+            }
+            """;
+        using var program = new PackagedProgram()
+            .AddPackage("Mill.Contracts", Contracts)
+            .AddPackage("Mill.Sdk", Sdk)
+            .AddPackage("Press.Sdk", Other);
+
+        var model = await program.AddProgram("", """app.MapGet("/", (IMill mill) => mill.GrindAsync());""").ReadAsync();
+
+        Assert.Equal("unknown", model.Describe("GET /"));
+    }
+
     private static async Task AssertHandlersAsync(
         PackagedProgram program,
         string setup,

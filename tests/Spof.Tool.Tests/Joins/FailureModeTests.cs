@@ -447,6 +447,88 @@ public sealed class FailureModeTests
         Assert.Matches(@"App Service \(1 route\)[\s\S]*✖ App Service", await GetScreenAsync(system));
     }
 
+    [Theory]
+    [InlineData("file", false)]
+    [InlineData("settings", true)]
+    public async Task A_computed_address_is_not_that_of_another_branch(string mode, bool isKnown)
+    {
+        const string Setup = """
+            var address = builder.Configuration["Mode"] == "file" ? File.ReadAllText("a") : builder.Configuration["Main"];
+            var source = Npgsql.NpgsqlDataSource.Create(address);
+            """;
+        var system = new SmallSystem()
+            .AddProgram("desk", Setup, """app.MapGet("/loans", () => source.OpenConnectionAsync());""", "", "Npgsql")
+            .AddFile("desk/appsettings.json", $$"""{ "Mode": "{{mode}}", "Main": "Host=db.acme.io" }""")
+            .Deploy("desk", 2);
+
+        var screen = await GetScreenAsync(system);
+
+        Assert.Equal(isKnown, screen.Contains("db.acme.io", StringComparison.Ordinal));
+        Assert.Contains("PostgreSQL", screen, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Each_client_that_a_library_registers_joins_its_own_server()
+    {
+        const string Library = """
+            using Microsoft.EntityFrameworkCore;
+            using Microsoft.Extensions.DependencyInjection;
+            public class Db(DbContextOptions<Db> options) : DbContext(options);
+            public class Rates(HttpClient client) { public Task<string> GetAsync() => client.GetStringAsync("rates"); }
+            public static class Setup
+            {
+                public static void AddClients(this IServiceCollection services)
+                {
+                    services.AddDbContext<Db>(o => o.UseNpgsql(File.ReadAllText("a")));
+                    services.AddHttpClient<Rates>(c => c.BaseAddress = new Uri(File.ReadAllText("b")));
+                }
+            }
+            """;
+        const string Routes = """
+            app.MapGet("/save", (Db db) => db.SaveChangesAsync());
+            app.MapGet("/rates", (Rates rates) => rates.GetAsync());
+            """;
+        var system = new SmallSystem()
+            .AddProgram("desk", "builder.Services.AddClients();", Routes, "", "Npgsql.EntityFrameworkCore.PostgreSQL")
+            .AddLibrary("clients", Library, "desk")
+            .Deploy("desk", 2);
+
+        var screen = await GetScreenAsync(system, "rules: { SPOF3001: { level: warning } }");
+
+        Assert.Matches("PostgreSQL +GET /save .*EnableRetryOnFailure", screen);
+        Assert.Matches(@"API \(Rates\) +GET /rates .*resilience handler", screen);
+    }
+
+    [Fact]
+    public async Task Two_overlays_of_one_base_share_their_rows()
+    {
+        var assessment = await new SmallSystem()
+            .AddProgram("desk", "", Checkout)
+            .Deploy("desk", 1)
+            .AddFile("k8s/kustomization.yaml", "resources: [desk.yaml]")
+            .AddFile("prod-east/kustomization.yaml", "resources: [../k8s]")
+            .AddFile("prod-west/kustomization.yaml", "resources: [../k8s]")
+            .ScanAsync(Tool.Settings.SettingsReader.Read("spof.yml", "targets: ['k8s', 'k8s:prod-west']"));
+
+        Assert.Equal(["k8s", "k8s:prod-west"], assessment.System.AnalyzedTargets.Select(target => target.Id));
+        Assert.Single(assessment.FailureModes.Rows, row => row.Name == "api.stripe.com");
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData(Checkout, false)]
+    public async Task A_known_risk_is_not_the_first_fix_beside_a_new_one(string addedCode, bool hasFix)
+    {
+        using var folder = CreateDesk("").WriteTo(new TemporaryFolder(), "");
+        var baseline = Path.Join(folder.Root, "before.json");
+        await Commands.ShopFixture.RunAsync("scan", folder.Root, "-o", baseline);
+        CreateDesk("", addedCode).WriteTo(folder, "");
+
+        var (_, output, _) = await Commands.ShopFixture.RunAsync("scan", folder.Root, "--baseline", baseline);
+
+        Assert.Equal(hasFix, output.Contains("Fix first", StringComparison.Ordinal));
+    }
+
     private static SmallSystem CreateDesk(string options, string code = "")
     {
         var loans = Enumerable.Range(1, 6).Select(i => $"""app.MapGet("/loans{i}", (Db db) => db.Set<object>().CountAsync());""");
