@@ -29,6 +29,7 @@ public sealed class ImplicitRouteTests
         const string Layout = """
             @inherits LayoutComponentBase
             <form @onsubmit="PayAsync"></form>
+            @code { protected override Task OnInitializedAsync() => new HttpClient().GetAsync("https://api.github.com"); }
             @code { Task PayAsync() => new HttpClient().PostAsync("https://api.stripe.com", null); }
             """;
         var system = new SmallSystem()
@@ -37,7 +38,7 @@ public sealed class ImplicitRouteTests
             .AddFile("desk/Frame.razor", Layout)
             .AddFile("desk/Home.razor", "@page \"/\"\n@page \"/home\"\n@layout Frame");
 
-        Assert.Equal("POST /{**page}", Assert.Single(await GetRoutesAsync(system), route => !route.Needs.IsEmpty).Name);
+        Assert.Equal("POST /{**page}", Assert.Single(await GetRoutesAsync(system), route => route.Needs.Length == 2).Name);
     }
 
     private static async Task<IEnumerable<ProgramEntry>> GetRoutesAsync(SmallSystem system) =>

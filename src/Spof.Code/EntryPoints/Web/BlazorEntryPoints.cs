@@ -65,7 +65,12 @@ internal static class BlazorEntryPoints
         if (layouts.Where(layout => HasHandlers(views.Render(layout).Events)).ToList() is [var first, ..] layoutsWithHandlers)
         {
             var scope = graph.CreateScope(first.Symbol.GetSyntax());
-            layoutsWithHandlers.ForEach(layout => scope.AddEdge(views.Render(layout).Events));
+            foreach (var (render, events) in layoutsWithHandlers.Concat(roots).Select(views.Render))
+            {
+                scope.AddEdge(render);
+                scope.AddEdge(events);
+            }
+
             var path = RouteNames.Join(WebApplicationModel.GetPrefix(mapping), "{**page}");
             entries.Add(web.CreateEndpoint(EntryKind.Route, $"POST {path}", scope, mapping, []));
         }
