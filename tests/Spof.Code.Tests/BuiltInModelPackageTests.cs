@@ -87,7 +87,7 @@ public sealed class BuiltInModelPackageTests(ITestOutputHelper output)
     private static HashSet<string> ReadListedNames()
     {
         var lines = File.ReadLines(Path.Combine(AppContext.BaseDirectory, "UnmatchedModelNames.txt"))
-            .TakeWhile(line => AssetsPath is null || !line.Contains("eng/ModelPackages", StringComparison.Ordinal));
+            .TakeWhile(line => AssetsPath is null || !line.Contains("eng/checks/models", StringComparison.Ordinal));
         return
         [
             .. from line in lines

@@ -17,7 +17,7 @@ internal static class PrecisionPage
 
         These figures are for whole scans of systems that run in production, without options. The expectations of an SRE were recorded before each round, and a reviewer rated every
         warning. Causes were fixed between the rounds, so only first tries are shown. The target is 80% of the expectations, 70% of the warnings worth acting on, and no false pass.
-        **No round has reached it.** The expectations are in `eng/rounds/production`, and the ratings in `eng/ecosystem_check/ratings.csv`.
+        **No round has reached it.** The expectations are in `eng/data/rounds/production`, and the ratings in `eng/checks/ecosystem/ratings.csv`.
 
         | Round | Repositories | Expectations met | Warnings worth acting on | False passes | Main cause of the errors |
         |---|---|---|---|---|---|
@@ -34,7 +34,7 @@ internal static class PrecisionPage
         ## The first screen
 
         The three greatest risks of each repository were recorded before its scan, and a reviewer rated the first try. The targets are 11 risks, 4 first rows, 70% of the warnings and no false pass.
-        **No round has reached the target for warnings.** The risks and verdicts are in `eng/rounds/top-risks`.
+        **No round has reached the target for warnings.** The risks and verdicts are in `eng/data/rounds/top-risks`.
 
         | Round | Risks among the first five rows | First row is a top risk | Warnings worth acting on | False passes | Main cause of the other warnings |
         |---|---|---|---|---|---|
@@ -55,7 +55,7 @@ internal static class PrecisionPage
 
         ## Setup and real commits
 
-        These are first tries. The commits are listed in `eng/rounds/history`, and were selected by their message and diff.
+        These are first tries. The commits are listed in `eng/data/rounds/history`, and were selected by their message and diff.
 
         | Check | Result | Target | Main causes of the misses |
         |---|---|---|---|
@@ -96,7 +96,7 @@ internal static class PrecisionPage
         ## Blind rounds
 
         The weaknesses in public repositories were labeled before the rules ran on them. Only warnings count. The target is recall 0.80 and
-        precision 0.90 (0.85 since round 5) at the first try. **No round reached it.** The labels are in `eng/rounds/code-labels`.
+        precision 0.90 (0.85 since round 5) at the first try. **No round reached it.** The labels are in `eng/data/rounds/code-labels`.
 
         | Round | Repositories | Recall | Precision | Main cause of the misses |
         |---|---|---|---|---|

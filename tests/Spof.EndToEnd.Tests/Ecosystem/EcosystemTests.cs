@@ -208,7 +208,7 @@ public sealed class EcosystemTests : IDisposable
     [Fact]
     public async Task The_committed_list_and_ratings_are_valid()
     {
-        var data = Path.Join(Repository.Root, "eng", "ecosystem_check");
+        var data = Path.Join(Repository.Root, "eng", "checks", "ecosystem");
         _folder.WriteBuild("new", "");
 
         var (code, report, error) = await _folder.RunAsync([

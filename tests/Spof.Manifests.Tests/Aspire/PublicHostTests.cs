@@ -5,11 +5,11 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Tests.Aspire;
 
-/// <summary>Compares AppHosts with reference results that might not be available in CI. See eng/AppModelJudge.</summary>
+/// <summary>Compares AppHosts with reference results that might not be available in CI. See eng/oracles/app-model.</summary>
 public sealed class PublicHostTests(ITestOutputHelper output)
 {
     private static readonly string Judge = Path.GetFullPath(
-        Path.Join(AppContext.BaseDirectory, "../../../../../eng/AppModelJudge")
+        Path.Join(AppContext.BaseDirectory, "../../../../../eng/oracles/app-model")
     );
 
     [Fact]

@@ -5,7 +5,7 @@ internal static class DocumentationPages
 {
     public static IReadOnlyList<string> All { get; } =
     [
-        .. new[] { "docs", "samples" }
+        .. new[] { "docs", "samples", "eng/data", "eng/oracles" }
             .SelectMany(f => Directory.GetFiles(Path.Combine(Repository.Root, f), "*.md", SearchOption.AllDirectories))
             .Concat(
                 new[] { "src", "tests", "eng" }

@@ -12,7 +12,7 @@ import subprocess
 import tempfile
 import time
 
-REPOSITORY = pathlib.Path(__file__).resolve().parents[2]
+REPOSITORY = pathlib.Path(__file__).resolve().parents[3]
 LOOPBACK = "127.0.0.1"
 OK = "ok"  # The response of a route that did its work. Any other text describes a failure.
 BUILD_SECONDS, START_SECONDS, REQUEST_SECONDS, RECOVERY_SECONDS = 900, 90, 60, 30

@@ -7,7 +7,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from ecosystem_check.errors import CheckError
+from checks.ecosystem.errors import CheckError
 
 TIMEOUT_SECONDS = 120
 SETTLE_ROUNDS = 5

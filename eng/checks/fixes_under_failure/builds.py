@@ -10,6 +10,7 @@ from .pages import insert_examples
 from .processes import REPOSITORY, SetupError, run_command
 
 PROJECT = "FixesUnderFailure"
+SOURCES = REPOSITORY / "eng" / "checks" / "fixes_under_failure"
 PACKAGE_REFERENCE = """<Project>
   <PropertyGroup>
     <RestoreAdditionalProjectSources>{folder}/feed</RestoreAdditionalProjectSources>
@@ -46,7 +47,7 @@ def copy_program(package, folder):
     version = f"0.0.0-run{time.time_ns()}"
     copy_package(package, folder / "feed", version)
     cache = run_command(["dotnet", "nuget", "locals", "global-packages", "--list"], folder).split("global-packages:")[1].strip()
-    source = shutil.copytree(REPOSITORY / "eng" / PROJECT, folder / "source", ignore=shutil.ignore_patterns("bin", "obj"))
+    source = shutil.copytree(SOURCES / "program", folder / "source", ignore=shutil.ignore_patterns("bin", "obj"))
     reference = PACKAGE_REFERENCE.format(folder=folder, version=version, cache=cache if os.path.isdir(cache) else "")
     (source / "Directory.Build.props").write_text(reference)
     return source
@@ -67,7 +68,7 @@ def build_fixed_program(source, target):
         if not errors:
             raise
     for file in errors:
-        shutil.copy(REPOSITORY / "eng" / PROJECT / f"{file}.cs", source)
+        shutil.copy(SOURCES / "program" / f"{file}.cs", source)
     return build_program(source, target)._replace(errors=errors)
 
 
@@ -79,7 +80,7 @@ def build_before_and_after(package, folder):
 
 
 def build_examples(folder):
-    source = shutil.copytree(REPOSITORY / "eng" / "GoodExamples", folder / "examples", ignore=shutil.ignore_patterns("bin", "obj"))
+    source = shutil.copytree(SOURCES / "examples", folder / "examples", ignore=shutil.ignore_patterns("bin", "obj"))
     for template in source.glob("*.template"):
         template.with_suffix(".cs").write_text(insert_examples(template.read_text()))
     return build_program(source, folder / "good")

@@ -11,7 +11,7 @@ from .checkouts import run_git
 from .errors import CheckError
 from .processes import run_process
 
-PROJECT = Path(__file__).resolve().parents[2]
+PROJECT = Path(__file__).resolve().parents[3]
 
 
 @dataclasses.dataclass(frozen=True)

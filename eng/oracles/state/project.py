@@ -1,6 +1,6 @@
 """Writes and builds the web project that hosts all services."""
-from ecosystem_check.errors import CheckError
-from ecosystem_check.processes import run_process
+from checks.ecosystem.errors import CheckError
+from checks.ecosystem.processes import run_process
 
 PROJECT = """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup>
   <TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings><Nullable>enable</Nullable>
