@@ -31,7 +31,7 @@ internal sealed record FuzzedReader(string Name, string Files)
         new("appsettings", @"(appsettings.*|launchSettings|ocelot.*)\.json$"),
         new("project", @"\.(csproj|props|targets|sln|slnx|slnf|editorconfig|globalconfig|config)$|assets\.json$|lock\.json$"),
         new("csharp", @"\.(cs|razor|cshtml)$"),
-        new("catalogue", @"catalogue\.json$") { IsStrict = true },
+        new("catalog", @"catalog\.json$") { IsStrict = true },
         new("other-files", ""),
         new("settings", @"(spof|risks)\.yml$") { IsStrict = true },
         new("baseline", "") { IsStrict = true, Prepare = Pipeline.AddBaselineAsync },

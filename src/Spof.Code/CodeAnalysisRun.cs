@@ -97,7 +97,7 @@ internal sealed class CodeAnalysisRun
         {
             Projects = [.. codeProjects],
             Solutions = [.. discovery.Solutions.Select(_root.GetRelativePath)],
-            PackageCatalogues = [.. projectsByPath.SelectMany(r => r.Catalogs.ManifestCatalogs).Distinct()],
+            PackageCatalogs = [.. projectsByPath.SelectMany(r => r.Catalogs.ManifestCatalogs).Distinct()],
             InternalDomains = [.. _projects.Values.SelectMany(r => r.InternalDomains).Distinct().Order(StringComparer.Ordinal)],
             Findings = SharedFileFindingMerger.Merge(_projects.Values.SelectMany(r => r.Findings)),
             DeferredFindings = [.. projectsByPath.SelectMany(r => r.DeferredFindings)],

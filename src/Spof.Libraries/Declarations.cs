@@ -3,7 +3,7 @@ using Microsoft.CodeAnalysis.CSharp;
 
 namespace Spof.Libraries;
 
-/// <summary>Signatures written by hand, for libraries whose licences do not let us bring their assemblies along.</summary>
+/// <summary>Signatures written by hand, for libraries whose licenses do not let us bring their assemblies along.</summary>
 internal static class Declarations
 {
     /// <summary>Compiles a source into an assembly of its name.</summary>

@@ -50,7 +50,7 @@ foreach (var declared in PackageStubs.PackageIdsByStubAssembly.Keys)
     File.Delete(compiled);
 }
 
-File.WriteAllText(Path.Combine(output, "THIRD-PARTY-NOTICES.txt"), ThirdPartyNotices.Generate(shipped, "Licences"));
+File.WriteAllText(Path.Combine(output, "THIRD-PARTY-NOTICES.txt"), ThirdPartyNotices.Generate(shipped, "Licenses"));
 
 // The index has one package per line: ID, version, assemblies and dependency IDs.
 var shippedIds = shipped.Select(p => p.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);

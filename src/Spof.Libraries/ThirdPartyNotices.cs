@@ -5,7 +5,7 @@ internal static class ThirdPartyNotices
 {
     private const string Preamble = """
         spof reads calls against the libraries below. It brings reference assemblies of them along: what is public of them, without the bodies
-        of their methods. They are the work of others and come under their licences, whose texts follow the list.
+        of their methods. They are the work of others and come under their licenses, whose texts follow the list.
 
         It runs with Microsoft.Build.Framework, Microsoft.Build.Locator, Microsoft.Build.Utilities.Core, Microsoft.CodeAnalysis,
         Microsoft.CodeAnalysis.CSharp, Microsoft.NET.StringTools, Microsoft.VisualStudio.SolutionPersistence, System.CommandLine,
@@ -47,13 +47,13 @@ internal static class ThirdPartyNotices
         var licensed = packages
             .OrderBy(p => p.Id, StringComparer.OrdinalIgnoreCase)
             .ThenBy(p => p.Version, StringComparer.Ordinal)
-            .Select(p => (Package: p, Licence: GetLicenseId(p, licenseFolder)))
+            .Select(p => (Package: p, License: GetLicenseId(p, licenseFolder)))
             .ToArray();
         var list = licensed.Select(l =>
-            $"{l.Package.Id} {l.Package.Version}: {l.Licence}. {GetCopyrightHolder(l.Package)}. {l.Package.FindManifestElement("projectUrl")?.Value}"
+            $"{l.Package.Id} {l.Package.Version}: {l.License}. {GetCopyrightHolder(l.Package)}. {l.Package.FindManifestElement("projectUrl")?.Value}"
         );
         var texts = licensed
-            .Select(l => l.Licence)
+            .Select(l => l.License)
             // Markdig is listed in the preamble, and its license requires the full text.
             .Append("BSD-2-Clause")
             .Distinct()
@@ -70,7 +70,7 @@ internal static class ThirdPartyNotices
         return license is not null && File.Exists(GetLicenseTextPath(license, licenseFolder))
             ? license
             : throw new InvalidOperationException(
-                $"{package.Id}: the licence '{license}' is not among those that let its assemblies travel with the tool. Read it first."
+                $"{package.Id}: the license '{license}' is not among those that let its assemblies travel with the tool. Read it first."
             );
     }
 

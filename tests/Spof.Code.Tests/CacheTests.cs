@@ -255,7 +255,7 @@ public sealed class CacheTests
     [InlineData("Shop/Page.razor", "<p/>", false)]
     [InlineData("Shop/appsettings.Production.json", "{}", false)]
     [InlineData(".editorconfig", "root = true", false)]
-    [InlineData("spof.catalogue.json", "{}", false)]
+    [InlineData("spof.catalog.json", "{}", false)]
     [InlineData("Shop/README.md", "", true)]
     [InlineData("Shop/wwwroot/site.js", "", true)]
     [InlineData("Other/Other.csproj", Project, true)]

@@ -307,7 +307,7 @@ public sealed class CodeReaderTests
     public async Task A_missing_package_is_not_a_gap_if_a_model_lists_it_as_local(string package, bool isGap)
     {
         using var repository = new Repository()
-            .AddFile("spof.catalogue.json", """{ "libraries": [{ "localPackages": "Acme.Formatting" }] }""")
+            .AddFile("spof.catalog.json", """{ "libraries": [{ "localPackages": "Acme.Formatting" }] }""")
             .AddFile(
                 "A.csproj",
                 $"""<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><PackageReference Include="{package}" Version="99.0.0" /></ItemGroup></Project>"""

@@ -45,8 +45,8 @@ public sealed class LibraryModelTests
         """;
 
     private const string Package = "Flowmill.Extensions.Hosting";
-    private const string Catalogue = "spof.catalogue.json";
-    private const string PackageCatalogue = "flowmill.extensions.hosting/1.22.0/spof/Flowmill.spof.catalogue.json";
+    private const string Catalogue = "spof.catalog.json";
+    private const string PackageCatalog = "flowmill.extensions.hosting/1.22.0/spof/Flowmill.spof.catalog.json";
     private const string Registration = """AddFlowmillClient(builder.Configuration["Flowmill:Host"])""";
 
     private static Repository CreateShop(bool isRestored = true, string? program = null, string package = Package)
@@ -176,22 +176,22 @@ public sealed class LibraryModelTests
     [Fact]
     public async Task A_package_can_ship_its_own_model()
     {
-        using var shop = CreateShop().AddPackageFile(PackageCatalogue, ModelsPage.FlowmillModel);
+        using var shop = CreateShop().AddPackageFile(PackageCatalog, ModelsPage.FlowmillModel);
 
         var model = await shop.ReadAsync();
 
         Assert.Equal("flowmill", ListRequired(model, IsOrderRoute));
-        Assert.Empty(model.PackageCatalogues);
+        Assert.Empty(model.PackageCatalogs);
     }
 
     [Fact]
     public async Task Deployment_models_of_a_package_are_returned_even_from_the_cache()
     {
-        using var shop = CreateShop().AddPackageFile(PackageCatalogue, ModelsPage.OperatorModel);
+        using var shop = CreateShop().AddPackageFile(PackageCatalog, ModelsPage.OperatorModel);
 
         for (var run = 0; run < 2; run++)
         {
-            var catalogue = Assert.Single((await shop.ReadAsync(cache: shop.Outside)).PackageCatalogues);
+            var catalogue = Assert.Single((await shop.ReadAsync(cache: shop.Outside)).PackageCatalogs);
             Assert.Equal((ModelsPage.OperatorModel, Package), (catalogue.Text, catalogue.Package));
         }
     }

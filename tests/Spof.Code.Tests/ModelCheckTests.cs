@@ -38,9 +38,9 @@ public sealed class ModelCheckTests
     public async Task A_misspelled_name_is_reported_with_its_line_and_the_nearest_name() =>
         Assert.Equal(
             [
-                "spof.catalogue.json:4 The parameter 'hosts' matches nothing in the referenced packages. The nearest name is 'host'.",
-                "spof.catalogue.json:5 The member 'Audt' matches nothing in the referenced packages. The nearest name is 'Audit'.",
-                "spof.catalogue.json:6 The type 'Ledger.LegerException' matches nothing in the referenced packages. The nearest name is 'Ledger.LedgerException'.",
+                "spof.catalog.json:4 The parameter 'hosts' matches nothing in the referenced packages. The nearest name is 'host'.",
+                "spof.catalog.json:5 The member 'Audt' matches nothing in the referenced packages. The nearest name is 'Audit'.",
+                "spof.catalog.json:6 The type 'Ledger.LegerException' matches nothing in the referenced packages. The nearest name is 'Ledger.LedgerException'.",
             ],
             await CheckAsync(MisspelledModel)
         );
@@ -74,7 +74,7 @@ public sealed class ModelCheckTests
         using var program = new PackagedProgram()
             .AddPackage("Ledger", Source)
             .AddProgram("", """app.MapGet("/", () => new Ledger.Importer("https://ledger.contoso.com").Import());""");
-        program.Repository.AddFile("spof.catalogue.json", Catalog);
+        program.Repository.AddFile("spof.catalog.json", Catalog);
 
         var model = await program.ReadAsync();
 
@@ -94,7 +94,7 @@ public sealed class ModelCheckTests
         using var repository = new Repository()
             .AddPackage("Ledger", "1.0.0", Package)
             .AddFile("Shop.csproj", project)
-            .AddFile("spof.catalogue.json", model);
+            .AddFile("spof.catalog.json", model);
 
         var gaps = (await repository.ReadAsync()).Gaps;
 

@@ -57,7 +57,7 @@ public sealed class ScanResultCacheTests : IDisposable
         Assert.Equal(isHit, IsHitAfter(() => Directory.CreateDirectory(_repository[folder])));
 
     [Theory]
-    [InlineData("spof/Acme.spof.catalogue.json", false)]
+    [InlineData("spof/Acme.spof.catalog.json", false)]
     [InlineData("spof/README.md", true)]
     public void A_changed_catalog_of_a_package_invalidates_the_result(string file, bool isHit)
     {

@@ -25,7 +25,7 @@ internal sealed record ProjectCatalogs(IReadOnlyList<ParsedCatalog> Catalogs, Im
 }
 
 /// <summary>
-/// Loads and caches the catalogs of a project: each <c>spof.catalogue.json</c> from the project folder up to the scan root,
+/// Loads and caches the catalogs of a project: each <c>spof.catalog.json</c> from the project folder up to the scan root,
 /// the catalogs that the build specifies, and those in the project's packages.
 /// </summary>
 internal sealed class ProjectCatalogLoader(ScanRoot root, Func<string, bool> isExcluded)

@@ -4,7 +4,7 @@ using Spof.Text;
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>
-/// Converts an item of <c>operators</c> in a catalog. <c>schema/spof-catalogue.schema.json</c> defines the format.
+/// Converts an item of <c>operators</c> in a catalog. <c>schema/spof-catalog.schema.json</c> defines the format.
 /// </summary>
 internal static partial class OperatorModelReader
 {

@@ -29,7 +29,7 @@ public sealed record CodeModel
     /// <summary>
     /// The catalog files in referenced NuGet packages that describe Kubernetes operators or Terraform modules.
     /// </summary>
-    public ImmutableArray<ExternalCatalogFile> PackageCatalogues { get; init; } = [];
+    public ImmutableArray<ExternalCatalogFile> PackageCatalogs { get; init; } = [];
 
     public static CodeModel Empty { get; } = new();
 }

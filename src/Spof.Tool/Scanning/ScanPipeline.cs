@@ -109,11 +109,11 @@ internal static class ScanPipeline
         var manifests = Task.Run(() => ManifestReader.Read(manifestOptions, cancellationToken), cancellationToken);
         var code = request.Code ?? await ReadCodeAsync(request, budget, progress, cancellationToken);
         var manifestModel = await manifests;
-        if (!code.PackageCatalogues.IsEmpty)
+        if (!code.PackageCatalogs.IsEmpty)
         {
             // Catalogs that NuGet packages ship are found only by reading the code. They are rare, so the manifests are first
             // read without them, and are read a second time here only if there are any.
-            var catalogs = manifestOptions.Catalogs.AddRange(code.PackageCatalogues);
+            var catalogs = manifestOptions.Catalogs.AddRange(code.PackageCatalogs);
             manifestModel = ManifestReader.Read(manifestOptions with { Catalogs = catalogs }, cancellationToken);
         }
 

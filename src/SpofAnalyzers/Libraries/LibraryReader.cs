@@ -1,7 +1,7 @@
 namespace Spof.Libraries;
 
 /// <summary>
-/// Converts the <c>libraries</c> array of a model file. <c>schema/spof-catalogue.schema.json</c> defines the format.
+/// Converts the <c>libraries</c> array of a model file. <c>schema/spof-catalog.schema.json</c> defines the format.
 /// </summary>
 internal static class LibraryReader
 {

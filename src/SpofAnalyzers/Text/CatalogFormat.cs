@@ -6,8 +6,8 @@ namespace Spof.Text;
 /// </summary>
 internal static class CatalogFormat
 {
-    /// <summary>The file name. A package can add a prefix to it, as in <c>Contoso.spof.catalogue.json</c>.</summary>
-    public const string FileName = "spof.catalogue.json";
+    /// <summary>The file name. A package can add a prefix to it, as in <c>Contoso.spof.catalog.json</c>.</summary>
+    public const string FileName = "spof.catalog.json";
 
     /// <summary>The section with models of Kubernetes operators.</summary>
     public const string OperatorsSection = "operators";

@@ -20,7 +20,7 @@ internal static class CatalogPackage
             <package><metadata><id>{Id}</id><version>{Version}</version><authors>Contoso</authors><description>Catalogue of Contoso</description></metadata></package>
             """
         );
-        Add(archive, "spof/Contoso.spof.catalogue.json", """{ "thirdPartyHosts": { "partner-pay.internal": "packed" } }""");
+        Add(archive, "spof/Contoso.spof.catalog.json", """{ "thirdPartyHosts": { "partner-pay.internal": "packed" } }""");
         Add(archive, $"build/{Id}.props", ReadDocumentedBuildFile());
         Add(archive, $"buildTransitive/{Id}.props", ReadDocumentedBuildFile());
     }
@@ -30,7 +30,7 @@ internal static class CatalogPackage
     {
         var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "analyzer-package.md"));
         return Assert.Single(page.Split("```xml\n").Skip(1).Select(b => b[..b.IndexOf("```", StringComparison.Ordinal)]), b =>
-            b.Contains("*.spof.catalogue.json", StringComparison.Ordinal)
+            b.Contains("*.spof.catalog.json", StringComparison.Ordinal)
         );
     }
 

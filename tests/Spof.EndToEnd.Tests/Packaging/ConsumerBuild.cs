@@ -62,7 +62,7 @@ public sealed class ConsumerBuild(PackedPackage package) : IAsyncLifetime
             """
         );
         CatalogPackage.Write(package.Feed);
-        Write("spof.catalogue.json", """{ "thirdPartyHosts": { "partner-pay.internal": "partner" } }""");
+        Write("spof.catalog.json", """{ "thirdPartyHosts": { "partner-pay.internal": "partner" } }""");
         foreach (var consumer in Consumers.All)
         {
             consumer.Write(_root);

@@ -82,7 +82,7 @@ public sealed class ConsumerTests(ConsumerBuild build)
                 "OwnAdditionalFile.settings.json",
                 "appsettings.Production.json",
                 "appsettings.json",
-                "spof.catalogue.json",
+                "spof.catalog.json",
                 "spof.manifest",
             ],
             File.ReadAllLines(Path.Combine(build.Root, "OwnAdditionalFile", "additional.txt")).Order(StringComparer.Ordinal)
@@ -93,19 +93,19 @@ public sealed class ConsumerTests(ConsumerBuild build)
     {
         Assert.Contains(
             "calls 'api.partner-pay.internal'",
-            Assert.Single(build.GetDiagnostics("Catalogued"), r => r.Id == "SPOF3001").Text,
+            Assert.Single(build.GetDiagnostics("Cataloged"), r => r.Id == "SPOF3001").Text,
             StringComparison.Ordinal
         );
-        Assert.True(RecommendsFallback("Catalogued"));
-        Assert.False(RecommendsFallback("NoCatalogue"));
+        Assert.True(RecommendsFallback("Cataloged"));
+        Assert.False(RecommendsFallback("NoCatalog"));
     }
 
     [Fact]
     public void A_catalog_packaged_as_documented_is_passed_to_the_compiler()
     {
         // Only the package's catalog lists this internal name as a third party.
-        Assert.True(RecommendsFallback("CatalogueOfPackage"));
-        Assert.False(RecommendsFallback("NoCatalogue"));
+        Assert.True(RecommendsFallback("CatalogOfPackage"));
+        Assert.False(RecommendsFallback("NoCatalog"));
     }
 
     [Fact]

@@ -80,9 +80,9 @@ internal static class Consumers
                 ("deep/appsettings.json", "{}"),
             ],
         },
-        CreatePartnerConsumer("Catalogued", ""),
-        CreatePartnerConsumer("NoCatalogue", "<SpofIncludeCatalogues>false</SpofIncludeCatalogues>"),
-        CreatePartnerConsumer("CatalogueOfPackage", "<SpofIncludeCatalogues>false</SpofIncludeCatalogues>") with
+        CreatePartnerConsumer("Cataloged", ""),
+        CreatePartnerConsumer("NoCatalog", "<SpofIncludeCatalogs>false</SpofIncludeCatalogs>"),
+        CreatePartnerConsumer("CatalogOfPackage", "<SpofIncludeCatalogs>false</SpofIncludeCatalogs>") with
         {
             Items =
                 $"""<ItemGroup><PackageReference Include="{CatalogPackage.Id}" Version="{CatalogPackage.Version}" PrivateAssets="all" /></ItemGroup>""",

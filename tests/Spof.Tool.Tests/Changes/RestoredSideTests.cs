@@ -154,7 +154,7 @@ public sealed class RestoredSideTests : IDisposable
         {
             _packages.WithFile($"{vendor}/README.md", "");
             _packages.WithFile(
-                $"{vendor}.Core/spof/spof.catalogue.json",
+                $"{vendor}.Core/spof/spof.catalog.json",
                 $$"""
                 { "libraries": [{
                   "server": "Http", "packages": ["Acme.{{vendor}}"], "namespaces": ["Acme.{{vendor}}"],

@@ -33,14 +33,14 @@ public sealed class DoctorTests : IDisposable
             """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
         );
         _shop.Write(
-            "spof.catalogue.json",
+            "spof.catalog.json",
             """{ "libraries": [{ "packages": ["System.Net.Mail"], "services": ["SmptClient"] }] }"""
         );
 
         var (_, text, _) = await RunDoctorAsync();
 
         Assert.Contains("1 name matches nothing", text, StringComparison.Ordinal);
-        Assert.Contains("spof.catalogue.json:1: The type 'SmptClient'", text, StringComparison.Ordinal);
+        Assert.Contains("spof.catalog.json:1: The type 'SmptClient'", text, StringComparison.Ordinal);
     }
 
     [Fact]

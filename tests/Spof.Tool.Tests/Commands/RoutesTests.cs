@@ -113,12 +113,12 @@ public sealed class RoutesTests : IDisposable
             app.Run();
             """
         );
-        _shop.Write("src/spof.catalogue.json", "{ broken");
+        _shop.Write("src/spof.catalog.json", "{ broken");
 
         var (_, text, error) = await ShopFixture.RunAsync("routes", "--path", _shop.GetPath("src"));
 
         Assert.Contains("has an unresolved call: 'Ledger.BookAsync'", text, StringComparison.Ordinal);
-        Assert.Matches("Invalid input: .*spof.catalogue.json:1", error);
+        Assert.Matches("Invalid input: .*spof.catalog.json:1", error);
         Assert.Contains(
             "Not resolved: 1 call on 1 route",
             (await ShopFixture.RunAsync("scan", _shop.GetPath("src"))).Out,

@@ -10,7 +10,7 @@ namespace Spof.Tool.Tests.Models;
 [Collection(nameof(ProcessState))]
 public sealed class DeploymentModelTests
 {
-    private const string Catalogue = "spof.catalogue.json";
+    private const string Catalogue = "spof.catalog.json";
     private const string Cluster =
         "apiVersion: cache.contoso.com/v1\nkind: CacheCluster\nmetadata: { name: carts }\nspec: { nodes: { count: 3 } }\n";
 

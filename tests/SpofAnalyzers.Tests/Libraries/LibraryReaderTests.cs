@@ -97,7 +97,7 @@ public sealed class LibraryReaderTests
             AdditionalFiles =
             [
                 (
-                    "spof.catalogue.json",
+                    "spof.catalog.json",
                     $$"""{ "libraries": [{ "server": {{server}}, "clients": { "constructor": "Contoso.Ledger", "address": { "parameter": "host" } } }] }"""
                 ),
             ],

@@ -122,7 +122,7 @@ public sealed class VolatileStoreRuleTests
             Analyzer = new DefaultRulesAnalyzer(),
             Rule = rule,
             More = [Packages[version]],
-            AdditionalFiles = [("spof.catalogue.json", Catalog)],
+            AdditionalFiles = [("spof.catalog.json", Catalog)],
         }.VerifyAsync(
             $"""
             using Quartz;

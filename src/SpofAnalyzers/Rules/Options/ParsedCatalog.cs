@@ -10,7 +10,7 @@ namespace SpofAnalyzers.Rules;
 internal sealed class ParsedCatalog
 {
     /// <summary>
-    /// The name of a catalog file. A package can also use it as a suffix, as in <c>Contoso.spof.catalogue.json</c>.
+    /// The name of a catalog file. A package can also use it as a suffix, as in <c>Contoso.spof.catalog.json</c>.
     /// </summary>
     public const string FileName = CatalogFormat.FileName;
 

@@ -5,10 +5,10 @@ using Spof.Code.Tests.Harness;
 
 namespace Spof.Tool.Tests.Models;
 
-/// <summary><c>schema/spof-catalogue.schema.json</c> agrees with the readers of model files.</summary>
-public sealed partial class CatalogueSchemaTests
+/// <summary><c>schema/spof-catalog.schema.json</c> agrees with the readers of model files.</summary>
+public sealed partial class CatalogSchemaTests
 {
-    private static readonly string SchemaText = Read("schema/spof-catalogue.schema.json");
+    private static readonly string SchemaText = Read("schema/spof-catalog.schema.json");
 
     private static readonly string[] Readers =
     [

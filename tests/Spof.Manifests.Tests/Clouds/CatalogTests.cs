@@ -5,7 +5,7 @@ using Spof.Model;
 namespace Spof.Manifests.Tests.Clouds;
 
 /// <summary>Tests resources that look more redundant than they are, each paired with a redundant variant.</summary>
-public sealed class CatalogueTests
+public sealed class CatalogTests
 {
     private const string Aurora =
         "module \"it\" {\nsource = \"terraform-aws-modules/rds-aurora/aws\"\ncluster_instance_class = \"db.r8g.large\"\nX\n}";

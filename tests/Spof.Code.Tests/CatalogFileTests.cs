@@ -4,7 +4,7 @@ using Spof.Model;
 namespace Spof.Code.Tests;
 
 /// <summary>Tests that catalogs in a project's folder and its parent folders apply to a scan as they do to a build.</summary>
-public sealed class CatalogueFileTests
+public sealed class CatalogFileTests
 {
     private const string Web =
         """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
@@ -47,9 +47,9 @@ public sealed class CatalogueFileTests
     }
 
     [Theory]
-    [InlineData("spof.catalogue.json")]
-    [InlineData("src/spof.catalogue.json")]
-    [InlineData("src/Shop/spof.catalogue.json")]
+    [InlineData("spof.catalog.json")]
+    [InlineData("src/spof.catalog.json")]
+    [InlineData("src/Shop/spof.catalog.json")]
     public async Task A_catalog_applies_to_the_projects_below_it(string path)
     {
         using var shop = CreateShop().AddFile(path, CreateCatalog("partner"));
@@ -59,7 +59,7 @@ public sealed class CatalogueFileTests
     [Fact]
     public async Task A_catalog_in_a_sibling_folder_does_not_apply()
     {
-        using var shop = CreateShop().AddFile("src/Other/spof.catalogue.json", CreateCatalog("partner"));
+        using var shop = CreateShop().AddFile("src/Other/spof.catalog.json", CreateCatalog("partner"));
         Assert.Null(await GetCategoryAsync(shop));
     }
 
@@ -67,8 +67,8 @@ public sealed class CatalogueFileTests
     public async Task Two_catalogs_are_merged_and_the_nearer_one_takes_precedence()
     {
         using var shop = CreateShop()
-            .AddFile("src/Shop/spof.catalogue.json", CreateCatalog("near"))
-            .AddFile("spof.catalogue.json", CreateCatalog("far"));
+            .AddFile("src/Shop/spof.catalog.json", CreateCatalog("near"))
+            .AddFile("spof.catalog.json", CreateCatalog("far"));
         Assert.Equal("near", await GetCategoryAsync(shop));
     }
 
@@ -76,10 +76,10 @@ public sealed class CatalogueFileTests
     public async Task Invalid_catalog_content_is_reported_once_as_a_gap_with_its_location()
     {
         using var shop = CreateShop()
-            .AddFile("spof.catalogue.json", "{\n  \"hosts\": {}\n}")
+            .AddFile("spof.catalog.json", "{\n  \"hosts\": {}\n}")
             .AddFile("src/B/B.csproj", Web)
             .AddFile("src/B/Program.cs", "WebApplication.Create(args).Run();");
-        var gap = Assert.Single((await shop.ReadAsync()).Gaps, g => g.At.Path == "spof.catalogue.json");
+        var gap = Assert.Single((await shop.ReadAsync()).Gaps, g => g.At.Path == "spof.catalog.json");
         Assert.Equal((2, "Not a valid catalog: 'hosts' is not a known property."), (gap.At.Line, gap.Reason));
     }
 }

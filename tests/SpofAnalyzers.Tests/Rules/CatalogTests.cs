@@ -4,11 +4,11 @@ using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Rules;
 
-public sealed class CatalogueTests
+public sealed class CatalogTests
 {
     private const string Full = """
         {
-          "$schema": "https://example.org/catalogue.json",
+          "$schema": "https://example.org/catalog.json",
           // comments are fine
           "thirdPartyHosts": { "pay.partner.io": "payments", "*.maps.partner.io": "maps" },
           "resilienceMethods": ["AddContosoResilience"],
@@ -21,12 +21,12 @@ public sealed class CatalogueTests
     [Fact]
     public void All_topics_are_read()
     {
-        var catalogue = Read(Full);
-        Assert.Empty(catalogue.Problems);
-        Assert.Equal([new("pay.partner.io", "payments"), new("*.maps.partner.io", "maps")], catalogue.ThirdPartyHosts);
-        Assert.Equal(["AddContosoResilience"], catalogue.ResilienceMethods);
-        Assert.Equal(["Contoso.Order"], catalogue.CriticalStateTypes);
-        Assert.Equal(["Contoso.Cache"], catalogue.IgnoredStateTypes);
+        var catalog = Read(Full);
+        Assert.Empty(catalog.Problems);
+        Assert.Equal([new("pay.partner.io", "payments"), new("*.maps.partner.io", "maps")], catalog.ThirdPartyHosts);
+        Assert.Equal(["AddContosoResilience"], catalog.ResilienceMethods);
+        Assert.Equal(["Contoso.Order"], catalog.CriticalStateTypes);
+        Assert.Equal(["Contoso.Cache"], catalog.IgnoredStateTypes);
     }
 
     [Theory]
@@ -50,22 +50,22 @@ public sealed class CatalogueTests
         Assert.Equal(["A", "B"], Read("""{ "unknown": {}, "resilienceMethods": ["A", 1, "B"] }""").ResilienceMethods);
 
     [Theory]
-    [InlineData("spof.catalogue.json", true)]
-    [InlineData("/repo/Spof.Catalogue.json", true)]
-    [InlineData(@"C:\packages\Contoso.spof.catalogue.json", true)]
-    [InlineData("myspof.catalogue.json", false)]
+    [InlineData("spof.catalog.json", true)]
+    [InlineData("/repo/Spof.Catalog.json", true)]
+    [InlineData(@"C:\packages\Contoso.spof.catalog.json", true)]
+    [InlineData("myspof.catalog.json", false)]
     [InlineData("appsettings.json", false)]
-    public void A_catalog_is_recognized_by_its_file_name(string path, bool isCatalogue) =>
-        Assert.Equal(isCatalogue, ParsedCatalog.IsCatalogPath(path));
+    public void A_catalog_is_recognized_by_its_file_name(string path, bool isCatalog) =>
+        Assert.Equal(isCatalog, ParsedCatalog.IsCatalogPath(path));
 
     [Fact]
     public void The_file_nearest_to_the_project_has_the_highest_precedence_and_packages_the_lowest()
     {
         var files = new (string Path, SourceText Text)[]
         {
-            Of("/pk/deep/deeper/Lib.spof.catalogue.json", "package"),
-            Of("/r/spof.catalogue.json", "root"),
-            Of("/r/app/spof.catalogue.json", "near"),
+            Of("/pk/deep/deeper/Lib.spof.catalog.json", "package"),
+            Of("/r/spof.catalog.json", "root"),
+            Of("/r/app/spof.catalog.json", "near"),
         };
         Assert.Equal(
             ["near", "root", "package"],
@@ -89,12 +89,12 @@ public sealed class CatalogueTests
         new RuleTest
         {
             Analyzer = new UnprotectedClientAnalyzer(),
-            AdditionalFiles = [("Contoso.spof.catalogue.json", """{ "resilienceMethods": ["Shielded"] }""")],
+            AdditionalFiles = [("Contoso.spof.catalog.json", """{ "resilienceMethods": ["Shielded"] }""")],
         }.VerifyAsync(Client);
 
     [Theory]
-    [InlineData("Contoso.spof.catalogue.json", """{ "resilienceMethods": ["Shielded" }""")]
-    [InlineData("Contoso.catalogue.json", """{ "resilienceMethods": ["Shielded"] }""")]
+    [InlineData("Contoso.spof.catalog.json", """{ "resilienceMethods": ["Shielded" }""")]
+    [InlineData("Contoso.catalog.json", """{ "resilienceMethods": ["Shielded"] }""")]
     public Task A_malformed_catalog_and_a_file_with_another_name_have_no_effect(string path, string text) =>
         new RuleTest { Analyzer = new UnprotectedClientAnalyzer(), AdditionalFiles = [(path, text)] }.VerifyAsync(
             Client.Replace("AddHttpClient<Pay>", "[|AddHttpClient<Pay>|]", StringComparison.Ordinal)

@@ -6,9 +6,9 @@ namespace Spof.Code.Tests;
 /// <summary>
 /// Tests that a catalog in a package's <c>spof</c> folder applies to a scan, which runs no build file, as it does to a build.
 /// </summary>
-public sealed class PackageCatalogueTests
+public sealed class PackageCatalogTests
 {
-    private const string Shipped = "contoso.spof/1.0.0/spof/Contoso.spof.catalogue.json";
+    private const string Shipped = "contoso.spof/1.0.0/spof/Contoso.spof.catalog.json";
 
     private static string CreateProject(string items) =>
         $"""
@@ -51,12 +51,12 @@ public sealed class PackageCatalogueTests
 
     [Theory]
     [InlineData(Shipped, "packed")]
-    [InlineData("contoso.spof/1.0.0/spof/spof.catalogue.json", "packed")]
+    [InlineData("contoso.spof/1.0.0/spof/spof.catalog.json", "packed")]
     [InlineData("contoso.spof/1.0.0/spof/Contoso.json", null)]
-    [InlineData("contoso.spof/1.0.0/spof/deep/Contoso.spof.catalogue.json", null)]
-    [InlineData("contoso.spof/1.0.0/buildTransitive/Contoso.spof.catalogue.json", null)]
-    [InlineData("contoso.spof/2.0.0/spof/Contoso.spof.catalogue.json", null)]
-    [InlineData("other/1.0.0/spof/Contoso.spof.catalogue.json", null)]
+    [InlineData("contoso.spof/1.0.0/spof/deep/Contoso.spof.catalog.json", null)]
+    [InlineData("contoso.spof/1.0.0/buildTransitive/Contoso.spof.catalog.json", null)]
+    [InlineData("contoso.spof/2.0.0/spof/Contoso.spof.catalog.json", null)]
+    [InlineData("other/1.0.0/spof/Contoso.spof.catalog.json", null)]
     public async Task Only_the_spof_folder_of_a_referenced_package_is_read(string path, string? category)
     {
         using var shop = CreateShop()
@@ -83,8 +83,8 @@ public sealed class PackageCatalogueTests
     public async Task The_catalog_of_a_package_that_a_restore_selected_applies()
     {
         using var shop = CreateShop()
-            .AddPackageFile("contoso.spof/1.0.0/spof/Old.spof.catalogue.json", CreateCatalog("old"))
-            .AddPackageFile("contoso.spof/1.5.0/spof/New.spof.catalogue.json", CreateCatalog("restored"))
+            .AddPackageFile("contoso.spof/1.0.0/spof/Old.spof.catalog.json", CreateCatalog("old"))
+            .AddPackageFile("contoso.spof/1.5.0/spof/New.spof.catalog.json", CreateCatalog("restored"))
             .AddFile("src/Shop/obj/project.assets.json", CreateAssetsFile("contoso.spof/1.5.0"));
         Assert.Equal("restored", await GetCategoryAsync(shop));
     }
@@ -94,7 +94,7 @@ public sealed class PackageCatalogueTests
     {
         using var shop = CreateShop("")
             .AddPackageFile("keep.txt", "")
-            .AddFileOutsideRoot("spof/Contoso.spof.catalogue.json", CreateCatalog("outside"))
+            .AddFileOutsideRoot("spof/Contoso.spof.catalog.json", CreateCatalog("outside"))
             .AddFile("src/Shop/obj/project.assets.json", CreateAssetsFile("../outside"));
         Assert.Null(await GetCategoryAsync(shop));
     }
@@ -104,7 +104,7 @@ public sealed class PackageCatalogueTests
     {
         using var shop = CreateShop()
             .AddPackageFile(Shipped, CreateCatalog("packed"))
-            .AddFile("spof.catalogue.json", CreateCatalog("own"));
+            .AddFile("spof.catalog.json", CreateCatalog("own"));
         Assert.Equal("own", await GetCategoryAsync(shop));
     }
 
@@ -115,7 +115,7 @@ public sealed class PackageCatalogueTests
             .AddPackageFile(Shipped, "{\n  \"hosts\": {}\n}")
             .AddFile("src/B/B.csproj", CreateProject("""<PackageReference Include="Contoso.Spof" Version="1.0.0" />"""))
             .AddFile("src/B/Program.cs", "WebApplication.Create(args).Run();");
-        var gap = Assert.Single((await shop.ReadAsync()).Gaps, g => g.At.Path == "Contoso.spof.catalogue.json");
+        var gap = Assert.Single((await shop.ReadAsync()).Gaps, g => g.At.Path == "Contoso.spof.catalog.json");
         Assert.Equal(
             (2, "Not a valid catalog of package 'Contoso.Spof': 'hosts' is not a known property."),
             (gap.At.Line, gap.Reason)
@@ -126,14 +126,14 @@ public sealed class PackageCatalogueTests
     public async Task A_link_out_of_the_package_is_reported_and_not_followed()
     {
         using var shop = CreateShop()
-            .AddFileOutsideRoot("Secret.spof.catalogue.json", CreateCatalog("outside"))
+            .AddFileOutsideRoot("Secret.spof.catalog.json", CreateCatalog("outside"))
             .AddPackageFile("contoso.spof/1.0.0/spof/readme.txt", "");
-        File.CreateSymbolicLink(Path.Combine(shop.Packages, Shipped), Path.Combine(shop.Outside, "Secret.spof.catalogue.json"));
+        File.CreateSymbolicLink(Path.Combine(shop.Packages, Shipped), Path.Combine(shop.Outside, "Secret.spof.catalog.json"));
         var model = await shop.ReadAsync();
         Assert.Null(GetCategory(model));
         Assert.Contains(model.Gaps, g =>
             g.Reason
-            == "'Contoso.spof.catalogue.json' of package 'Contoso.Spof' is a link to a path outside the package; not followed."
+            == "'Contoso.spof.catalog.json' of package 'Contoso.Spof' is a link to a path outside the package; not followed."
         );
     }
 
@@ -153,7 +153,7 @@ public sealed class PackageCatalogueTests
         foreach (var number in Enumerable.Range(10, 17))
         {
             shop.AddPackageFile(
-                $"contoso.spof/1.0.0/spof/C{number}.spof.catalogue.json",
+                $"contoso.spof/1.0.0/spof/C{number}.spof.catalog.json",
                 number == 26 ? CreateCatalog("last") : "{}"
             );
         }
@@ -161,7 +161,7 @@ public sealed class PackageCatalogueTests
         var model = await shop.ReadAsync();
         Assert.Null(GetCategory(model));
         Assert.Contains(model.Gaps, g =>
-            g.At.Path == "C26.spof.catalogue.json"
+            g.At.Path == "C26.spof.catalog.json"
             && g.Reason.Contains("a package can contain at most 16 catalogs", StringComparison.Ordinal)
         );
     }
@@ -173,7 +173,7 @@ public sealed class PackageCatalogueTests
         using var shop = CreateShop(
                 """<AdditionalFiles Include="../../../outside/*.json" /><AdditionalFiles Include="other.json" />"""
             )
-            .AddFileOutsideRoot("Contoso.spof.catalogue.json", CreateCatalog("named"))
+            .AddFileOutsideRoot("Contoso.spof.catalog.json", CreateCatalog("named"))
             .AddFile("src/Shop/other.json", CreateCatalog("other"));
         var exact = await shop.ReadAsync(isExact: true);
         Assert.Equal("exact", Assert.Single(exact.Projects).Load.Loader);
