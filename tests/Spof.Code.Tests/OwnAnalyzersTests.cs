@@ -18,7 +18,7 @@ public sealed class OwnAnalyzersTests
         "SpofAnalyzers",
         "SpofAnalyzers.Package",
         "SpofAnalyzers.Annotations",
-        "Spof.Libraries.Packages",
+        "Spof.ReferenceAssemblies.Packages",
     ];
 
     [Fact]

@@ -18,7 +18,7 @@ internal sealed record BundledLibrary(
 
 /// <summary>
 /// Provides the bundled reference assemblies of the libraries that the analyzers recognize, so that calls bind even if a
-/// project's packages were never restored. <c>Spof.Libraries</c> generates them from the real packages.
+/// project's packages were never restored. <c>Spof.ReferenceAssemblies</c> generates them from the real packages.
 /// </summary>
 internal static class BundledLibraries
 {

@@ -1,7 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 
-namespace Spof.Libraries;
+namespace Spof.ReferenceAssemblies;
 
 /// <summary>Signatures written by hand, for libraries whose licenses do not let us bring their assemblies along.</summary>
 internal static class Declarations

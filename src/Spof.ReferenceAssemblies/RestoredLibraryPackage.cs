@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Xml.Linq;
 
-namespace Spof.Libraries;
+namespace Spof.ReferenceAssemblies;
 
-/// <summary>Represents a package that was restored for Spof.Libraries.Packages.</summary>
+/// <summary>Represents a package that was restored for Spof.ReferenceAssemblies.Packages.</summary>
 /// <param name="Id">The package ID.</param>
 /// <param name="Version">The package version.</param>
 /// <param name="Folder">The full path of the package folder.</param>

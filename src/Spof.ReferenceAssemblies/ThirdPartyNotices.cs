@@ -1,4 +1,4 @@
-namespace Spof.Libraries;
+namespace Spof.ReferenceAssemblies;
 
 /// <summary>Generates the copyright and license notices for the reference assemblies that are bundled with the tool.</summary>
 internal static class ThirdPartyNotices

@@ -1,4 +1,4 @@
-namespace Spof.Libraries;
+namespace Spof.ReferenceAssemblies;
 
 /// <summary>Lists the packages whose own assemblies are not bundled with the tool, and their replacements.</summary>
 internal static class PackageStubs

@@ -1,5 +1,5 @@
 using Mono.Cecil;
-using Spof.Libraries;
+using Spof.ReferenceAssemblies;
 
 // Build-time tool: creates the reference assemblies of well-known libraries that are bundled with spof.
 // Arguments: the path of project.assets.json, a file that lists the project's references, and the output folder.

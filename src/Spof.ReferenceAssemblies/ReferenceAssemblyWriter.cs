@@ -1,7 +1,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 
-namespace Spof.Libraries;
+namespace Spof.ReferenceAssemblies;
 
 /// <summary>Converts an assembly into a reference assembly that has only the public API and no method bodies.</summary>
 internal static class ReferenceAssemblyWriter
