@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Microsoft.CodeAnalysis.CSharp;
 using Spof.Code.Caching;
 using Spof.Code.Discovery;
-using Spof.Code.Entries;
 using Spof.Code.Exact;
 using Spof.Code.Mapping;
 using Spof.Code.ModelChecks;

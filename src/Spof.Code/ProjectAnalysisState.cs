@@ -1,6 +1,5 @@
 using Microsoft.CodeAnalysis.CSharp;
 using Spof.Code.Caching;
-using Spof.Code.Entries;
 using Spof.Code.Mapping;
 using Spof.Code.Packages;
 using Spof.Code.Projects;
@@ -8,7 +7,7 @@ using Spof.Code.References;
 using Spof.Code.Sources;
 using Spof.Libraries;
 using SpofAnalyzers.Facts;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code;
 

@@ -1,7 +1,8 @@
 using Microsoft.CodeAnalysis.CSharp;
 using Spof.Code.Caching;
+using Spof.Code.Facts;
 using Spof.Code.Mapping;
-using Spof.Text;
+using Spof.Shared;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Facts;
 using SpofAnalyzers.Rules;

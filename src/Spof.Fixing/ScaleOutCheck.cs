@@ -1,6 +1,6 @@
 using Spof.Analysis.Findings;
 using Spof.Reporting;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Fixing;
 

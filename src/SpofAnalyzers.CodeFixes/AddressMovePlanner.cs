@@ -1,5 +1,5 @@
 using Microsoft.CodeAnalysis.Text;
-using Spof.Text;
+using Spof.Shared;
 
 namespace SpofAnalyzers.CodeFixes;
 

@@ -1,7 +1,7 @@
 using Microsoft.CodeAnalysis.Editing;
 using Microsoft.CodeAnalysis.FindSymbols;
 using Microsoft.CodeAnalysis.Operations;
-using Spof.Text;
+using Spof.Shared;
 
 namespace SpofAnalyzers.CodeFixes;
 

@@ -1,6 +1,6 @@
 using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.Operations;
-using Spof.Text;
+using Spof.Shared;
 
 namespace SpofAnalyzers.CodeFixes;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Microsoft.CodeAnalysis.Text;
-using Spof.Text;
+using Spof.Shared;
 
 namespace SpofAnalyzers.CodeFixes;
 

@@ -1,6 +1,6 @@
 using Microsoft.CodeAnalysis.Editing;
 using Microsoft.CodeAnalysis.Formatting;
-using Spof.Text;
+using Spof.Shared;
 
 namespace SpofAnalyzers.CodeFixes;
 

@@ -1,5 +1,5 @@
 using Microsoft.CodeAnalysis.CodeActions;
-using Spof.Text;
+using Spof.Shared;
 using SpofAnalyzers.Code;
 
 namespace SpofAnalyzers.CodeFixes;

@@ -8,7 +8,7 @@ using Spof.Model;
 using SpofAnalyzers.Clients;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Connections;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 using SpofAnalyzers.Resilience;
 
 namespace Spof.Code.Tests;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.IO.Enumeration;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Analysis.Availability;
 

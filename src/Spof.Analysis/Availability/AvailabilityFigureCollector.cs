@@ -1,5 +1,5 @@
 using Spof.Analysis.SystemTrees;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Analysis.Availability;
 

@@ -1,6 +1,6 @@
 using Spof.Analysis.Graphs;
 using Spof.Libraries;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Analysis.Calls;
 

@@ -1,5 +1,5 @@
 using Spof.Analysis.Graphs;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Analysis.CutSets;
 

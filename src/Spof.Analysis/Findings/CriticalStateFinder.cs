@@ -1,5 +1,5 @@
 using System.Globalization;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Analysis.Findings;
 

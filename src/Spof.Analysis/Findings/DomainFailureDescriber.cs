@@ -1,7 +1,7 @@
 using Spof.Analysis.CutSets;
 using Spof.Analysis.Graphs;
 using Spof.Analysis.Scenarios;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Analysis.Findings;
 

@@ -1,5 +1,5 @@
 using Spof.Analysis.Rules;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Analysis.Findings;
 

@@ -1,7 +1,7 @@
 using Spof.Analysis.CutSets;
 using Spof.Analysis.FaultTrees;
 using Spof.Analysis.SystemTrees;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Analysis.HigherOrders;
 

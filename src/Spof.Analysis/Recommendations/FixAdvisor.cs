@@ -1,6 +1,6 @@
 using Spof.Analysis.Findings;
 using Spof.Analysis.Graphs;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Analysis.Recommendations;
 

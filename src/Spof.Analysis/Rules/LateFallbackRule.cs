@@ -1,6 +1,6 @@
 using Spof.Analysis.Calls;
 using Spof.Analysis.Findings;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Analysis.Rules;
 

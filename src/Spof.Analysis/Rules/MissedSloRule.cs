@@ -1,7 +1,7 @@
 using System.Globalization;
 using Spof.Analysis.CutSets;
 using Spof.Analysis.Findings;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Analysis.Rules;
 

@@ -1,7 +1,7 @@
 using Spof.Analysis.CutSets;
 using Spof.Analysis.Findings;
 using Spof.Analysis.Graphs;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Analysis.Rules;
 

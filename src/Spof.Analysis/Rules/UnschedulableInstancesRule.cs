@@ -1,5 +1,5 @@
 using Spof.Analysis.CutSets;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Analysis.Rules;
 

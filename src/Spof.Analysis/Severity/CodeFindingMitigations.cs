@@ -1,5 +1,5 @@
 using Spof.Analysis.Findings;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Analysis.Severity;
 

@@ -117,7 +117,7 @@ internal static class InputFingerprint
     public static string GetToolBuildId() =>
         string.Join(
             ' ',
-            new[] { typeof(CodeReader), typeof(SpofAnalyzers.Facts.FactExtractor), typeof(Model.CodeModel) }.Select(t =>
+            new[] { typeof(CodeReader), typeof(SpofAnalyzers.Facts.CompilationFacts), typeof(Model.CodeModel) }.Select(t =>
                 t.Assembly.ManifestModule.ModuleVersionId
             )
         );

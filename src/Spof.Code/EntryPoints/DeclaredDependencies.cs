@@ -2,7 +2,7 @@ using Microsoft.CodeAnalysis.CSharp;
 using Spof.Libraries;
 using SpofAnalyzers.Clients;
 using SpofAnalyzers.Connections;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.EntryPoints;
 

@@ -1,7 +1,7 @@
 using Spof.Libraries;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Connections;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.EntryPoints;
 

@@ -1,9 +1,9 @@
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Libraries;
 using SpofAnalyzers.Code;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 using EntryPointKind = Spof.Libraries.EntryPointKind;
-using Setting = SpofAnalyzers.Flow.Setting;
+using Setting = SpofAnalyzers.Interpreter.Setting;
 
 namespace Spof.Code.EntryPoints;
 

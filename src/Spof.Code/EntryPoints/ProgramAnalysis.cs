@@ -1,5 +1,5 @@
 using Spof.Code.Packages;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.EntryPoints;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Spof.Code.References;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Code.Exact;
 

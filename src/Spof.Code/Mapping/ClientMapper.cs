@@ -1,7 +1,7 @@
 using SpofAnalyzers.Clients;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Connections;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 using SpofAnalyzers.Resilience;
 
 namespace Spof.Code.Mapping;

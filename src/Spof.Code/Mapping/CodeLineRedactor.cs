@@ -4,7 +4,7 @@ using System.Text;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Text;
-using Spof.Text;
+using Spof.Shared;
 using SpofAnalyzers.Code;
 
 namespace Spof.Code.Mapping;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Spof.Libraries;
-using Spof.Text;
+using Spof.Shared;
 using SpofAnalyzers.Connections;
 
 namespace Spof.Code.Mapping;

@@ -1,8 +1,7 @@
 using System.Globalization;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using Spof.Code.Entries;
 using SpofAnalyzers.Code;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 using SpofAnalyzers.Rules;
 
 namespace Spof.Code.Mapping;

@@ -1,7 +1,7 @@
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Code.Projects;
 using Spof.Libraries;
-using Spof.Text;
+using Spof.Shared;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Facts;
 

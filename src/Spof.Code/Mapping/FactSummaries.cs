@@ -1,4 +1,4 @@
-using Spof.Text;
+using Spof.Shared;
 using SpofAnalyzers.Clients;
 using SpofAnalyzers.Connections;
 using SpofAnalyzers.Facts;

@@ -1,5 +1,5 @@
 using Spof.Code.Packages;
-using Spof.Text;
+using Spof.Shared;
 using SpofAnalyzers.Rules;
 
 namespace Spof.Code.Mapping;

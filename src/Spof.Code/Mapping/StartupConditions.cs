@@ -3,7 +3,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Code.EntryPoints;
 using Spof.Libraries;
 using SpofAnalyzers.Code;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.Mapping;
 

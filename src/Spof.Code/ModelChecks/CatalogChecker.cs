@@ -2,7 +2,7 @@ using Microsoft.CodeAnalysis.Text;
 using Spof.Code.Caching;
 using Spof.Code.References;
 using Spof.Libraries;
-using Spof.Text;
+using Spof.Shared;
 using SpofAnalyzers.Rules;
 
 namespace Spof.Code.ModelChecks;

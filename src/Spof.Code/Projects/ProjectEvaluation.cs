@@ -1,5 +1,5 @@
 using System.Xml.Linq;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Code.Projects;
 

@@ -1,5 +1,5 @@
 using Microsoft.CodeAnalysis.Text;
-using Spof.Text;
+using Spof.Shared;
 using SpofAnalyzers.Rules;
 
 namespace Spof.Code.Sources;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Spof.Manifests.Values;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Fixing.Manifests;
 

@@ -333,7 +333,7 @@ public static class ConfiguredPrograms
             return configuration.HasUnknownSources ? null : true;
         }
 
-        var mayBeInSecretStore = !configuration.IsComplete || Text.Redaction.IsSecretKey(condition.Key);
+        var mayBeInSecretStore = !configuration.IsComplete || Shared.Redaction.IsSecretKey(condition.Key);
         var mayBeSetElsewhere = configuration.HasUnknownSources || (testsPresence && mayBeInSecretStore);
         return mayBeSetElsewhere ? null : false;
     }

@@ -99,7 +99,7 @@ internal static class CloudEdges
             .Select(t => t.ToWorkloadId);
         var referencedIds = idsInSettings.Concat(idsInPermissions);
         var name = NameNormalizer.TrimConnectionSuffixes(
-            Spof.Text.ConfigurationKey.GetLeafName(client.Address.Key ?? client.Name)
+            Spof.Shared.ConfigurationKey.GetLeafName(client.Address.Key ?? client.Name)
         );
         var referencedStores = stores.IntersectBy(referencedIds, s => s.Id).ToList();
         if (referencedStores is [var only])

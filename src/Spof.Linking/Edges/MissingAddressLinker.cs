@@ -1,5 +1,5 @@
 using Spof.Libraries;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Linking;
 

@@ -59,7 +59,7 @@ internal sealed class HostResolver
     public string? Find(string host, string scope)
     {
         if (
-            _byName.TryGetValue(CreateKey(scope, Spof.Text.HostPortParser.RemoveEndpointName(host)), out var id)
+            _byName.TryGetValue(CreateKey(scope, Spof.Shared.HostPortParser.RemoveEndpointName(host)), out var id)
             || _byQualifiedName.TryGetValue(host, out id)
         )
         {

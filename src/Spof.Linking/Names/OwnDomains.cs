@@ -1,4 +1,4 @@
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Linking;
 

@@ -1,5 +1,5 @@
 using System.Numerics;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Linking;
 

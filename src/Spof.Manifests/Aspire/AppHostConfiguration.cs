@@ -3,7 +3,7 @@ using Spof.Manifests.Clouds;
 using Spof.Manifests.Containers;
 using Spof.Manifests.Expressions;
 using Spof.Manifests.Values;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Aspire;
 

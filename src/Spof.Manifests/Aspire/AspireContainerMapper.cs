@@ -6,7 +6,7 @@ using Spof.Manifests.Proxies.Yarp;
 using Spof.Manifests.Scanning;
 using Spof.Manifests.Templates;
 using Spof.Manifests.Values;
-using Spof.Text;
+using Spof.Shared;
 using EnvVariable = Spof.Manifests.EnvFiles.EnvVariable;
 
 namespace Spof.Manifests.Aspire;

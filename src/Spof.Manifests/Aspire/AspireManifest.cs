@@ -24,7 +24,7 @@ internal static partial class AspireManifest
         {
             model.Evaluation.AddGap(
                 resource.At,
-                $"'{Spof.Text.Redaction.RedactText(name)}' is in the manifest but not in the AppHost: one of them is outdated, or the resource depends on a setting"
+                $"'{Spof.Shared.Redaction.RedactText(name)}' is in the manifest but not in the AppHost: one of them is outdated, or the resource depends on a setting"
             );
         }
     }

@@ -63,7 +63,7 @@ internal sealed class AzureDeveloperResourceMapper(ValueMap resources, Evaluatio
             var problem = isSupportedType ? "is defined elsewhere, so its redundancy is unknown" : "has an unsupported type";
             evaluation.AddGap(
                 resource.KeyPosition,
-                $"the resource '{Spof.Text.Redaction.RedactText(name)}' {problem}",
+                $"the resource '{Spof.Shared.Redaction.RedactText(name)}' {problem}",
                 mayDeployResources: !isSupportedType
             );
         }

@@ -140,7 +140,7 @@ internal sealed partial class CloudContainerMapper(
             return [];
         }
 
-        var path = Spof.Text.Redaction.RedactPath(_symbols.GetDisplayName(url).Split('?')[0]);
+        var path = Spof.Shared.Redaction.RedactPath(_symbols.GetDisplayName(url).Split('?')[0]);
         var mayAcceptClientErrors = successCodes.Unknown is not null || GetErrorCodeRegex().IsMatch(successCodes.Text ?? "");
         return
         [

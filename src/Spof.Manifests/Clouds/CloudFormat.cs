@@ -64,7 +64,7 @@ internal sealed class CloudFormat(
 
         bool IsParameterUsed(string parameter) =>
             scanContext.AppHostConfigurationKeys.Overlaps([
-                Spof.Text.ConfigurationKey.Normalize(parameter),
+                Spof.Shared.ConfigurationKey.Normalize(parameter),
                 "Parameters:" + parameter,
             ]) || templates.Any(file => Regex.IsMatch(file.Text, $@"\b{Regex.Escape(parameter)}\b"));
     }

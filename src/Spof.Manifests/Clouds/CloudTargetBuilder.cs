@@ -328,7 +328,7 @@ internal sealed partial class CloudTargetBuilder
     private string GetRoutePathPrefix(CatalogResource proxy, Value route)
     {
         var prefix = GetRouteText(proxy, route, "path")?.Split('*')[0] ?? "";
-        return "/" + Spof.Text.Redaction.RedactPath(prefix).TrimStart('/');
+        return "/" + Spof.Shared.Redaction.RedactPath(prefix).TrimStart('/');
     }
 
     private string? GetRouteText(CatalogResource proxy, Value route, string property) =>

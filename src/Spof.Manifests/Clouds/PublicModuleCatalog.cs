@@ -4,7 +4,7 @@ using Spof.Manifests.Clouds.Arm;
 using Spof.Manifests.Clouds.Catalog;
 using Spof.Manifests.Clouds.Terraform;
 using Spof.Manifests.Containers;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Clouds;
 

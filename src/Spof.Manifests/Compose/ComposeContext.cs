@@ -1,7 +1,7 @@
 using Spof.Manifests.Containers;
 using Spof.Manifests.EnvFiles;
 using Spof.Manifests.Scanning;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Compose;
 

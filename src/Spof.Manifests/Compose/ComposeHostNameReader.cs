@@ -1,5 +1,5 @@
 using System.Net;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Compose;
 

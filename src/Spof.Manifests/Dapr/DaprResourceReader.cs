@@ -1,7 +1,7 @@
 using Spof.Manifests.Proxies;
 using Spof.Manifests.Scanning;
 using Spof.Manifests.Values;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Dapr;
 

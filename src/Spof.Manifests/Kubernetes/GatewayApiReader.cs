@@ -1,6 +1,6 @@
 using Spof.Manifests.Kubernetes.Platform;
 using Spof.Manifests.Proxies;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Kubernetes;
 

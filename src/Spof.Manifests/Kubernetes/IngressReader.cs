@@ -1,5 +1,5 @@
 using Spof.Manifests.Proxies;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Kubernetes;
 

@@ -1,5 +1,5 @@
 using Spof.Manifests.Scanning;
-using Spof.Text;
+using Spof.Shared;
 using static Spof.Model.EnvironmentNames;
 
 namespace Spof.Manifests.Kubernetes;

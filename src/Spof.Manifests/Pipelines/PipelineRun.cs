@@ -1,5 +1,5 @@
 using Spof.Manifests.Scanning;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Pipelines;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Pipelines;
 

@@ -1,5 +1,5 @@
 using Spof.Manifests.EnvFiles;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Proxies;
 

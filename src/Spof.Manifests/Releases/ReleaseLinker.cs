@@ -87,7 +87,7 @@ internal sealed class ReleaseLinker(ManifestScanContext scanContext, List<ImageB
     }
 
     private static string Normalize(string name) =>
-        Spof.Text.NameTokenizer.ToLowerAlphanumeric(EnvironmentNames.RemoveEnvironmentWords(name));
+        Spof.Shared.NameTokenizer.ToLowerAlphanumeric(EnvironmentNames.RemoveEnvironmentWords(name));
 
     /// <summary>Sets the build of a workload, unless the releases disagree about its program.</summary>
     private static WorkloadDeclaration WithBuild(WorkloadDeclaration workload, IEnumerable<BuildDeclaration> builds) =>

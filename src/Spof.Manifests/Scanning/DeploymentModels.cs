@@ -1,7 +1,7 @@
 using Spof.Manifests.Clouds.Terraform;
 using Spof.Manifests.Containers;
 using Spof.Manifests.Kubernetes;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Scanning;
 

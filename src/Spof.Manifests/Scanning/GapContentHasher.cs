@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
 using Spof.Manifests.Containers;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Scanning;
 

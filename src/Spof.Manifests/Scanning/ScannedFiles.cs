@@ -1,7 +1,7 @@
 using Spof.Files;
 using Spof.Manifests.Containers;
 using Spof.Manifests.Values;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Scanning;
 

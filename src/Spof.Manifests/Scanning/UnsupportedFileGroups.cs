@@ -1,6 +1,6 @@
 using Spof.Manifests.Containers;
 using Spof.Manifests.Releases;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Scanning;
 

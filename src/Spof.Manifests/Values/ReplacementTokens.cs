@@ -26,7 +26,7 @@ internal static partial class ReplacementTokens
 
     /// <summary>Returns the reason why a text that consists of one token is unknown, or null for any other text.</summary>
     public static string? DescribeUnknown(string? text) =>
-        FindName(text) is { } name ? $"the pipeline sets '{Spof.Text.Redaction.RedactText(name)}'" : null;
+        FindName(text) is { } name ? $"the pipeline sets '{Spof.Shared.Redaction.RedactText(name)}'" : null;
 
     /// <summary>Rewrites tokens as <c>${Name}</c>, the form that address parsers recognize as a placeholder.</summary>
     /// <param name="text">The text that may contain tokens.</param>

@@ -224,7 +224,7 @@ public enum FindingLevel
 public sealed record Finding
 {
     /// <summary>The largest number of characters in a <see cref="Message"/>. Lists belong in the other members.</summary>
-    public const int MaxMessageLength = Text.DiagnosticMessageFormatter.MaxLength;
+    public const int MaxMessageLength = DiagnosticMessageFormatter.MaxLength;
 
     /// <summary>The key in <see cref="Properties"/> that marks the failure of a third party whose client does not retry.</summary>
     public const string NoRetriesProperty = "hasNoRetries";

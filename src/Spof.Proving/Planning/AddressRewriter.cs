@@ -1,7 +1,7 @@
 using System.Data.Common;
 using System.Net;
 using System.Text.RegularExpressions;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Proving.Planning;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Net;
 using Spof.Libraries;
 using Spof.Proving.Network;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Proving.Planning;
 

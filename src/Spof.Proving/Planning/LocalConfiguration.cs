@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Configuration.UserSecrets;
 using Spof.Files;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Proving.Planning;
 

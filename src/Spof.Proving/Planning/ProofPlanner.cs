@@ -1,7 +1,7 @@
 using Spof.Files;
 using Spof.Libraries;
 using Spof.Proving.Network;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Proving.Planning;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Spof.Files;
 using Spof.Proving.Planning;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Proving.Programs;
 

@@ -3,7 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Spof.Files;
 using Spof.Proving.Planning;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Proving.Programs;
 

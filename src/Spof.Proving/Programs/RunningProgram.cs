@@ -3,7 +3,7 @@ using System.Net;
 using Spof.Files;
 using Spof.Proving.Network;
 using Spof.Proving.Planning;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Proving.Programs;
 

@@ -1,6 +1,6 @@
 using DiffPlex;
 using DiffPlex.Chunkers;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Reporting;
 

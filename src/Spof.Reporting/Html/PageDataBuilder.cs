@@ -1,6 +1,6 @@
 using Spof.Analysis;
 using Spof.Analysis.Ranking;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Reporting;
 

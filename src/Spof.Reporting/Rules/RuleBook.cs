@@ -1,5 +1,5 @@
 using System.Reflection;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Reporting;
 

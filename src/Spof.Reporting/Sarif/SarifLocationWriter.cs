@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Reporting;
 

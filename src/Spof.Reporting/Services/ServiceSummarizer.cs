@@ -1,5 +1,5 @@
 using Spof.Analysis;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Reporting;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Spof.Analysis;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Reporting;
 

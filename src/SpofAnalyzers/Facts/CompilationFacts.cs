@@ -14,7 +14,7 @@ internal sealed record CompilationFacts
 
     public IReadOnlyList<ConnectionFact> Connections { get; init; } = [];
 
-    /// <summary>The in-memory state. <see cref="FactExtractor"/> leaves it empty, because only the rules require it.</summary>
+    /// <summary>The in-memory state. It is extracted only for the rules.</summary>
     public IReadOnlyList<StateFact> State { get; init; } = [];
 
     /// <summary>The addresses that are passed to APIs that connect to them.</summary>

@@ -1,6 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Spof.Code.Tests.Harness;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.Tests.Entries;
 

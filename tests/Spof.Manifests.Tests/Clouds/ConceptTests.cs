@@ -114,7 +114,7 @@ public sealed class ConceptTests
 
     // Each kind of check has the name of its rule.
     private static string? GetRule(string concept) =>
-        (string?)typeof(Text.RuleIds).GetField(ResourceCatalog.Concepts[concept].GetConstantText("kind") ?? "")?.GetValue(null);
+        (string?)typeof(Shared.RuleIds).GetField(ResourceCatalog.Concepts[concept].GetConstantText("kind") ?? "")?.GetValue(null);
 
     /// <summary>The services that have a check, and the first letters of the cloud formats in which they have it.</summary>
     private static string DescribeScope(string concept)

@@ -12,9 +12,9 @@ public sealed partial class CatalogSchemaTests
 
     private static readonly string[] Readers =
     [
-        "src/SpofAnalyzers/Libraries/LibraryReader.cs",
-        "src/SpofAnalyzers/Libraries/ClientApiReader.cs",
-        "src/SpofAnalyzers/Libraries/VolatileStoreReader.cs",
+        "src/SpofAnalyzers/Models/Reading/LibraryReader.cs",
+        "src/SpofAnalyzers/Models/Reading/ClientApiReader.cs",
+        "src/SpofAnalyzers/Models/Reading/VolatileStoreReader.cs",
         "src/Spof.Manifests/Kubernetes/OperatorModelReader.cs",
         "src/Spof.Manifests/Clouds/Terraform/TerraformModuleModel.cs",
     ];
@@ -75,7 +75,7 @@ public sealed partial class CatalogSchemaTests
     public void The_schema_lists_all_built_in_servers()
     {
         var servers = GetServerRowRegex()
-            .Matches(Read("src/SpofAnalyzers/Libraries/Server.cs"))
+            .Matches(Read("src/Shared/Servers/Server.cs"))
             .Select(match => match.Groups[1].Value);
         var listed = Definitions["library"]!["properties"]!["server"]!["anyOf"]![0]!["enum"]!.AsArray();
 

@@ -1,4 +1,4 @@
-using Spof.Text;
+using Spof.Shared;
 using SpofAnalyzers.Tests.Text;
 
 namespace SpofAnalyzers.Corpus.Hosts;

@@ -5,7 +5,7 @@ using Microsoft.CodeAnalysis.Operations;
 using Spof.Libraries;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Connections;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Search;
 using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Facts;

@@ -1,7 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
+using SpofAnalyzers.Clients;
 using SpofAnalyzers.Code;
-using SpofAnalyzers.Facts;
 using SpofAnalyzers.Tests.Harness;
 using SpofAnalyzers.Tests.Http;
 
@@ -135,7 +135,8 @@ public sealed class ReferencedProjectTests
             [library.ToMetadataReference()]
         );
         var context = new FactContext(program, ConfigurationView.Empty, FactOptions.Default);
-        Assert.Single(FactExtractor.Extract(context, [program.SyntaxTrees[0]], TestContext.Current.CancellationToken).Clients);
+        var (clients, _) = HttpFacts.Extract(context, [program.SyntaxTrees[0]], TestContext.Current.CancellationToken);
+        Assert.Single(clients.Facts);
         Assert.Equal(bound, context.SemanticModelCount);
     }
 }

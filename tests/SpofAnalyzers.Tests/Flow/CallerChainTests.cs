@@ -1,4 +1,4 @@
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 using SpofAnalyzers.Tests.Http;
 
 namespace SpofAnalyzers.Tests.Flow;

@@ -1,6 +1,6 @@
 using Microsoft.CodeAnalysis;
 using SpofAnalyzers.Code;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Search;
 using SpofAnalyzers.Tests.Facts;
 
 namespace SpofAnalyzers.Tests.Flow;

@@ -1,4 +1,4 @@
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 using SpofAnalyzers.Tests.Facts;
 using SpofAnalyzers.Tests.Http;
 

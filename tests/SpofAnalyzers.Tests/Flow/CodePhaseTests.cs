@@ -1,4 +1,4 @@
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Search;
 using SpofAnalyzers.Tests.Facts;
 
 namespace SpofAnalyzers.Tests.Flow;

@@ -1,4 +1,5 @@
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
+using SpofAnalyzers.Search;
 using SpofAnalyzers.Tests.Facts;
 using SpofAnalyzers.Tests.Http;
 

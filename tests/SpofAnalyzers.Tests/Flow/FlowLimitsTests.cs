@@ -1,6 +1,6 @@
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using Spof.Text;
+using Spof.Shared;
 using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Flow;

@@ -1,5 +1,5 @@
 using SpofAnalyzers.Clients;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 
 namespace SpofAnalyzers.Tests.Http;
 

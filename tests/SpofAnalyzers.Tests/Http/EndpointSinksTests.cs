@@ -87,7 +87,7 @@ public sealed class EndpointSinksTests
             """;
         var (context, trees) = ClientCode.CreateContext(FactOptions.Default, program);
         var extracted = new HardCodedEndpointRule().AnalyzeFacts(
-            FactExtractor.Extract(context, trees, TestContext.Current.CancellationToken),
+            new CompilationFacts { Sinks = EndpointSinks.Extract(context, trees, TestContext.Current.CancellationToken) },
             context
         );
         var reported = await new RuleTest { Analyzer = new HardCodedEndpointAnalyzer() }.RunAsync(program);

@@ -1,5 +1,5 @@
 using SpofAnalyzers.Code;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Http;

@@ -1,4 +1,4 @@
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 
 namespace SpofAnalyzers.Tests.Http;
 

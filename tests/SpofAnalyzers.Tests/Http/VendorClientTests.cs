@@ -1,6 +1,6 @@
 using SpofAnalyzers.Clients;
 using SpofAnalyzers.Code;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 
 namespace SpofAnalyzers.Tests.Http;
 

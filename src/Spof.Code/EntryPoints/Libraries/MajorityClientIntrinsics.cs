@@ -1,5 +1,5 @@
 using Spof.Libraries;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.EntryPoints;
 

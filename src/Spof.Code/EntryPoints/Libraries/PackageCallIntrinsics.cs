@@ -1,7 +1,8 @@
 using Spof.Code.Packages;
 using Spof.Libraries;
-using Spof.Text;
-using SpofAnalyzers.Flow;
+using Spof.Shared;
+using SpofAnalyzers.Interpreter;
+using SpofAnalyzers.Search;
 
 namespace Spof.Code.EntryPoints;
 

@@ -1,8 +1,9 @@
 using Spof.Code.Packages;
-using Spof.Text;
+using Spof.Shared;
 using SpofAnalyzers.Code;
-using SpofAnalyzers.Flow;
-using Setting = SpofAnalyzers.Flow.Setting;
+using SpofAnalyzers.Interpreter;
+using SpofAnalyzers.Search;
+using Setting = SpofAnalyzers.Interpreter.Setting;
 
 namespace Spof.Code.EntryPoints;
 

@@ -1,6 +1,6 @@
 using Spof.Libraries;
 using SpofAnalyzers.Code;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.EntryPoints;
 

@@ -1,8 +1,8 @@
 using Spof.Libraries;
-using Spof.Text;
+using Spof.Shared;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Connections;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.EntryPoints;
 

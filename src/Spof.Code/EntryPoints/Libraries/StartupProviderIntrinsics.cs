@@ -1,7 +1,7 @@
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Libraries;
-using SpofAnalyzers.Flow;
-using Setting = SpofAnalyzers.Flow.Setting;
+using SpofAnalyzers.Interpreter;
+using Setting = SpofAnalyzers.Interpreter.Setting;
 
 namespace Spof.Code.EntryPoints;
 

@@ -1,6 +1,6 @@
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using Spof.Text;
-using SpofAnalyzers.Flow;
+using Spof.Shared;
+using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.EntryPoints;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.EntryPoints;
 

@@ -1,6 +1,6 @@
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Libraries;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 using SpofAnalyzers.Health;
 
 namespace Spof.Code.EntryPoints;
@@ -228,7 +228,7 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
 
         var addresses = argumentValues.SelectMany(AddressValues.Find).ToList();
         var candidates = _dependencies.ExtractedDependencies.Where(dependency => dependency.Server == server).ToList();
-        if (candidates.Count == 0 && !server.IsWeb && addresses is [{ Value: SpofAnalyzers.Flow.Setting setting }, ..])
+        if (candidates.Count == 0 && !server.IsWeb && addresses is [{ Value: SpofAnalyzers.Interpreter.Setting setting }, ..])
         {
             AddRemoteCall(InferredDependencies.Connect(server, check.NameSyntax, _dependencies, () => setting), check, scope);
             return;

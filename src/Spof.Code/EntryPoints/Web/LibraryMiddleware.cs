@@ -1,7 +1,7 @@
 using Spof.Libraries;
-using Spof.Text;
+using Spof.Shared;
 using SpofAnalyzers.Code;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.EntryPoints;
 

@@ -1,5 +1,5 @@
-using Spof.Text;
-using SpofAnalyzers.Flow;
+using Spof.Shared;
+using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.EntryPoints;
 

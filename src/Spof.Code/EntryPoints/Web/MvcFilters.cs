@@ -1,7 +1,7 @@
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using Spof.Text;
-using SpofAnalyzers.Flow;
+using Spof.Shared;
+using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.EntryPoints;
 

@@ -1,7 +1,7 @@
 using Spof.Code.Packages;
 using Spof.Libraries;
-using Spof.Text;
-using SpofAnalyzers.Flow;
+using Spof.Shared;
+using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.EntryPoints;
 

@@ -1,6 +1,6 @@
 using Spof.Libraries;
-using SpofAnalyzers.Flow;
-using Setting = SpofAnalyzers.Flow.Setting;
+using SpofAnalyzers.Interpreter;
+using Setting = SpofAnalyzers.Interpreter.Setting;
 
 namespace Spof.Code.EntryPoints;
 

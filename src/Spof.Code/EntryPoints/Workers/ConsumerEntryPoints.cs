@@ -1,7 +1,7 @@
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Libraries;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.EntryPoints;
 

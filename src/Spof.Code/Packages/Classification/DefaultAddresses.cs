@@ -1,6 +1,6 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Code.Packages;
 

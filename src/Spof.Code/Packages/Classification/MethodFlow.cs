@@ -1,6 +1,6 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 using OpCodeName = Mono.Cecil.Cil.Code;
 
 namespace Spof.Code.Packages;

@@ -1,5 +1,5 @@
 using System.Text;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Code.Packages;
 

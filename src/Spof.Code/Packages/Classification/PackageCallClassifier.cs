@@ -2,7 +2,7 @@ using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Spof.Code.Caching;
 using Spof.Libraries;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Code.Packages;
 

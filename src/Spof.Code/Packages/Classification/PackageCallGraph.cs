@@ -1,7 +1,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Spof.Libraries;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Code.Packages;
 

@@ -1,6 +1,6 @@
 using Mono.Cecil;
 using Spof.Libraries;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Code.Packages;
 

@@ -1,6 +1,6 @@
 using Mono.Cecil;
 using Spof.Libraries;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Search;
 
 namespace Spof.Code.Packages;
 

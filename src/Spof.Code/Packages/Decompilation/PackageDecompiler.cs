@@ -3,7 +3,7 @@ using ICSharpCode.Decompiler;
 using ICSharpCode.Decompiler.CSharp;
 using ICSharpCode.Decompiler.CSharp.Transforms;
 using ICSharpCode.Decompiler.Metadata;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Code.Packages;
 

@@ -1,8 +1,8 @@
 using Mono.Cecil;
 using Spof.Code.Mapping;
-using Spof.Text;
+using Spof.Shared;
 using SpofAnalyzers.Code;
-using SpofAnalyzers.Flow;
+using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.Packages;
 

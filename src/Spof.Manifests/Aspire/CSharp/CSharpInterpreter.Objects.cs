@@ -3,7 +3,7 @@ using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Manifests.Expressions;
 using Spof.Manifests.Values;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Aspire.CSharp;
 

@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Files;
 using Spof.Manifests.Scanning;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Aspire.CSharp;
 

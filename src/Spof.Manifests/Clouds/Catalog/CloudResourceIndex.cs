@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using Spof.Manifests.Clouds.Arm;
 using Spof.Manifests.Expressions;
 using Spof.Manifests.Values;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Clouds.Catalog;
 

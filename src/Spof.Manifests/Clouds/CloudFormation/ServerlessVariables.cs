@@ -4,7 +4,7 @@ using Spof.Manifests.Containers;
 using Spof.Manifests.Expressions;
 using Spof.Manifests.Scanning;
 using Spof.Manifests.Values;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Clouds.CloudFormation;
 

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Spof.Manifests.Containers;
 using Spof.Manifests.Scanning;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Clouds.Modules;
 

@@ -1,7 +1,7 @@
 using System.IO.Enumeration;
 using Spof.Manifests.Clouds.Catalog;
 using Spof.Manifests.Expressions;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Clouds.Systems;
 

@@ -2,7 +2,7 @@ using Spof.Manifests.Clouds.Modules;
 using Spof.Manifests.Containers;
 using Spof.Manifests.Expressions;
 using Spof.Manifests.Values;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Clouds.Terraform;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.IO.Enumeration;
 using Spof.Manifests.Expressions;
 using Spof.Manifests.Values;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Clouds.Terraform;
 

@@ -31,7 +31,7 @@ internal sealed record DeploymentSource(string Format, string Folder, Func<Rende
                 return new HelmRenderer(readRelease(rendering), rendering).Render(folder!);
             }
 
-            var name = Spof.Text.Redaction.RedactText(RepositoryPath.GetFileName(chart.Text ?? ""));
+            var name = Spof.Shared.Redaction.RedactText(RepositoryPath.GetFileName(chart.Text ?? ""));
             rendering.Gaps.Add(
                 new Gap(
                     chart.At ?? throw new EvaluationException("no chart is specified"),

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Spof.Manifests.Containers;
-using Spof.Text;
+using Spof.Shared;
 
 namespace Spof.Manifests.Proxies.HAProxy;
 
