@@ -27,7 +27,7 @@ internal static class SolveCommand
                 ShouldComputeProbability = !parsed.GetValue(noProbability),
                 ShouldFindCutSets = !parsed.GetValue(noCutSets),
             };
-            var solution = FaultTreeSolution.Solve(FaultTree.Compile(model, null), options, CancellationToken.None);
+            var solution = FaultTreeSolution.Solve(FaultTreeCompiler.Compile(model, null), options, CancellationToken.None);
             Console.WriteLine($"cut sets: {solution.CutSets?.TotalCount}, probability: {solution.Probability}");
             var lacksCutSets = options.ShouldFindCutSets && solution.CutSets is null;
             var lacksProbability = options.ShouldComputeProbability && solution.Probability is null;

@@ -1,5 +1,3 @@
-using Spof.Analysis.FaultTrees.Compiling;
-
 namespace Spof.Analysis.FaultTrees;
 
 /// <summary>
@@ -34,15 +32,6 @@ public sealed class FaultTree
 
     /// <summary>The node of the top event. A top event that always or never occurs is a gate without children.</summary>
     public int TopNode { get; }
-
-    /// <summary>Validates a model and compiles the part that its top event depends on.</summary>
-    /// <param name="model">The model to compile.</param>
-    /// <param name="top">The name of the top gate, or null to use the only gate that no other gate refers to.</param>
-    /// <exception cref="FaultTreeException">
-    /// A name is undefined or defined twice, gates form a cycle, the top gate is ambiguous, or the tree is not coherent because a
-    /// negation cannot be eliminated.
-    /// </exception>
-    public static FaultTree Compile(FaultTreeModel model, string? top = null) => FaultTreeCompiler.Compile(model, top);
 
     internal bool IsEvent(int node) => node < Events.Length;
 

@@ -9,3 +9,8 @@ public sealed class FaultTreeException(string message, FaultTreeLocation locatio
 {
     public FaultTreeLocation Location { get; } = location;
 }
+
+/// <summary>A location in a fault tree input. The default value denotes an element that was created in code.</summary>
+/// <param name="InputIndex">The zero-based index of the input.</param>
+/// <param name="Line">The one-based line number, or 0 when unknown.</param>
+public readonly record struct FaultTreeLocation(int InputIndex, int Line);

@@ -1,5 +1,4 @@
 using Spof.Analysis.FaultTrees;
-using Spof.Analysis.FaultTrees.Compiling;
 
 namespace Spof.Analysis.SystemTrees;
 

@@ -5,7 +5,7 @@ namespace Spof.Analysis.Tests.FaultTrees;
 internal static class FaultTreeTestHelpers
 {
     public static FaultTreeSolution Solve(FaultTreeModel model, string? top = null, FaultTreeOptions? options = null) =>
-        FaultTreeSolution.Solve(FaultTree.Compile(model, top), options, TestContext.Current.CancellationToken);
+        FaultTreeSolution.Solve(FaultTreeCompiler.Compile(model, top), options, TestContext.Current.CancellationToken);
 
     /// <summary>Creates a model in which every name that is not a gate is a basic event with the given probability.</summary>
     public static FaultTreeModel CreateModel(double? probability, params (string Name, GateFormula Formula)[] gates)

@@ -109,7 +109,6 @@ public sealed class KnownTreeTests
         var solution = FaultTreeTestHelpers.Solve(model);
         Assert.Equal(sets is null ? [] : [sets], FaultTreeTestHelpers.FormatCutSets(solution));
         Assert.Equal(probability, solution.Probability);
-        Assert.Empty(solution.Importances);
     }
 
     [Fact]

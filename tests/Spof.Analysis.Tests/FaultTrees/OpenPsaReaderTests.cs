@@ -173,7 +173,7 @@ public sealed class OpenPsaReaderTests
             )
         );
         using var stream = new MemoryStream();
-        OpenPsaWriter.Write(FaultTree.Compile(model), stream);
+        OpenPsaWriter.Write(FaultTreeCompiler.Compile(model), stream);
         stream.Position = 0;
         var again = FaultTreeTestHelpers.Solve(OpenPsaReader.Read(stream));
         Assert.Equal(["_7+k8s_shop_db-1+k8s_shop_db-1_2"], FaultTreeTestHelpers.FormatCutSets(again));

@@ -45,7 +45,7 @@ public sealed class PublishedTreeTests
             "is not coherent",
             Assert
                 .Throws<FaultTreeException>(() =>
-                    FaultTree.Compile(Read("CEA9601/CEA9601.xml", "CEA9601/CEA9601-basic-events.xml"))
+                    FaultTreeCompiler.Compile(Read("CEA9601/CEA9601.xml", "CEA9601/CEA9601-basic-events.xml"))
                 )
                 .Message,
             StringComparison.Ordinal

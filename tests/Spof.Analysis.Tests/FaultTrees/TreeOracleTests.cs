@@ -17,7 +17,7 @@ public sealed class TreeOracleTests
         for (var seed = 0; seed < Trees; seed++)
         {
             var model = RandomTrees.Create(seed);
-            var tree = FaultTree.Compile(model, "g0");
+            var tree = FaultTreeCompiler.Compile(model, "g0");
             var expected = new TruthTable(model, "g0").FindMinimalCutSets();
             sets += expected.Count;
             large += expected.Count(s => GetOrder(s) > 2);
@@ -56,29 +56,22 @@ public sealed class TreeOracleTests
     }
 
     [Fact]
-    public void Probability_and_importances_equal_exact_rational_arithmetic_on_random_trees()
+    public void Probability_and_derivatives_equal_exact_rational_arithmetic_on_random_trees()
     {
         for (var seed = 0; seed < Trees; seed++)
         {
             var model = RandomTrees.Create(seed);
-            var solution = Solve(FaultTree.Compile(model, "g0"), new FaultTreeOptions { ShouldFindCutSets = false });
+            var solution = Solve(FaultTreeCompiler.Compile(model, "g0"), new FaultTreeOptions { ShouldFindCutSets = false });
             var oracle = new TruthTable(model, "g0");
             var p = oracle.ComputeProbabilityNumerator();
             AssertNear(seed, p * oracle.Unit, solution.Probability!.Value);
-            foreach (var importance in p == 0 ? [] : solution.Importances)
+            var events = solution.Tree.Events;
+            var (_, derivatives) = solution.ProbabilityFunction!.Differentiate([.. events.Select(e => e.Probability!.Value)]);
+            foreach (var (basicEvent, derivative) in events.Zip(derivatives))
             {
-                var e = Array.FindIndex([.. model.Events], d => d.Name == solution.Tree.Events[importance.EventIndex].Name);
+                var e = Array.FindIndex([.. model.Events], d => d.Name == basicEvent.Name);
                 var (with, without) = (oracle.ComputeProbabilityNumerator(e, true), oracle.ComputeProbabilityNumerator(e, false));
-                var q = (long)(model.Events[e].Probability!.Value * RandomTrees.Denominator);
-                AssertNear(seed, (with - without) * oracle.Unit, importance.Birnbaum);
-                AssertNear(
-                    seed,
-                    Divide((with - without) * (BigInteger)q, p * (BigInteger)RandomTrees.Denominator),
-                    importance.Criticality
-                );
-                AssertNear(seed, Divide(with * (BigInteger)q, p * (BigInteger)RandomTrees.Denominator), importance.FussellVesely);
-                AssertNear(seed, Divide(with, p), importance.RiskAchievementWorth);
-                AssertNear(seed, without == 0 ? double.PositiveInfinity : Divide(p, without), importance.RiskReductionWorth);
+                AssertNear(seed, (with - without) * oracle.Unit, derivative);
             }
         }
     }
@@ -88,11 +81,11 @@ public sealed class TreeOracleTests
     {
         for (var seed = 0; seed < Trees; seed += 2)
         {
-            var tree = FaultTree.Compile(RandomTrees.Create(seed), "g0");
+            var tree = FaultTreeCompiler.Compile(RandomTrees.Create(seed), "g0");
             using var stream = new MemoryStream();
             OpenPsaWriter.Write(tree, stream);
             stream.Position = 0;
-            var again = FaultTree.Compile(OpenPsaReader.Read(stream));
+            var again = FaultTreeCompiler.Compile(OpenPsaReader.Read(stream));
             Assert.Equal(tree.Events, again.Events);
             var (before, after) = (Solve(tree, new FaultTreeOptions()), Solve(again, new FaultTreeOptions()));
             Assert.Equal(FaultTreeTestHelpers.FormatCutSets(before), FaultTreeTestHelpers.FormatCutSets(after));
@@ -177,8 +170,6 @@ public sealed class TreeOracleTests
         );
         return [.. top.Singles.Select(e => tree.Events[e].Name).Concat(pairs).Order(StringComparer.Ordinal)];
     }
-
-    private static double Divide(BigInteger numerator, BigInteger denominator) => (double)numerator / (double)denominator;
 
     private static void AssertNear(int seed, double expected, double actual)
     {

@@ -27,7 +27,7 @@ public sealed class ValidationTests
         );
         Assert.Equal(
             "gate 'top' uses 'gone', which is not defined",
-            Assert.Throws<FaultTreeException>(() => FaultTree.Compile(model)).Message
+            Assert.Throws<FaultTreeException>(() => FaultTreeCompiler.Compile(model)).Message
         );
     }
 
@@ -40,7 +40,7 @@ public sealed class ValidationTests
             [new BasicEventDefinition("c"), new BasicEventDefinition("b")],
             []
         );
-        Assert.Equal("'b' is defined twice", Assert.Throws<FaultTreeException>(() => FaultTree.Compile(model)).Message);
+        Assert.Equal("'b' is defined twice", Assert.Throws<FaultTreeException>(() => FaultTreeCompiler.Compile(model)).Message);
     }
 
     [Fact]
@@ -48,10 +48,10 @@ public sealed class ValidationTests
     {
         (string, GateFormula)[] gates = [("one", CreateReference("x")), ("two", CreateReference("y"))];
         Assert.Equal("several gates are used by no other one: 'one', 'two'; name the top event", GetRejectionMessage(gates));
-        Assert.Equal("y", FaultTree.Compile(FaultTreeTestHelpers.CreateModel(null, gates), "two").Events.Single().Name);
+        Assert.Equal("y", FaultTreeCompiler.Compile(FaultTreeTestHelpers.CreateModel(null, gates), "two").Events.Single().Name);
         Assert.Equal(
             "there is no gate 'x'",
-            Assert.Throws<FaultTreeException>(() => FaultTree.Compile(FaultTreeTestHelpers.CreateModel(null, gates), "x")).Message
+            Assert.Throws<FaultTreeException>(() => FaultTreeCompiler.Compile(FaultTreeTestHelpers.CreateModel(null, gates), "x")).Message
         );
     }
 
@@ -73,7 +73,7 @@ public sealed class ValidationTests
             "gate 'top' is not coherent: 'top' holds an exclusive or; minimal cut sets need a tree without negation",
             GetRejectionMessage(("top", Xor(CreateReference("x"), CreateReference("y"))))
         );
-        var tree = FaultTree.Compile(
+        var tree = FaultTreeCompiler.Compile(
             FaultTreeTestHelpers.CreateModel(null, ("top", Xor(CreateReference("x"), new ConstantFormula(false))))
         );
         Assert.Equal("x", tree.Events.Single().Name);
@@ -156,7 +156,7 @@ public sealed class ValidationTests
             "it lies between 0 and 1",
             Assert
                 .Throws<FaultTreeException>(() =>
-                    FaultTree.Compile(FaultTreeTestHelpers.CreateModel(probability, ("top", CreateReference("a"))))
+                    FaultTreeCompiler.Compile(FaultTreeTestHelpers.CreateModel(probability, ("top", CreateReference("a"))))
                 )
                 .Message,
             StringComparison.Ordinal
@@ -165,5 +165,5 @@ public sealed class ValidationTests
     private static GateFormula CreateReference(string name) => GateFormula.CreateReference(name);
 
     private static string GetRejectionMessage(params (string, GateFormula)[] gates) =>
-        Assert.Throws<FaultTreeException>(() => FaultTree.Compile(FaultTreeTestHelpers.CreateModel(null, gates))).Message;
+        Assert.Throws<FaultTreeException>(() => FaultTreeCompiler.Compile(FaultTreeTestHelpers.CreateModel(null, gates))).Message;
 }

@@ -1,4 +1,4 @@
-namespace Spof.Analysis.FaultTrees.Compiling;
+namespace Spof.Analysis.FaultTrees;
 
 /// <summary>
 /// Builds a coherent fault tree. It pushes negations down using De Morgan's laws and rejects those that do not cancel out. It

@@ -1,11 +1,8 @@
+using System.Collections.Immutable;
+
 namespace Spof.Analysis.FaultTrees;
 
-/// <summary>A location in a fault tree input. The default value denotes an element that was created in code.</summary>
-/// <param name="InputIndex">The zero-based index of the input.</param>
-/// <param name="Line">The one-based line number, or 0 when unknown.</param>
-public readonly record struct FaultTreeLocation(int InputIndex, int Line);
-
-/// <summary>An uncompiled fault tree of named gates and events. See <see cref="FaultTree.Compile"/>.</summary>
+/// <summary>An uncompiled fault tree of named gates and events. See <see cref="FaultTreeCompiler.Compile"/>.</summary>
 /// <param name="Name">The name of the model.</param>
 /// <param name="Gates">The gates, in definition order.</param>
 /// <param name="Events">The basic events.</param>

@@ -1,4 +1,4 @@
-namespace Spof.Analysis.FaultTrees.Compiling;
+namespace Spof.Analysis.FaultTrees;
 
 /// <summary>Maps the names in a model to their definitions. Gates, basic events and house events share one namespace.</summary>
 internal sealed class FaultTreeSymbolTable

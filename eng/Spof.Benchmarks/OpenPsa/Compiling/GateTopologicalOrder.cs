@@ -1,4 +1,4 @@
-namespace Spof.Analysis.FaultTrees.Compiling;
+namespace Spof.Analysis.FaultTrees;
 
 /// <summary>Sorts the gates of a model topologically, children first. It avoids recursion because chains can be long.</summary>
 internal sealed class GateTopologicalOrder

@@ -1,4 +1,4 @@
-namespace Spof.Analysis.FaultTrees.Compiling;
+namespace Spof.Analysis.FaultTrees;
 
 /// <summary>Validates a model, folds its constants, and passes the result to <see cref="CoherentTreeBuilder"/>.</summary>
 internal sealed class FaultTreeCompiler
@@ -16,8 +16,14 @@ internal sealed class FaultTreeCompiler
         _literalByGate = new BooleanLiteral[model.Gates.Length];
     }
 
-    /// <inheritdoc cref="FaultTree.Compile"/>
-    public static FaultTree Compile(FaultTreeModel model, string? top)
+    /// <summary>Validates a model and compiles the part that its top event depends on.</summary>
+    /// <param name="model">The model to compile.</param>
+    /// <param name="top">The name of the top gate, or null to use the only gate that no other gate refers to.</param>
+    /// <exception cref="FaultTreeException">
+    /// A name is undefined or defined twice, gates form a cycle, the top gate is ambiguous, or the tree is not coherent because a
+    /// negation cannot be eliminated.
+    /// </exception>
+    public static FaultTree Compile(FaultTreeModel model, string? top = null)
     {
         foreach (var e in model.Events)
         {

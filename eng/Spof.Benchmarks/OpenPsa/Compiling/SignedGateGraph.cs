@@ -1,4 +1,4 @@
-namespace Spof.Analysis.FaultTrees.Compiling;
+namespace Spof.Analysis.FaultTrees;
 
 /// <summary>A node that may be negated, or a constant.</summary>
 /// <param name="Node">A node of a <see cref="SignedGateGraph"/>, or <see cref="ConstantNode"/> for a constant.</param>

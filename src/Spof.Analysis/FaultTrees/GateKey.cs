@@ -1,4 +1,4 @@
-namespace Spof.Analysis.FaultTrees.Compiling;
+namespace Spof.Analysis.FaultTrees;
 
 /// <summary>Identifies equivalent gates by their threshold and sorted children.</summary>
 internal readonly struct GateKey(int threshold, ImmutableArray<int> children) : IEquatable<GateKey>
