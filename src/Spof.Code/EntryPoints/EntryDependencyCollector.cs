@@ -41,7 +41,7 @@ internal static class EntryDependencyCollector
             }
             else if (pair.Key.MaxStrength == CallDependencyStrength.Unknown && AffectsEntry(pair.Key, entry))
             {
-                unresolved.Add((pair.Value.Reason!, pair.Value.Path!.Locations.Last(), pair.Key.Target));
+                unresolved.Add((pair.Value.Reason!.Text, pair.Value.Path!.Locations.Last(), pair.Key.Target));
             }
             else
             {
@@ -112,10 +112,10 @@ internal static class EntryDependencyCollector
     private static List<DependencyCandidate> MarkDroppedWork(List<DependencyCandidate> candidates)
     {
         var work = candidates.FindAll(candidate =>
-            !candidate.Dependency.IsBroker || candidate.Details.Reason == ExceptionFlow.FallbackCallReason
+            !candidate.Dependency.IsBroker || candidate.Details.Reason?.Kind == ReasonKind.FallbackCall
         );
         var isDropped = work.TrueForAll(candidate =>
-            candidate.Details.Reason == ExceptionFlow.HandledReason && candidate.Dependency.Equals(work[0].Dependency)
+            candidate.Details.Reason?.Kind == ReasonKind.Handled && candidate.Dependency.Equals(work[0].Dependency)
         );
         return isDropped
             ?
@@ -220,7 +220,7 @@ internal static class EntryDependencyCollector
         return new(outage, strength, details with { Reason = reason });
     }
 
-    private static (CallDependencyStrength Strength, string? Reason) GetStrength(ProgramEntryPoint entry, Outage outage)
+    private static (CallDependencyStrength Strength, CallReason? Reason) GetStrength(ProgramEntryPoint entry, Outage outage)
     {
         var isWorker = entry.Category is EntryKind.Background or EntryKind.Job or EntryKind.Consumer;
         if (
@@ -240,7 +240,7 @@ internal static class EntryDependencyCollector
 
         if (outage.Effect == Outage.Abandoned)
         {
-            return (CallDependencyStrength.Soft, ExceptionFlow.NotAwaitedReason);
+            return (CallDependencyStrength.Soft, CallReason.NotAwaited);
         }
 
         if (entry.HasErrorResultFilter)
@@ -249,7 +249,7 @@ internal static class EntryDependencyCollector
         }
 
         var exitsWithError = entry.Category == EntryKind.Startup && outage.Effect is Constant { Content: int and not 0 };
-        return exitsWithError ? (CallDependencyStrength.Hard, null) : (CallDependencyStrength.Soft, ExceptionFlow.HandledReason);
+        return exitsWithError ? (CallDependencyStrength.Hard, null) : (CallDependencyStrength.Soft, CallReason.Handled);
     }
 
     /// <summary>
@@ -268,7 +268,7 @@ internal static class EntryDependencyCollector
             var condition = group.Aggregate(Condition.False, (combined, current) => combined.Or(current.Details.Condition));
             var best = group.OrderByDescending(current => current.Details.Condition.IsTrue).First();
             var reason = condition.GetVariables().FirstOrDefault(variable => variable.Kind != VariableKind.Setting)?.Reason
-                ?? ExceptionFlow.FallbackCallReason;
+                ?? CallReason.FallbackCall;
             mergedCandidates.Add(best.WithCondition(condition.GetCertainSettings()));
             var possible = best.WithCondition(condition.GetPossibleSettings());
             mergedCandidates.Add(group.Key == CallDependencyStrength.Hard ? possible.WithUnknownStrength(reason) : possible);
@@ -339,7 +339,7 @@ internal static class EntryDependencyCollector
                 Details = Details with { Condition = condition },
             };
 
-        public DependencyCandidate WithUnknownStrength(string reason) =>
+        public DependencyCandidate WithUnknownStrength(CallReason reason) =>
             this with
             {
                 Strength = CallDependencyStrength.Unknown,

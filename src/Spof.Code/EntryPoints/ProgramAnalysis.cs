@@ -141,5 +141,5 @@ internal static class ProgramAnalysis
     }
 
     private static bool MayMissTimeout(EntryDependency use) =>
-        use.Reason == ExceptionFlow.HandledReason && OutageExceptions.HasSeparateTimeoutException(use.Dependency);
+        use.Reason?.Kind == ReasonKind.Handled && OutageExceptions.HasSeparateTimeoutException(use.Dependency);
 }

@@ -45,7 +45,7 @@ internal sealed record ProgramEntryPoint(EntryKind Category, string Name, CallSc
 internal sealed record EntryDependency(
     RemoteDependency Dependency,
     CallDependencyStrength Strength,
-    string? Reason,
+    CallReason? Reason,
     IReadOnlyList<SyntaxNode> Path
 )
 {
@@ -56,7 +56,7 @@ internal sealed record EntryDependency(
     public string? Route { get; init; }
 
     /// <summary>True if the dependency is called only after another call has failed.</summary>
-    public bool IsFallback => Strength == CallDependencyStrength.Soft && Reason == ExceptionFlow.FallbackCallReason;
+    public bool IsFallback => Strength == CallDependencyStrength.Soft && Reason?.Kind == ReasonKind.FallbackCall;
 
     /// <summary>True if only the health check of an Aspire integration calls the dependency.</summary>
     public bool IsOnlyInAspireHealthCheck { get; init; }

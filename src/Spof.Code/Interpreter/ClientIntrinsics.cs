@@ -571,7 +571,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
             .Select(flag => flag.Name)
             .Concat(unboundFlags)
             .Any(flag => GetLibraries(connection, models).Any(library => library.FireAndForgetFlags.Contains(flag)));
-        return isFireAndForget ? scope.WithMaxStrength(CallDependencyStrength.Soft, ExceptionFlow.NotAwaitedReason) : scope;
+        return isFireAndForget ? scope.WithMaxStrength(CallDependencyStrength.Soft, CallReason.NotAwaited) : scope;
     }
 
     /// <summary>Returns true for a call that stores an expression, which a worker runs later.</summary>

@@ -12,14 +12,6 @@ namespace Spof.Code.Interpreter;
 /// <param name="createException">Returns the exception that a failed call to a dependency throws; null to ignore its failures.</param>
 internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, CallGraph, ThrownException?> createException)
 {
-    public const string FallbackCallReason = "it is called only after another call has failed";
-
-    public const string NotAwaitedReason = "the call does not wait for a response";
-
-    public const string HandledReason = "its failure is handled, and the work continues without it";
-
-    public const string OutboxReason = "an outbox keeps the messages until the broker is available";
-
     private readonly Dictionary<CallNode, NodeSummary> _summaries = [];
     private readonly Dictionary<FailedCall, List<FailurePass>> _passes = [];
     private readonly Dictionary<RemoteDependency, ThrownException?> _exceptions = [];
@@ -140,7 +132,7 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
             )
             .SelectMany(edge => GetOutagesAt(edge, since: -1))
             .Any(call =>
-                call.Details.Reason == FallbackCallReason
+                call.Details.Reason?.Kind == ReasonKind.FallbackCall
                 && call.Outage.Dependency is { } other
                 && other.Server == failed?.Server
                 && !other.IsSameServerAs(failed)
@@ -262,7 +254,7 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
         if (outage.Effect == Outage.Handled && outage.MaxStrength > CallDependencyStrength.Soft)
         {
             outage = outage with { MaxStrength = CallDependencyStrength.Soft };
-            details = details with { Reason = HandledReason };
+            details = details with { Reason = CallReason.Handled };
         }
 
         if (condition.IsFalse)
@@ -366,7 +358,7 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
             if (!fallback.IsFalse && outage is { MaxStrength: > CallDependencyStrength.Start, Dependency: not null })
             {
                 var softOutage = outage with { MaxStrength = CallDependencyStrength.Soft };
-                var fallbackPath = path with { Condition = fallback.And(path.Condition), Reason = FallbackCallReason };
+                var fallbackPath = path with { Condition = fallback.And(path.Condition), Reason = CallReason.FallbackCall };
                 outages.Add((softOutage, fallbackPath));
             }
         }

@@ -208,14 +208,14 @@ internal static class ProgramEntryPointMapper
             dependency.Dependency.Id,
             (DependencyStrength)dependency.Strength,
             dependency.Operation == StoreOperation.Read ? AccessModes.Read : AccessModes.Both,
-            dependency.Reason,
+            dependency.Reason?.Text,
             evidencePool.CreateChain(dependency.Path)
         )
         {
             When = ToModel(dependency.RequiredSettings),
             Route = dependency.Route,
             IsFallback = dependency.IsFallback,
-            IsFireAndForget = dependency.Reason is ExceptionFlow.NotAwaitedReason or ExceptionFlow.OutboxReason,
+            IsFireAndForget = dependency.Reason?.Kind is ReasonKind.NotAwaited or ReasonKind.Outbox,
             FailsOnTimeout = dependency.FailsOnTimeout,
             IsForwarded = entry.MappingCall?.Name == "MapForwarder" && dependency.Dependency.Server == Server.Http,
             IsOfIntegration = dependency.IsOnlyInAspireHealthCheck,

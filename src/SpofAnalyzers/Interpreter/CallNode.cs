@@ -51,7 +51,7 @@ internal sealed record CallEdge(SyntaxNode Location, Condition Condition)
     public CallDependencyStrength MaxStrength { get; init; } = CallDependencyStrength.Hard;
 
     /// <summary>The reason that the strength is limited, or that the call was not resolved.</summary>
-    public string? Reason { get; init; }
+    public CallReason? Reason { get; init; }
 
     /// <summary>For an unresolved call, where its target is.</summary>
     public UnresolvedTarget Target { get; init; }

@@ -40,7 +40,7 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
     /// <summary>The maximum strength of a dependency that is called from this scope.</summary>
     public CallDependencyStrength MaxStrength { get; init; } = CallDependencyStrength.Hard;
 
-    public string? StrengthLimitReason { get; init; }
+    public CallReason? StrengthLimitReason { get; init; }
 
     public bool IsStartup => StartupCondition is not null;
 
@@ -52,7 +52,7 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
     public CallScope WithCondition(Condition condition) =>
         condition.IsTrue ? this : this with { Condition = Condition.And(condition) };
 
-    public CallScope WithMaxStrength(CallDependencyStrength limit, string reason) =>
+    public CallScope WithMaxStrength(CallDependencyStrength limit, CallReason reason) =>
         limit < MaxStrength ? this with { MaxStrength = limit, StrengthLimitReason = reason } : this;
 
     /// <summary>Returns the scope for code that a library runs on behalf of the caller.</summary>

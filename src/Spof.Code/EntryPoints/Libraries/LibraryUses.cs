@@ -18,7 +18,7 @@ internal sealed class LibraryUses(CallGraph graph)
     /// <param name="registration">The call that makes the library use it.</param>
     /// <param name="strength">The effect of an outage on a new instance.</param>
     /// <param name="reason">The reason that the dependency is not hard.</param>
-    public void Add(ClientConnection connection, EvaluatedCall registration, CallDependencyStrength strength, string reason)
+    public void Add(ClientConnection connection, EvaluatedCall registration, CallDependencyStrength strength, CallReason reason)
     {
         _scope ??= graph.CreateScope(registration.NameSyntax);
         (_scope with { Location = registration.NameSyntax })

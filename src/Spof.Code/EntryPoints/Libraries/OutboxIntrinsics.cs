@@ -23,7 +23,7 @@ internal sealed class OutboxIntrinsics(CallGraph graph, LibraryUses uses) : IInt
         if (scope.IsStartup && Array.Find(_outboxes, model => model.Methods.Contains(call.Name)) is { } registered)
         {
             _registrations.Add((registered, call));
-            uses.Add(_brokers, call, CallDependencyStrength.Soft, ExceptionFlow.OutboxReason);
+            uses.Add(_brokers, call, CallDependencyStrength.Soft, CallReason.Outbox);
         }
 
         if (
@@ -68,7 +68,7 @@ internal sealed class OutboxIntrinsics(CallGraph graph, LibraryUses uses) : IInt
         var body = scope.Node.Context?.Body.Syntax;
         if (outbox.ScopeMethods.Length == 0 || enlistments.Exists(enlistment => body?.Contains(enlistment) == true))
         {
-            return scope.WithMaxStrength(CallDependencyStrength.Soft, ExceptionFlow.OutboxReason);
+            return scope.WithMaxStrength(CallDependencyStrength.Soft, CallReason.Outbox);
         }
 
         return enlistments.Count == 0

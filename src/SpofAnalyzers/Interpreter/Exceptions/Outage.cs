@@ -74,7 +74,7 @@ internal sealed class CallPath(SyntaxNode first, CallPath? rest)
 /// <param name="Condition">The condition under which the call is made.</param>
 /// <param name="Path">The first path that was found.</param>
 /// <param name="Reason">The reason that the dependency is not hard, or null if it is.</param>
-internal readonly record struct OutageDetails(Condition Condition, CallPath? Path, string? Reason)
+internal readonly record struct OutageDetails(Condition Condition, CallPath? Path, CallReason? Reason)
 {
     /// <summary>
     /// The condition including the part that selects one of several call targets in the node, such as the implementations of an
