@@ -113,7 +113,7 @@ internal sealed class TargetLinker(
     private ILookup<string, CodeFinding> GetUnreplicatedDestinationFindings(TargetGraph graph)
     {
         var byProject = code
-            .Findings.Where(f => f.Stated is null && f.Properties.ContainsKey("destination"))
+            .Findings.Where(f => f.Stated is null && f.Properties.Destination is not null)
             .ToLookup(f => f.ProjectId, StringComparer.Ordinal);
         return graph
             .Components.SelectMany(GetFindings, (component, finding) => (component.Id, Finding: finding))

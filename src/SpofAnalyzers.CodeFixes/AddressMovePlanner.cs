@@ -49,7 +49,7 @@ internal sealed class AddressMovePlanner(
             return null;
         }
 
-        if (!diagnostic.Properties.TryGetValue("host", out var hostName) || hostName is null)
+        if (!diagnostic.Properties.TryGetValue(FindingKeys.Host, out var hostName) || hostName is null)
         {
             return null;
         }
@@ -128,7 +128,7 @@ internal sealed class AddressMovePlanner(
             return "Endpoints";
         }
 
-        return text.Contains('=') || diagnostic.Properties.Contains("dependencyKind", "redis") ? "ConnectionStrings" : "Hosts";
+        return text.Contains('=') || diagnostic.Properties.Contains(FindingKeys.DependencyKind, "redis") ? "ConnectionStrings" : "Hosts";
     }
 
     /// <summary>

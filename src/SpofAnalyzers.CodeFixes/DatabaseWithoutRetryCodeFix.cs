@@ -78,7 +78,7 @@ public sealed class DatabaseWithoutRetryCodeFix() : SpofCodeFix(RuleIds.Database
             return;
         }
 
-        if (!diagnostic.Properties.ContainsKey(DatabaseWithoutRetryRule.TransactionsPropertyKey))
+        if (!diagnostic.Properties.ContainsKey(FindingKeys.HasTransactions))
         {
             RegisterNodeReplacement(context, diagnostic, Title, root, call, () => callWithRetries);
             return;
@@ -128,7 +128,7 @@ public sealed class DatabaseWithoutRetryCodeFix() : SpofCodeFix(RuleIds.Database
         };
         if (changed is not null)
         {
-            var supportsFixAll = !diagnostic.Properties.ContainsKey(DatabaseWithoutRetryRule.TransactionsPropertyKey);
+            var supportsFixAll = !diagnostic.Properties.ContainsKey(FindingKeys.HasTransactions);
             var title = supportsFixAll ? StrategyTitle : StrategyTitle + TransactionHint;
             RegisterFix(
                 context,

@@ -20,7 +20,7 @@ public sealed class LocalDataProtectionKeysCodeFix() : SpofCodeFix(RuleIds.Local
     )
     {
         if (
-            !diagnostic.Properties.ContainsKey(LocalDataProtectionKeysRule.DefaultKeysPropertyKey)
+            !diagnostic.Properties.ContainsKey(FindingKeys.UsesDefaultKeys)
             || node.FirstAncestorOrSelf<StatementSyntax>() is not { Parent: BlockSyntax or GlobalStatementSyntax } statement
             || node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not { } call
         )

@@ -23,7 +23,7 @@ public sealed class UnprotectedClientCodeFix() : SpofCodeFix(RuleIds.Unprotected
     )
     {
         if (
-            diagnostic.Properties.Contains("dependencyKind", "grpc")
+            diagnostic.Properties.Contains(FindingKeys.DependencyKind, "grpc")
             || diagnostic.Properties.Contains("hasLongTimeout", "true")
             || diagnostic.Properties.Contains("hasPipeline", "true")
         )
@@ -51,7 +51,7 @@ public sealed class UnprotectedClientCodeFix() : SpofCodeFix(RuleIds.Unprotected
             return;
         }
 
-        var isReadOnlyClient = diagnostic.Properties.TryGetValue("readsOnly", out var readsOnly) && readsOnly == "true";
+        var isReadOnlyClient = diagnostic.Properties.TryGetValue(FindingKeys.OnlyReads, out var readsOnly) && readsOnly == "true";
         if (AddResilienceHandler(root, chain, isReadOnlyClient, model, context.CancellationToken) is not { } changed)
         {
             return;

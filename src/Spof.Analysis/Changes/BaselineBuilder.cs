@@ -102,11 +102,11 @@ public static class BaselineBuilder
     private static string? IdentifyClient(Finding finding)
     {
         var properties = finding.Properties;
-        var destination = properties.GetValueOrDefault("configKey")
-            ?? properties.GetValueOrDefault("host")
-            ?? properties.GetValueOrDefault("service")
+        var destination = properties.ConfigurationKey
+            ?? properties.Host
+            ?? properties.ServiceDescription
             ?? finding.PrimaryEvidence?.At.Path;
-        return properties.ContainsKey("clientName") && properties.TryGetValue("project", out var project)
+        return properties.ClientName is not null && properties.ProjectId is { } project
             ? $"{project} {destination}"
             : null;
     }

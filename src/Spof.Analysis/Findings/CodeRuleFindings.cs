@@ -48,7 +48,7 @@ internal static class CodeRuleFindings
         }
 
         unmerged = unmerged.ConvertAll(code =>
-            mergedStates.Contains((code.RuleId, code.ProjectId)) && !code.Properties.ContainsKey("isLive")
+            mergedStates.Contains((code.RuleId, code.ProjectId)) && !code.Properties.HoldsConnections
                 ? code with
                 {
                     Mitigation = RepeatedStateReason,
@@ -59,12 +59,12 @@ internal static class CodeRuleFindings
         return findings.Concat(CreateStandaloneFindings(unmerged, system));
 
         bool IsMinorThirdPartyAddress(CodeFinding code) =>
-            code.Properties.ContainsKey("thirdPartyAddress")
+            code.Properties.IsThirdPartyAddress
             && byThirdParty[code.NodeId].All(i => findings[i].Level <= FindingLevel.Note);
 
         IEnumerable<int> FindMatchingFindings(CodeFinding code)
         {
-            if (code.RuleId == RuleIds.UnprotectedClient && code.Properties.ContainsKey("isThirdParty"))
+            if (code.RuleId == RuleIds.UnprotectedClient && code.Properties.CallsThirdParty)
             {
                 return GetThirdPartyIds(code).SelectMany(name => byThirdParty[name]).Distinct();
             }
@@ -98,7 +98,7 @@ internal static class CodeRuleFindings
             RuleIds.DevelopmentOnlyHealthEndpoint => systemFinding
                 is { RuleId: RuleIds.FailingProbe, Level: > FindingLevel.Note },
             RuleIds.RemoteLivenessCheck => systemFinding.RuleId == RuleIds.DependentProbe,
-            _ => code.Properties.ContainsKey("destination")
+            _ => code.Properties.Destination is not null
                 && systemFinding.Properties.ContainsKey(SingleFailureRule.CauseProperty),
         };
 
@@ -121,7 +121,7 @@ internal static class CodeRuleFindings
     }
 
     public static IEnumerable<string> GetThirdPartyIds(CodeFinding code) =>
-        code.Properties.TryGetValue("host", out var host) ? [code.NodeId, NodeId.FormatHost(host)] : [code.NodeId];
+        code.Properties.Host is { } host ? [code.NodeId, NodeId.FormatHost(host)] : [code.NodeId];
 
     private static IEnumerable<Finding> CreateStandaloneFindings(List<CodeFinding> findings, SystemModel system)
     {
@@ -180,7 +180,7 @@ internal static class CodeRuleFindings
 
     // A typed client is identified by its class, so that extracting an interface does not make its finding new.
     private static string GetSubjectId(CodeFinding code) =>
-        code.Properties.TryGetValue("clientClass", out var name) && !new NodeId(code.NodeId).IsHost
+        code.Properties.ClientClass is { } name && !new NodeId(code.NodeId).IsHost
             ? NodeId.FormatCode(new NodeId(code.ProjectId).Path, name)
             : code.NodeId;
 
@@ -188,8 +188,8 @@ internal static class CodeRuleFindings
     private static Finding CreateFinding(CodeFinding code, SeverityDecision severity, int ordinal)
     {
         var confidence = ConfidenceCalculator.GetChainConfidence(code.Evidence);
-        var nodeName = code.Properties.GetValueOrDefault("clientClass")
-            ?? code.Properties.GetValueOrDefault("clientName")
+        var nodeName = code.Properties.ClientClass
+            ?? code.Properties.ClientName
             ?? new NodeId(code.NodeId).Name;
         return new Finding
         {
@@ -208,7 +208,7 @@ internal static class CodeRuleFindings
                 GetSubjectId(code),
                 ordinal == 1 ? code.ProjectId : $"{code.ProjectId}#{ordinal}"
             ),
-            Properties = code.Properties.SetItem("project", code.ProjectId),
+            Properties = code.Properties.SetItem(FindingKeys.ProjectId, code.ProjectId),
             Stated = code.Stated,
         };
     }

@@ -39,8 +39,6 @@ internal sealed record CodeWitness(WitnessVerdict Verdict, string Reason)
 /// <summary>Confirms or refutes code findings with the call graphs of the programs that run in production.</summary>
 internal sealed class CodeWitnesses
 {
-    private const string LibraryRegistrationProperty = "isRegisteredByLibrary";
-
     /// <summary>The rules whose findings matter if their code runs at all.</summary>
     private static readonly string[] SetupAndStateRuleIds =
     [
@@ -102,7 +100,7 @@ internal sealed class CodeWitnesses
             };
 
         bool IsUnusedLibraryClient(CodeFinding finding) =>
-            IsRegisteredByLibrary(finding) && witnesses.Find(finding)?.Verdict == WitnessVerdict.Unreached;
+            finding.Properties.IsRegisteredByLibrary && witnesses.Find(finding)?.Verdict == WitnessVerdict.Unreached;
     }
 
     /// <summary>Returns the verdict on a finding, or null if a call graph cannot decide its rule.</summary>
@@ -116,8 +114,8 @@ internal sealed class CodeWitnesses
         };
 
     private static bool IsAboutHttpClient(CodeFinding finding) =>
-        finding.Properties.ContainsKey("clientName")
-        && finding.Properties.GetValueOrDefault("dependencyKind") is "http" or "grpc";
+        finding.Properties.ClientName is not null
+        && finding.Properties.DependencyKind is "http" or "grpc";
 
     /// <summary>Returns the state as the programs use it, or null if none is known to run its code.</summary>
     private StateHolder? Confirm(string projectId, StateHolder state)
@@ -198,9 +196,6 @@ internal sealed class CodeWitnesses
             usage.Program.Entries.Length
         );
 
-    /// <summary>Returns true for a finding at the call of a library's setup method, which can register several clients.</summary>
-    private static bool IsRegisteredByLibrary(CodeFinding finding) => finding.Properties.ContainsKey(LibraryRegistrationProperty);
-
     private static bool IsWork(ClientUse use) =>
         use.Entry.Kind is not (EntryKind.Startup or EntryKind.Health or EntryKind.Background);
 
@@ -212,11 +207,11 @@ internal sealed class CodeWitnesses
         ImmutableSortedDictionary<string, string> properties
     )
     {
-        var name = properties.GetValueOrDefault("clientName");
+        var name = properties.ClientName;
         var clientId = NodeId.FormatCode(new NodeId(projectId).Path, name);
         var matches = dependencies.FindAll(dependency =>
             dependency.Evidence.Any(evidence => evidence.At == position)
-            && (!properties.ContainsKey(LibraryRegistrationProperty) || dependency.Name == name)
+            && (!properties.IsRegisteredByLibrary || dependency.Name == name)
         );
 
         // A client without a registration has one dependency for each address, whose ID extends that of the client.
@@ -306,7 +301,7 @@ internal sealed class CodeWitnesses
         }
 
         // A package can get a database from the container, or run the code of a client that the program registers but never calls.
-        var mayPackageCallIt = isDatabase || (!isCalled && !IsRegisteredByLibrary(finding));
+        var mayPackageCallIt = isDatabase || (!isCalled && !finding.Properties.IsRegisteredByLibrary);
         var unresolved = program.Entries.SelectMany(entry => entry.GetUnresolvedWork());
         return unresolved.FirstOrDefault(call => mayPackageCallIt || call.What != UnknownFact.PackageCallSubject)?.Reason;
     }

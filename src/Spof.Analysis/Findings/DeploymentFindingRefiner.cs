@@ -111,7 +111,7 @@ internal static class DeploymentFindingRefiner
             RuleIds.CriticalState => new($"the messages of {type}"),
             RuleIds.JobWithoutLeader => new(type, IsTimer: true),
             RuleIds.LocalFileStorage => new("the local files"),
-            _ when finding.Properties.TryGetValue("content", out var content) => new($"the {content}"),
+            _ when finding.Properties.LostContent is { } content => new($"the {content}"),
             _ => new(program.Projects.SelectMany(p => p.State).FirstOrDefault(s => s.Id == finding.NodeId)?.Name ?? type),
         };
         return blocker with { At = finding.Evidence.FirstOrDefault()?.At, RuleId = finding.RuleId };
@@ -120,7 +120,7 @@ internal static class DeploymentFindingRefiner
     /// <summary>Returns true for a queue without an explicit type if every RabbitMQ broker replicates it.</summary>
     private static bool IsReplicatedQueue(CodeFinding finding, IEnumerable<ProgramDeployment> programs)
     {
-        if (finding.RuleId != RuleIds.NonDurableQueue || finding.Properties.ContainsKey("queueType"))
+        if (finding.RuleId != RuleIds.NonDurableQueue || finding.Properties.QueueType is not null)
         {
             return false;
         }
@@ -136,7 +136,7 @@ internal static class DeploymentFindingRefiner
         {
             // A declaration for this queue takes precedence over the default for all queues.
             var destination = broker
-                .Replication?.Destinations.Where(d => d.Name is null || d.Name == finding.Properties["destination"])
+                .Replication?.Destinations.Where(d => d.Name is null || d.Name == finding.Properties.Destination)
                 .MinBy(d => d.Name is null);
             return destination?.ReplicationFactor > 1;
         }
@@ -240,7 +240,7 @@ internal static class DeploymentFindingRefiner
     }
 
     private static bool AreKeysSharedByPlatform(CodeFinding finding, ProgramDeployment program) =>
-        finding.Properties.ContainsKey("defaultKeys") && program.Workload.Cloud is { SharesDataProtectionKeys: true };
+        finding.Properties.UsesDefaultKeys && program.Workload.Cloud is { SharesDataProtectionKeys: true };
 
     private static CodeFinding? AddMitigation(CodeFinding? finding, string? path, ProgramDeployment program) =>
         finding is null ? null : finding with { Mitigation = FindMitigation(finding, path, program) };
@@ -251,7 +251,7 @@ internal static class DeploymentFindingRefiner
         if (path is null)
         {
             var isSingleHub =
-                (finding.RuleId == RuleIds.MissingBackplane || finding.Properties.ContainsKey("isLive"))
+                (finding.RuleId == RuleIds.MissingBackplane || finding.Properties.HoldsConnections)
                 && program.Component?.Instances.Max == 1;
             return isSingleHub ? "a single instance needs no backplane" : null;
         }
@@ -379,7 +379,7 @@ internal static class DeploymentFindingRefiner
             Fix = result.Fix,
             NodeId = nodeId,
             Evidence = [.. setting.Evidence.Reverse(), .. finding.Evidence.Where(e => e.Layer == EvidenceLayer.Code)],
-            Properties = result.Host is null ? finding.Properties : finding.Properties.SetItem("host", result.Host),
+            Properties = result.Host is null ? finding.Properties : finding.Properties.SetItem(FindingKeys.Host, result.Host),
         };
     }
 }

@@ -50,7 +50,7 @@ internal sealed class FailureModeBuilder
                 .Findings.Where(f =>
                     f is { RuleId: RuleIds.InMemoryLibraryState, Level: >= FindingLevel.Warning, IsAccepted: false }
                 )
-                .Select(f => "the " + f.Properties.GetValueOrDefault("content")),
+                .Select(f => "the " + f.Properties.LostContent),
         ];
     }
 

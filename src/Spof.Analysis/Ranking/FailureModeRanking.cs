@@ -101,7 +101,7 @@ internal static class FailureModeRanking
         {
             { IsRisk: true, Loss.IsProven: false } => RankGroup.PossibleRisk,
             { IsRisk: true } when row.HasOnlyLimitedRisk() => RankGroup.LimitedRisk,
-            { IsRisk: true } => failure?.Properties.GetValueOrDefault("tier") == "0" ? RankGroup.CriticalRisk : RankGroup.Risk,
+            { IsRisk: true } => failure?.Properties.Tier == 0 ? RankGroup.CriticalRisk : RankGroup.Risk,
             { IsQuestion: true } => row.Loss.IsProven ? RankGroup.Question : RankGroup.PossibleQuestion,
             { Status: FailureModeStatus.Note } => row.Loss.IsProven ? RankGroup.Note : RankGroup.PossibleNote,
             { Status: FailureModeStatus.Accepted } => RankGroup.Accepted,

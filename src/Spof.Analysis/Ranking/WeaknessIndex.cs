@@ -70,7 +70,7 @@ internal sealed class WeaknessIndex
     private static IEnumerable<SourcePosition> GetCodeLines(IEnumerable<Evidence> evidence) =>
         evidence.Where(item => item.Layer == EvidenceLayer.Code).Select(item => item.At with { Column = 1 });
 
-    private static string GetProjectId(Finding finding) => finding.Properties.GetValueOrDefault("project", "");
+    private static string GetProjectId(Finding finding) => finding.Properties.ProjectId ?? "";
 
     private ILookup<SourcePosition, string> IndexServersByLine()
     {
@@ -127,7 +127,7 @@ internal sealed class WeaknessIndex
             .ToList();
         var clientIds = CodeWitnesses.FindClientIds(clients, projectId, finding.Chain.FirstOrDefault()?.At, finding.Properties);
         var servers = clientIds.SelectMany(id => _serversByClientId[id]).ToList();
-        if (servers.Count == 0 && !finding.Properties.ContainsKey("clientName"))
+        if (servers.Count == 0 && finding.Properties.ClientName is null)
         {
             // A finding about a call or an address names no client.
             servers.AddRange(GetCodeLines(finding.Chain.Take(1)).SelectMany(line => _serversByLine[line]));

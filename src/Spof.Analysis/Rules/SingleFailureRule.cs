@@ -193,7 +193,7 @@ internal sealed class SingleFailureRule : ISystemRule
             Verdict = impacts.Verdict,
             Fix = failure.Fix with { Edit = GetEditKind(failure) },
             Unknowns = [.. impacts.ReportedImpacts.SelectMany(impact => impact.Cut.Unknowns).Distinct()],
-            Properties = failure.Properties.SetItem("tier", impacts.MostCriticalTier.ToString()),
+            Properties = failure.Properties.SetItem(FindingKeys.Tier, impacts.MostCriticalTier.ToString()),
         }.ToFinding(_analysis);
         return AddBlockedRestarts(finding, failure);
 

@@ -18,7 +18,7 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
             _ when _undeployedProjectIds.Contains(finding.ProjectId) => "no program that runs in production contains this code",
             _ when _commandLineToolIds.Contains(finding.ProjectId) => "it is in a command-line tool beside the services",
             RuleIds.UnprotectedClient
-                when MarginalUse.IsMarginal(finding.Properties.GetValueOrDefault("category"), [.. witness!.EntryCounts])
+                when MarginalUse.IsMarginal(finding.Properties.VendorCategory, [.. witness!.EntryCounts])
                     && !FailsWrite(finding, witness) => MarginalUse.Reason,
             RuleIds.UnprotectedClient when FindUnreadServiceDefaults(finding) is { } package =>
                 $"the package {package} was not read, and may add resilience to all clients",
@@ -41,12 +41,12 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
 
     /// <summary>Returns true if a failure ends an action of a user, such as a purchase. One such route can be the primary function.</summary>
     private static bool FailsWrite(CodeFinding finding, CodeWitness witness) =>
-        finding.Properties.GetValueOrDefault("readsOnly") != "true"
+        !finding.Properties.OnlyReads
         && witness.CallPath?.Entry.Split(' ')[0] is "POST" or "PUT" or "PATCH";
 
     /// <summary>Returns true for state that <see cref="CodeWitnesses.RemoveUnusedCode"/> has removed from its project.</summary>
     private bool IsStateOutsideCallGraph(CodeFinding finding) =>
-        !finding.Properties.ContainsKey("isLive")
+        !finding.Properties.HoldsConnections
         && !system
             .Projects.SelectMany(project => project.State)
             .SelectMany(state => state.Evidence)
@@ -54,7 +54,7 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
 
     /// <summary>Returns true for the default keys of a program without a known workload, if an Azure module is missing.</summary>
     private bool MayUnreadModuleShareKeys(CodeFinding finding) =>
-        finding.Properties.ContainsKey("defaultKeys")
+        finding.Properties.UsesDefaultKeys
         && system.Gaps.Any(gap => gap.MayHideAzureResources)
         && !system
             .AnalyzedTargets.SelectMany(target => target.Components)
@@ -121,10 +121,10 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
     /// Returns true if an earlier warning is about the same context: with another provider, or in a program that shares it.
     /// </summary>
     private bool IsRepeatedForContext(CodeFinding finding) =>
-        finding.Properties.TryGetValue("clientName", out var name)
+        finding.Properties.ClientName is { } name
         && system.CodeFindings.Any(other =>
             other is { RuleId: RuleIds.DatabaseWithoutRetry, Level: FindingLevel.Warning, Stated: null, Mitigation: null }
-            && other.Properties.GetValueOrDefault("clientName") == name
+            && other.Properties.ClientName == name
             && other.Evidence[0].At.CompareTo(finding.Evidence[0].At) < 0
             && !_undeployedProjectIds.Contains(other.ProjectId)
             && !_commandLineToolIds.Contains(other.ProjectId)
@@ -135,12 +135,12 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
     private bool SharesDatabase(CodeFinding one, CodeFinding other)
     {
         var haveSameKey =
-            one.Properties.TryGetValue("configKey", out var key) && other.Properties.GetValueOrDefault("configKey") == key;
+            one.Properties.ConfigurationKey is { } key && other.Properties.ConfigurationKey == key;
         return haveSameKey && GetReferences(one).Intersect(GetReferences(other)).Any();
 
         IEnumerable<string> GetReferences(CodeFinding finding) =>
             system.Projects.Where(p => p.Id == finding.ProjectId).SelectMany(p => p.References);
     }
 
-    private static bool IsAboutNamedClient(CodeFinding finding) => finding.Properties.ContainsKey("clientName");
+    private static bool IsAboutNamedClient(CodeFinding finding) => finding.Properties.ClientName is not null;
 }

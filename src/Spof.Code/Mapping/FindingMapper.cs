@@ -12,7 +12,7 @@ internal static class FindingMapper
         var properties = finding
             .Properties.Where(p => !string.IsNullOrEmpty(p.Value))
             .ToImmutableSortedDictionary(p => p.Key, p => Redaction.RedactText(p.Value!), StringComparer.Ordinal);
-        var cause = properties.ContainsKey("isRegisteredByLibrary") ? finding.AdditionalLocations[0] : finding.Location;
+        var cause = properties.IsRegisteredByLibrary ? finding.AdditionalLocations[0] : finding.Location;
         var package = DecompiledFile.Find(cause.SourceTree)?.PackageId;
         var prefix = package is null ? "" : $"In package '{package}': ";
 
@@ -50,7 +50,7 @@ internal static class FindingMapper
     /// Uses the configuration key as the text of configuration evidence, because the line can contain a password.
     /// </summary>
     private static Evidence WithConfigurationKey(Evidence evidence, ImmutableSortedDictionary<string, string> properties) =>
-        evidence is { Layer: EvidenceLayer.Config, Text: "" } && properties.TryGetValue("configKey", out var key)
+        evidence is { Layer: EvidenceLayer.Config, Text: "" } && properties.ConfigurationKey is { } key
             ? evidence with
             {
                 Text = key,
@@ -63,12 +63,12 @@ internal static class FindingMapper
     /// </summary>
     private static string GetNodeId(RuleFinding finding, string assembly, ImmutableSortedDictionary<string, string> properties)
     {
-        if (properties.TryGetValue("host", out var host))
+        if (properties.Host is { } host)
         {
             return NodeId.FormatHost(host.ToLowerInvariant());
         }
 
-        if (properties.TryGetValue("clientName", out var client))
+        if (properties.ClientName is { } client)
         {
             return NodeId.FormatCode(assembly, client);
         }

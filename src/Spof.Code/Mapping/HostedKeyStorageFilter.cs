@@ -46,5 +46,5 @@ internal static class HostedKeyStorageFilter
     }
 
     private static bool IsAboutDefaultKeys(CodeFinding finding) =>
-        !finding.Evidence.IsEmpty && finding.Properties.ContainsKey(LocalDataProtectionKeysRule.DefaultKeysPropertyKey);
+        !finding.Evidence.IsEmpty && finding.Properties.UsesDefaultKeys;
 }

@@ -69,7 +69,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
                 var used = GetUsedDestinations(edge.From, singleReplicaFindings[edge.From], broker);
                 foreach (var (name, isSent) in used)
                 {
-                    var creationFinding = Array.Find(creationFindings, f => f.Properties["destination"] == name);
+                    var creationFinding = Array.Find(creationFindings, f => f.Properties.Destination == name);
                     var underReplicated = FindUnderReplicatedDestination(
                         broker,
                         name,
@@ -184,7 +184,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
             broker.Technology == Server.Kafka.Product && messages.Any(m => !m.IsSent)
                 ? [DestinationReplication.ConsumerOffsetsTopic]
                 : [];
-        foreach (var name in creationFindings.Select(f => f.Properties["destination"]).Concat(offsets))
+        foreach (var name in creationFindings.Select(f => f.Properties.Destination!).Concat(offsets))
         {
             used.TryAdd(name, false);
         }
@@ -213,7 +213,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
             creationFinding is not null
             && (
                 replication is null
-                || (replication.Name is null && (!isQueue || creationFinding.Properties.ContainsKey("queueType")))
+                || (replication.Name is null && (!isQueue || creationFinding.Properties.QueueType is not null))
             )
         )
         {

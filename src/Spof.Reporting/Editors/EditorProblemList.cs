@@ -47,7 +47,7 @@ public static class EditorProblemList
     /// <summary>The analyzers do not read manifests, so they cannot show a code finding that a manifest causes.</summary>
     private static bool IsShownByAnalyzers(Finding finding, HashSet<string> projectsWithAnalyzers) =>
         finding.TargetId is null
-        && finding.Properties.TryGetValue("project", out var project)
+        && finding.Properties.ProjectId is { } project
         && projectsWithAnalyzers.Contains(project)
         && finding.Chain.All(evidence => evidence.Layer != EvidenceLayer.Manifest);
 

@@ -30,7 +30,7 @@ internal sealed record TopRecommendation(FailureModeCells Row, Finding Finding)
     private string DescribeClientFix()
     {
         var clients = Row.Risks.FindAll(finding => finding.RuleId == Finding.RuleId);
-        var withTransactions = clients.Find(finding => finding.Properties.ContainsKey("transactions"));
+        var withTransactions = clients.Find(finding => finding.Properties.HasTransactions);
         var subject = (Finding.CallPath, clients.Count) switch
         {
             (null, _) => Row.Name,

@@ -158,7 +158,7 @@ internal sealed class FindingList
     /// Returns the name of the node, or of the project if the node is only the class that contains the code, such as Startup.
     /// </summary>
     private static string GetSubject(Finding finding) =>
-        finding.Properties.TryGetValue("project", out var project)
+        finding.Properties.ProjectId is { } project
         && (finding.NodeName is "Program" or "Startup" || !finding.Message.Contains(finding.NodeName, StringComparison.Ordinal))
             ? new NodeId(project).Name
             : finding.NodeName;

@@ -50,7 +50,7 @@ internal sealed class RemoteLivenessCheckRule() : OperationRule(Rule)
 
         return CreateFinding(mapping.GetNameLocation(), Fix, path, check.TargetMethod.Name)
             .WithAdditionalLocations(check.GetNameLocation())
-            .WithProperty("dependencyKind", "health");
+            .WithProperty(FindingKeys.DependencyKind, "health");
     }
 
     /// <summary>Returns true if there are no options, or if the options are known to filter out no check.</summary>

@@ -17,8 +17,8 @@ internal sealed class FixedIpAddressInSettingsRule() : SettingsRule(FixedIpAddre
             if (HardCodedIpAddress.ClassifyIpAddress(host, context) == HostClass.PublicIp)
             {
                 yield return CreateFinding(value.Location, Fix, "'" + key + "'", host, "")
-                    .WithProperty("host", host)
-                    .WithProperty("configKey", key);
+                    .WithProperty(FindingKeys.Host, host)
+                    .WithProperty(FindingKeys.ConfigurationKey, key);
             }
         }
     }

@@ -46,7 +46,7 @@ internal sealed class FixedIpAddressRule() : OperationRule(Rule)
 
         return CreateFinding(sink.Address.Location, Fix, sink.ContainingTypeName, host, " from configuration")
             .WithAdditionalLocations(sink.Location)
-            .WithProperty("dependencyKind", sink.Server.Key)
-            .WithProperty("host", host);
+            .WithProperty(FindingKeys.DependencyKind, sink.Server.Key)
+            .WithProperty(FindingKeys.Host, host);
     }
 }

@@ -61,9 +61,9 @@ internal sealed class GrpcWithoutFailoverRule() : OperationRule(Rule)
                         ? ImmutableArray.Create(resolvedAddress.Location)
                         : ImmutableArray.Create(resolvedAddress.Location, configurationLocation),
                     Properties = ImmutableDictionary<string, string?>
-                        .Empty.Add("dependencyKind", "grpc")
-                        .Add("host", host)
-                        .Add("configKey", resolvedAddress.Key),
+                        .Empty.Add(FindingKeys.DependencyKind, "grpc")
+                        .Add(FindingKeys.Host, host)
+                        .Add(FindingKeys.ConfigurationKey, resolvedAddress.Key),
                 };
             }
         }

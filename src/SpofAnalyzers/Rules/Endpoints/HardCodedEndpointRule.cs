@@ -72,7 +72,7 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
         from address in sink.Address.Literals
         let finding = AnalyzeSink(sink with { Address = address }, context)
         where finding is not null
-        group finding by finding.Properties["host"] into findings
+        group finding by finding.Properties[FindingKeys.Host] into findings
         select findings.First();
 
     /// <summary>Analyzes one sink. Returns null if its address is not constant, not remote or exempt.</summary>
@@ -109,10 +109,10 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
         var isThirdParty =
             classification.Class == HostClass.PublicName && sink.Server.IsWeb && !HostOwner.IsOwnHost(endpoint.Host, context);
         var properties = ImmutableDictionary<string, string?>
-            .Empty.Add("dependencyKind", sink.Server.Key)
-            .Add("host", endpoint.Host)
-            .Add("thirdPartyAddress", isThirdParty ? "true" : null)
-            .Add("category", classification.Category);
+            .Empty.Add(FindingKeys.DependencyKind, sink.Server.Key)
+            .Add(FindingKeys.Host, endpoint.Host)
+            .Add(FindingKeys.IsThirdPartyAddress, isThirdParty ? "true" : null)
+            .Add(FindingKeys.VendorCategory, classification.Category);
 
         // A vendor with one global endpoint has no other address to switch to.
         var isVendorEndpoint = classification.Class == HostClass.Saas;

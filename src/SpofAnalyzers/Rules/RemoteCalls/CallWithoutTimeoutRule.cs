@@ -138,9 +138,9 @@ internal sealed class CallWithoutTimeoutRule() : OperationRule(Rule)
             {
                 return CreateFinding(assignment.Syntax.GetLocation(), FixText, $"Client '{client.Name}'", $" for '{call.Method}'")
                     .WithAdditionalLocations(call.Location)
-                    .WithProperty("dependencyKind", "http")
-                    .WithProperty("clientName", client.Name)
-                    .WithProperty("configKey", client.Address.Key);
+                    .WithProperty(FindingKeys.DependencyKind, "http")
+                    .WithProperty(FindingKeys.ClientName, client.Name)
+                    .WithProperty(FindingKeys.ConfigurationKey, client.Address.Key);
             }
         }
 

@@ -39,8 +39,8 @@ internal sealed class DisabledSdkRetriesRule() : OperationRule(Rule)
         }
 
         return CreateFinding(operation.Syntax.GetLocation(), FixText, sdk.Subject, sdk.Client)
-            .WithProperty("dependencyKind", "sdk")
-            .WithProperty("clientName", sdk.Client);
+            .WithProperty(FindingKeys.DependencyKind, "sdk")
+            .WithProperty(FindingKeys.ClientName, sdk.Client);
     }
 
     private static (string Subject, string Client, string RootNamespace)? DescribeRetriesDisabledByAssignment(

@@ -138,11 +138,11 @@ internal sealed class MissingFallbackRule() : OperationRule(Rule)
                     : "Add a fallback (second provider, queue or cached response)"
             )
             .WithAdditionalLocations(call.Location)
-            .WithProperty("dependencyKind", "http")
-            .WithProperty("clientName", client.Name)
-            .WithProperty("configKey", client.Address.Key)
-            .WithProperty("host", destination.Host)
-            .WithProperty("category", destination.Category);
+            .WithProperty(FindingKeys.DependencyKind, "http")
+            .WithProperty(FindingKeys.ClientName, client.Name)
+            .WithProperty(FindingKeys.ConfigurationKey, client.Address.Key)
+            .WithProperty(FindingKeys.Host, destination.Host)
+            .WithProperty(FindingKeys.VendorCategory, destination.Category);
 
     /// <summary>
     /// Returns the timeout and circuit breaker failures of the client's pipeline that are not caught, each with the try statement

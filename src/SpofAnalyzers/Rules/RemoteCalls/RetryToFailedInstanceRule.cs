@@ -103,6 +103,6 @@ internal sealed class RetryToFailedInstanceRule() : OperationRule(Rule)
     ) =>
         CreateFinding(handler.Call.GetNameLocation(), FixText, handler.MethodName, discoveryScopeText)
             .WithAdditionalLocations(discovery.Call.GetNameLocation())
-            .WithProperty("dependencyKind", "http")
-            .WithProperty("clientName", client?.Name);
+            .WithProperty(FindingKeys.DependencyKind, "http")
+            .WithProperty(FindingKeys.ClientName, client?.Name);
 }

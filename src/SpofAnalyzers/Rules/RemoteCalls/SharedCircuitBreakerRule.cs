@@ -39,7 +39,7 @@ internal sealed class SharedCircuitBreakerRule() : OperationRule(Rule)
                         is [var one, var other]
                 )
                 {
-                    return CreateFinding(client.Location, FixText, one, other).WithProperty("clientName", client.Name);
+                    return CreateFinding(client.Location, FixText, one, other).WithProperty(FindingKeys.ClientName, client.Name);
                 }
             }
         }

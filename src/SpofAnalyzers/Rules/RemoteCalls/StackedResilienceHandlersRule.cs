@@ -106,8 +106,8 @@ internal sealed class StackedResilienceHandlersRule() : OperationRule(Rule)
                 requestCountText
             )
             .WithAdditionalLocations(outer.Call.GetNameLocation())
-            .WithProperty("dependencyKind", "http")
-            .WithProperty("clientName", clientName);
+            .WithProperty(FindingKeys.DependencyKind, "http")
+            .WithProperty(FindingKeys.ClientName, clientName);
     }
 
     /// <summary>Returns the handlers that are certain to wrap the specified handler.</summary>

@@ -214,7 +214,7 @@ internal sealed class UnlimitedRetriesRule() : OperationRule(Rule)
         return CreateFinding(location, FixText, subject) with
         {
             Caveat = usage.IsUseFound ? null : "no request is known to use the policy",
-            Properties = ImmutableDictionary<string, string?>.Empty.Add("clientName", usage.ClientName),
+            Properties = ImmutableDictionary<string, string?>.Empty.Add(FindingKeys.ClientName, usage.ClientName),
         };
     }
 }

@@ -65,9 +65,9 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         {
             var name = thirdParty.Host is { } host ? $"'{host}'" : thirdParty.Description;
             return CreateClientFinding(client, call, name, action + " and a fallback", ThirdPartyFixText, mayBeProtected)
-                .WithProperty("isThirdParty", "true")
-                .WithProperty("host", thirdParty.Host)
-                .WithProperty("category", thirdParty.Category);
+                .WithProperty(FindingKeys.CallsThirdParty, "true")
+                .WithProperty(FindingKeys.Host, thirdParty.Host)
+                .WithProperty(FindingKeys.VendorCategory, thirdParty.Category);
         }
 
         var fix = client switch
@@ -78,7 +78,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         };
         return call.IsFailurePropagated && DescribeService(call.GetEffectiveAddress(client), context) is { } service
             ? CreateClientFinding(client, call, service, action, fix, mayBeProtected)
-                .WithProperty("service", service == UnknownService ? null : service)
+                .WithProperty(FindingKeys.ServiceDescription, service == UnknownService ? null : service)
             : null;
     }
 
@@ -132,13 +132,13 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
             .WithAdditionalLocations(
                 client.ExternalRegistration is { } registration ? [registration, call.Location] : [call.Location]
             )
-            .WithProperty("dependencyKind", dependencyKind)
-            .WithProperty("clientName", client.Name)
-            .WithProperty("clientClass", GetImplementationName(client))
-            .WithProperty("configKey", call.GetEffectiveAddress(client).Key)
+            .WithProperty(FindingKeys.DependencyKind, dependencyKind)
+            .WithProperty(FindingKeys.ClientName, client.Name)
+            .WithProperty(FindingKeys.ClientClass, GetImplementationName(client))
+            .WithProperty(FindingKeys.ConfigurationKey, call.GetEffectiveAddress(client).Key)
             .WithProperty("unregisteredName", client.UnregisteredName)
-            .WithProperty("isRegisteredByLibrary", client.ExternalRegistration is null ? null : "true")
-            .WithProperty("readsOnly", readsOnly)
+            .WithProperty(FindingKeys.IsRegisteredByLibrary, client.ExternalRegistration is null ? null : "true")
+            .WithProperty(FindingKeys.OnlyReads, readsOnly)
             .WithProperty("hasPipeline", client.Resilience.IsPresentOrUnknown ? "true" : null)
             .WithProperty("hasLongTimeout", hasLongTimeout);
         return finding.WithCaveat("the program that uses this library may add resilience", mayBeProtected);

@@ -72,7 +72,7 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
         var content = $"connections or callbacks of {fact.Writer}";
         var consequence = $"{fact.Reader} cannot reach them from another replica";
         var finding = CreateStateFinding(fact, BackplaneFixText, content, consequence, "Add a backplane")
-            .WithProperty("isLive", "true");
+            .WithProperty(FindingKeys.HoldsConnections, "true");
         return fact.Evidence.IsCertain ? finding.WithMultiReplicaImpact("each reaches only its own") : finding;
     }
 

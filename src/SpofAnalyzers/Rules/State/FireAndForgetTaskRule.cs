@@ -42,7 +42,7 @@ internal sealed class FireAndForgetTaskRule() : OperationRule(InMemoryQueueRule.
                 "Task.Run",
                 "processes request data after the response"
             )
-            .WithProperty("dependencyKind", "inProcessState");
+            .WithProperty(FindingKeys.DependencyKind, "inProcessState");
     }
 
     private static bool IsInHandler(IOperation call) =>

@@ -128,5 +128,5 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
 
     private RuleFinding CreateInMemoryCacheFinding(IInvocationOperation call, string contents, string qualifier) =>
         CreateFinding(call.GetNameLocation(), FixText, call.TargetMethod.Name, contents, qualifier)
-            .WithProperty("dependencyKind", "inProcessState");
+            .WithProperty(FindingKeys.DependencyKind, "inProcessState");
 }

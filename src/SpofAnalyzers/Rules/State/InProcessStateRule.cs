@@ -50,7 +50,7 @@ internal abstract class InProcessStateRule(DiagnosticDescriptor descriptor) : Fa
         ];
         var finding = CreateFinding(fact.Memory.Location, fix, [fact.Memory.Name, .. details])
             .WithAdditionalLocations([.. related.Where(location => location.IsInSource).Except([fact.Memory.Location])])
-            .WithProperty("dependencyKind", "inProcessState")
+            .WithProperty(FindingKeys.DependencyKind, "inProcessState")
             .WithProperty("stateShape", fact.Memory.Shape.ToString().ToLowerInvariant());
         return isCertain
             ? finding

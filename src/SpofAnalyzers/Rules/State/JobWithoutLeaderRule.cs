@@ -101,7 +101,7 @@ internal sealed class JobWithoutLeaderRule() : TypeRule(Rule)
         var effect = SendsMessage(write) ? "sends messages" : "writes to a shared store";
         var finding = CreateFinding(location, FixText, type.Name, write.TargetMethod.Name, effect)
             .WithAdditionalLocations(write.GetNameLocation())
-            .WithProperty("dependencyKind", "lock");
+            .WithProperty(FindingKeys.DependencyKind, "lock");
         return DuplicatesWork(calls) ? finding.WithMultiReplicaImpact("each runs the job") : finding;
     }
 

@@ -6,9 +6,6 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
 {
-    /// <summary>The diagnostic property that is set if the project does not configure the storage of the keys at all.</summary>
-    public const string DefaultKeysPropertyKey = "defaultKeys";
-
     private const string ShareKeysAdvice =
         "Call PersistKeysToDbContext (package Microsoft.AspNetCore.DataProtection.EntityFrameworkCore)";
 
@@ -172,7 +169,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
 
     private RuleFinding CreateDefaultKeysFinding(IInvocationOperation call, string? caveat) =>
         CreateKeyStorageFinding(call, "uses machine-local keys. Other replicas reject its cookies. " + ShareKeysAdvice, caveat)
-            .WithProperty(DefaultKeysPropertyKey, "true");
+            .WithProperty(FindingKeys.UsesDefaultKeys, "true");
 
     /// <summary>Returns true for <c>AddDataProtection</c> in a branch that excludes all calls that store the keys.</summary>
     private static bool IsAlternativeToKeyStorage(IInvocationOperation call, List<SyntaxNode> storage) =>
@@ -245,7 +242,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
                 caveat is not null && method is "AddMvc" or "AddControllersWithViews"
                     ? null
                     : ("they reject each other's cookies and forms", folder),
-            Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "inProcessState"),
+            Properties = ImmutableDictionary<string, string?>.Empty.Add(FindingKeys.DependencyKind, "inProcessState"),
         };
     }
 

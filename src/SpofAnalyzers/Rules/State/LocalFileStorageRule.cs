@@ -97,7 +97,7 @@ internal sealed class LocalFileStorageRule() : OperationRule(Rule)
         }
 
         return CreateFinding(operation.GetNameLocation(), FixText, apiName, root)
-            .WithProperty("dependencyKind", "localDisk")
+            .WithProperty(FindingKeys.DependencyKind, "localDisk")
             .WithMultiReplicaImpact(
                 "each sees only its own files",
                 path: ApplicationFolderPaths.GetRelativePath(path, context, cancellationToken)

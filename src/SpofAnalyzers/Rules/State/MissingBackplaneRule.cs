@@ -62,7 +62,7 @@ internal sealed class MissingBackplaneRule() : OperationRule(Rule)
             ? "has no backplane. Clients on other replicas miss messages. Add AddStackExchangeRedis (package Microsoft.AspNetCore.SignalR.StackExchangeRedis)"
             : "keeps each user's circuit in one replica's memory. The circuit is lost with that replica. Use sticky sessions and store important state elsewhere";
         var finding = CreateFinding(call.GetNameLocation(), fix, method.Name, problem)
-            .WithProperty("dependencyKind", "inProcessState");
+            .WithProperty(FindingKeys.DependencyKind, "inProcessState");
         return isHub
             ? finding.WithMultiReplicaImpact("clients miss messages")
             : finding.WithCaveat("a user can reload the page on another replica");

@@ -109,13 +109,13 @@ internal sealed class VolatileStoreRule(VolatileStoreKind kind, string? dependen
             ?? $"'{member}' keeps {store.Content} in process memory. This state is not shared, and restarts lose it. {store.Fix}";
         var finding = Create(message) with { Caveat = caveat };
         return store.WithReplicas is { } impact
-            ? finding.WithMultiReplicaImpact(impact).WithProperty("content", store.Content)
+            ? finding.WithMultiReplicaImpact(impact).WithProperty(FindingKeys.LostContent, store.Content)
             : finding;
 
         RuleFinding Create(string text)
         {
             var created = CreateFinding(location, store.Fix, text);
-            return dependencyKind is null ? created : created.WithProperty("dependencyKind", dependencyKind);
+            return dependencyKind is null ? created : created.WithProperty(FindingKeys.DependencyKind, dependencyKind);
         }
     }
 }

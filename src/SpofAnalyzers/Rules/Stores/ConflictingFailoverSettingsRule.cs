@@ -93,7 +93,7 @@ internal sealed class ConflictingFailoverSettingsRule() : OperationRule(Rule)
         );
         return ConnectionStringRuleEvaluator
             .Evaluate(Rule, fact.Location, use, fact.Address, context)
-            ?.WithProperty("clientName", fact.Name);
+            ?.WithProperty(FindingKeys.ClientName, fact.Name);
     }
 
     private static bool MayBuilderOverrideSettings(ConnectionFact fact, FactContext context, CancellationToken cancellationToken)
@@ -221,7 +221,7 @@ internal sealed class ConflictingFailoverSettingsRule() : OperationRule(Rule)
                     + settingToRemove
                     + "'"
             )
-            .WithProperty("dependencyKind", "database")
+            .WithProperty(FindingKeys.DependencyKind, "database")
             .WithProperty(FailoverConflict.RemoveSettingProperty, settingToRemove);
     }
 

@@ -69,7 +69,7 @@ internal static class ConnectionStringRuleEvaluator
         }
 
         var valueLocations = affectedValues.Select(v => v.Location).DefaultIfEmpty(address.Location);
-        finding = finding.WithProperty("host", issue.Host).WithAdditionalLocations([.. valueLocations]) with
+        finding = finding.WithProperty(FindingKeys.Host, issue.Host).WithAdditionalLocations([.. valueLocations]) with
         {
             Fix = issue.Fix,
             Caveat = issue.Caveat,
@@ -103,7 +103,7 @@ internal static class ConnectionStringRuleEvaluator
         {
             Connection = address.Key is null ? null : (use, address),
         };
-        finding = finding.WithProperty("dependencyKind", "database").WithProperty("configKey", address.Key);
+        finding = finding.WithProperty(FindingKeys.DependencyKind, "database").WithProperty(FindingKeys.ConfigurationKey, address.Key);
         return address.IsEmbedded ? finding.WithProperty("isEmbedded", "true") : finding;
     }
 }

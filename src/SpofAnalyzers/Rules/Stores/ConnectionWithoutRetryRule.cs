@@ -54,9 +54,9 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
                 fact.Server.Product!,
                 "Retry the commands that are safe to repeat"
             )
-            .WithProperty("dependencyKind", "database")
-            .WithProperty("clientName", fact.Name)
-            .WithProperty("configKey", fact.Address.Key);
+            .WithProperty(FindingKeys.DependencyKind, "database")
+            .WithProperty(FindingKeys.ClientName, fact.Name)
+            .WithProperty(FindingKeys.ConfigurationKey, fact.Address.Key);
 
         // The callers of a library may retry.
         var isMinor =

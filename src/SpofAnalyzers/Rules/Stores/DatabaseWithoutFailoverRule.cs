@@ -86,7 +86,7 @@ internal sealed class DatabaseWithoutFailoverRule() : FactRule(Rule)
         );
         var finding = ConnectionStringRuleEvaluator
             .Evaluate(Rule, fact.Location, use, fact.Address, context)
-            ?.WithProperty("clientName", fact.Name);
+            ?.WithProperty(FindingKeys.ClientName, fact.Name);
         var sourceLocations = new[] { fact.ExternalRegistrationLocation, fact.Address.Location }
             .OfType<Location>()
             .Where(l => l.IsInSource && l != fact.Location);

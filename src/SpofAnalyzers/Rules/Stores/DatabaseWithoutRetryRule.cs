@@ -9,9 +9,6 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
 {
-    /// <summary>The diagnostic property that is set if the code starts transactions, which a retrying strategy rejects.</summary>
-    public const string TransactionsPropertyKey = "transactions";
-
     /// <summary>
     /// The diagnostic property with the error number to add to the strategy. It is not set if the strategy already retries a lost
     /// connection.
@@ -88,9 +85,9 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
         var finding = operation is IInvocationOperation call
             ? AnalyzeCall(call, contextName, context, cancellationToken)
             : AnalyzeUnboundCall(operation, contextName, context, cancellationToken);
-        finding = finding?.WithProperty("dependencyKind", "database").WithProperty("clientName", contextName);
+        finding = finding?.WithProperty(FindingKeys.DependencyKind, "database").WithProperty(FindingKeys.ClientName, contextName);
         return finding is not null && CompilationIdentifiers.Get(context).ContainsAny(ExplicitTransactionNames, cancellationToken)
-            ? finding.WithProperty(TransactionsPropertyKey, "true")
+            ? finding.WithProperty(FindingKeys.HasTransactions, "true")
             : finding;
     }
 

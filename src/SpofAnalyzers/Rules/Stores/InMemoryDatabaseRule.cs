@@ -52,8 +52,8 @@ internal sealed class InMemoryDatabaseRule() : OperationRule(Rule)
 
         var name = ConnectionNames.FindDbContextType(operation, context)?.Name;
         return CreateFinding(operation.GetNameLocation(), FixText, name ?? "The DbContext")
-            .WithProperty("dependencyKind", "database")
-            .WithProperty("clientName", name);
+            .WithProperty(FindingKeys.DependencyKind, "database")
+            .WithProperty(FindingKeys.ClientName, name);
     }
 
     /// <summary>

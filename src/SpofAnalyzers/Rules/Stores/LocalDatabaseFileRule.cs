@@ -73,13 +73,13 @@ internal sealed class LocalDatabaseFileRule() : OperationRule(Rule)
             .ToList();
         // An empty path means that the file is not known.
         var path = files is [{ } only] ? only : "";
-        return finding?.WithProperty("clientName", name).WithMultiReplicaImpact("each has its own database file", path);
+        return finding?.WithProperty(FindingKeys.ClientName, name).WithMultiReplicaImpact("each has its own database file", path);
     }
 
     private RuleFinding CreateEmbeddedFinding(IOperation operation, string displayName, AddressFact address) =>
         CreateFinding(operation.GetNameLocation(), LocalDatabaseFileCheck.Fix, displayName, "a local database file")
-            .WithProperty("dependencyKind", "database")
-            .WithProperty("configKey", address.Key);
+            .WithProperty(FindingKeys.DependencyKind, "database")
+            .WithProperty(FindingKeys.ConfigurationKey, address.Key);
 
     private static (AddressFact Address, bool IsEmbedded)? FindDatabaseAddress(
         IOperation operation,

@@ -60,10 +60,10 @@ internal sealed class NonDurableQueueRule() : OperationRule(Rule)
         // The broker's default queue type applies only to durable queues.
         var isTransient = GetConstantBoolArgument(call, "durable") == false;
         var finding = CreateFinding(call.GetNameLocation(), FixText, queue, problem, consequence!)
-            .WithProperty("dependencyKind", "queue")
-            .WithProperty("destination", queue)
+            .WithProperty(FindingKeys.DependencyKind, "queue")
+            .WithProperty(FindingKeys.Destination, queue)
             .WithProperty("server", Server.RabbitMq.Name)
-            .WithProperty("queueType", isExplicitlyClassic || isTransient ? "classic" : null);
+            .WithProperty(FindingKeys.QueueType, isExplicitlyClassic || isTransient ? "classic" : null);
         return isTransient ? finding : finding.WithCaveat("the messages survive a restart of the broker");
     }
 

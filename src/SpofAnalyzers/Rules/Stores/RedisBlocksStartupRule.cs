@@ -58,8 +58,8 @@ internal sealed class RedisBlocksStartupRule() : OperationRule(Rule)
         );
         var finding = ConnectionStringRuleEvaluator
             .Evaluate(Rule, fact.Location, use, fact.Address, context)
-            ?.WithProperty("dependencyKind", "cache")
-            .WithProperty("clientName", fact.Name);
+            ?.WithProperty(FindingKeys.DependencyKind, "cache")
+            .WithProperty(FindingKeys.ClientName, fact.Name);
         if (
             finding is { DependsOnDeployment: true }
             && FindIssueInDevelopmentSettings(fact.Address.Key!, use, context) is { } issue

@@ -70,9 +70,9 @@ internal abstract class SingleEndpointRule() : OperationRule(Rule)
             {
                 AdditionalLocations = endpoint.ConfigurationLocations.Insert(0, endpoint.ValueLocation),
                 Properties = ImmutableDictionary<string, string?>
-                    .Empty.Add("dependencyKind", DependencyKind)
-                    .Add("host", endpoint.Host)
-                    .Add("clientName", clientName)
-                    .Add("configKey", endpoint.Key),
+                    .Empty.Add(FindingKeys.DependencyKind, DependencyKind)
+                    .Add(FindingKeys.Host, endpoint.Host)
+                    .Add(FindingKeys.ClientName, clientName)
+                    .Add(FindingKeys.ConfigurationKey, endpoint.Key),
             };
 }

@@ -100,6 +100,6 @@ internal sealed class SingleMongoServerRule() : OperationRule(Rule)
                 SingleHostChecks.MongoFailoverAdvice,
                 "is bound to one server by 'DirectConnection = true'. It does not fail over if that server fails or steps down. Remove the setting and list the replica set members"
             )
-            .WithProperty("dependencyKind", "database");
+            .WithProperty(FindingKeys.DependencyKind, "database");
     }
 }

@@ -42,8 +42,8 @@ internal sealed class SingleRedisEndpointRule : SingleEndpointRule
         var address = isOutsideCall ? fact.Address with { Location = fact.Location } : fact.Address;
         var finding = ConnectionStringRuleEvaluator
             .Evaluate(Rule, location, use, address, context)
-            ?.WithProperty("dependencyKind", DependencyKind)
-            .WithProperty("clientName", fact.Name);
+            ?.WithProperty(FindingKeys.DependencyKind, DependencyKind)
+            .WithProperty(FindingKeys.ClientName, fact.Name);
         return AddCaveatIfHardCoded(finding);
     }
 }

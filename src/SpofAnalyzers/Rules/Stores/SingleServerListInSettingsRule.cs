@@ -33,8 +33,8 @@ internal sealed class SingleServerListInSettingsRule() : SettingsRule(SingleEndp
                         SingleServerListRule.Advice
                     )
                     .WithCaveat(SingleEndpointRule.LoadBalancerCaveat)
-                    .WithProperty("host", host)
-                    .WithProperty("configKey", key);
+                    .WithProperty(FindingKeys.Host, host)
+                    .WithProperty(FindingKeys.ConfigurationKey, key);
             }
         }
     }

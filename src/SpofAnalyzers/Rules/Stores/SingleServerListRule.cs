@@ -91,6 +91,6 @@ internal sealed class SingleServerListRule : SingleEndpointRule
         {
             Caveat = LoadBalancerCaveat,
             AdditionalLocations = endpoint.ConfigurationLocations,
-            Properties = ImmutableDictionary<string, string?>.Empty.Add("host", endpoint.Host).Add("configKey", endpoint.Key),
+            Properties = ImmutableDictionary<string, string?>.Empty.Add(FindingKeys.Host, endpoint.Host).Add(FindingKeys.ConfigurationKey, endpoint.Key),
         };
 }

@@ -60,8 +60,8 @@ internal sealed class TransactionOutsideRetryRule() : OperationRule(Rule)
             Caveat = isRetryCertain ? null : "the context is not known to retry",
             AdditionalLocations = retryingContexts.GetRetryLocations(type),
             Properties = ImmutableDictionary<string, string?>
-                .Empty.Add("dependencyKind", "database")
-                .Add("clientName", type.Name),
+                .Empty.Add(FindingKeys.DependencyKind, "database")
+                .Add(FindingKeys.ClientName, type.Name),
         };
     }
 }

@@ -90,7 +90,7 @@ internal sealed class UnhandledCacheFailureRule() : OperationRule(Rule)
             .Select(call => call.GetNameLocation());
         return CreateFinding(cacheRead.GetNameLocation(), FixText, cacheRead.TargetMethod.Name, sourceName)
             .WithAdditionalLocations([dataSourceCall.GetNameLocation(), cacheWrite.GetNameLocation(), .. registrations])
-            .WithProperty("dependencyKind", "cache");
+            .WithProperty(FindingKeys.DependencyKind, "cache");
     }
 
     private static bool IsCacheCall(IInvocationOperation call) => CacheInterfaceNames.Contains(call.GetReceiver()?.Type?.Name);

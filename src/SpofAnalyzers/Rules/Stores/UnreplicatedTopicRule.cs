@@ -55,7 +55,7 @@ internal sealed class UnreplicatedTopicRule() : OperationRule(Rule)
 
         var server = resourceKind == "topic" ? Server.Kafka : Server.Nats;
         var resourceName = GetResourceName(GetConfiguredObject(target), context, cancellationToken);
-        return finding.WithProperty("server", server.Name).WithProperty("destination", resourceName);
+        return finding.WithProperty("server", server.Name).WithProperty(FindingKeys.Destination, resourceName);
     }
 
     /// <summary>
@@ -82,7 +82,7 @@ internal sealed class UnreplicatedTopicRule() : OperationRule(Rule)
         }
 
         var streamName = GetResourceName(creation, context, cancellationToken);
-        finding = finding.WithProperty("server", Server.Nats.Name).WithProperty("destination", streamName);
+        finding = finding.WithProperty("server", Server.Nats.Name).WithProperty(FindingKeys.Destination, streamName);
         return finding with { Caveat = "the server may not be a cluster" };
     }
 

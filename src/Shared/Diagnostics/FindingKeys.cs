@@ -1,0 +1,25 @@
+namespace Spof.Shared;
+
+/// <summary>The keys of the properties that pass from a rule to later stages. <c>FindingProperties</c> describes and reads them.</summary>
+internal static class FindingKeys
+{
+    public const string ClientName = "clientName";
+    public const string ClientClass = "clientClass";
+    public const string Host = "host";
+    public const string ConfigurationKey = "configKey";
+    public const string ServiceDescription = "service";
+    public const string VendorCategory = "category";
+    public const string DependencyKind = "dependencyKind";
+    public const string ProjectId = "project";
+    public const string Destination = "destination";
+    public const string QueueType = "queueType";
+    public const string LostContent = "content";
+    public const string CallsThirdParty = "isThirdParty";
+    public const string IsThirdPartyAddress = "thirdPartyAddress";
+    public const string IsRegisteredByLibrary = "isRegisteredByLibrary";
+    public const string HoldsConnections = "isLive";
+    public const string UsesDefaultKeys = "defaultKeys";
+    public const string HasTransactions = "transactions";
+    public const string OnlyReads = "readsOnly";
+    public const string Tier = "tier";
+}

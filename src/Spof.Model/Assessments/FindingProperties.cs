@@ -1,0 +1,65 @@
+namespace Spof.Model;
+
+/// <summary>Reads the properties of a finding. A value is null or false if the rule does not set it.</summary>
+public static class FindingProperties
+{
+    extension(ImmutableSortedDictionary<string, string> properties)
+    {
+        /// <summary>The name of the client: its type, its registered name or its class.</summary>
+        public string? ClientName => properties.GetValueOrDefault(FindingKeys.ClientName);
+
+        /// <summary>The class that implements a typed client, if it is registered by interface.</summary>
+        public string? ClientClass => properties.GetValueOrDefault(FindingKeys.ClientClass);
+
+        /// <summary>The host name or IP address of the server.</summary>
+        public string? Host => properties.GetValueOrDefault(FindingKeys.Host);
+
+        /// <summary>The key of the setting that holds the address.</summary>
+        public string? ConfigurationKey => properties.GetValueOrDefault(FindingKeys.ConfigurationKey);
+
+        /// <summary>The words that describe a called service that is not a third party.</summary>
+        public string? ServiceDescription => properties.GetValueOrDefault(FindingKeys.ServiceDescription);
+
+        /// <summary>The purpose of a known third party, such as payments.</summary>
+        public string? VendorCategory => properties.GetValueOrDefault(FindingKeys.VendorCategory);
+
+        /// <summary>The protocol or kind of the dependency, such as "http" or "database".</summary>
+        public string? DependencyKind => properties.GetValueOrDefault(FindingKeys.DependencyKind);
+
+        /// <summary>The ID of the project that contains the code.</summary>
+        public string? ProjectId => properties.GetValueOrDefault(FindingKeys.ProjectId);
+
+        /// <summary>The name of a queue or topic.</summary>
+        public string? Destination => properties.GetValueOrDefault(FindingKeys.Destination);
+
+        /// <summary>The type that the code declares for a queue.</summary>
+        public string? QueueType => properties.GetValueOrDefault(FindingKeys.QueueType);
+
+        /// <summary>What a volatile store holds, such as "scheduled jobs".</summary>
+        public string? LostContent => properties.GetValueOrDefault(FindingKeys.LostContent);
+
+        /// <summary>True if the client calls a third party.</summary>
+        public bool CallsThirdParty => properties.ContainsKey(FindingKeys.CallsThirdParty);
+
+        /// <summary>True if a hard-coded address belongs to a third party.</summary>
+        public bool IsThirdPartyAddress => properties.ContainsKey(FindingKeys.IsThirdPartyAddress);
+
+        /// <summary>True for a finding at the call of a library's setup method, which can register several clients.</summary>
+        public bool IsRegisteredByLibrary => properties.ContainsKey(FindingKeys.IsRegisteredByLibrary);
+
+        /// <summary>True if the state consists of connections or callbacks, which no store can share.</summary>
+        public bool HoldsConnections => properties.ContainsKey(FindingKeys.HoldsConnections);
+
+        /// <summary>True if Data Protection stores its keys in the default location.</summary>
+        public bool UsesDefaultKeys => properties.ContainsKey(FindingKeys.UsesDefaultKeys);
+
+        /// <summary>True if the code begins transactions that retries would break.</summary>
+        public bool HasTransactions => properties.ContainsKey(FindingKeys.HasTransactions);
+
+        /// <summary>True if all requests of an HTTP client are safe to repeat.</summary>
+        public bool OnlyReads => properties.GetValueOrDefault(FindingKeys.OnlyReads) == "true";
+
+        /// <summary>The most critical tier that a failure affects, from 0 (most critical) to 3.</summary>
+        public int? Tier => int.TryParse(properties.GetValueOrDefault(FindingKeys.Tier), out var tier) ? tier : null;
+    }
+}
