@@ -64,9 +64,9 @@ internal static class CodeRuleFindings
 
         IEnumerable<int> FindMatchingFindings(CodeFinding code)
         {
-            if (code.RuleId == RuleIds.UnprotectedClient && code.Properties.CallsThirdParty)
+            if (UnprotectedClientFindings.FindMergeTargets(code) is { } thirdPartyIds)
             {
-                return GetThirdPartyIds(code).SelectMany(name => byThirdParty[name]).Distinct();
+                return thirdPartyIds.SelectMany(id => byThirdParty[id]).Distinct();
             }
 
             if (code.Stated is not null || code.Evidence.FirstOrDefault(e => e.Layer == EvidenceLayer.Code) is not { } first)
@@ -119,9 +119,6 @@ internal static class CodeRuleFindings
         IEnumerable<string> GetNames(Finding finding) =>
             aliases[(finding.TargetId!, finding.NodeId)].SelectMany(a => a).Prepend(finding.NodeId);
     }
-
-    public static IEnumerable<string> GetThirdPartyIds(CodeFinding code) =>
-        code.Properties.Host is { } host ? [code.NodeId, NodeId.FormatHost(host)] : [code.NodeId];
 
     private static IEnumerable<Finding> CreateStandaloneFindings(List<CodeFinding> findings, SystemModel system)
     {

@@ -22,15 +22,11 @@ internal static class DeploymentFindingRefiner
         return system with
         {
             Targets = [.. system.Targets.Select(target => AddScaleOutBlockers(target, system, witnesses))],
-            CodeFindings = [.. RefineFindings(system).Where(finding => !HasDeclaredFallback(finding, system))],
+            CodeFindings = [.. RefineFindings(system).Where(finding => !UnprotectedClientFindings.HasDeclaredFallback(finding, system))],
             ProgramDeployments = [],
             IdsWithDeclaredFallback = [],
         };
     }
-
-    private static bool HasDeclaredFallback(CodeFinding finding, SystemModel system) =>
-        finding.RuleId == RuleIds.UnprotectedClient
-        && CodeRuleFindings.GetThirdPartyIds(finding).Any(system.IdsWithDeclaredFallback.Contains);
 
     /// <summary>Returns the refined findings. Findings in code that no analyzed deployment runs are unchanged.</summary>
     private static IEnumerable<CodeFinding> RefineFindings(SystemModel system)

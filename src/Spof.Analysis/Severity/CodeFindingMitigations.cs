@@ -17,11 +17,7 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
             _ when finding.Mitigation is { } mitigation => mitigation,
             _ when _undeployedProjectIds.Contains(finding.ProjectId) => "no program that runs in production contains this code",
             _ when _commandLineToolIds.Contains(finding.ProjectId) => "it is in a command-line tool beside the services",
-            RuleIds.UnprotectedClient
-                when MarginalUse.IsMarginal(finding.Properties.VendorCategory, [.. witness!.EntryCounts])
-                    && !FailsWrite(finding, witness) => MarginalUse.Reason,
-            RuleIds.UnprotectedClient when FindUnreadServiceDefaults(finding) is { } package =>
-                $"the package {package} was not read, and may add resilience to all clients",
+            RuleIds.UnprotectedClient => UnprotectedClientFindings.FindMitigation(finding, witness!, system),
             RuleIds.DatabaseWithoutRetry when IsRepeatedInProject(finding) =>
                 "another warning reports the same cause in this project",
             RuleIds.DatabaseWithoutRetry when IsRepeatedForContext(finding) =>
@@ -38,11 +34,6 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
             RuleIds.DevelopmentOnlyHealthEndpoint when finding.HasNoHttpProbe => "the deployment has no HTTP probe",
             _ => null,
         };
-
-    /// <summary>Returns true if a failure ends an action of a user, such as a purchase. One such route can be the primary function.</summary>
-    private static bool FailsWrite(CodeFinding finding, CodeWitness witness) =>
-        !finding.Properties.OnlyReads
-        && witness.CallPath?.Entry.Split(' ')[0] is "POST" or "PUT" or "PATCH";
 
     /// <summary>Returns true for state that <see cref="CodeWitnesses.RemoveUnusedCode"/> has removed from its project.</summary>
     private bool IsStateOutsideCallGraph(CodeFinding finding) =>
@@ -95,15 +86,6 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
         IEnumerable<string> GetWithReferences(HashSet<string> ids) =>
             system.Projects.Where(p => ids.Contains(p.Id)).SelectMany(references.GetProjectAndReferences).Select(p => p.Id);
     }
-
-    /// <summary>
-    /// Returns a missing package of service defaults. The Aspire template of that name adds resilience to every HTTP client.
-    /// </summary>
-    private string? FindUnreadServiceDefaults(CodeFinding finding) =>
-        system
-            .Projects.Where(project => project.Id == finding.ProjectId)
-            .SelectMany(project => project.Load.PackagesMissing)
-            .FirstOrDefault(package => package.EndsWith("ServiceDefaults", StringComparison.OrdinalIgnoreCase));
 
     /// <summary>
     /// Returns true for a finding about an unnamed client if the project has the same finding about a named one.

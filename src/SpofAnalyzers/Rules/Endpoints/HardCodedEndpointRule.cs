@@ -84,47 +84,26 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
         }
 
         var classification = HostClassifier.Classify(endpoint.Host, context.Options.Hosts, endpoint.Path);
-
-        // A raw TCP connection to a third-party server, such as a chat server, has no alternative address.
-        var isPublicTcpServer = sink.Server == Server.Tcp && classification.Class == HostClass.PublicName;
-        if (isPublicTcpServer && !HostOwner.IsOwnHost(endpoint.Host, context))
+        if (!IsFixedHost(classification.Class, sink) || HasFailover(sink) || IsExempt(endpoint.Host, classification, sink, context))
         {
             return null;
         }
 
-        if (!IsFixedHost(classification.Class, sink) || HasFailover(sink))
-        {
-            return null;
-        }
-
-        var isExempt =
-            classification.Category == KnownHosts.TelemetryCategory
-            || KnownHosts.IsIdentifierUriHost(endpoint.Host)
-            || HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, endpoint.Host);
-        if (isExempt)
-        {
-            return null;
-        }
-
-        var isThirdParty =
-            classification.Class == HostClass.PublicName && sink.Server.IsWeb && !HostOwner.IsOwnHost(endpoint.Host, context);
-        var properties = ImmutableDictionary<string, string?>
-            .Empty.Add(FindingKeys.DependencyKind, sink.Server.Key)
-            .Add(FindingKeys.Host, endpoint.Host)
-            .Add(FindingKeys.IsThirdPartyAddress, isThirdParty ? "true" : null)
-            .Add(FindingKeys.VendorCategory, classification.Category);
-
-        // A vendor with one global endpoint has no other address to switch to.
-        var isVendorEndpoint = classification.Class == HostClass.Saas;
-        return new RuleFinding(
-            Rule,
-            Fix,
-            sink.Address.Location,
-            ImmutableArray.Create(sink.Location),
-            ImmutableArray.Create(sink.ContainingTypeName, endpoint.Host),
-            properties
-        ).WithCaveat("it is the global endpoint of a known vendor", isVendorEndpoint);
+        return CreateHostFinding(endpoint.Host, classification, sink, context);
     }
+
+    /// <summary>
+    /// Returns true if the name identifies a fixed host. Service discovery or the platform resolves the short name of a web
+    /// service, but a connection string has no such indirection.
+    /// </summary>
+    private static bool IsFixedHost(HostClass kind, EndpointSink sink) =>
+        kind switch
+        {
+            HostClass.Own or HostClass.Saas or HostClass.CloudManaged or HostClass.PublicName => true,
+            HostClass.Internal or HostClass.PrivateName => true,
+            HostClass.SingleLabel => !sink.Server.IsWeb && sink.Server != Server.Tcp,
+            _ => false,
+        };
 
     /// <summary>
     /// Returns true if the client fails over without a new build: to a SQL Server failover partner, through an availability group
@@ -149,18 +128,37 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
                 .Options.Any(SingleHostChecks.IsFailoverOption);
     }
 
-    /// <summary>
-    /// Returns true if the name identifies a fixed host. Service discovery or the platform resolves the short name of a web
-    /// service, but a connection string has no such indirection.
-    /// </summary>
-    private static bool IsFixedHost(HostClass kind, EndpointSink sink) =>
-        kind switch
-        {
-            HostClass.Own or HostClass.Saas or HostClass.CloudManaged or HostClass.PublicName => true,
-            HostClass.Internal or HostClass.PrivateName => true,
-            HostClass.SingleLabel => !sink.Server.IsWeb && sink.Server != Server.Tcp,
-            _ => false,
-        };
+    private static bool IsExempt(string host, HostClassification classification, EndpointSink sink, FactContext context)
+    {
+        // A raw TCP connection to a third-party server, such as a chat server, has no alternative address.
+        var isPublicTcpServer = sink.Server == Server.Tcp && classification.Class == HostClass.PublicName;
+        return (isPublicTcpServer && !HostOwner.IsOwnHost(host, context))
+            || classification.Category == KnownHosts.TelemetryCategory
+            || KnownHosts.IsIdentifierUriHost(host)
+            || HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, host);
+    }
+
+    private static RuleFinding CreateHostFinding(string host, HostClassification classification, EndpointSink sink, FactContext context)
+    {
+        var isThirdParty =
+            classification.Class == HostClass.PublicName && sink.Server.IsWeb && !HostOwner.IsOwnHost(host, context);
+        var properties = ImmutableDictionary<string, string?>
+            .Empty.Add(FindingKeys.DependencyKind, sink.Server.Key)
+            .Add(FindingKeys.Host, host)
+            .Add(FindingKeys.IsThirdPartyAddress, isThirdParty ? "true" : null)
+            .Add(FindingKeys.VendorCategory, classification.Category);
+
+        // A vendor with one global endpoint has no other address to switch to.
+        var isVendorEndpoint = classification.Class == HostClass.Saas;
+        return new RuleFinding(
+            Rule,
+            Fix,
+            sink.Address.Location,
+            ImmutableArray.Create(sink.Location),
+            ImmutableArray.Create(sink.ContainingTypeName, host),
+            properties
+        ).WithCaveat("it is the global endpoint of a known vendor", isVendorEndpoint);
+    }
 
     /// <summary>The findings of a compilation, by the location of the sink that reports them.</summary>
     private sealed record HostFindings(ILookup<Location, RuleFinding> BySink);

@@ -6,6 +6,10 @@ using SpofAnalyzers.Resilience;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>SPOF3001: Reports an HTTP or gRPC client without retries or a fallback.</summary>
+/// <remarks>
+/// <see cref="HttpFacts"/> supplies each client with its handlers and calls. <see cref="FindUnprotectedCall"/> decides, and
+/// <see cref="AnalyzeCall"/> writes the message. What a scan adds is in <c>Spof.Analysis.Findings.UnprotectedClientFindings</c>.
+/// </remarks>
 internal sealed class UnprotectedClientRule() : FactRule(Rule)
 {
     private const int StandardAttemptTimeoutSeconds = 10;
@@ -50,6 +54,162 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         FactContext context,
         CancellationToken cancellationToken
     ) => AnalyzeClients(HttpFacts.GetClientsCreatedBy(operation, context, cancellationToken), context, cancellationToken);
+
+    private IEnumerable<RuleFinding> AnalyzeClients(IEnumerable<ClientFact> clients, FactContext context, CancellationToken cancellationToken) =>
+        clients.Select(client => AnalyzeClient(client, context, cancellationToken)).OfType<RuleFinding>();
+
+    private RuleFinding? AnalyzeClient(ClientFact client, FactContext context, CancellationToken cancellationToken)
+    {
+        var optionalHandlers = FindOptionalHandlers(client, context, cancellationToken);
+        if (optionalHandlers is not null)
+        {
+            client = client with { Resilience = ResilienceFact.None };
+        }
+
+        var call = FindUnprotectedCall(client, context, cancellationToken);
+        if (call is null || RepeatsEarlierClient(client, call, context, cancellationToken))
+        {
+            return null;
+        }
+
+        return AnalyzeCall(client, call, context, cancellationToken)?.WithProtection(optionalHandlers);
+    }
+
+    /// <summary>Returns the call to report for a client, or null. A call to a third party is preferred.</summary>
+    private static ClientCallSite? FindUnprotectedCall(ClientFact client, FactContext context, CancellationToken cancellationToken)
+    {
+        if (client.IsDevelopmentOnly || MayRetry(client, context, cancellationToken) || IsUnused(client, context, cancellationToken))
+        {
+            return null;
+        }
+
+        // If callers retry some methods of a typed client, its unused methods say nothing about them.
+        var isProtectedByCallers = client.Kind == ClientKind.Typed && client.Calls.Any(call => call.IsInResiliencePipeline);
+        return client
+            .Calls.Where(call => !IsProtected(client, call))
+            .Where(call => !isProtectedByCallers || !IsInUnusedMethod(call, context, cancellationToken))
+            .OrderBy(call => ThirdPartyDestination.FindForCall(client, call, context) is null)
+            .FirstOrDefault(call => !IsOnlyForMonitoring(call, context, cancellationToken));
+    }
+
+    /// <summary>Returns true if a handler of the client retries, hedges or falls back, or if its effect is unknown.</summary>
+    private static bool MayRetry(ClientFact client, FactContext context, CancellationToken cancellationToken) =>
+        client.Resilience is { IsPresentOrUnknown: true, MakesOneAttempt: false }
+        || (client.IsUsingFactoryDefaults && MayReferencingProjectAddDefaultResilience(context, cancellationToken));
+
+    private static bool IsProtected(ClientFact client, ClientCallSite call)
+    {
+        var mayBeHandled = call.Outcome is not (CallOutcome.Propagates or CallOutcome.Rethrows);
+
+        // A pipeline without retries is the right choice for requests that are not safe to repeat.
+        var mustNotRetry = client.Resilience.IsPresentOrUnknown && call.IsUnsafeHttpMethod;
+        return call.IsInResiliencePipeline || call.IsFallback || mayBeHandled || mustNotRetry;
+    }
+
+    /// <summary>Returns the handlers that protect a client, if startup code may skip all of them.</summary>
+    private static OptionalProtection? FindOptionalHandlers(
+        ClientFact client,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var handlers = client.Resilience.Locations.Except(client.Resilience.OneAttemptLocations).Select(FindCall).ToList();
+        var registrations = client.Registrations.DefaultIfEmpty(client.Location).Select(FindCall).OfType<SyntaxNode>();
+        return handlers.Contains(null) ? null : OptionalProtection.Find(registrations, handlers!, context, cancellationToken);
+
+        SyntaxNode? FindCall(Location location) =>
+            location
+                .SourceTree?.GetRoot(cancellationToken)
+                .FindNode(location.SourceSpan)
+                .FirstAncestorOrSelf<InvocationExpressionSyntax>();
+    }
+
+    /// <summary>Returns true if a project that references this library may add resilience to all factory clients.</summary>
+    private static bool MayReferencingProjectAddDefaultResilience(FactContext context, CancellationToken cancellationToken)
+    {
+        if (context.Sources.ReferencingCompilations.Count == 0)
+        {
+            return false;
+        }
+
+        return context
+            .Sources.OtherCompilations.SelectMany(c => c.SyntaxTrees)
+            .SelectMany(t => IdentifierSearch.FindIdentifiers("ConfigureHttpClientDefaults", t, cancellationToken))
+            .Any(name => MayAddResilience(SyntaxNameIndex.GetInvocation(name)));
+    }
+
+    private static bool MayAddResilience(InvocationExpressionSyntax? configureDefaults)
+    {
+        if (configureDefaults?.ArgumentList.Arguments is not [{ Expression: LambdaExpressionSyntax setup }])
+        {
+            return true;
+        }
+
+        var setupCalls = setup.Body.DescendantNodesAndSelf(n => n is not ArgumentListSyntax).OfType<InvocationExpressionSyntax>();
+        return setupCalls.Any(c => !ResilienceNames.IsNeutralSetup(SyntaxNameIndex.GetSimpleName(c)));
+    }
+
+    /// <summary>Returns true if an application that references this library may add resilience to the client.</summary>
+    private static bool MayBeProtectedByReferencingApp(
+        ClientFact client,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) => client.IsUsingFactoryDefaults && LibraryUsage.IsHostUnknown(client.Location, context, cancellationToken);
+
+    /// <summary>Returns true for a typed client that no project of the program refers to.</summary>
+    private static bool IsUnused(ClientFact client, FactContext context, CancellationToken cancellationToken)
+    {
+        if (
+            client is not { Use: ClientUse.UnusedInThisCompilation, Kind: ClientKind.Typed, IsGrpc: false }
+            || !context.Sources.HasAllCallers
+        )
+        {
+            return client.Use == ClientUse.Unused;
+        }
+
+        var otherTrees = context.Sources.OtherCompilations.SelectMany(compilation => compilation.SyntaxTrees);
+
+        // A package can use a client through an interface of its own.
+        var isDeclaredInSource = client.TypeNames.All(name =>
+            context.Sources.AllCompilations.Any(c => c.ContainsSymbolsWithName(name, SymbolFilter.Type, cancellationToken))
+        );
+        return isDeclaredInSource && !ClientTypeReferences.IsAnyReferenced(client.TypeNames, otherTrees, cancellationToken);
+    }
+
+    /// <summary>Returns true for a call in a method that no code mentions and no framework can find.</summary>
+    private static bool IsInUnusedMethod(ClientCallSite call, FactContext context, CancellationToken cancellationToken) =>
+        context.Sources.HasAllCallers
+        && CallTimeouts.GetInvocation(call, context, cancellationToken) is { } invocation
+        && invocation.GetEnclosingMember() is IMethodSymbol { MethodKind: MethodKind.Ordinary } method
+        && CodeTriggers.Find(invocation) is null
+        && !CodeTriggers.MayBeDispatched(method)
+        && !CallSearch.FindMentions(method.Name, context, cancellationToken).Any()
+        && !LibraryUsage.IsFoundByConvention(method.ContainingType, context)
+        && !LibraryUsage.HasCallersWithoutSource(method.ContainingAssembly, context.Compilation);
+
+    /// <summary>Returns true if only health checks and log sinks make the call. They are expected to fail with its server.</summary>
+    private static bool IsOnlyForMonitoring(ClientCallSite call, FactContext context, CancellationToken cancellationToken) =>
+        CallTimeouts.GetInvocation(call, context, cancellationToken) is { } invocation
+        && CodeTriggers.FindAll(invocation, context, cancellationToken).Distinct().Take(2).ToList() is [CodeTrigger.Monitoring];
+
+    /// <summary>Returns true if the class has already created an unprotected client for the same third party, or for none.</summary>
+    private static bool RepeatsEarlierClient(
+        ClientFact client,
+        ClientCallSite call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var destination = ThirdPartyDestination.FindForCall(client, call, context);
+        var earlierClients = HttpFacts
+            .GetAllClients(context, cancellationToken)
+            .All.TakeWhile(other => other.Location != client.Location);
+        return earlierClients.Any(other =>
+            (other.Kind, other.Name, other.Location.SourceTree) == (client.Kind, client.Name, client.Location.SourceTree)
+            && FindUnprotectedCall(other, context, cancellationToken) is { } otherCall
+            && ThirdPartyDestination.FindForCall(other, otherCall, context) == destination
+        );
+    }
 
     /// <summary>Returns the finding for a call whose failure reaches its caller, or null if its destination is exempt.</summary>
     private RuleFinding? AnalyzeCall(
@@ -107,6 +267,16 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         };
     }
 
+    private static string DescribeRecommendedAction(ClientFact client) =>
+        client switch
+        {
+            { IsGrpc: true } => "Add a RetryPolicy to the channel's ServiceConfig",
+            { Resilience.IsPresentOrUnknown: true } => "Add retries to its policies",
+            { Kind: ClientKind.AdHoc, IsUsingFactoryDefaults: false } =>
+                "Get the client from IHttpClientFactory, with AddStandardResilienceHandler",
+            _ => "Add AddStandardResilienceHandler (package Microsoft.Extensions.Http.Resilience)",
+        };
+
     /// <summary>
     /// Creates a finding. The message arguments are the client name, the destination, the consequence, an optional scope
     /// qualifier and the recommended action.
@@ -150,169 +320,4 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
 
     private static string? GetImplementationName(ClientFact client) =>
         client.TypeNames.ToArray() is [var contract, var implementation] && contract == client.Name ? implementation : null;
-
-    private static string DescribeRecommendedAction(ClientFact client) =>
-        client switch
-        {
-            { IsGrpc: true } => "Add a RetryPolicy to the channel's ServiceConfig",
-            { Resilience.IsPresentOrUnknown: true } => "Add retries to its policies",
-            { Kind: ClientKind.AdHoc, IsUsingFactoryDefaults: false } =>
-                "Get the client from IHttpClientFactory, with AddStandardResilienceHandler",
-            _ => "Add AddStandardResilienceHandler (package Microsoft.Extensions.Http.Resilience)",
-        };
-
-    /// <summary>Returns true if an application that references this library may add resilience to the client.</summary>
-    private static bool MayBeProtectedByReferencingApp(
-        ClientFact client,
-        FactContext context,
-        CancellationToken cancellationToken
-    ) => client.IsUsingFactoryDefaults && LibraryUsage.IsHostUnknown(client.Location, context, cancellationToken);
-
-    private IEnumerable<RuleFinding> AnalyzeClients(
-        IEnumerable<ClientFact> clients,
-        FactContext context,
-        CancellationToken cancellationToken
-    ) =>
-        from configured in clients
-        let handlers = FindOptionalHandlers(configured, context, cancellationToken)
-        let client = handlers is null ? configured : configured with { Resilience = ResilienceFact.None }
-        let call = FindUnprotectedCall(client, context, cancellationToken)
-        where call is not null && !RepeatsEarlierClient(client, call, context, cancellationToken)
-        let finding = AnalyzeCall(client, call, context, cancellationToken)
-        where finding is not null
-        select finding.WithProtection(handlers);
-
-    /// <summary>Returns the handlers that protect a client, if startup code may skip all of them.</summary>
-    private static OptionalProtection? FindOptionalHandlers(
-        ClientFact client,
-        FactContext context,
-        CancellationToken cancellationToken
-    )
-    {
-        var handlers = client.Resilience.Locations.Except(client.Resilience.OneAttemptLocations).Select(FindCall).ToList();
-        var registrations = client.Registrations.DefaultIfEmpty(client.Location).Select(FindCall).OfType<SyntaxNode>();
-        return handlers.Contains(null) ? null : OptionalProtection.Find(registrations, handlers!, context, cancellationToken);
-
-        SyntaxNode? FindCall(Location location) =>
-            location
-                .SourceTree?.GetRoot(cancellationToken)
-                .FindNode(location.SourceSpan)
-                .FirstAncestorOrSelf<InvocationExpressionSyntax>();
-    }
-
-    /// <summary>Returns true if the class has already created an unprotected client for the same third party, or for none.</summary>
-    private static bool RepeatsEarlierClient(
-        ClientFact client,
-        ClientCallSite call,
-        FactContext context,
-        CancellationToken cancellationToken
-    )
-    {
-        var destination = ThirdPartyDestination.FindForCall(client, call, context);
-        var earlierClients = HttpFacts
-            .GetAllClients(context, cancellationToken)
-            .All.TakeWhile(other => other.Location != client.Location);
-        return earlierClients.Any(other =>
-            (other.Kind, other.Name, other.Location.SourceTree) == (client.Kind, client.Name, client.Location.SourceTree)
-            && FindUnprotectedCall(other, context, cancellationToken) is { } otherCall
-            && ThirdPartyDestination.FindForCall(other, otherCall, context) == destination
-        );
-    }
-
-    /// <summary>Returns the call to report for a client, or null. A call to a third party is preferred.</summary>
-    private static ClientCallSite? FindUnprotectedCall(
-        ClientFact client,
-        FactContext context,
-        CancellationToken cancellationToken
-    )
-    {
-        var hasPipeline = client.Resilience.IsPresentOrUnknown;
-        if (
-            client.IsDevelopmentOnly
-            || (hasPipeline && !client.Resilience.MakesOneAttempt)
-            || IsUnused(client, context, cancellationToken)
-        )
-        {
-            return null;
-        }
-
-        if (client.IsUsingFactoryDefaults && MayReferencingProjectAddDefaultResilience(context, cancellationToken))
-        {
-            return null;
-        }
-
-        // If callers retry some methods of a typed client, its unused methods say nothing about them.
-        var isProtectedByCallers = client.Kind == ClientKind.Typed && client.Calls.Any(call => call.IsInResiliencePipeline);
-
-        // A pipeline without retries is the right choice for requests that are not safe to repeat.
-        return client
-            .Calls.Where(call => IsUnprotectedCall(call) && !(hasPipeline && call.IsUnsafeHttpMethod))
-            .Where(call => !isProtectedByCallers || !IsInUnusedMethod(call, context, cancellationToken))
-            .OrderBy(call => ThirdPartyDestination.FindForCall(client, call, context) is null)
-            .FirstOrDefault(call => !IsOnlyForMonitoring(call, context, cancellationToken));
-    }
-
-    /// <summary>Returns true for a typed client that no project of the program refers to.</summary>
-    private static bool IsUnused(ClientFact client, FactContext context, CancellationToken cancellationToken)
-    {
-        if (
-            client is not { Use: ClientUse.UnusedInThisCompilation, Kind: ClientKind.Typed, IsGrpc: false }
-            || !context.Sources.HasAllCallers
-        )
-        {
-            return client.Use == ClientUse.Unused;
-        }
-
-        var otherTrees = context.Sources.OtherCompilations.SelectMany(compilation => compilation.SyntaxTrees);
-
-        // A package can use a client through an interface of its own.
-        var isDeclaredInSource = client.TypeNames.All(name =>
-            context.Sources.AllCompilations.Any(c => c.ContainsSymbolsWithName(name, SymbolFilter.Type, cancellationToken))
-        );
-        return isDeclaredInSource && !ClientTypeReferences.IsAnyReferenced(client.TypeNames, otherTrees, cancellationToken);
-    }
-
-    /// <summary>Returns true for a call in a method that no code mentions and no framework can find.</summary>
-    private static bool IsInUnusedMethod(ClientCallSite call, FactContext context, CancellationToken cancellationToken) =>
-        context.Sources.HasAllCallers
-        && CallTimeouts.GetInvocation(call, context, cancellationToken) is { } invocation
-        && invocation.GetEnclosingMember() is IMethodSymbol { MethodKind: MethodKind.Ordinary } method
-        && CodeTriggers.Find(invocation) is null
-        && !CodeTriggers.MayBeDispatched(method)
-        && !CallSearch.FindMentions(method.Name, context, cancellationToken).Any()
-        && !LibraryUsage.IsFoundByConvention(method.ContainingType, context)
-        && !LibraryUsage.HasCallersWithoutSource(method.ContainingAssembly, context.Compilation);
-
-    /// <summary>Returns true if only health checks and log sinks make the call. They are expected to fail with its server.</summary>
-    private static bool IsOnlyForMonitoring(ClientCallSite call, FactContext context, CancellationToken cancellationToken) =>
-        CallTimeouts.GetInvocation(call, context, cancellationToken) is { } invocation
-        && CodeTriggers.FindAll(invocation, context, cancellationToken).Distinct().Take(2).ToList() is [CodeTrigger.Monitoring];
-
-    private static bool IsUnprotectedCall(ClientCallSite call) =>
-        call is { IsInResiliencePipeline: false, IsFallback: false, Outcome: CallOutcome.Propagates or CallOutcome.Rethrows };
-
-    /// <summary>Returns true if a project that references this library may add resilience to all factory clients.</summary>
-    private static bool MayReferencingProjectAddDefaultResilience(FactContext context, CancellationToken cancellationToken)
-    {
-        if (context.Sources.ReferencingCompilations.Count == 0)
-        {
-            return false;
-        }
-
-        return context
-            .Sources.OtherCompilations.SelectMany(c => c.SyntaxTrees)
-            .SelectMany(t => IdentifierSearch.FindIdentifiers("ConfigureHttpClientDefaults", t, cancellationToken))
-            .Any(name => MayAddResilience(SyntaxNameIndex.GetInvocation(name)));
-    }
-
-    private static bool MayAddResilience(InvocationExpressionSyntax? configureDefaults)
-    {
-        if (configureDefaults?.ArgumentList.Arguments is not [{ Expression: LambdaExpressionSyntax setup }])
-        {
-            return true;
-        }
-
-        var setupCalls = setup.Body.DescendantNodesAndSelf(n => n is not ArgumentListSyntax).OfType<InvocationExpressionSyntax>();
-        return setupCalls.Any(c => !ResilienceNames.IsNeutralSetup(SyntaxNameIndex.GetSimpleName(c)));
-    }
 }

@@ -3,6 +3,17 @@ using SpofAnalyzers.State;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>SPOF4001: Reports a singleton or static member that holds the only copy of user data.</summary>
+/// <remarks>
+/// <para>
+/// The rule finds memory that outlives a request (<see cref="LongLivedMemoryFinder"/>), that a request or message writes
+/// (<see cref="WriteAnalysis"/>), and that later affects a response or a decision (<see cref="ReadAnalysis"/>).
+/// </para>
+/// <para>
+/// The memory is protected if a miss loads or computes the data again (<see cref="MissAnalysis"/>), or if the data ends with its
+/// request or connection (<see cref="TransientMemory"/>). <see cref="StateClassifier.Classify"/> combines these tests, for this
+/// rule, SPOF4002 and the graph of a scan.
+/// </para>
+/// </remarks>
 internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
 {
     private const string FixText =
@@ -39,21 +50,6 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
             );
     }
 
-    /// <summary>
-    /// Keeps one part of <c>Class.Method</c>, so that the message has room for its action: the action of a controller, the
-    /// method if both entry points are in one class, and otherwise the class. A route is kept whole.
-    /// </summary>
-    private static string Shorten(string entry, string other)
-    {
-        if (entry.Contains("/") || entry.Split('.') is not [var type, var method])
-        {
-            return entry;
-        }
-
-        var isInSameClass = entry != other && other.Split('.')[0] == type;
-        return isInSameClass || type.EndsWith("Controller", StringComparison.Ordinal) ? method : type;
-    }
-
     private RuleFinding DescribeState(StateFact fact, FactContext context)
     {
         if (fact.Evidence.IsLive)
@@ -84,4 +80,19 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
             .FindRegistrations(context, CancellationToken.None)
             .Any(call => !DevelopmentOnlyCode.IsDevelopmentOnly(call))
         && !CallSearch.ContainsAnyIdentifier(context, CancellationToken.None, "AddDistributedMemoryCache");
+
+    /// <summary>
+    /// Keeps one part of <c>Class.Method</c>, so that the message has room for its action: the action of a controller, the
+    /// method if both entry points are in one class, and otherwise the class. A route is kept whole.
+    /// </summary>
+    private static string Shorten(string entry, string other)
+    {
+        if (entry.Contains("/") || entry.Split('.') is not [var type, var method])
+        {
+            return entry;
+        }
+
+        var isInSameClass = entry != other && other.Split('.')[0] == type;
+        return isInSameClass || type.EndsWith("Controller", StringComparison.Ordinal) ? method : type;
+    }
 }

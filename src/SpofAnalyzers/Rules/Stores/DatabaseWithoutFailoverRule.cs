@@ -57,26 +57,26 @@ internal sealed class DatabaseWithoutFailoverRule() : FactRule(Rule)
     /// <summary>
     /// Returns the finding for a connection, or null if its address cannot be determined, it can fail over, or it is ignored.
     /// </summary>
-    public static RuleFinding? AnalyzeConnection(ConnectionFact fact, FactContext context)
-    {
-        if (context.Options.ApplicationKind != ApplicationKind.Server)
-        {
-            return null;
-        }
+    public static RuleFinding? AnalyzeConnection(ConnectionFact fact, FactContext context) =>
+        fact.Server.IsRelational && !IsExempt(fact, context) && !HasFailoverInCode(fact) ? AnalyzeConnectionString(fact, context) : null;
 
-        if (fact.IsDevelopmentOnly || fact.IsUsedOnlyWhenUnconfigured || !fact.Server.IsRelational)
-        {
-            return null;
-        }
+    private static bool IsExempt(ConnectionFact fact, FactContext context) =>
+        context.Options.ApplicationKind != ApplicationKind.Server
+        || fact.IsDevelopmentOnly
+        || fact.IsUsedOnlyWhenUnconfigured
+        || ConnectionValues.IsIgnored(fact.Address.Key, context);
 
-        var mayFailOver = fact.Options.Any(o =>
-            SingleHostChecks.IsFailoverOption(o) || o is ClientOptions.HostList or ClientOptions.Managed or ClientOptions.Aspire
+    private static bool HasFailoverInCode(ConnectionFact fact) =>
+        fact.Options.Any(option =>
+            SingleHostChecks.IsFailoverOption(option) || option is ClientOptions.HostList or ClientOptions.Managed or ClientOptions.Aspire
         );
-        if (mayFailOver || ConnectionValues.IsIgnored(fact.Address.Key, context))
-        {
-            return null;
-        }
 
+    /// <summary>
+    /// Reports a string that names one machine and has no failover keyword. That test is in
+    /// <see cref="SingleHostChecks.AnalyzeRelationalConnection"/>, because a scan repeats it with the deployment's string.
+    /// </summary>
+    private static RuleFinding? AnalyzeConnectionString(ConnectionFact fact, FactContext context)
+    {
         var use = ConnectionStringRuleEvaluator.CreateConnectionUse(
             ConnectionStringRuleEvaluator.GetDefaultDriver(fact.Server),
             fact.Name,
