@@ -28,7 +28,7 @@ internal static class ThirdPartyNotices
         DiffPlex: Apache-2.0. Matthew Manela; JsonPath.Net, Json.More: MIT. Greg Dennis;
         ICSharpCode.Decompiler: MIT. Copyright 2011-2026 AlphaSierraPapa;
         Mono.Cecil, Mono.Cecil.Mdb, Mono.Cecil.Pdb, Mono.Cecil.Rocks: MIT. Jb Evain;
-        Markdig: BSD-2-Clause. Copyright (c) Alexandre Mutel.
+        Markdig, Tomlyn: BSD-2-Clause. Copyright (c) Alexandre Mutel.
         """;
 
     /// <summary>The licenses of packages whose manifests have no license expression, keyed by package ID.</summary>

@@ -74,6 +74,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
         System.IO.Pipelines.dll
         System.Text.Encodings.Web.dll
         System.Text.Json.dll
+        Tomlyn.dll
         YamlDotNet.dll
         spof.deps.json
         spof.dll

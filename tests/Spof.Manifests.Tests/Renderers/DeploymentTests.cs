@@ -795,6 +795,7 @@ public sealed class DeploymentTests
     [InlineData("{{ dateInZone `2` 86400 `Asia/Tokyo` }}", "unknown")]
     [InlineData("{{ date `2` 86400 }}", "2")]
     [InlineData("{{ (fromToml `a.b = 3`).a.b }}", "3")]
+    [InlineData("{{ ternary 3 2 (hasKey (fromToml (print (repeat 200 `a.`) `b = 1`)) `Error`) }}", "3")]
     [InlineData("{{ ternary 2 2 (empty $live) }}", "2")]
     [InlineData("{{ (dict \"a\" 2 \"b\" (randAlpha 4) | toYaml | fromYaml).a }}", "2")]
     public void Only_values_that_depend_on_the_cluster_are_unknown(string replicas, string count) =>
