@@ -135,6 +135,7 @@ public sealed class ClientDependencyTests
         var dependencies = await ReadClients(
             "class Checkout(Stripe a, Adyen b) { public async Task Pay() { try { await a.Charge(); } catch { await a.Charge(); } await b.Charge(); } }"
         );
+        Assert.Equal(2, dependencies.Count());
         Assert.All(dependencies, d =>
             Assert.Equal((DependencyStrength.Hard, ""), (d.Strength, string.Join(',', d.AlternativeTo)))
         );

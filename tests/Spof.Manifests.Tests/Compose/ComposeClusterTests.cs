@@ -35,6 +35,7 @@ public class ComposeClusterTests
             """
         );
 
+        Assert.NotEmpty(scan.Target.Workloads);
         Assert.All(scan.Target.Workloads, w =>
             Assert.Equal(["compose:shop/etcd-a", "compose:shop/etcd-b"], w.Replication!.Members)
         );
@@ -60,6 +61,7 @@ public class ComposeClusterTests
             $"services:\n  k1: {{ image: {image}, environment: {{ {variable}: '{value}' }} }}\n  k2: {{ image: {image}, environment: {{ {variable}: '{value}' }} }}\n"
         );
 
+        Assert.NotEmpty(scan.Target.Workloads);
         Assert.All(scan.Target.Workloads, w =>
             Assert.Equal((style, failover, 2), (w.Replication!.Style, w.Replication.Failover.Kind, w.Replication.Members.Length))
         );
@@ -72,6 +74,7 @@ public class ComposeClusterTests
             "services:\n  etcd: { image: etcd, environment: { ETCD_INITIAL_CLUSTER: 'etcd=http://etcd:2380' } }\n  mongo: { image: mongo, command: mongod --replSet rs0 }\n"
         );
 
+        Assert.NotEmpty(scan.Target.Workloads);
         Assert.All(scan.Target.Workloads, w => Assert.Null(w.Replication));
     }
 
@@ -80,6 +83,7 @@ public class ComposeClusterTests
     {
         var scan = ComposeScan.Read("services:\n  db1: { image: postgres }\n  db2: { image: postgres }\n");
 
+        Assert.NotEmpty(scan.Target.Workloads);
         Assert.All(scan.Target.Workloads, w => Assert.Null(w.Replication));
     }
 

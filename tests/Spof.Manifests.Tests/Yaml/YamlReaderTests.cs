@@ -166,8 +166,13 @@ public sealed class YamlReaderTests
     }
 
     [Fact]
-    public void An_error_message_does_not_quote_the_file() =>
-        Assert.All(Read("password: *s3cr3t\n---\n@s3cr3t: 1\n").Errors, e => Assert.DoesNotContain("s3cr3t", e.Message));
+    public void An_error_message_does_not_quote_the_file()
+    {
+        var errors = Read("password: *s3cr3t\n---\n@s3cr3t: 1\n").Errors;
+
+        Assert.NotEmpty(errors);
+        Assert.All(errors, error => Assert.DoesNotContain("s3cr3t", error.Message));
+    }
 
     [Fact]
     public void JSON_indented_with_tabs_is_read()
