@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
+using System.Text;
 using Spof.Files;
 using Spof.Model.Json;
 
@@ -224,6 +225,8 @@ internal sealed class FleetWorker(FleetWorkFolder workFolder, string[] options, 
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            StandardOutputEncoding = Encoding.UTF8,
+            StandardErrorEncoding = Encoding.UTF8,
             Environment =
             {
                 ["GIT_TERMINAL_PROMPT"] = "0",

@@ -29,7 +29,7 @@ internal static class Terminal
             || (isTerminal && Environment.GetEnvironmentVariable("TERM") != "dumb" && TryEnableAnsiEscapeCodes())
         );
 
-    private static bool IsEnvironmentVariableSet(string variable) =>
+    public static bool IsEnvironmentVariableSet(string variable) =>
         Environment.GetEnvironmentVariable(variable) is { Length: > 0 };
 
     private static int GetConsoleWidth()
