@@ -1,4 +1,4 @@
-# Checks the formatting and runs all tests.
+# Checks the formatting and runs all tests on Linux, and runs the unit tests on Windows and macOS.
 name: ci
 on:
   pull_request:
@@ -22,3 +22,15 @@ jobs:
       # .ci/run installs system packages only as root. The runner already has Chromium, jq and curl.
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends graphviz
       - run: .ci/run
+  unit-tests:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [windows-latest, macos-latest]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-dotnet@v5
+        with: { dotnet-version: 10.x }
+      - run: dotnet test --filter-not-trait Category=EndToEnd
