@@ -30,9 +30,6 @@ internal sealed class AddedJsonFilePatterns
                 .Distinct(StringComparer.Ordinal)
         );
 
-    /// <summary>Creates patterns from the file paths that a previous scan found.</summary>
-    public static AddedJsonFilePatterns FromPaths(IEnumerable<string> paths) => new(paths);
-
     /// <summary>Whether any pattern refers to a subfolder of the project.</summary>
     public bool HasSubfolderPatterns => Array.Exists(_patterns, p => p.Contains('/', StringComparison.Ordinal));
 

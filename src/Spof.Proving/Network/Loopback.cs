@@ -31,12 +31,6 @@ internal static class Loopback
         }
     }
 
-    public static IPEndPoint FindFreeEndPoint()
-    {
-        using var socket = Bind(AnyPort);
-        return (IPEndPoint)socket.LocalEndPoint!;
-    }
-
     /// <summary>Listens, and handles each connection until the socket is disposed. The handler's connection is then closed.</summary>
     public static async Task ServeAsync(Socket listener, Func<Socket, Task> handle)
     {
