@@ -496,9 +496,8 @@ public sealed class CacheTests
     [Fact]
     public async Task An_unreadable_file_breaks_neither_the_scan_nor_the_cache()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Links need rights there.");
         using var repository = CreateShop();
-        File.CreateSymbolicLink(repository["Shop/Gone.cs"], repository["Shop/NoSuchFile.txt"]);
+        SymbolicLinks.CreateToFile(repository["Shop/Gone.cs"], repository["Shop/NoSuchFile.txt"]);
 
         var first = await ReadAsync(repository);
         await ReadAsync(repository);

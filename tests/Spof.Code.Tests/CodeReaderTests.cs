@@ -344,7 +344,7 @@ public sealed class CodeReaderTests
     public async Task Unreadable_files_are_gaps()
     {
         using var repository = new Repository().AddFile("A.csproj", Web);
-        File.CreateSymbolicLink(repository["B.cs"], repository["B.cs"]);
+        SymbolicLinks.CreateToFile(repository["B.cs"], repository["B.cs"]);
         var gap = Assert.Single((await repository.ReadAsync()).Gaps);
         Assert.Equal(("B.cs", true), (gap.At.Path, gap.IsError));
     }

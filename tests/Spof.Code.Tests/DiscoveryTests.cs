@@ -298,8 +298,8 @@ public sealed class DiscoveryTests
             .AddFile("A/A.csproj", Library)
             .AddFileOutsideRoot("Secret.cs", "class Secret;")
             .AddFileOutsideRoot("B/B.csproj", Library);
-        Directory.CreateSymbolicLink(repository["linked"], Path.Combine(repository.Outside, "B"));
-        File.CreateSymbolicLink(repository["A/Secret.cs"], Path.Combine(repository.Outside, "Secret.cs"));
+        SymbolicLinks.CreateToFolder(repository["linked"], Path.Combine(repository.Outside, "B"));
+        SymbolicLinks.CreateToFile(repository["A/Secret.cs"], Path.Combine(repository.Outside, "Secret.cs"));
         var model = await repository.ReadAsync();
         Assert.Equal(["A/A.csproj"], model.Projects.Select(p => p.Path));
         Assert.Equal(["A/Secret.cs", "linked"], model.Gaps.Select(g => g.At.Path));

@@ -139,13 +139,12 @@ public sealed class EarlierBuildTests
     [Fact]
     public void A_link_out_of_the_root_and_an_output_folder_outside_of_it_are_not_followed()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Links need rights there.");
         using var repository = CreateShop("<BaseIntermediateOutputPath>../../outside/obj/</BaseIntermediateOutputPath>")
             .AddFileOutsideRoot("obj/Release/net10.0/GreetService.cs", Client);
         Assert.Null(GetBoundMethod(repository));
 
         using var linked = CreateShop().AddFileOutsideRoot("Release/net10.0/GreetService.cs", Client);
-        Directory.CreateSymbolicLink(linked["App/obj"], linked.Outside);
+        SymbolicLinks.CreateToFolder(linked["App/obj"], linked.Outside);
         Assert.Null(GetBoundMethod(linked));
     }
 

@@ -128,7 +128,7 @@ public sealed class PackageCatalogTests
         using var shop = CreateShop()
             .AddFileOutsideRoot("Secret.spof.catalog.json", CreateCatalog("outside"))
             .AddPackageFile("contoso.spof/1.0.0/spof/readme.txt", "");
-        File.CreateSymbolicLink(Path.Combine(shop.Packages, Shipped), Path.Combine(shop.Outside, "Secret.spof.catalog.json"));
+        SymbolicLinks.CreateToFile(Path.Combine(shop.Packages, Shipped), Path.Combine(shop.Outside, "Secret.spof.catalog.json"));
         var model = await shop.ReadAsync();
         Assert.Null(GetCategory(model));
         Assert.Contains(model.Gaps, g =>

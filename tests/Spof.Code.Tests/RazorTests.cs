@@ -144,9 +144,8 @@ public sealed class RazorTests
     [Fact]
     public async Task Excessively_nested_and_unreadable_files_are_error_gaps()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Links need rights there.");
         using var repository = CreateShop().AddFile("Pages/Deep.razor", "@code { object A = " + new string('(', 20_000) + "; }");
-        File.CreateSymbolicLink(repository["Pages/Circle.razor"], repository["Pages/Circle.razor"]);
+        SymbolicLinks.CreateToFile(repository["Pages/Circle.razor"], repository["Pages/Circle.razor"]);
 
         var model = await repository.ReadAsync();
 

@@ -400,7 +400,7 @@ public sealed class ReferenceTests
             Path.Join(System.Runtime.InteropServices.RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", "..")
         );
         using var repository = new Repository();
-        Directory.CreateSymbolicLink(repository["shared"], Path.Combine(runtime, "shared"));
+        SymbolicLinks.CreateToFolder(repository["shared"], Path.Combine(runtime, "shared"));
         var paths = new FrameworkAssemblyLocator([repository.Root], []).GetAssemblyPaths(
             FrameworkAssemblyLocator.NetCoreFrameworkName,
             Projects.TargetFrameworks.Parse("net8.0")!

@@ -78,9 +78,8 @@ public sealed class ScanResultCacheTests : IDisposable
     [Fact]
     public void A_folder_link_with_another_target_invalidates_the_result()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Creating links requires a privilege.");
         _repository.AddFile("first/a.txt", "").AddFile("second/a.txt", "");
-        var link = Directory.CreateSymbolicLink(_repository["Shop/Linked"], "../first");
+        var link = SymbolicLinks.CreateToFolder(_repository["Shop/Linked"], "../first");
 
         Assert.False(IsHitAfter(() => ChangeTarget(link, "../second")));
     }
@@ -88,9 +87,8 @@ public sealed class ScanResultCacheTests : IDisposable
     [Fact]
     public void A_link_out_of_the_root_counts_by_the_name_of_its_target_and_not_its_content()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Creating links requires a privilege.");
         _repository.AddFileOutsideRoot("a.json", "{}").AddFileOutsideRoot("b.json", "{}");
-        var link = File.CreateSymbolicLink(_repository["Shop/linked.json"], Path.Join(_repository.Outside, "a.json"));
+        var link = SymbolicLinks.CreateToFile(_repository["Shop/linked.json"], Path.Join(_repository.Outside, "a.json"));
 
         Assert.True(IsHitAfter(() => _repository.AddFileOutsideRoot("a.json", """{ "changed": true }""")));
         Assert.False(IsHitAfter(() => ChangeTarget(link, Path.Join(_repository.Outside, "b.json"))));

@@ -277,10 +277,9 @@ public sealed class SicknessTests
     [InlineData(true, Traits = [EndToEndAttribute.Name, EndToEndAttribute.Value])]
     public async Task An_unreadable_source_file_is_reported(bool isExact)
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Links need rights there.");
         using var repository = CreateWithHealthyProject(CreateProject());
-        File.CreateSymbolicLink(repository["Sick/Circle.cs"], repository["Sick/Circle.cs"]);
-        File.CreateSymbolicLink(repository["Sick/Away.cs"], Path.Combine(repository.Outside, "Away.cs"));
+        SymbolicLinks.CreateToFile(repository["Sick/Circle.cs"], repository["Sick/Circle.cs"]);
+        SymbolicLinks.CreateToFile(repository["Sick/Away.cs"], Path.Combine(repository.Outside, "Away.cs"));
 
         var model = await repository.ReadAsync(isExact: isExact);
 

@@ -158,7 +158,7 @@ public sealed class SuppressionTests
         File.Copy(Path.Combine(shop.Outside, ".editorconfig"), Path.Combine(Path.GetDirectoryName(shop.Root)!, ".editorconfig"));
         Assert.Equal(FindingLevel.Warning, GetSeverity(await shop.ReadAsync()));
 
-        File.CreateSymbolicLink(shop["src/.editorconfig"], Path.Combine(shop.Outside, ".editorconfig"));
+        SymbolicLinks.CreateToFile(shop["src/.editorconfig"], Path.Combine(shop.Outside, ".editorconfig"));
         var model = await shop.ReadAsync();
         Assert.Equal(FindingLevel.Warning, GetSeverity(model));
         Assert.Contains(model.Gaps, g =>

@@ -19,7 +19,7 @@ class Wine:
         self.environment = {name: value for name, value in os.environ.items() if not name.startswith("DOTNET_ROOT")}
         self.environment.update(
             WINEPREFIX=str(prefix),
-            WINEDEBUG="-all",
+            WINEDEBUG="-all,err+virtual",
             WINEDLLOVERRIDES="mshtml=",
             LC_ALL="C.UTF-8",
             NUGET_PACKAGES=f"Z:{self.packages}",

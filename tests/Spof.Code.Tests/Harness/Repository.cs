@@ -94,7 +94,7 @@ internal sealed class Repository : IDisposable
                 : Directory.GetDirectories(folder)
         )
         {
-            Directory.CreateSymbolicLink(Path.Combine(Packages, Path.GetFileName(package)), package);
+            SymbolicLinks.CreateToFolder(Path.Combine(Packages, Path.GetFileName(package)), package);
         }
 
         return this;

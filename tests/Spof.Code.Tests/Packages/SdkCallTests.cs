@@ -133,13 +133,12 @@ public sealed class SdkCallTests
     [Fact]
     public async Task An_assembly_that_links_outside_its_package_is_a_gap()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Symbolic links require a privilege.");
         using var program = new PackagedProgram()
             .AddPackage("Mill.Sdk", Contracts + Sdk)
             .AddProgram("", """app.MapGet("/", () => new MillClient(new()).Grind());""");
         var target = Path.Join(program.Repository.Packages, "Mill.Sdk.dll");
         File.Move(program.GetAssemblyPath("Mill.Sdk"), target);
-        File.CreateSymbolicLink(program.GetAssemblyPath("Mill.Sdk"), target);
+        SymbolicLinks.CreateToFile(program.GetAssemblyPath("Mill.Sdk"), target);
 
         var model = await program.ReadAsync();
 

@@ -30,9 +30,11 @@ public sealed class OtherCompilerTests(PackedPackage package)
 
         var build = await solution.BuildAsync("Web", "-v:n", "-clp:NoSummary");
         Assert.Contains($"{compiler} /noconfig", build.Output, StringComparison.Ordinal);
-        Assert.Equal([StateWarning, ClientWarning, AddressWarning], GetDiagnostics(build));
+
+        // Mono ignores the file locks of other processes, so a library repeats a warning of its host there.
+        Assert.Equal([StateWarning, ClientWarning, AddressWarning], GetDiagnostics(build).Distinct());
 
         solution.ProtectClients("Web");
-        Assert.Equal([StateWarning, AddressWarning], await solution.GetWarningsAsync("Web"));
+        Assert.Equal([StateWarning, AddressWarning], (await solution.GetWarningsAsync("Web")).Distinct());
     }
 }

@@ -680,14 +680,13 @@ public sealed class DeploymentTests
     [InlineData("all/templates", "chart/templates", "count: 2")]
     public void A_symbolic_link_to_a_folder_in_the_tree_is_part_of_its_chart(string link, string target, string values)
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Links take a privilege there.");
         using var tree = new TempTree([
             .. Chart,
             ("all/Chart.yaml", "name: all"),
             ("all/values.yaml", values),
             ("all/charts/.keep", ""),
         ]);
-        Directory.CreateSymbolicLink(Path.Join(tree.Root, link), Path.Join(tree.Root, target));
+        SymbolicLinks.CreateToFolder(Path.Join(tree.Root, link), Path.Join(tree.Root, target));
 
         Assert.Equal("2", $"{tree.Read().Targets.SelectMany(t => t.Workloads).Single(w => w.Name == "all").Instances}");
     }

@@ -248,7 +248,6 @@ public sealed class BudgetTests
     [Fact]
     public void The_budget_grows_with_the_input_but_not_with_symbolic_links_to_it()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Links need a privilege.");
         using var tree = new TempTree([
             .. CreateChart("a", Loop, Loop, Loop),
             ("data/first.yaml", "text: " + new string('x', 100_000)),
@@ -259,7 +258,7 @@ public sealed class BudgetTests
             Enumerable.Range(0, 4).Select(i => Path.Join(tree.Root, $"data/{i}.yaml")).ToList()
         );
 
-        others.ForEach(path => File.CreateSymbolicLink(path, original));
+        others.ForEach(path => SymbolicLinks.CreateToFile(path, original));
         Assert.True(IsStopped());
 
         others.ForEach(File.Delete);

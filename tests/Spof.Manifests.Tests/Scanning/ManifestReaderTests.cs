@@ -110,8 +110,8 @@ public sealed class ManifestReaderTests
     {
         using var tree = new TempTree(("a.yaml", CreatePod("a")));
         TempTree.Write(Path.Combine(tree.Outside, "b.yaml"), CreatePod("b"));
-        File.CreateSymbolicLink(Path.Combine(tree.Root, "file.yaml"), Path.Combine(tree.Outside, "b.yaml"));
-        Directory.CreateSymbolicLink(Path.Combine(tree.Root, "folder"), tree.Outside);
+        SymbolicLinks.CreateToFile(Path.Combine(tree.Root, "file.yaml"), Path.Combine(tree.Outside, "b.yaml"));
+        SymbolicLinks.CreateToFolder(Path.Combine(tree.Root, "folder"), tree.Outside);
 
         var model = tree.Read();
 
@@ -125,7 +125,7 @@ public sealed class ManifestReaderTests
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no pipes in the file system.");
         using var tree = new TempTree(("a.yaml", CreatePod("a")), ("empty.yaml", ""));
         Process.Start("mkfifo", Path.Combine(tree.Root, "pipe.yaml")).WaitForExit();
-        File.CreateSymbolicLink(Path.Combine(tree.Root, "link.yaml"), Path.Combine(tree.Root, "pipe.yaml"));
+        SymbolicLinks.CreateToFile(Path.Combine(tree.Root, "link.yaml"), Path.Combine(tree.Root, "pipe.yaml"));
 
         var model = tree.Read();
 
@@ -143,7 +143,7 @@ public sealed class ManifestReaderTests
     public void A_symbolic_link_to_the_parent_folder_does_not_cause_an_endless_scan()
     {
         using var tree = new TempTree(("x/a.yaml", CreatePod("a")));
-        Directory.CreateSymbolicLink(Path.Combine(tree.Root, "x", "loop"), tree.Root);
+        SymbolicLinks.CreateToFolder(Path.Combine(tree.Root, "x", "loop"), tree.Root);
 
         Assert.Equal(["a"], GetPodNames(tree.Read()));
     }

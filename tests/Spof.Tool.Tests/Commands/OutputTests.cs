@@ -11,7 +11,7 @@ public sealed class OutputTests : IDisposable
     {
         var (real, link) = (_shop.GetPath("out/real.json"), _shop.GetPath("link.json"));
         _shop.Write("out/real.json", "old");
-        File.CreateSymbolicLink(link, real);
+        SymbolicLinks.CreateToFile(link, real);
         await _shop.ScanAsync("-o", link);
 
         Assert.NotNull(new FileInfo(link).LinkTarget);
@@ -26,7 +26,7 @@ public sealed class OutputTests : IDisposable
     [Fact]
     public async Task Writing_to_a_dangling_symbolic_link_creates_its_target()
     {
-        File.CreateSymbolicLink(_shop.GetPath("link.json"), _shop.GetPath("new.json"));
+        SymbolicLinks.CreateToFile(_shop.GetPath("link.json"), _shop.GetPath("new.json"));
         await _shop.ScanAsync("-o", _shop.GetPath("link.json"));
         Assert.True(File.Exists(_shop.GetPath("new.json")));
         Assert.NotNull(new FileInfo(_shop.GetPath("link.json")).LinkTarget);

@@ -134,9 +134,8 @@ public sealed class RiskCommandTests : IDisposable
     [Fact]
     public async Task Nothing_is_written_through_a_link_that_leaves_the_repository()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Links take a privilege there.");
         using var outside = new TemporaryFolder();
-        Directory.CreateSymbolicLink(_shop.GetPath(".spof"), outside.Root);
+        SymbolicLinks.CreateToFolder(_shop.GetPath(".spof"), outside.Root);
         Assert.Equal(2, (await AcceptAsync("web")).Code);
         Assert.Empty(outside.TakeSnapshot());
     }

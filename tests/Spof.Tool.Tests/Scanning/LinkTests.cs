@@ -32,7 +32,7 @@ public sealed class LinkTests : IDisposable
         foreach (var link in links.Split(' ').Select(link => link.Split('=')))
         {
             Directory.CreateDirectory(Path.GetDirectoryName(_top["repo/" + link[0]])!);
-            File.CreateSymbolicLink(_top["repo/" + link[0]], link[1]);
+            SymbolicLinks.CreateToFile(_top["repo/" + link[0]], link[1]);
         }
     }
 
@@ -104,7 +104,7 @@ public sealed class LinkTests : IDisposable
     [Fact]
     public async Task An_output_follows_a_link_that_is_not_in_a_repository()
     {
-        File.CreateSymbolicLink(_top["latest.json"], "outside/note.txt");
+        SymbolicLinks.CreateToFile(_top["latest.json"], "outside/note.txt");
 
         await ShopFixture.RunAsync("scan", _top["repo"], "-o", _top["latest.json"], "-o", _top["repo/.git/spof.json"]);
 

@@ -22,7 +22,7 @@ public sealed class SettingsFileTests : IDisposable
             "system: other",
             TestContext.Current.CancellationToken
         );
-        File.CreateSymbolicLink(_shop.GetPath("spof.yml"), Path.Combine(_outside, "secret.yml"));
+        SymbolicLinks.CreateToFile(_shop.GetPath("spof.yml"), Path.Combine(_outside, "secret.yml"));
         var (code, text, error) = await _shop.ScanAsync();
         Assert.Equal((2, ""), (code, text));
         Assert.Contains("is a symbolic link to a file outside", error, StringComparison.Ordinal);
@@ -32,7 +32,7 @@ public sealed class SettingsFileTests : IDisposable
     public void A_folder_that_links_out_of_the_root_is_refused()
     {
         File.WriteAllText(Path.Combine(_outside, "spof.yml"), "system: other");
-        Directory.CreateSymbolicLink(_shop.GetPath(".config"), _outside);
+        SymbolicLinks.CreateToFolder(_shop.GetPath(".config"), _outside);
         Assert.Throws<UserError>(() => SettingsFile.Load(null, _shop.Folder, _shop.Folder));
     }
 
@@ -53,7 +53,7 @@ public sealed class SettingsFileTests : IDisposable
     public void A_link_inside_the_root_is_followed()
     {
         _shop.Write("settings/shop.yml", "system: linked");
-        File.CreateSymbolicLink(_shop.GetPath("spof.yml"), _shop.GetPath("settings/shop.yml"));
+        SymbolicLinks.CreateToFile(_shop.GetPath("spof.yml"), _shop.GetPath("settings/shop.yml"));
         Assert.Equal("linked", SettingsFile.Load(null, _shop.Folder, _shop.Folder).SystemName);
     }
 
@@ -62,7 +62,7 @@ public sealed class SettingsFileTests : IDisposable
     {
         _shop.Write("spof.yml", "system: shop");
         var link = Path.Combine(_outside, "checkout");
-        Directory.CreateSymbolicLink(link, _shop.Folder);
+        SymbolicLinks.CreateToFolder(link, _shop.Folder);
         Assert.Equal("shop", SettingsFile.Load(null, link, link).SystemName);
     }
 
