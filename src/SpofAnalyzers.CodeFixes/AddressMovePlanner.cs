@@ -128,7 +128,9 @@ internal sealed class AddressMovePlanner(
             return "Endpoints";
         }
 
-        return text.Contains('=') || diagnostic.Properties.Contains(FindingKeys.DependencyKind, "redis") ? "ConnectionStrings" : "Hosts";
+        return text.Contains('=') || diagnostic.Properties.Contains(FindingKeys.DependencyKind, "redis")
+            ? "ConnectionStrings"
+            : "Hosts";
     }
 
     /// <summary>

@@ -3,16 +3,16 @@ namespace Spof.Testing;
 /// <summary>Creates symbolic links, or skips the test on Windows.</summary>
 internal static class SymbolicLinks
 {
-    public static void CreateToFile(string path, string target)
+    public static FileSystemInfo CreateToFile(string path, string target)
     {
         SkipOnWindows();
-        File.CreateSymbolicLink(path, target);
+        return File.CreateSymbolicLink(path, target);
     }
 
-    public static void CreateToFolder(string path, string target)
+    public static FileSystemInfo CreateToFolder(string path, string target)
     {
         SkipOnWindows();
-        Directory.CreateSymbolicLink(path, target);
+        return Directory.CreateSymbolicLink(path, target);
     }
 
     private static void SkipOnWindows() =>

@@ -106,9 +106,7 @@ public static class BaselineBuilder
             ?? properties.Host
             ?? properties.ServiceDescription
             ?? finding.PrimaryEvidence?.At.Path;
-        return properties.ClientName is not null && properties.ProjectId is { } project
-            ? $"{project} {destination}"
-            : null;
+        return properties.ClientName is not null && properties.ProjectId is { } project ? $"{project} {destination}" : null;
     }
 
     private static BaselineTarget DescribeTarget(DeploymentTarget target) =>

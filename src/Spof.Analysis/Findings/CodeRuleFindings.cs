@@ -59,8 +59,7 @@ internal static class CodeRuleFindings
         return findings.Concat(CreateStandaloneFindings(unmerged, system));
 
         bool IsMinorThirdPartyAddress(CodeFinding code) =>
-            code.Properties.IsThirdPartyAddress
-            && byThirdParty[code.NodeId].All(i => findings[i].Level <= FindingLevel.Note);
+            code.Properties.IsThirdPartyAddress && byThirdParty[code.NodeId].All(i => findings[i].Level <= FindingLevel.Note);
 
         IEnumerable<int> FindMatchingFindings(CodeFinding code)
         {
@@ -98,8 +97,7 @@ internal static class CodeRuleFindings
             RuleIds.DevelopmentOnlyHealthEndpoint => systemFinding
                 is { RuleId: RuleIds.FailingProbe, Level: > FindingLevel.Note },
             RuleIds.RemoteLivenessCheck => systemFinding.RuleId == RuleIds.DependentProbe,
-            _ => code.Properties.Destination is not null
-                && systemFinding.Properties.ContainsKey(SingleFailureRule.CauseProperty),
+            _ => code.Properties.Destination is not null && systemFinding.Properties.ContainsKey(SingleFailureRule.CauseProperty),
         };
 
     /// <summary>Maps each id and alias of a third party to the indexes of the findings about its failure.</summary>
@@ -185,9 +183,7 @@ internal static class CodeRuleFindings
     private static Finding CreateFinding(CodeFinding code, SeverityDecision severity, int ordinal)
     {
         var confidence = ConfidenceCalculator.GetChainConfidence(code.Evidence);
-        var nodeName = code.Properties.ClientClass
-            ?? code.Properties.ClientName
-            ?? new NodeId(code.NodeId).Name;
+        var nodeName = code.Properties.ClientClass ?? code.Properties.ClientName ?? new NodeId(code.NodeId).Name;
         return new Finding
         {
             RuleId = code.RuleId,

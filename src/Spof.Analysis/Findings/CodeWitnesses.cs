@@ -114,8 +114,7 @@ internal sealed class CodeWitnesses
         };
 
     private static bool IsAboutHttpClient(CodeFinding finding) =>
-        finding.Properties.ClientName is not null
-        && finding.Properties.DependencyKind is "http" or "grpc";
+        finding.Properties.ClientName is not null && finding.Properties.DependencyKind is "http" or "grpc";
 
     /// <summary>Returns the state as the programs use it, or null if none is known to run its code.</summary>
     private StateHolder? Confirm(string projectId, StateHolder state)

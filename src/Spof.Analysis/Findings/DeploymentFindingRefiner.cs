@@ -22,7 +22,10 @@ internal static class DeploymentFindingRefiner
         return system with
         {
             Targets = [.. system.Targets.Select(target => AddScaleOutBlockers(target, system, witnesses))],
-            CodeFindings = [.. RefineFindings(system).Where(finding => !UnprotectedClientFindings.HasDeclaredFallback(finding, system))],
+            CodeFindings =
+            [
+                .. RefineFindings(system).Where(finding => !UnprotectedClientFindings.HasDeclaredFallback(finding, system)),
+            ],
             ProgramDeployments = [],
             IdsWithDeclaredFallback = [],
         };

@@ -34,8 +34,7 @@ internal static class UnprotectedClientFindings
 
     /// <summary>Returns true if a failure ends an action of a user, such as a purchase. One such route can be the primary function.</summary>
     private static bool FailsWrite(CodeFinding finding, CodeWitness witness) =>
-        !finding.Properties.OnlyReads
-        && witness.CallPath?.Entry.Split(' ')[0] is "POST" or "PUT" or "PATCH";
+        !finding.Properties.OnlyReads && witness.CallPath?.Entry.Split(' ')[0] is "POST" or "PUT" or "PATCH";
 
     /// <summary>
     /// Returns a missing package of service defaults. The Aspire template of that name adds resilience to every HTTP client.

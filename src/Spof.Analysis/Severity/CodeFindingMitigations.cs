@@ -116,8 +116,7 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
 
     private bool SharesDatabase(CodeFinding one, CodeFinding other)
     {
-        var haveSameKey =
-            one.Properties.ConfigurationKey is { } key && other.Properties.ConfigurationKey == key;
+        var haveSameKey = one.Properties.ConfigurationKey is { } key && other.Properties.ConfigurationKey == key;
         return haveSameKey && GetReferences(one).Intersect(GetReferences(other)).Any();
 
         IEnumerable<string> GetReferences(CodeFinding finding) =>

@@ -1,7 +1,6 @@
 using Spof.Code.Sources;
 using Spof.Libraries;
 using SpofAnalyzers.Code;
-using SpofAnalyzers.Rules;
 
 namespace Spof.Code.Mapping;
 

@@ -18,14 +18,19 @@ internal static class StandardStreams
             Console.OutputEncoding = Encoding.Unicode;
         }
 
-        Console.SetOut(Console.IsOutputRedirected ? CreateUtf8Writer(Console.OpenStandardOutput()) : AdaptToTerminal(Console.Out));
-        Console.SetError(Console.IsErrorRedirected ? CreateUtf8Writer(Console.OpenStandardError()) : AdaptToTerminal(Console.Error));
+        Console.SetOut(
+            Console.IsOutputRedirected ? CreateUtf8Writer(Console.OpenStandardOutput()) : AdaptToTerminal(Console.Out)
+        );
+        Console.SetError(
+            Console.IsErrorRedirected ? CreateUtf8Writer(Console.OpenStandardError()) : AdaptToTerminal(Console.Error)
+        );
     }
 
     private static StreamWriter CreateUtf8Writer(Stream stream) =>
         new(stream, new UTF8Encoding(encoderShouldEmitUTF8Identifier: false)) { AutoFlush = true };
 
-    private static TextWriter AdaptToTerminal(TextWriter terminal) => HasUnicodeMarks() ? terminal : new AsciiMarkWriter(terminal);
+    private static TextWriter AdaptToTerminal(TextWriter terminal) =>
+        HasUnicodeMarks() ? terminal : new AsciiMarkWriter(terminal);
 
     /// <summary>Windows Terminal and editors identify themselves. The classic Windows console has no fallback for its font.</summary>
     private static bool HasUnicodeMarks() =>

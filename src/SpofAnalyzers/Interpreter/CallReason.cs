@@ -15,13 +15,16 @@ internal enum ReasonKind
 /// <param name="Kind">What the reason means to the analysis.</param>
 internal sealed record CallReason(string Text, ReasonKind Kind)
 {
-    public static CallReason FallbackCall { get; } = new("it is called only after another call has failed", ReasonKind.FallbackCall);
+    public static CallReason FallbackCall { get; } =
+        new("it is called only after another call has failed", ReasonKind.FallbackCall);
 
     public static CallReason NotAwaited { get; } = new("the call does not wait for a response", ReasonKind.NotAwaited);
 
-    public static CallReason Handled { get; } = new("its failure is handled, and the work continues without it", ReasonKind.Handled);
+    public static CallReason Handled { get; } =
+        new("its failure is handled, and the work continues without it", ReasonKind.Handled);
 
-    public static CallReason Outbox { get; } = new("an outbox keeps the messages until the broker is available", ReasonKind.Outbox);
+    public static CallReason Outbox { get; } =
+        new("an outbox keeps the messages until the broker is available", ReasonKind.Outbox);
 
     public static implicit operator CallReason(string text) => new(text, ReasonKind.Other);
 }

@@ -29,7 +29,10 @@ public sealed class OpenPsaExportTests
                     .EntryPoints.Where(e => e.Percent is not null)
             )
             {
-                var top = FaultTreeCompiler.Compile(model, $"{estimate.EntryPointId}-{estimate.Mode.ToString().ToLowerInvariant()}");
+                var top = FaultTreeCompiler.Compile(
+                    model,
+                    $"{estimate.EntryPointId}-{estimate.Mode.ToString().ToLowerInvariant()}"
+                );
                 Assert.Equal(estimate.Percent!.Value, 100 * (1 - FaultTreeSolution.Solve(top).Probability!.Value), 1e-8);
                 asked++;
             }

@@ -51,7 +51,9 @@ public sealed class ValidationTests
         Assert.Equal("y", FaultTreeCompiler.Compile(FaultTreeTestHelpers.CreateModel(null, gates), "two").Events.Single().Name);
         Assert.Equal(
             "there is no gate 'x'",
-            Assert.Throws<FaultTreeException>(() => FaultTreeCompiler.Compile(FaultTreeTestHelpers.CreateModel(null, gates), "x")).Message
+            Assert
+                .Throws<FaultTreeException>(() => FaultTreeCompiler.Compile(FaultTreeTestHelpers.CreateModel(null, gates), "x"))
+                .Message
         );
     }
 

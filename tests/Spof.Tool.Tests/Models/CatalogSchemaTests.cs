@@ -74,9 +74,7 @@ public sealed partial class CatalogSchemaTests
     [Fact]
     public void The_schema_lists_all_built_in_servers()
     {
-        var servers = GetServerRowRegex()
-            .Matches(Read("src/Shared/Servers/Server.cs"))
-            .Select(match => match.Groups[1].Value);
+        var servers = GetServerRowRegex().Matches(Read("src/Shared/Servers/Server.cs")).Select(match => match.Groups[1].Value);
         var listed = Definitions["library"]!["properties"]!["server"]!["anyOf"]![0]!["enum"]!.AsArray();
 
         Assert.Equal(servers, listed.GetValues<string>());

@@ -66,7 +66,10 @@ public sealed class LayoutLawTests
 
     private static async Task<string[]> ScanAsync(ApplicationTest application)
     {
-        var packageList = Path.Combine(Checkout.GetFolder("src", "Spof.ReferenceAssemblies.Packages"), "Spof.ReferenceAssemblies.Packages.csproj");
+        var packageList = Path.Combine(
+            Checkout.GetFolder("src", "Spof.ReferenceAssemblies.Packages"),
+            "Spof.ReferenceAssemblies.Packages.csproj"
+        );
         var packages = XElement.Load(packageList).Element("ItemGroup");
         foreach (var project in application.Projects)
         {

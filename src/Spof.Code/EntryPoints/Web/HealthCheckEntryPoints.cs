@@ -1,7 +1,7 @@
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Libraries;
-using SpofAnalyzers.Interpreter;
 using SpofAnalyzers.Health;
+using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.EntryPoints;
 

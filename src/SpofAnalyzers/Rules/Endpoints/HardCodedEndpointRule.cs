@@ -84,7 +84,11 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
         }
 
         var classification = HostClassifier.Classify(endpoint.Host, context.Options.Hosts, endpoint.Path);
-        if (!IsFixedHost(classification.Class, sink) || HasFailover(sink) || IsExempt(endpoint.Host, classification, sink, context))
+        if (
+            !IsFixedHost(classification.Class, sink)
+            || HasFailover(sink)
+            || IsExempt(endpoint.Host, classification, sink, context)
+        )
         {
             return null;
         }
@@ -138,7 +142,12 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
             || HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, host);
     }
 
-    private static RuleFinding CreateHostFinding(string host, HostClassification classification, EndpointSink sink, FactContext context)
+    private static RuleFinding CreateHostFinding(
+        string host,
+        HostClassification classification,
+        EndpointSink sink,
+        FactContext context
+    )
     {
         var isThirdParty =
             classification.Class == HostClass.PublicName && sink.Server.IsWeb && !HostOwner.IsOwnHost(host, context);

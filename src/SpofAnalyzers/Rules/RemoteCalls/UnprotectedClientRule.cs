@@ -55,8 +55,11 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         CancellationToken cancellationToken
     ) => AnalyzeClients(HttpFacts.GetClientsCreatedBy(operation, context, cancellationToken), context, cancellationToken);
 
-    private IEnumerable<RuleFinding> AnalyzeClients(IEnumerable<ClientFact> clients, FactContext context, CancellationToken cancellationToken) =>
-        clients.Select(client => AnalyzeClient(client, context, cancellationToken)).OfType<RuleFinding>();
+    private IEnumerable<RuleFinding> AnalyzeClients(
+        IEnumerable<ClientFact> clients,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) => clients.Select(client => AnalyzeClient(client, context, cancellationToken)).OfType<RuleFinding>();
 
     private RuleFinding? AnalyzeClient(ClientFact client, FactContext context, CancellationToken cancellationToken)
     {
@@ -76,9 +79,17 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
     }
 
     /// <summary>Returns the call to report for a client, or null. A call to a third party is preferred.</summary>
-    private static ClientCallSite? FindUnprotectedCall(ClientFact client, FactContext context, CancellationToken cancellationToken)
+    private static ClientCallSite? FindUnprotectedCall(
+        ClientFact client,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        if (client.IsDevelopmentOnly || MayRetry(client, context, cancellationToken) || IsUnused(client, context, cancellationToken))
+        if (
+            client.IsDevelopmentOnly
+            || MayRetry(client, context, cancellationToken)
+            || IsUnused(client, context, cancellationToken)
+        )
         {
             return null;
         }

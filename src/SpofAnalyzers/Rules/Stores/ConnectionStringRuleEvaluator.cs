@@ -103,7 +103,9 @@ internal static class ConnectionStringRuleEvaluator
         {
             Connection = address.Key is null ? null : (use, address),
         };
-        finding = finding.WithProperty(FindingKeys.DependencyKind, "database").WithProperty(FindingKeys.ConfigurationKey, address.Key);
+        finding = finding
+            .WithProperty(FindingKeys.DependencyKind, "database")
+            .WithProperty(FindingKeys.ConfigurationKey, address.Key);
         return address.IsEmbedded ? finding.WithProperty("isEmbedded", "true") : finding;
     }
 }

@@ -58,7 +58,9 @@ internal sealed class DatabaseWithoutFailoverRule() : FactRule(Rule)
     /// Returns the finding for a connection, or null if its address cannot be determined, it can fail over, or it is ignored.
     /// </summary>
     public static RuleFinding? AnalyzeConnection(ConnectionFact fact, FactContext context) =>
-        fact.Server.IsRelational && !IsExempt(fact, context) && !HasFailoverInCode(fact) ? AnalyzeConnectionString(fact, context) : null;
+        fact.Server.IsRelational && !IsExempt(fact, context) && !HasFailoverInCode(fact)
+            ? AnalyzeConnectionString(fact, context)
+            : null;
 
     private static bool IsExempt(ConnectionFact fact, FactContext context) =>
         context.Options.ApplicationKind != ApplicationKind.Server
@@ -68,7 +70,8 @@ internal sealed class DatabaseWithoutFailoverRule() : FactRule(Rule)
 
     private static bool HasFailoverInCode(ConnectionFact fact) =>
         fact.Options.Any(option =>
-            SingleHostChecks.IsFailoverOption(option) || option is ClientOptions.HostList or ClientOptions.Managed or ClientOptions.Aspire
+            SingleHostChecks.IsFailoverOption(option)
+            || option is ClientOptions.HostList or ClientOptions.Managed or ClientOptions.Aspire
         );
 
     /// <summary>

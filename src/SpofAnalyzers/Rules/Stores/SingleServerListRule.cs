@@ -91,6 +91,8 @@ internal sealed class SingleServerListRule : SingleEndpointRule
         {
             Caveat = LoadBalancerCaveat,
             AdditionalLocations = endpoint.ConfigurationLocations,
-            Properties = ImmutableDictionary<string, string?>.Empty.Add(FindingKeys.Host, endpoint.Host).Add(FindingKeys.ConfigurationKey, endpoint.Key),
+            Properties = ImmutableDictionary<string, string?>
+                .Empty.Add(FindingKeys.Host, endpoint.Host)
+                .Add(FindingKeys.ConfigurationKey, endpoint.Key),
         };
 }
