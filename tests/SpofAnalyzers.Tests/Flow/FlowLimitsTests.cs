@@ -5,14 +5,14 @@ using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Flow;
 
-/// <summary>Verifies that depth limits exist only in the Flow namespace. Text parsers are exempt.</summary>
+/// <summary>Verifies that depth limits exist only in the interpreter and the search.</summary>
 public sealed class FlowLimitsTests
 {
-    private static readonly string[] ExemptFolders = ["Flow", "Text", "bin", "obj"];
+    private static readonly string[] ExemptFolders = ["Interpreter", "Search", "bin", "obj"];
     private static readonly string[] LimitWords = ["depth", "hop", "hops", "steps", "callers", "nesting", "levels", "fuel"];
 
     [Fact]
-    public void No_code_outside_of_Flow_limits_traversal_depth()
+    public void No_code_outside_of_the_engines_limits_traversal_depth()
     {
         var root = Checkout.GetFolder("src", "SpofAnalyzers");
         var limits =
