@@ -63,7 +63,7 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
         context.RegisterCodeFix(
             CodeAction.Create(
                 title,
-                _ => Task.FromResult(context.Document.WithSyntaxRoot(createRoot())),
+                cancellationToken => LineEndings.ReplaceRootAsync(context.Document, createRoot(), cancellationToken),
                 supportsFixAll ? SpofFixAllProvider.RepeatableEquivalenceKey : SpofFixAllProvider.SingleUseEquivalenceKey
             ),
             diagnostic
