@@ -244,7 +244,7 @@ public sealed class CacheTests
         await ReadAsync(repository);
         var second = await ReadAsync(repository);
 
-        var cached = string.Concat(GetCacheEntries(repository, "*").Select(File.ReadAllText));
+        var cached = string.Concat(Directory.GetFiles(GetCacheFolder(repository)).Select(File.ReadAllText));
         Assert.Contains("api.stripe.com", cached, StringComparison.Ordinal);
         Assert.DoesNotContain("fast", cached, StringComparison.Ordinal);
         Assert.Equal("fast", second.Projects[0].Configuration[0].Settings.Single(s => s.Key == "Orders:Mode").NonSecretValue);
@@ -382,7 +382,7 @@ public sealed class CacheTests
 
         var model = await ReadAsync(repository);
 
-        var written = Serialize(model) + string.Concat(GetCacheEntries(repository, "*").Select(File.ReadAllText));
+        var written = Serialize(model) + string.Concat(Directory.GetFiles(GetCacheFolder(repository)).Select(File.ReadAllText));
         Assert.NotEmpty(model.Projects[0].Entries.Single(entry => entry.Name == "GET /").Needs);
         Assert.DoesNotContain("Zq9sec4", written, StringComparison.Ordinal);
     }

@@ -9,7 +9,6 @@ import zipfile
 from .pages import insert_examples
 from .processes import REPOSITORY, SetupError, run_command
 
-PROJECT = "FixesUnderFailure"
 SOURCES = REPOSITORY / "eng" / "checks" / "fixes_under_failure"
 PACKAGE_REFERENCE = """<Project>
   <PropertyGroup>

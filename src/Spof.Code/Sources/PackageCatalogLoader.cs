@@ -29,7 +29,14 @@ internal sealed class PackageCatalogLoader(ScanRoot root)
     {
         var folder = Path.Join(packagePath, CatalogFolderName);
         return Directory.Exists(folder)
-            ? [.. Directory.EnumerateFiles(folder).Where(ParsedCatalog.IsCatalogPath).Order(StringComparer.Ordinal)]
+            ?
+            [
+                .. Directory
+                    .EnumerateFiles(folder)
+                    .Where(ParsedCatalog.IsCatalogPath)
+                    .Select(Path.GetFullPath)
+                    .Order(StringComparer.Ordinal),
+            ]
             : [];
     }
 
