@@ -73,7 +73,9 @@ public sealed partial class OptionPageTests
     }
 
     // Excludes file names such as spof.yml, spof.json and SPOF1001.md, the VS Code setting and the language server command.
-    [GeneratedRegex(@"(?<![\w./-])(spof|SPOF\d{4})\.(?!(yml|yaml|json|sarif|txt|md|dll|catalog(ue)?|path|createReport)\b)[a-z]\w*")]
+    [GeneratedRegex(
+        @"(?<![\w./-])(spof|SPOF\d{4})\.(?!(yml|yaml|json|sarif|txt|md|dll|catalog(ue)?|path|createReport)\b)[a-z]\w*"
+    )]
     private static partial Regex GetKeyRegex();
 
     [GeneratedRegex(@"[<`](?<name>Spof(Include|Analysis)\w+)[>` ]")]
