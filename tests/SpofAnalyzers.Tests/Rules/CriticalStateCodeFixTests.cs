@@ -102,6 +102,10 @@ public sealed class CriticalStateCodeFixTests
         return VerifyAsync(program, program);
     }
 
+    [Fact]
+    public Task The_fix_keeps_Windows_line_endings() =>
+        VerifyAsync(Before.ReplaceLineEndings("\r\n"), After.ReplaceLineEndings("\r\n"));
+
     private static Task VerifyAsync(string before, string after) =>
         new FixTest<CriticalStateAnalyzer, CriticalStateCodeFix>("SPOF4001").VerifyAsync(before, after);
 }
