@@ -95,8 +95,8 @@ internal static class DeploymentAssumptions
         {
             assumptions.Add(
                 new Assumption(
-                    "declared-server-is-used",
-                    "A client whose address is not in the files uses the declared server that fits it."
+                    Assumption.DeclaredServerId,
+                    "A client whose address is not in the files is assumed to use the declared server that fits it."
                 )
             );
         }

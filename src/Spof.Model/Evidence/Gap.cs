@@ -185,8 +185,12 @@ public sealed record Assumption(string Id, string Text)
     /// <summary>The ID of the assumption that a workload in the Development environment runs the code for production.</summary>
     public const string ProductionCodeId = "production-code";
 
+    /// <summary>The ID of the assumption that a client without a known address uses a declared server.</summary>
+    public const string DeclaredServerId = "declared-server-is-used";
+
     /// <summary>
-    /// Returns true if the assumption lowers findings to notes, so that a report must show it when the gate passes.
+    /// Returns true if the assumption can lower or remove findings, so that a report must show it when the gate passes.
     /// </summary>
-    public bool CanClearFindings() => Id is GuessedTierId or GuessedToolId or SideWorkloadId or ProductionCodeId;
+    public bool CanClearFindings() =>
+        Id is GuessedTierId or GuessedToolId or SideWorkloadId or ProductionCodeId or DeclaredServerId;
 }

@@ -529,6 +529,18 @@ public sealed class FailureModeTests
         Assert.Equal(hasFix, output.Contains("Fix first", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("{}", true)]
+    [InlineData("""{ "Main": "Host=ha-rw" }""", false)]
+    public async Task A_passing_screen_says_that_a_redundant_server_is_only_assumed(string settings, bool isAssumed)
+    {
+        var system = CreateDesk(Retries)
+            .AddFile("desk/appsettings.json", settings)
+            .AddObject("postgresql.cnpg.io/v1", "Cluster", "ha", "spec: { instances: 3 }");
+
+        Assert.Equal(isAssumed, (await GetScreenAsync(system)).Contains("is assumed to use", StringComparison.Ordinal));
+    }
+
     private static SmallSystem CreateDesk(string options, string code = "")
     {
         var loans = Enumerable.Range(1, 6).Select(i => $"""app.MapGet("/loans{i}", (Db db) => db.Set<object>().CountAsync());""");
