@@ -1,5 +1,5 @@
 using Spof.Shared;
-using SpofAnalyzers.Tests.Text;
+using SpofAnalyzers.Tests.Shared;
 
 namespace SpofAnalyzers.Corpus.Hosts;
 
