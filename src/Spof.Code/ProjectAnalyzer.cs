@@ -6,7 +6,6 @@ using Spof.Shared;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Facts;
 using SpofAnalyzers.Rules;
-using SpofAnalyzers.State;
 
 namespace Spof.Code;
 

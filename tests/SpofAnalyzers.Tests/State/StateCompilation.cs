@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using SpofAnalyzers.Code;
+using SpofAnalyzers.Rules;
 using SpofAnalyzers.State;
 using SpofAnalyzers.Tests.Harness;
 

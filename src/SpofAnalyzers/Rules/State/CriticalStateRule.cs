@@ -4,15 +4,8 @@ namespace SpofAnalyzers.Rules;
 
 /// <summary>SPOF4001: Reports a singleton or static member that holds the only copy of user data.</summary>
 /// <remarks>
-/// <para>
-/// The rule finds memory that outlives a request (<see cref="LongLivedMemoryFinder"/>), that a request or message writes
-/// (<see cref="WriteAnalysis"/>), and that later affects a response or a decision (<see cref="ReadAnalysis"/>).
-/// </para>
-/// <para>
-/// The memory is protected if a miss loads or computes the data again (<see cref="MissAnalysis"/>), or if the data ends with its
-/// request or connection (<see cref="TransientMemory"/>). <see cref="StateClassifier.Classify"/> combines these tests, for this
-/// rule, SPOF4002 and the graph of a scan.
-/// </para>
+/// <see cref="LongLivedMemoryFinder"/> supplies the memory that outlives a request. <see cref="FindEvidence"/> decides, also for
+/// SPOF4002 and the graph of a scan, and <see cref="AnalyzeState"/> writes the message.
 /// </remarks>
 internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
 {
@@ -29,6 +22,112 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
         "'{0}' keeps {1} in memory, so {2}. {3}.",
         "State in process memory is lost on restart and is not shared with other replicas. Store it in a database, a distributed cache or a broker."
     );
+
+    /// <summary>Returns the write and the read that make memory critical, or null if it can be lost without harm.</summary>
+    public static StateEvidence? FindEvidence(
+        INamedTypeSymbol owner,
+        LongLivedMemory memory,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (IsListed(context.Options.IgnoredStateTypes))
+        {
+            return null;
+        }
+
+        if (
+            IsListed(context.Options.CriticalStateTypes)
+            && memory.Writes.FirstOrDefault(w => CodeTriggers.Find(w.Site) != CodeTrigger.Initialization) is { } write
+        )
+        {
+            return new(write.Site, write.Site, IsCertain: true);
+        }
+
+        var usage = new MemoryUsage(memory, context, cancellationToken);
+        if (!memory.Reads.Any() || !usage.CanHoldData() || usage.DropsItems() || usage.IsPerConnection())
+        {
+            return null;
+        }
+
+        if (FindOnlyCopy(usage) is not { } evidence || usage.Lifetime.IsWorkerCursor())
+        {
+            return null;
+        }
+
+        var inProduction = ApplyRegistrationOfWriter(evidence, context, cancellationToken);
+        return inProduction is null ? null : ApplyLifetimeOfData(inProduction, usage);
+
+        bool IsListed(IReadOnlyCollection<string> names) =>
+            names.Any(name => HasName(owner, name) || HasName(memory.ElementType, name));
+    }
+
+    /// <summary>Finds data that a request or message writes, that later code depends on, and that nothing rebuilds.</summary>
+    private static StateEvidence? FindOnlyCopy(MemoryUsage usage)
+    {
+        if (usage.IsReloaded)
+        {
+            return usage.FindUnsavedData();
+        }
+
+        // Recomputing restores an entry, but not the changes that requests have made to it.
+        if (usage.IsRecomputed)
+        {
+            return usage.FindChangedEntry();
+        }
+
+        var evidence = usage.FindStoredData() ?? usage.FindSequence() ?? usage.FindFlag() ?? usage.FindSemaphoreGuard();
+        return evidence is { IsCertain: true } ? evidence : usage.FindChangedEntry() ?? evidence;
+    }
+
+    /// <summary>Returns null if only development creates the writing class, and uncertain evidence if another may replace it.</summary>
+    private static StateEvidence? ApplyRegistrationOfWriter(
+        StateEvidence evidence,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (evidence.Write.GetEnclosingMember() is not { IsStatic: false, ContainingType: { IsAbstract: false } writer })
+        {
+            return evidence;
+        }
+
+        var lifetimes = ObjectLifetimes.Get(context);
+        if (lifetimes.IsUsedOnlyInDevelopment(writer, cancellationToken))
+        {
+            return null;
+        }
+
+        return evidence with
+        {
+            IsCertain = evidence.IsCertain && !lifetimes.MayBeReplaced(writer, cancellationToken),
+        };
+    }
+
+    /// <summary>Marks short-lived data. Returns null for data that ends with a connection, unless another request needs it.</summary>
+    private static StateEvidence? ApplyLifetimeOfData(StateEvidence evidence, MemoryUsage usage)
+    {
+        if (usage.HoldsOnlyLiveObjects())
+        {
+            return usage.FindDirectSend(evidence);
+        }
+
+        if (usage.Lifetime.EndsWithConnection())
+        {
+            return usage.RunsForRequest(evidence.Read) ? evidence with { IsShortLived = true } : null;
+        }
+
+        return evidence with
+        {
+            IsShortLived = evidence.IsShortLived || usage.Lifetime.ExpiresWithinMinutes(),
+            HasNearDeadline = usage.ChecksNearDeadline(),
+        };
+    }
+
+    /// <summary>Returns true if a type or one of its type arguments has the last segment of a name.</summary>
+    private static bool HasName(ITypeSymbol type, string name) =>
+        name.Substring(name.LastIndexOf('.') + 1) == type.Name
+        || (type is INamedTypeSymbol generic && generic.TypeArguments.Any(argument => HasName(argument, name)));
 
     protected override RuleFinding? AnalyzeState(StateFact fact, FactContext context)
     {

@@ -1,10 +1,7 @@
 namespace SpofAnalyzers.State;
 
-/// <summary>
-/// Determines whether long-lived memory is critical state: a request or message writes it, later code depends on it, and nothing
-/// rebuilds it. <c>docs/rules/SPOF4001.md</c> documents the conditions.
-/// </summary>
-internal sealed class StateClassifier
+/// <summary>Finds the ways in which code writes one piece of long-lived memory and later depends on it.</summary>
+internal sealed class MemoryUsage
 {
     private const string GuardEffect = "starts a second run";
 
@@ -14,9 +11,9 @@ internal sealed class StateClassifier
     private readonly ValueOriginTracer _origins;
     private readonly WriteAnalysis _writes;
     private readonly ReadAnalysis _reads;
-    private readonly TransientMemory _transient;
+    private readonly Lazy<List<(MemoryAccess Write, WriteEffect Effect)>> _writeEffects;
 
-    public StateClassifier(LongLivedMemory memory, FactContext context, CancellationToken cancellationToken)
+    public MemoryUsage(LongLivedMemory memory, FactContext context, CancellationToken cancellationToken)
     {
         _memory = memory;
         _context = context;
@@ -25,49 +22,23 @@ internal sealed class StateClassifier
         _origins = new(readSites.Contains, context, cancellationToken);
         var misses = new MissAnalysis(memory, _origins, context, cancellationToken);
         _writes = new(memory, _origins, misses, context, cancellationToken);
-        _transient = new(memory, context, cancellationToken);
         _reads = new(memory, misses, context, cancellationToken);
+        _writeEffects = new(GetEffectsUpToReload);
+        Lifetime = new(memory, context, cancellationToken);
     }
 
-    /// <summary>Returns the write and the read that make the memory critical, or null if it can be lost without harm.</summary>
-    public StateEvidence? Classify()
-    {
-        if (FindEvidence() is not { } evidence || _transient.IsWorkerCursor())
-        {
-            return null;
-        }
+    /// <summary>Tests how long the data in the memory lasts.</summary>
+    public TransientMemory Lifetime { get; }
 
-        if (FindWriterClass(evidence.Write) is { } writer)
-        {
-            var lifetimes = ObjectLifetimes.Get(_context);
-            if (lifetimes.IsUsedOnlyInDevelopment(writer, _cancellationToken))
-            {
-                return null;
-            }
+    /// <summary>True if a write loads the data from a store.</summary>
+    public bool IsReloaded => _writeEffects.Value.Exists(item => item.Effect == WriteEffect.Reloads);
 
-            evidence = evidence with { IsCertain = evidence.IsCertain && !lifetimes.MayBeReplaced(writer, _cancellationToken) };
-        }
-
-        if (_transient.HoldsLiveObjects() && !_memory.Reads.Any(ReturnsDataOfEntry))
-        {
-            return FindDirectSend(evidence);
-        }
-
-        if (_transient.EndsWithConnection())
-        {
-            return RunsForRequest(evidence.Read) ? evidence with { IsShortLived = true } : null;
-        }
-
-        return evidence with
-        {
-            IsShortLived = evidence.IsShortLived || _transient.ExpiresWithinMinutes(),
-            HasNearDeadline = ChecksNearDeadline(),
-        };
-    }
+    /// <summary>True if a write computes a missing entry again. Valid only if the data is not reloaded.</summary>
+    public bool IsRecomputed => _writeEffects.Value.Exists(item => item.Effect == WriteEffect.Recomputes);
 
     /// <summary>Returns true if the code implements its own expiry: entries have a deadline, and every reader compares it.</summary>
-    private bool ChecksNearDeadline() =>
-        _transient.StoresNearDeadlines()
+    public bool ChecksNearDeadline() =>
+        Lifetime.StoresNearDeadlines()
         && _memory
             .Reads.Where(read => _reads.HasEffect(read, ReadEffects.Decision | ReadEffects.Output))
             .All(read => _reads.Reaches(read, IsTimeComparison));
@@ -80,9 +51,8 @@ internal sealed class StateClassifier
                 LeftOperand.Type.Name: "DateTime" or "DateTimeOffset"
             };
 
-    /// <summary>Returns the class that must be created before a write can run; null if the write needs no particular class.</summary>
-    private static INamedTypeSymbol? FindWriterClass(IOperation write) =>
-        write.GetEnclosingMember() is { IsStatic: false, ContainingType: { IsAbstract: false } type } ? type : null;
+    /// <summary>Returns true for connections, callbacks or tasks, unless a route also returns data that is kept with them.</summary>
+    public bool HoldsOnlyLiveObjects() => Lifetime.HoldsLiveObjects() && !_memory.Reads.Any(ReturnsDataOfEntry);
 
     /// <summary>Returns true if a route reads a value that an entry has besides its live object, such as the status of a job.</summary>
     private bool ReturnsDataOfEntry(MemoryAccess read) =>
@@ -97,10 +67,10 @@ internal sealed class StateClassifier
         };
 
     /// <summary>Finds a route that uses the connection of another request. A broker, in contrast, can reach every instance.</summary>
-    private StateEvidence? FindDirectSend(StateEvidence evidence)
+    public StateEvidence? FindDirectSend(StateEvidence evidence)
     {
         var send = _memory.Reads.FirstOrDefault(read =>
-            _reads.Reaches(read, IsSend) && !_transient.IsScratchRead(read) && RunsForRequest(read.Site)
+            _reads.Reaches(read, IsSend) && !Lifetime.IsScratchRead(read) && RunsForRequest(read.Site)
         );
         return send is null ? null : evidence with { Read = send.Site, IsLive = true };
     }
@@ -117,32 +87,30 @@ internal sealed class StateClassifier
             _ => false,
         };
 
-    private StateEvidence? FindEvidence()
-    {
-        if (!_memory.Reads.Any() || !CanHoldData() || DropsItems() || IsPerConnection())
-        {
-            return null;
-        }
+    /// <summary>Finds a write of data from a request or caller, and a read that depends on it.</summary>
+    public StateEvidence? FindStoredData() => FindStoredData(_writeEffects.Value);
 
+    /// <summary>Finds a change to an object in the memory, and a read that depends on it.</summary>
+    public StateEvidence? FindChangedEntry() => FindStoredData(GetEffects(_reads.FindEntryWrites()));
+
+    /// <summary>Stops at the first write that reloads the data, because tracing the origin of each value is expensive.</summary>
+    private List<(MemoryAccess Write, WriteEffect Effect)> GetEffectsUpToReload()
+    {
         var effects = new List<(MemoryAccess Write, WriteEffect Effect)>();
         foreach (var item in GetEffects(_memory.Writes))
         {
+            effects.Add(item);
             if (item.Effect == WriteEffect.Reloads)
             {
-                return FindUnsavedData();
+                break;
             }
-
-            effects.Add(item);
         }
 
-        // Recomputing restores an entry, but not the changes that requests have made to it.
-        var isRecomputed = effects.Exists(item => item.Effect == WriteEffect.Recomputes);
-        var evidence = isRecomputed ? null : FindStoredData(effects) ?? FindSequence() ?? FindFlag() ?? FindSemaphoreGuard();
-        return evidence is { IsCertain: true } ? evidence : FindStoredData(GetEffects(_reads.FindEntryWrites())) ?? evidence;
+        return effects;
     }
 
     /// <summary>Finds data that loading at startup or in a worker cannot restore. Memory that requests load is a cache.</summary>
-    private StateEvidence? FindUnsavedData() =>
+    public StateEvidence? FindUnsavedData() =>
         FindStoredData(GetEffects(_memory.Writes.Concat(_reads.FindEntryWrites()).Where(_writes.IsOnlyEffectOfRoute)))
             is { } evidence
         && !GetEffects(_memory.Writes).Any(item => item.Effect == WriteEffect.Reloads && RunsForRequest(item.Write.Site))
@@ -211,11 +179,11 @@ internal sealed class StateClassifier
             && value.Inputs.IsSubsetOf(_origins.Trace(write.Key).Inputs)
             && IsNumber(_memory.ElementType);
         return _reads.HasEffect(read, isCount ? ReadEffects.Decision : ReadEffects.Decision | ReadEffects.Output)
-            && (value.Has(ValueSources.Previous) || !_transient.IsScratchRead(read));
+            && (value.Has(ValueSources.Previous) || !Lifetime.IsScratchRead(read));
     }
 
     /// <summary>Finds a number that requests increment and hand out. Two instances issue the same numbers.</summary>
-    private StateEvidence? FindSequence()
+    public StateEvidence? FindSequence()
     {
         if (
             _memory.Shape != StateShape.Scalar
@@ -241,7 +209,7 @@ internal sealed class StateClassifier
         || (value is IInvocationOperation call && LibrarySources.IsDatabaseType(call.TargetMethod.ContainingType));
 
     /// <summary>Finds a semaphore that turns a request away instead of letting it wait.</summary>
-    private StateEvidence? FindSemaphoreGuard()
+    public StateEvidence? FindSemaphoreGuard()
     {
         var attempt = _memory.Reads.FirstOrDefault(read =>
             read.Site
@@ -278,7 +246,7 @@ internal sealed class StateClassifier
             );
 
     /// <summary>Finds a flag that requests set and clear: a guard against a second run, or a switch.</summary>
-    private StateEvidence? FindFlag()
+    public StateEvidence? FindFlag()
     {
         var assignments = _memory.Writes.Where(write => write is { Kind: ContainerOperation.Replace, Values.Count: 1 }).ToList();
         var set = assignments.Find(write => write.Values[0].ConstantValue.Value is true or 1);
@@ -307,11 +275,11 @@ internal sealed class StateClassifier
     private static bool AreInSameMember(MemoryAccess first, MemoryAccess second) =>
         Callbacks.GetEnclosingExecutionUnit(first.Site) == Callbacks.GetEnclosingExecutionUnit(second.Site);
 
-    private bool RunsForRequest(IOperation site) =>
+    public bool RunsForRequest(IOperation site) =>
         CodeTriggers.FindAll(site, _context, _cancellationToken).Contains(CodeTrigger.Request);
 
     /// <summary>Returns false for references to services and metadata, for signals, and for work that its caller waits for.</summary>
-    private bool CanHoldData()
+    public bool CanHoldData()
     {
         var item = _memory.ElementType;
         return _memory.Shape switch
@@ -330,7 +298,7 @@ internal sealed class StateClassifier
     }
 
     /// <summary>Returns true if the code discards items when there are too many, so that it already accepts their loss.</summary>
-    private bool DropsItems()
+    public bool DropsItems()
     {
         var creations = _memory
             .Writes.Where(write => write.Kind is ContainerOperation.Initialize or ContainerOperation.Replace)
@@ -375,7 +343,7 @@ internal sealed class StateClassifier
         value is IFieldReferenceOperation { Field: { ContainingType.Name: "BoundedChannelFullMode", Name: not "Wait" } };
 
     /// <summary>Returns true if each connection accesses only its own entry, which ends with the connection anyway.</summary>
-    private bool IsPerConnection() =>
+    public bool IsPerConnection() =>
         _memory.Reads.All(read =>
             read.Key?.UnwrapConversions()
                 is IPropertyReferenceOperation { Property: { Name: "ConnectionId", DeclaringSyntaxReferences.IsEmpty: true } }

@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
+using SpofAnalyzers.State;
 
-namespace SpofAnalyzers.State;
+namespace SpofAnalyzers.Rules;
 
-/// <summary>Finds the critical in-process state of a compilation. Results are cached per type.</summary>
+/// <summary>Applies <see cref="CriticalStateRule.FindEvidence"/> to the memory of a compilation. Results are cached per type.</summary>
 internal static class StateFactExtractor
 {
     /// <summary>Returns the state facts of the given files.</summary>
@@ -80,7 +81,7 @@ internal static class StateFactExtractor
         var facts = new List<StateFact>();
         foreach (var memory in new LongLivedMemoryFinder(owner, context, cancellationToken).FindAll())
         {
-            if (FindEvidence(owner, memory, context, cancellationToken) is { } evidence)
+            if (CriticalStateRule.FindEvidence(owner, memory, context, cancellationToken) is { } evidence)
             {
                 var assemblies = memory.Member is { IsStatic: false }
                     ? ObjectLifetimes.Get(context).GetExternalRegisteringAssemblies(owner, cancellationToken)
@@ -113,37 +114,6 @@ internal static class StateFactExtractor
     private static bool IsPartOf(StateFact store, StateFact other) =>
         other.Memory is { Shape: StateShape.Scalar, Member: not null }
         || other.Evidence.Write.GetEnclosingFunction() == store.Evidence.Write.GetEnclosingFunction();
-
-    private static StateEvidence? FindEvidence(
-        INamedTypeSymbol owner,
-        LongLivedMemory memory,
-        FactContext context,
-        CancellationToken cancellationToken
-    )
-    {
-        if (IsListed(context.Options.IgnoredStateTypes))
-        {
-            return null;
-        }
-
-        if (
-            IsListed(context.Options.CriticalStateTypes)
-            && memory.Writes.FirstOrDefault(w => CodeTriggers.Find(w.Site) != CodeTrigger.Initialization) is { } write
-        )
-        {
-            return new(write.Site, write.Site, IsCertain: true);
-        }
-
-        return new StateClassifier(memory, context, cancellationToken).Classify();
-
-        bool IsListed(IReadOnlyCollection<string> names) =>
-            names.Any(name => HasName(owner, name) || HasName(memory.ElementType, name));
-    }
-
-    /// <summary>Returns true if a type or one of its type arguments has the last segment of a name.</summary>
-    private static bool HasName(ITypeSymbol type, string name) =>
-        name.Substring(name.LastIndexOf('.') + 1) == type.Name
-        || (type is INamedTypeSymbol generic && generic.TypeArguments.Any(argument => HasName(argument, name)));
 
     private static IEnumerable<INamedTypeSymbol> GetTypes(INamespaceOrTypeSymbol container)
     {
