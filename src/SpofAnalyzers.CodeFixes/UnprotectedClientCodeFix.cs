@@ -129,7 +129,7 @@ public sealed class UnprotectedClientCodeFix() : SpofCodeFix(RuleIds.Unprotected
             );
             var action = CodeAction.Create(
                 "Register the client with the standard resilience handler",
-                _ => Task.FromResult(document.WithSyntaxRoot(changed).Project.Solution),
+                cancellationToken => LineEndings.ReplaceRootAsync(document, changed, cancellationToken),
                 SpofFixAllProvider.RepeatableEquivalenceKey
             );
             context.RegisterCodeFix(action, diagnostic);
