@@ -3,7 +3,7 @@ namespace Spof.Analysis.CutSets;
 /// <summary>One or two events of the same failure scope that occur together.</summary>
 /// <param name="FirstEvent">The smaller event number.</param>
 /// <param name="SecondEvent">The other event, or -1 for a single failure. Equals the first for two interchangeable instances.</param>
-internal readonly record struct FailureCombination(int FirstEvent, int SecondEvent = -1) : IComparable<FailureCombination>
+internal readonly record struct FailureCombination(int FirstEvent, int SecondEvent = -1)
 {
     public bool IsSingle => SecondEvent < 0;
 
@@ -13,7 +13,4 @@ internal readonly record struct FailureCombination(int FirstEvent, int SecondEve
     /// <summary>Returns true when this failure contains one of the family's cut sets.</summary>
     public bool ContainsCutSet(CutSetFamily family) =>
         IsSingle ? family.HasSingle(FirstEvent) : family.IsTakenDownBy(CutSetFamily.PackPair(FirstEvent, SecondEvent));
-
-    public int CompareTo(FailureCombination other) =>
-        FirstEvent != other.FirstEvent ? FirstEvent.CompareTo(other.FirstEvent) : SecondEvent.CompareTo(other.SecondEvent);
 }

@@ -12,9 +12,6 @@ internal static class ServiceDiscoveryConfiguration
         "Microsoft.Extensions.ServiceDiscovery.Abstractions",
     ];
 
-    public static bool IsEndpointKey(string key, FactContext context) =>
-        GetEndpointListKey(key) is not null && AssemblyNames.Any(context.ReferencedAssemblies.Contains);
-
     /// <summary>
     /// Returns the key of the list that contains an endpoint (<c>Services:catalog:https</c>); null for other keys.
     /// </summary>

@@ -22,10 +22,6 @@ internal static class ConnectionValues
             _ => [],
         };
 
-    /// <summary>Returns true if the host name identifies a single machine and the options do not exempt it.</summary>
-    public static bool IsSingleMachine(string host, FactContext context) =>
-        SingleHostChecks.IsSingleMachine(host, GetExemptHosts(context));
-
     /// <summary>Returns the hosts and suffixes that the options exempt from being treated as a single machine.</summary>
     public static IReadOnlyList<string> GetExemptHosts(FactContext context) =>
         [
