@@ -51,36 +51,34 @@ internal static class PipelineReader
         CancellationToken cancellationToken
     )
     {
-        var combined = ResilienceFact.None;
         var initializer = SourceOperations.Get(context).GetInitializer(local.Local, cancellationToken);
-        if (initializer is not null && initializer.UnwrapConversionsAndAwaits() is not IObjectCreationOperation)
-        {
-            var unknown = ResilienceCombination.CreateUnknown(initializer.Syntax.GetLocation());
-            combined = walk.Follow(() => ReadBuilder(initializer, context, walk, cancellationToken), unknown);
-        }
-
+        var unknown = ResilienceCombination.CreateUnknown((initializer ?? local).Syntax.GetLocation());
+        var combined = initializer is null
+            ? unknown
+            : walk.Follow(() => ReadBuilder(initializer, context, walk, cancellationToken), unknown);
         foreach (var link in GetCallsInExecutionOrder(local.GetRootOperation().Descendants()))
         {
-            if (!IsBuilder(link.GetReceiver()?.Type))
-            {
-                continue;
-            }
-
-            if (
-                GetChainRoot(link) is ILocalReferenceOperation head
-                && SymbolEqualityComparer.Default.Equals(head.Local, local.Local)
-            )
+            var takesBuilder = IsOtherUse(link.Instance) || link.Arguments.Any(argument => IsOtherUse(argument.Value));
+            if (takesBuilder && link.TargetMethod.Name != "Build")
             {
                 combined = combined.CombineNested(ReadStrategy(link, context, walk, cancellationToken));
             }
         }
 
         return combined;
+
+        // The caller has already read the chain that starts at this reference.
+        bool IsOtherUse(IOperation? value) =>
+            value is not null
+            && IsBuilder(value.Type)
+            && GetChainRoot(value) is ILocalReferenceOperation head
+            && head.Syntax != local.Syntax
+            && SymbolEqualityComparer.Default.Equals(head.Local, local.Local);
     }
 
-    private static IOperation GetChainRoot(IInvocationOperation link)
+    private static IOperation GetChainRoot(IOperation chain)
     {
-        IOperation head = link;
+        var head = chain.UnwrapConversionsAndAwaits();
         while (head is IInvocationOperation invocation && invocation.GetReceiver() is { } receiver)
         {
             head = receiver.UnwrapConversionsAndAwaits();

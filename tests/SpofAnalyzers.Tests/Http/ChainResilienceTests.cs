@@ -206,6 +206,33 @@ public sealed class ChainResilienceTests
         Assert.Equal((true, 8), (resilience.HasRetry, resilience.Retries));
     }
 
+    [Theory]
+    [InlineData("pipeline.AddRetry(OPTIONS); return pipeline.Build();", true, 2)]
+    [InlineData("pipeline.AddConcurrencyLimiter(5).AddRetry(OPTIONS); return pipeline.Build();", true, 2)]
+    [InlineData("return pipeline.AddRetry(OPTIONS).Build();", true, 2)]
+    [InlineData("var retrying = pipeline.AddRetry(OPTIONS); return retrying.Build();", true, 2)]
+    [InlineData("Configure(pipeline); return pipeline.Build();", true, 4)]
+    [InlineData("var other = new ResiliencePipelineBuilder(); other.AddRetry(OPTIONS); return pipeline.Build();", false, null)]
+    public void A_pipeline_has_each_strategy_of_its_local_builder_once(string statements, bool hasRetry, int? retries)
+    {
+        var resilience = GetResilience(
+            """builder.Services.AddHttpClient("stripe").AddResilienceHandler("own", b => b.AddPipeline(Pipelines.Create()));""",
+            $$"""
+            static class Pipelines
+            {
+                public static ResiliencePipeline Create()
+                {
+                    var pipeline = new ResiliencePipelineBuilder();
+                    {{statements.Replace("OPTIONS", "new() { MaxRetryAttempts = 2 }")}}
+                }
+
+                static void Configure(ResiliencePipelineBuilder pipeline) => pipeline.AddRetry(new() { MaxRetryAttempts = 4 });
+            }
+            """
+        );
+        Assert.Equal((hasRetry, retries, false), (resilience.HasRetry, resilience.Retries, resilience.HasFallback));
+    }
+
     [Fact]
     public void Calls_on_a_local_builder_apply_to_the_client() =>
         Assert.True(
