@@ -36,9 +36,9 @@ internal sealed class TraefikIngressRouteReader(KubernetesObjectSet objects)
         var match = rule["match"]?.Text ?? "";
         var path = Redaction.RedactPath(TraefikRouteReader.GetMatchedPath(match));
         var middlewares = rule["middlewares"]?.Items ?? [];
-        var stripsPrefix = middlewares.Any(m =>
-            objects.Find("Middleware", owner.Namespace, m["name"]?.Text ?? "")?.Spec?["stripPrefix"] is not null
-        );
+        var stripsPrefix = IngressAuthorizerReader
+            .FindMiddlewares(objects, middlewares, owner.Namespace)
+            .Any(middleware => middleware.Spec?["stripPrefix"] is not null);
         Routes.Add(
             new RouteDeclaration
             {

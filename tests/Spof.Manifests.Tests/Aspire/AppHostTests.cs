@@ -81,6 +81,9 @@ public sealed class AppHostTests
     [InlineData("if (open) throw new Exception(); desk.WithReplicas(2);", "2")]
     [InlineData("Scale(); void Scale() { if (open) return; desk.WithReplicas(3); }", "up to 3")]
     [InlineData("desk.WithReplicas(N()); int N() { if (open) { return 4; } return 2; }", "2 to 4")]
+    [InlineData("List<int> all = [1]; all.AddRange([2, 4]); desk.WithReplicas(all[2]);", "4")]
+    [InlineData("int[] all = [1, 2]; desk.WithReplicas(all.SelectMany(n => new[] { n, n }).Count());", "4")]
+    [InlineData("int[] all = [1]; desk.WithReplicas(all.Concat(Company.Sizes()).Count());", "unknown")]
     public void The_AppHost_is_evaluated_in_publish_mode(string code, string instances) =>
         Assert.Equal(
             instances,
@@ -421,6 +424,93 @@ public sealed class AppHostTests
         );
         Assert.Equal(volume, GetAnalyzedTarget(model).Workloads[0].Volumes[0].Kind);
         Assert.Contains(model.Targets.Single(t => t.IsVariant).Workloads, w => w.Name == "devonly");
+    }
+
+    [Theory]
+    [InlineData("""Bind("Scale", scale)""", "5")]
+    [InlineData("""GetSection("Scale").Bind(scale)""", "5")]
+    [InlineData("""Bind("Absent", scale)""", "2")]
+    [InlineData("""Bind("Other", scale)""", "2")]
+    public void Binding_overwrites_only_the_properties_that_the_section_sets(string call, string instances)
+    {
+        var code = $$"""
+            var scale = new Scale { Desk = 2 };
+            b.Configuration.{{call}};
+            desk.WithReplicas(scale.Desk);
+
+            class Scale
+            {
+                public int Desk { get; set; } = 1;
+                public int Till { get; set; } = 1;
+            }
+            """;
+
+        var model = Read(code, ("Host/appsettings.json", """{ "Scale": { "desk": 5 }, "Other": { "Till": 4 } }"""));
+
+        Assert.Equal(instances, $"{GetDeskWorkload(model).Instances}");
+    }
+
+    [Theory]
+    [InlineData("""string.Format("https://{1}{0}.acme.io", 2, "pay")""", "https://pay2.acme.io")]
+    [InlineData(""" "https://dev.dev.acme.io".Replace("dev", "pay")""", "https://pay.pay.acme.io")]
+    [InlineData(""" "https://dev.acme.io".Replace("DEV", "pay")""", "https://dev.acme.io")]
+    public void An_address_can_be_built_with_string_methods(string expression, string address)
+    {
+        var desk = GetDeskWorkload(Read($"""desk.WithEnvironment("Url", {expression});"""));
+
+        Assert.Equal(address, Assert.Single(desk.Containers[0].Environment).Display);
+    }
+
+    [Fact]
+    public void A_change_to_the_Compose_file_applies_only_to_the_named_service()
+    {
+        var model = Read(
+            """
+            b.AddContainer("pdf", "acme/pdf");
+            b.AddDockerComposeEnvironment("box")
+                .ConfigureComposeFile(file => file.Services["desk"].Deploy = new() { Replicas = 3 });
+            """
+        );
+
+        Assert.Equal(["desk 3", "pdf 1"], GetAnalyzedTarget(model).Workloads.Select(w => $"{w.Name} {w.Instances}"));
+    }
+
+    [Theory]
+    [InlineData("true", "Redistribute", null)]
+    [InlineData("true", "Return503Error", WeaknessKind.NoFailover)]
+    [InlineData("false", "Redistribute", WeaknessKind.NoFailover)]
+    public void Health_checks_and_affinity_decide_whether_YARP_fails_over(string enabled, string policy, WeaknessKind? weakness)
+    {
+        var model = Read(
+            $$"""
+            b.AddYarp("door").WithConfiguration(yarp =>
+            {
+                var cluster = yarp.AddCluster("pay", ["https://a.acme.io", "https://b.acme.io"])
+                    .WithHealthCheckConfig(new() { Active = new() { Enabled = {{enabled}} } })
+                    .WithSessionAffinityConfig(new() { Enabled = true, FailurePolicy = "{{policy}}" });
+                yarp.AddRoute(cluster);
+            });
+            """
+        );
+
+        Assert.Equal(weakness, Assert.Single(GetAnalyzedTarget(model).Routes).Weakness?.Kind);
+    }
+
+    [Theory]
+    [InlineData("Program.cs", "DistributedApplication", true)]
+    [InlineData("AppHost.cs", "DistributedApplication", true)]
+    [InlineData("Program.cs", "WebApplication", false)]
+    public void An_AppHost_without_package_references_is_recognized_by_its_builder(string file, string type, bool isAppHost)
+    {
+        using var tree = new TempTree(
+            ("Host/Town.AppHost.csproj", """<Project Sdk="Microsoft.NET.Sdk" />"""),
+            ($"Host/{file}", $"var b = {type}.CreateBuilder(args);\nb.AddRedis(\"hot\");")
+        );
+
+        var model = tree.Read();
+
+        Assert.Equal(isAppHost, model.Targets.SelectMany(t => t.Workloads).Any(w => w.Name == "hot"));
+        Assert.DoesNotContain(model.Gaps, g => g.Kind != GapKind.Note);
     }
 
     private static TargetDeclaration GetAnalyzedTarget(ManifestModel model) => Assert.Single(model.Targets, t => !t.IsVariant);

@@ -144,6 +144,28 @@ public sealed class BicepTests
         );
     }
 
+    [Theory]
+    [InlineData("intersection({ a: 1, b: 2, c: 3 }, { a: 1, b: 9 })", "{'a':1}")]
+    [InlineData("intersection({ a: 1 }, { a: 1 }, { b: 1 })", "{}")]
+    [InlineData("pickZones('Microsoft.Compute', 'virtualMachines', 'westeurope')", "['1']")]
+    [InlineData("pickZones('Microsoft.Compute', 'virtualMachines', 'westeurope', 3)", "['1','2','3']")]
+    [InlineData("pickZones('Microsoft.Compute', 'virtualMachines', 'westeurope', 2, 1)", "['2','3']")]
+    [InlineData("pickZones('Microsoft.Compute', 'virtualMachines', 'australiacentral', 3)", "[]")]
+    public void Functions_return_their_documented_values(string expression, string value)
+    {
+        var template = $$"""
+            resource site 'Microsoft.Web/sites@2023-12-01' = {
+              name: 'site'
+              properties: { value: {{expression}} }
+            }
+            """;
+        using var tree = new TempTree(("main.bicep", template));
+
+        var made = CloudEvaluationHelpers.Evaluate(tree, CloudFormat.Arm);
+
+        Assert.Equal(value, made.FormatValue(made.Resources[0].Properties["properties"]["value"]).Replace('"', '\''));
+    }
+
     /// <returns>The number of values that evaluate to unknown.</returns>
     private static int AssertMatchesSnapshot(TempTree tree)
     {

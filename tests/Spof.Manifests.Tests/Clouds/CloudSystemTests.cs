@@ -265,6 +265,151 @@ public sealed class CloudSystemTests
         Assert.Equal(["a.test", "b.test"], pods.Select(pod => pod.Containers[0].Environment.Single().Endpoints.Single().Host));
     }
 
+    [Theory]
+    [InlineData("sam deploy --parameter-overrides n=3", "3")]
+    [InlineData("aws cloudformation deploy --template-file template.yaml --parameter-overrides a=b n=3 --tags n=4", "3")]
+    [InlineData(
+        "aws cloudformation create-stack --template-body file://template.yaml --parameters ParameterKey=n,ParameterValue=3",
+        "3"
+    )]
+    [InlineData("sam deploy --stack-name desk-prod\nsam deploy --stack-name desk-dev --parameter-overrides n=3", "1")]
+    public void An_AWS_command_gives_the_parameters_of_its_stack(string script, string instances)
+    {
+        const string Template = """
+            Parameters:
+              n: { Type: Number, Default: 1 }
+            Resources:
+              desk: { Type: 'AWS::ECS::Service', Properties: { DesiredCount: !Ref n } }
+            """;
+
+        var system = ReadAnalyzed("template.yaml", Template, "go.sh", script).Single();
+
+        Assert.Equal(instances, $"{system.Workloads.Single().Instances}");
+    }
+
+    [Theory]
+    [InlineData("${opt:host, 'spare'}", "--host given", "given")]
+    [InlineData("${opt:host, 'spare'}", "", "spare")]
+    [InlineData("${opt:host, self:custom.absent, self:service}", "", "desk")]
+    [InlineData("mail${opt:shard, 2}", "", "mail2")]
+    [InlineData("${param:mail}", "--param=\"mail=given\"", "given")]
+    [InlineData("${param:mail}", "", "live")]
+    [InlineData("${param:news}", "", "common")]
+    [InlineData("${param:debug, 'spare'}", "", "spare")]
+    public void A_Serverless_variable_takes_the_first_source_that_has_a_value(string variable, string options, string host)
+    {
+        var service = $$"""
+            service: desk
+            provider:
+              name: aws
+              environment:
+                Url: https://{{variable}}.test
+            params:
+              default: { mail: common, news: common }
+              prod: { mail: live }
+              dev: { debug: local }
+            functions:
+              api: { handler: Desk }
+            """;
+
+        var system = ReadAnalyzed("serverless.yml", service, "go.sh", $"serverless deploy --stage prod {options}").Single();
+
+        Assert.Equal($"https://{host}.test", system.Workloads.Single().Containers[0].Environment.Single().Display);
+    }
+
+    [Theory]
+    [InlineData("{{resolve:ssm:/desk/mail}}", "mail.test")]
+    [InlineData("{{resolve:secretsmanager:loans:SecretString:host}}", "loans.test")]
+    [InlineData("{{resolve:ssm:/desk/other}}", null)]
+    public void A_dynamic_reference_resolves_to_a_value_that_the_templates_store(string reference, string? host)
+    {
+        var template = $$"""
+            Resources:
+              Mail:
+                Type: AWS::SSM::Parameter
+                Properties: { Name: /desk/mail, Value: mail.test }
+              Login:
+                Type: AWS::SecretsManager::Secret
+                Properties: { Name: loans, SecretString: '{ "user": "desk", "host": "loans.test" }' }
+              desk:
+                Type: AWS::Lambda::Function
+                Properties:
+                  Environment:
+                    Variables: { Url: 'https://{{reference}}' }
+            """;
+
+        var desk = ReadAnalyzed("template.yaml", template).Single().Workloads.Single(w => w.Name == "desk");
+
+        Assert.Equal(host, desk.Containers[0].Environment.Single().Endpoints.SingleOrDefault()?.Host);
+    }
+
+    [Fact]
+    public void A_function_is_built_from_the_project_directly_in_its_code_folder()
+    {
+        const string Template = """
+            Resources:
+              desk:
+                Type: AWS::Serverless::Function
+                Properties: { CodeUri: ./src/, Handler: bootstrap }
+            """;
+
+        var systems = ReadAnalyzed(
+            "template.yaml",
+            Template,
+            "src/Desk.csproj",
+            "<Project />",
+            "src/Tool/Tool.csproj",
+            "<Project />"
+        );
+
+        Assert.Equal(["src", "src/Desk.csproj"], systems.Single().Workloads.Single().Containers[0].Build!.ProjectFiles);
+    }
+
+    [Theory]
+    [InlineData("value: https://mail.test", "https://mail.test")]
+    [InlineData("value: ${MAIL_URL}", "(unknown)")]
+    [InlineData("secret: ${MAIL_URL}", "(unknown)")]
+    public void A_variable_of_an_azd_host_is_known_only_if_it_is_literal(string source, string shown)
+    {
+        var project = $"""
+            name: town
+            services:
+              desk:
+                project: src
+                host: containerapp
+            resources:
+              desk:
+                type: host.containerapp
+                port: 8080
+                env:
+                - name: MAIL_URL
+                  {source}
+            """;
+
+        var desk = ReadAnalyzed("azure.yaml", project).Single().Workloads.Single(w => w.Name == "desk");
+
+        Assert.Equal([("MAIL_URL", shown)], desk.Containers[0].Environment.Select(s => (s.Key, s.Display)));
+    }
+
+    [Theory]
+    [InlineData("get_path_to_repo_root", "desk")]
+    [InlineData("path_relative_from_include", "loans")]
+    public void A_Terragrunt_source_can_be_relative_to_the_repository_or_to_the_included_file(string function, string name)
+    {
+        const string Unit = """include "root" { path = find_in_parent_folders("root.hcl") }""";
+        var root = $$"""terraform { source = "${{{function}}()}/modules//app" }""";
+        using var tree = new TempTree(
+            ("live/root.hcl", root),
+            ("live/prod/app/terragrunt.hcl", Unit),
+            ("modules/app/main.tf", App),
+            ("live/modules/app/main.tf", Store)
+        );
+
+        var system = Assert.Single(tree.Read().Targets, t => t.Id == "tf:live/prod/app");
+
+        Assert.Equal(name, Assert.Single(system.Workloads).Name);
+    }
+
     private static List<TargetDeclaration> ReadAnalyzed(params string[] files)
     {
         using var tree = new TempTree([.. files.Chunk(2).Select(file => (file[0], file[1]))]);

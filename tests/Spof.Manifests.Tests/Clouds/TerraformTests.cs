@@ -235,6 +235,34 @@ public sealed class TerraformTests
         Assert.Empty(made.Evaluation.Gaps);
     }
 
+    [Theory]
+    [InlineData("""setintersection(["c", "b", "a"], ["a", "b", "c"], ["c", "b", "d"])""", """["b","c"]""")]
+    [InlineData("""setintersection(["a"], ["b"])""", "[]")]
+    [InlineData("""transpose({ b = ["y", "z"], a = ["x", "y"], c = [] })""", """{"x":["a"],"y":["a","b"],"z":["b"]}""")]
+    public void Functions_return_their_documented_values(string expression, string value)
+    {
+        using var tree = new TempTree(("main.tf", $$"""resource "terraform_data" "x" { input = {{expression}} }"""));
+
+        var made = CloudEvaluationHelpers.Evaluate(tree, CloudFormat.Terraform);
+
+        Assert.Equal(value, made.FormatValue(made.Resources[0].GetInput()));
+    }
+
+    [Theory]
+    [InlineData("list(number)", "[1,2]")]
+    [InlineData("string", "\"[1, 2]\"")]
+    public void A_command_line_value_is_parsed_only_for_a_collection_type(string type, string value)
+    {
+        using var tree = new TempTree(
+            ("variables.tf.json", $$"""{ "variable": { "sizes": { "type": "{{type}}" } } }"""),
+            ("main.tf", """resource "terraform_data" "x" { input = var.sizes }""")
+        );
+
+        var made = CloudEvaluationHelpers.Evaluate(tree, CloudFormat.Terraform, new() { Variables = ["sizes=[1, 2]"] });
+
+        Assert.Equal(value, made.FormatValue(made.Resources[0].GetInput()));
+    }
+
     private static string[] Split(string forms) => forms.Split(['¦', '\n'], StringSplitOptions.TrimEntries);
 
     private static List<Value> GetPlannedResources(TempTree tree) =>

@@ -129,4 +129,30 @@ public class ComposeClusterTests
         Assert.Equal(["compose:shop/pg"], replication.Members);
         Assert.Equal(["etcd.local"], replication.CoordinatorHosts);
     }
+
+    [Theory]
+    [InlineData("synchronous_mode: true", "synchronous_mode_strict: true", true)]
+    [InlineData("synchronous_mode: quorum", "synchronous_mode_strict: 'on'", true)]
+    [InlineData("synchronous_mode: true", "# synchronous_mode_strict: true", false)]
+    [InlineData("synchronous_mode: false", "synchronous_mode_strict: true", false)]
+    public void Patroni_requires_a_standby_only_in_strict_synchronous_mode(string mode, string strict, bool isRequired)
+    {
+        var scan = ComposeScan.Read(
+            $"""
+            services:
+              pg:
+                image: ghcr.io/zalando/spilo-17
+                scale: 2
+                environment:
+                  SCOPE: main
+                  SPILO_CONFIGURATION: |
+                    bootstrap:
+                      dcs:
+                        {mode}
+                        {strict}
+            """
+        );
+
+        Assert.Equal(isRequired, scan.GetService("pg").Replication!.SynchronousStandbys == 1);
+    }
 }

@@ -287,4 +287,22 @@ public class ComposeMergeTests
     [InlineData("include: { a: b }\nservices: { a: { image: a, extends: [] } }")]
     [InlineData("networks: !reset null\nservices: !override { a: { image: a } }\nname: []")]
     public void Malformed_input_never_throws(string compose) => Assert.NotNull(ComposeScan.Read(compose).Json);
+
+    [Theory]
+    [InlineData("old.env", "postgres:15")]
+    [InlineData("[old.env, new.env]", "postgres:17")]
+    [InlineData("other.env", "postgres:14")]
+    public void The_env_files_of_an_include_replace_its_default_file(string envFiles, string image)
+    {
+        var scan = ComposeScan.Read(
+            ("compose.yaml", $"include:\n  - path: infra/compose.yaml\n    env_file: {envFiles}\n"),
+            ("infra/compose.yaml", "services:\n  db:\n    image: postgres:${PG_VERSION:-14}\n"),
+            ("infra/.env", "PG_VERSION=16\n"),
+            ("old.env", "PG_VERSION=15\n"),
+            ("new.env", "PG_VERSION=17\n"),
+            ("other.env", "OTHER=1\n")
+        );
+
+        Assert.Equal(image, scan.GetService("db").Containers[0].Image);
+    }
 }

@@ -68,6 +68,11 @@ public sealed class PlatformDependencyTests
     [InlineData("nc -z db 5432 || true", "optional")]
     [InlineData("until nslookup db; do sleep 1; done", "none")]
     [InlineData("echo http://db", "none")]
+    [InlineData("./wait-for-it.sh db:5432", "required")]
+    [InlineData("./wait-for-it.sh -t 60 db:5432", "required")]
+    [InlineData("./wait-for-it.sh -h db -p 5432", "required")]
+    [InlineData("./wait-for-it.sh db:5432 --strict -- echo http://other", "required")]
+    [InlineData("./wait-for-it.sh db:5432 -- echo started", "none")]
     public void An_init_container_requires_the_server_without_which_it_does_not_succeed(string script, string expected)
     {
         var pod = $$"""      initContainers: [{ name: wait, image: busybox, command: [sh, -c, "{{script}}"] }]""";
@@ -141,6 +146,139 @@ public sealed class PlatformDependencyTests
 
         Assert.Equal(lacksAffinity, ReadWorkload(CreateDeployment(), objects).BalancerWithoutAffinity is not null);
     }
+
+    [Theory]
+    [InlineData("wait --for=condition=Available deployment/db", "k8s:shop/Deployment/db")]
+    [InlineData("rollout status sts/bus", "k8s:shop/StatefulSet/bus")]
+    [InlineData("get deployment/db", null)]
+    public void An_init_container_requires_the_workload_that_kubectl_waits_for(string arguments, string? serverId)
+    {
+        var pod = $$"""      initContainers: [{ name: wait, image: kubectl, command: [sh, -c, "kubectl {{arguments}}"] }]""";
+
+        var target = Read(CreateDeployment(pod: pod), CreateDeployment("db"), CreateDeployment("bus", kind: "StatefulSet"));
+
+        Assert.Equal(serverId, target.Workloads.Single(w => w.Name == "orders").PlatformDependencies.SingleOrDefault()?.ServerId);
+    }
+
+    [Theory]
+    [InlineData("shop", "rules: [{}]", "required")]
+    [InlineData("istio-system", "rules: [{}]", "required")]
+    [InlineData("other", "rules: [{}]", "none")]
+    [InlineData("shop", "rules: []", "none")]
+    [InlineData("shop", "rules: [{}], selector: { matchLabels: { app: orders } }", "required")]
+    [InlineData("shop", "rules: [{}], selector: { matchLabels: { app: other } }", "none")]
+    [InlineData("shop", "rules: [{}], targetRefs: [{ kind: Gateway, name: door }]", "none")]
+    [InlineData("shop", "rules: [{ to: [{ operation: { notPaths: [/health] } }] }]", "required")]
+    [InlineData("shop", "rules: [{ to: [{ operation: { paths: [/admin/*] } }] }]", "unknown")]
+    [InlineData("shop", "rules: [{ to: [{ operation: { methods: [POST] } }] }]", "unknown")]
+    [InlineData("shop", "rules: [{ from: [{ source: { ipBlocks: [10.0.0.0/8] } }] }]", "unknown")]
+    public void An_Istio_authorizer_is_required_if_it_checks_all_requests_of_a_workload(
+        string ns,
+        string spec,
+        string expected
+    ) => Assert.Equal(expected, Describe(ReadWorkload(CreateDeployment(), CreateIstioPolicy(ns, spec)).PlatformDependencies));
+
+    [Theory]
+    [InlineData("failOpen: false", "failOpen: true", "optional")]
+    [InlineData("envoyExtAuthzHttp", "envoyExtAuthzGrpc", "required")]
+    [InlineData("action: CUSTOM", "action: ALLOW", "none")]
+    [InlineData("name: check", "name: check, annotations: { istio.io/dry-run: 'true' }", "none")]
+    [InlineData("provider: { name: login }", "provider: { name: other }", "none")]
+    public void An_Istio_authorizer_is_required_only_if_it_is_enforced(string written, string changed, string expected)
+    {
+        var policy = CreateIstioPolicy("shop", "rules: [{}]").Replace(written, changed);
+
+        Assert.Equal(expected, Describe(ReadWorkload(CreateDeployment(), policy).PlatformDependencies));
+    }
+
+    [Theory]
+    [InlineData("door", "istio: ingressgateway", "hosts: [shop.acme.io]", "required")]
+    [InlineData("shop/door", "app: istio-ingressgateway", "hosts: ['*.acme.io']", "required")]
+    [InlineData("door", "istio: ingressgateway", "paths: [/orders*]", "required")]
+    [InlineData("door", "istio: ingressgateway", "paths: [/orders/admin/*]", "unknown")]
+    [InlineData("door", "istio: ingressgateway", "notPaths: [/orders/health]", "required")]
+    [InlineData("door", "istio: ingressgateway", "notPaths: [/orders*]", "none")]
+    [InlineData("door", "istio: ingressgateway", "hosts: [admin.acme.io]", "none")]
+    [InlineData("door", "istio: ingressgateway", "notHosts: [shop.*]", "none")]
+    [InlineData("door", "istio: internal", "hosts: [shop.acme.io]", "none")]
+    [InlineData("other/door", "istio: ingressgateway", "hosts: [shop.acme.io]", "none")]
+    public void An_Istio_authorizer_of_a_gateway_applies_to_the_matching_routes(
+        string gateway,
+        string label,
+        string operation,
+        string expected
+    )
+    {
+        var policy = CreateIstioPolicy(
+            "istio-system",
+            $$"""selector: { matchLabels: { {{label}} } }, rules: [{ to: [{ operation: { {{operation}} } }] }]"""
+        );
+        var routing = $$"""
+            apiVersion: networking.istio.io/v1
+            kind: Gateway
+            metadata: { name: door, namespace: shop }
+            spec: { selector: { istio: ingressgateway } }
+            ---
+            apiVersion: networking.istio.io/v1
+            kind: VirtualService
+            metadata: { name: orders, namespace: shop }
+            spec:
+              hosts: [shop.acme.io]
+              gateways: [{{gateway}}]
+              http:
+              - match: [{ uri: { prefix: /orders } }]
+                route: [{ destination: { host: orders } }]
+            """;
+
+        Assert.Equal(expected, Describe(Assert.Single(Read(CreateDeployment(), routing, policy).Routes).Authorizers));
+    }
+
+    [Theory]
+    [InlineData("shop", "targetRefs: [{ kind: HTTPRoute, name: orders }]", "required")]
+    [InlineData("edge", "targetRefs: [{ kind: HTTPRoute, name: orders }]", "none")]
+    [InlineData("shop", "targetRefs: [{ kind: GRPCRoute, name: orders }]", "none")]
+    [InlineData("shop", "targetSelectors: [{ kind: HTTPRoute, matchLabels: { access: staff } }]", "required")]
+    [InlineData("shop", "targetSelectors: [{ kind: HTTPRoute, matchLabels: { access: all } }]", "none")]
+    [InlineData("edge", "targetRef: { kind: Gateway, name: door }", "required")]
+    [InlineData("edge", "targetRef: { kind: Gateway, name: other }", "none")]
+    [InlineData("shop", "targetRef: { kind: Gateway, name: door }", "none")]
+    public void A_security_policy_applies_if_it_targets_the_route_or_its_gateway(string ns, string target, string expected)
+    {
+        var objects = $$"""
+            apiVersion: gateway.networking.k8s.io/v1
+            kind: HTTPRoute
+            metadata: { name: orders, namespace: shop, labels: { access: staff } }
+            spec:
+              parentRefs: [{ name: door, namespace: edge }]
+              rules: [{ backendRefs: [{ name: orders, port: 80 }] }]
+            ---
+            apiVersion: gateway.envoyproxy.io/v1alpha1
+            kind: SecurityPolicy
+            metadata: { name: check, namespace: {{ns}} }
+            spec:
+              {{target}}
+              extAuth: { http: { backendRefs: [{ name: login, port: 80 }] } }
+            """;
+
+        Assert.Equal(expected, Describe(Assert.Single(Read(CreateDeployment(), objects).Routes).Authorizers));
+    }
+
+    private static string CreateIstioPolicy(string ns, string spec) =>
+        $$"""
+            apiVersion: v1
+            kind: ConfigMap
+            metadata: { name: istio, namespace: istio-system }
+            data:
+              mesh: |
+                extensionProviders:
+                - name: login
+                  envoyExtAuthzHttp: { service: login.auth.svc.cluster.local, port: 80, failOpen: false }
+            ---
+            apiVersion: security.istio.io/v1
+            kind: AuthorizationPolicy
+            metadata: { name: check, namespace: {{ns}} }
+            spec: { action: CUSTOM, provider: { name: login }, {{spec}} }
+            """;
 
     private static string Describe(IEnumerable<PlatformDependency> dependencies) =>
         dependencies.SingleOrDefault() switch

@@ -314,4 +314,70 @@ public sealed class RoutingTests
         Assert.False(Assert.Single(target.Routes).IsPublic);
         Assert.Empty(target.Exposures);
     }
+
+    [Fact]
+    public void A_Traefik_rule_is_a_public_route_to_its_Services_that_have_weight()
+    {
+        const string Services =
+            "{ name: orders, port: http }, { name: next, namespace: beta, port: 80 }, { name: old, port: 80, weight: 0 }";
+
+        var route = Assert.Single(KubernetesText.Read(Service, CreateIngressRoute(Services)).Routes);
+
+        Assert.Equal(("shop.acme.io", "/orders", true, true), (route.Host, route.Path, route.IsPublic, route.IsSplit));
+        Assert.Equal(
+            ["orders.shop:8080", "next.beta:80"],
+            route.Backends.Select(b => $"{b.Address.Host}.{b.Scope}:{b.Address.Port}")
+        );
+    }
+
+    [Fact]
+    public void A_Traefik_rule_with_another_kind_of_backend_is_a_gap()
+    {
+        var model = KubernetesText.ReadAll(Service, CreateIngressRoute("{ name: orders, kind: TraefikService }"));
+
+        Assert.Empty(model.Targets.SelectMany(t => t.Routes));
+        Assert.Contains(model.Gaps, g => g.Reason.Contains("not a Service", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("{ name: login }", "login.acme.io", null)]
+    [InlineData("{ name: secured }", "login.acme.io", null)]
+    [InlineData("{ name: strip, namespace: edge }", null, "/")]
+    [InlineData("{ name: login, namespace: edge }, { name: strip }", null, null)]
+    public void A_Traefik_rule_uses_the_middlewares_that_it_refers_to(string references, string? authorizer, string? prefix)
+    {
+        const string Middlewares = """
+            apiVersion: traefik.io/v1alpha1
+            kind: Middleware
+            metadata: { name: login, namespace: shop }
+            spec: { forwardAuth: { address: "https://login.acme.io/check" } }
+            ---
+            apiVersion: traefik.io/v1alpha1
+            kind: Middleware
+            metadata: { name: secured, namespace: shop }
+            spec: { chain: { middlewares: [{ name: login }] } }
+            ---
+            apiVersion: traefik.io/v1alpha1
+            kind: Middleware
+            metadata: { name: strip, namespace: edge }
+            spec: { stripPrefix: { prefixes: [/orders] } }
+            """;
+
+        var target = KubernetesText.Read(Service, Middlewares, CreateIngressRoute("{ name: orders, port: http }", references));
+
+        var route = Assert.Single(target.Routes);
+        Assert.Equal((authorizer, prefix), (route.Authorizers.SingleOrDefault()?.Address?.Host, route.RewrittenPathPrefix));
+    }
+
+    private static string CreateIngressRoute(string services, string middlewares = "") =>
+        $$"""
+            apiVersion: traefik.io/v1alpha1
+            kind: IngressRoute
+            metadata: { name: shop, namespace: shop }
+            spec:
+              routes:
+              - match: Host(`shop.acme.io`) && PathPrefix(`/orders`)
+                services: [{{services}}]
+                middlewares: [{{middlewares}}]
+            """;
 }

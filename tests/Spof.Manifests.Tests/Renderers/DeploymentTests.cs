@@ -919,4 +919,45 @@ public sealed class DeploymentTests
             $"{desk.Instances} {desk.InstancesAt.At} {desk.InstancesAt.At.ValuePosition}"
         );
     }
+
+    [Fact]
+    public void An_application_that_manages_itself_deploys_its_other_applications_once()
+    {
+        var model = Read([
+            .. Base,
+            CreateOverlay("large", 3),
+            ("apps/kustomization.yaml", "resources: [root.yaml, desk.yaml]"),
+            ("apps/root.yaml", Create("root", "path: apps")),
+            ("apps/desk.yaml", Create("desk", "path: large, kustomize: { namePrefix: eu- }")),
+        ]);
+
+        Assert.Equal("eu-desk 3", DescribeResult(model));
+
+        static string Create(string name, string source) =>
+            Argo + $"kind: Application\nmetadata: {{ name: {name} }}\nspec: {{ source: {{ {source} }} }}";
+    }
+
+    [Theory]
+    [InlineData("", "desk", "desk 4, till 4")]
+    [InlineData("-", "desk", "desk 4, till 4")]
+    [InlineData("-", "other", "desk 1, till 4")]
+    public void A_replacements_file_holds_one_replacement_or_a_list(string listMarker, string target, string workloads)
+    {
+        var replacement = $$"""
+            {{listMarker}}
+              source: { name: till, fieldPath: spec.replicas }
+              targets:
+              - select: { name: {{target}} }
+                fieldPaths: [spec.replicas]
+            """;
+
+        var model = Read([
+            .. Base,
+            ("prod/kustomization.yaml", "resources: [../base, till.yaml]\nreplacements: [{ path: size.yaml }]"),
+            ("prod/till.yaml", CreateDeployment("till", "4")),
+            ("prod/size.yaml", replacement),
+        ]);
+
+        Assert.Equal(workloads, DescribeResult(model));
+    }
 }

@@ -140,6 +140,20 @@ public sealed class PipelineDeploymentTests
         Assert.Equal(isStarted, Assert.Single(model.Targets).IsStartedByPipeline);
     }
 
+    [Theory]
+    [InlineData(2, "desk 2")]
+    [InlineData(3, "desk 2; desk 3")]
+    public void A_second_workflow_for_a_release_is_analyzed_only_if_its_replica_count_differs(int count, string workloads)
+    {
+        var model = Read([
+            .. CreateChart("desk", address: "{{ .Values.url }}"),
+            CreateWorkflow("prod", "helm upgrade desk desk --set count=2 --set url=http://a"),
+            CreateWorkflow("production", $"helm upgrade desk desk --set count={count} --set url=http://b"),
+        ]);
+
+        Assert.Equal(workloads.Split("; "), Describe(model).Split("; ").Order());
+    }
+
     private static (string, string) CreateWorkflow(string environment, string script) =>
         (
             $".github/workflows/ship{environment.Length}.yml",

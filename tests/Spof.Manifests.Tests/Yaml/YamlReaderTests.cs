@@ -56,6 +56,7 @@ public sealed class YamlReaderTests
     [InlineData("99999999999", null)]
     [InlineData("0o777777777777", null)]
     [InlineData("http", null)]
+    [InlineData("[12]", null)]
     public void Integers_follow_the_core_schema(string text, int? expected) =>
         Assert.Equal(expected, ReadSingleDocument("a: " + text)["a"]!.IntegerValue);
 

@@ -232,7 +232,8 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
     {
         var requestedCount = optionalArguments is [{ Data: 2L or 3L } requested, ..] ? requested.AsInt32 : 1;
         var count = Catalog.ResourceCatalog.HasZones(region) ? requestedCount : 0;
-        return Value.CreateList(Enumerable.Range(1, count).Select(zone => $"{zone}"));
+        var offset = optionalArguments is [_, { Data: 1L or 2L } skipped] ? skipped.AsInt32 : 0;
+        return Value.CreateList(Enumerable.Range(1 + offset, count).Select(zone => $"{zone}"));
     }
 
     private static string GetSecretResourceKey(Value vault, Value name) =>

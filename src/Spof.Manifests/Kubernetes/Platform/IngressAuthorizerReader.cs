@@ -40,7 +40,7 @@ internal sealed class IngressAuthorizerReader(KubernetesObjectSet objects)
         string ns
     ) => FindMiddlewares(objects, references, ns).SelectMany(middleware => ReadMiddleware(objects, middleware));
 
-    private static IEnumerable<KubernetesObject> FindMiddlewares(
+    public static IEnumerable<KubernetesObject> FindMiddlewares(
         KubernetesObjectSet objects,
         IEnumerable<YamlNode> references,
         string ns

@@ -53,7 +53,7 @@ internal sealed class IstioAuthorizerReader
     public IEnumerable<PlatformDependency> FindDependencies(RouteDeclaration route, KubernetesObject owner) =>
         from policy in _policies
         where route.IsPublic && SelectsGatewayOf(policy.Source, owner)
-        let rules = GetRules(policy.Source).Where(rule => MayMatchHost(rule, route.Host)).ToList()
+        let rules = GetRules(policy.Source).Where(rule => MayMatch(rule, route)).ToList()
         where rules.Count > 0
         select policy.Dependency with
         {
@@ -140,8 +140,15 @@ internal sealed class IstioAuthorizerReader
             ? _objects.Find("Gateway", otherNamespace, name)
             : _objects.Find("Gateway", ns, reference);
 
-    private static bool MayMatchHost(YamlNode rule, string? host) =>
-        host is null || GetOperations(rule).Any(o => MatchesOrIsAbsent(o?["hosts"], host) && !Matches(o?["notHosts"], host));
+    private static bool MayMatch(YamlNode rule, RouteDeclaration route) =>
+        GetOperations(rule).Any(operation => MayMatchHost(operation, route.Host) && !ExcludesPath(operation, route.Path ?? "/"));
+
+    private static bool MayMatchHost(YamlNode? operation, string? host) =>
+        host is null || (MatchesOrIsAbsent(operation?["hosts"], host) && !Matches(operation?["notHosts"], host));
+
+    /// <summary>Returns true if an operation excludes a path and everything below it.</summary>
+    private static bool ExcludesPath(YamlNode? operation, string path) =>
+        Matches(operation?["notPaths"], path) && Matches(operation?["notPaths"], path.TrimEnd('/') + "/*");
 
     /// <summary>Returns true if a rule applies to all requests, apart from exceptions such as a health check path.</summary>
     private static bool Covers(YamlNode rule, RouteDeclaration? route) =>

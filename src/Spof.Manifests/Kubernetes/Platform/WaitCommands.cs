@@ -99,8 +99,8 @@ internal static partial class WaitCommands
             return [];
         }
 
-        return ReadHostOption([.. arguments.TakeWhile(argument => argument != "--")])
-            .Concat(ReadAddresses([.. arguments.Take(1)]));
+        string[] ownArguments = [.. arguments.TakeWhile(argument => argument != "--")];
+        return ReadHostOption(ownArguments).Concat(ReadAddresses(ownArguments));
     }
 
     private static IEnumerable<AwaitedServer?> ReadHostOption(string[] arguments)
