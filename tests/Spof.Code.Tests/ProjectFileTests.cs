@@ -194,6 +194,9 @@ public sealed class ProjectFileTests
     [InlineData("'$(MSBuildProjectName.Contains('x'))' == 'true'", false)]
     [InlineData("'1.10' > '1.9'", false)]
     [InlineData("'1.10.0' > '1.9.0'", true)]
+    [InlineData("$([MSBuild]::EnsureTrailingSlash('src/')) == 'src/'", true)]
+    [InlineData("$([MSBuild]::EnsureTrailingSlash('')) == ''", true)]
+    [InlineData("Exists('$([MSBuild]::EnsureTrailingSlash($(MSBuildProjectDirectory)))App.csproj')", true)]
     public void Conditions_are_evaluated(string condition, bool holds) =>
         Assert.Equal(
             holds ? "Yes" : "App",
@@ -201,6 +204,24 @@ public sealed class ProjectFileTests
                 $"<Project Sdk=\"Microsoft.NET.Sdk\"><PropertyGroup Condition=\"{condition.Replace(">", "&gt;", StringComparison.Ordinal)}\"><AssemblyName>Yes</AssemblyName></PropertyGroup></Project>"
             ).AssemblyName
         );
+
+    [Theory]
+    [InlineData("true or", true)]
+    [InlineData("true or (false", true)]
+    [InlineData("true or 'a' == 'b", true)]
+    [InlineData("true or ('a' == 'b')", false)]
+    public void A_malformed_condition_is_a_gap_even_if_its_start_is_true(string condition, bool isGap)
+    {
+        var file = Read(
+            $"""
+            <Project Sdk="Microsoft.NET.Sdk">
+              <ItemGroup><Compile Remove="X.cs" Condition="{condition}" /></ItemGroup>
+            </Project>
+            """,
+            ("src/App/X.cs", "class X;")
+        );
+        Assert.Equal((isGap, isGap), (file.Gaps.Any(), file.Sources.Contains("src/App/X.cs")));
+    }
 
     [Fact]
     public void A_condition_that_is_not_understood_is_a_gap_with_its_line()

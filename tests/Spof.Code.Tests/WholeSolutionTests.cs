@@ -89,6 +89,29 @@ public sealed class WholeSolutionTests
         Assert.Equal(isResilient, Assert.Single(shop.Dependencies).Resilience.HasRetry);
     }
 
+    [Theory]
+    [InlineData("http => http.AddStandardResilienceHandler()", false)]
+    [InlineData("Contoso.Defaults.Configure", false)]
+    [InlineData("http => http.SetHandlerLifetime(TimeSpan.FromMinutes(1))", true)]
+    public async Task A_client_of_a_shared_library_is_reported_unless_the_hosts_defaults_may_retry(string setup, bool isReported)
+    {
+        const string Library = """
+            public class Catalog(IHttpClientFactory factory)
+            {
+                public Task<string> Get() => factory.CreateClient().GetStringAsync("https://api.stripe.com/items");
+            }
+            """;
+        var program = CreateProgram(
+            $"builder.Services.ConfigureHttpClientDefaults({setup}); builder.Services.AddScoped<Catalog>();",
+            """app.MapGet("/", (Catalog catalog) => catalog.Get());"""
+        );
+        using var repository = CreateTwoShops(Library, program, program);
+
+        var model = await repository.ReadAsync();
+
+        Assert.Equal(isReported, model.Findings.Any(finding => finding.RuleId == "SPOF3001"));
+    }
+
     [Fact]
     public async Task Service_defaults_of_another_project_that_the_program_does_not_call_do_nothing()
     {

@@ -127,4 +127,21 @@ public sealed class AlternativeLinkTests
                 .Strength
         );
     }
+
+    [Theory]
+    [InlineData("a b c", "Hard 2 of 3")]
+    [InlineData("a b c d", "Hard 3 of 4")]
+    [InlineData("a b", "Hard 1 of 1", "Hard 1 of 1")]
+    [InlineData("a a b", "Unknown 1 of 1", "Unknown 1 of 1")]
+    public void A_majority_client_tolerates_a_failure_only_with_three_distinct_servers(string hosts, params string[] expected)
+    {
+        var servers = hosts.Split(' ').Select(host => CreateDependency($"{host}.acme.io", DependencyStrength.Hard)).ToList();
+
+        var target = Link(servers[0] with { MajorityOf = [.. servers.Select(server => server.Address)] });
+
+        Assert.Equal(
+            expected,
+            target.GetDependenciesFrom("code:Orders").Select(d => $"{d.Strength} {d.Needed} of {d.Targets.Length}")
+        );
+    }
 }

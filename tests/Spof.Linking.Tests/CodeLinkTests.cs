@@ -436,4 +436,30 @@ public sealed class CodeLinkTests
         Assert.Equal(["host:api.stripe.com"], Assert.Single(target.GetDependenciesFrom("code:Orders")).Targets);
         Assert.Equal("code:Orders", Assert.Single(target.EntryPoints).Id);
     }
+
+    [Theory]
+    [InlineData("https://pay.acme.io", DependencyStrength.Hard, true)]
+    [InlineData("https://pay.acme.io", DependencyStrength.Soft, false)]
+    [InlineData("https://10.1.2.3", DependencyStrength.Hard, false)]
+    public void Only_a_required_call_to_a_host_name_requires_the_cluster_DNS(
+        string url,
+        DependencyStrength strength,
+        bool isRequired
+    )
+    {
+        var dns = TestModels.CreateWorkload("coredns", scope: "kube-system");
+        var orders = CreateOrdersWorkload() with
+        {
+            PlatformDependencies = [new(PlatformMechanism.ClusterDns, dns.At) { ServerId = dns.Id }],
+        };
+        var project = TestModels.CreateProject("Orders", dependencies: TestModels.CreateUrlDependency(url, strength: strength));
+
+        var edges = TestModels.Link(TestModels.CreateCluster([dns, orders]), project).GetDependenciesFrom("code:Orders");
+
+        Assert.Single(edges, d => !d.Targets.Contains(dns.Id));
+        Assert.Equal(
+            isRequired ? [DependencyStrength.Hard] : [],
+            edges.Where(d => d.Targets.Contains(dns.Id)).Select(d => d.Strength)
+        );
+    }
 }

@@ -1,4 +1,5 @@
 using System.Numerics;
+using Spof.Analysis.Availability;
 using Spof.Analysis.CutSets;
 using Spof.Analysis.FaultTrees;
 using Spof.Analysis.FaultTrees.OpenPsa;
@@ -74,6 +75,27 @@ public sealed class TreeOracleTests
                 AssertNear(seed, (with - without) * oracle.Unit, derivative);
             }
         }
+    }
+
+    [Fact]
+    public void The_probability_bounds_enclose_the_truth_table_value_on_random_trees()
+    {
+        const double Tolerance = 1e-12;
+        var tight = 0;
+        for (var seed = 0; seed < Trees; seed++)
+        {
+            var model = RandomTrees.Create(seed);
+            var tree = FaultTreeCompiler.Compile(model, "g0");
+            var table = new TruthTable(model, "g0");
+
+            var (lower, upper) = new ProbabilityBounds(tree).ComputeBounds([.. tree.Events.Select(e => e.Probability!.Value)]);
+
+            Assert.InRange(table.ComputeProbabilityNumerator() * table.Unit, lower - Tolerance, upper + Tolerance);
+            tight += lower > 0 && upper < 1 && upper - lower < Tolerance ? 1 : 0;
+        }
+
+        // The bounds of a plain OR gate are equal. This rules out the trivial bounds 0 and 1.
+        Assert.NotEqual(0, tight);
     }
 
     [Fact]

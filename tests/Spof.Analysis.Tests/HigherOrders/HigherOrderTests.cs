@@ -110,6 +110,25 @@ public sealed class HigherOrderTests
         Assert.Equal(100, answer.CutSets.Length);
     }
 
+    [Theory]
+    [InlineData(5, "^$")]
+    [InlineData(180, "a cycle of 180 components with 180 alternatives$")]
+    public void A_cycle_that_is_too_large_is_named_as_the_reason_for_missing_counts(int size, string reason)
+    {
+        var system = new SystemBuilder();
+        for (var i = 0; i < size; i++)
+        {
+            system
+                .AddComponent($"c{i}", instances: 3)
+                .AddDependency($"c{i}", $"c{(i + 1) % size}")
+                .AddAlternatives(1, $"c{i}", $"c{(i + 2) % size}", $"c{(i + 3) % size}");
+        }
+
+        var answers = system.AddEntryPoint("c0").Analyze(maxOrder: 3).Targets[0].HigherOrders;
+
+        Assert.Matches(reason, answers.Single(answer => answer.Mode == OperationMode.Read).NotComputedReason ?? "");
+    }
+
     [Fact]
     public void Cut_sets_above_order_two_are_not_computed_by_default() =>
         Assert.Empty(OracleTests.Analyze(RandomSystems.Create(1)).HigherOrders);

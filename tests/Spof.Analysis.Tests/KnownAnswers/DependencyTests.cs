@@ -253,6 +253,30 @@ public sealed class DependencyTests
                 .GetCutSets(OperationMode.Start)
         );
 
+    [Theory]
+    [InlineData(69, "cache", "db", "web")]
+    [InlineData(68, "db", "web")]
+    [InlineData(67, "web", "cache + db")]
+    [InlineData(66, "web")]
+    public void Shared_dependencies_of_more_than_64_alternatives_are_counted_exactly(int needed, params string[] expected)
+    {
+        string[] shards = [.. Enumerable.Range(0, 70).Select(i => $"shard{i:00}")];
+        var system = shards
+            .Aggregate(new SystemBuilder(), (builder, shard) => builder.AddComponent(shard, instances: 3))
+            .AddComponent("web")
+            .AddComponent("db")
+            .AddComponent("cache")
+            .AddAlternatives(needed, "web", shards)
+            .AddDependency("shard00", "db")
+            .AddDependency("shard64", "db")
+            .AddDependency("shard65", "db")
+            .AddDependency("shard65", "cache")
+            .AddDependency("shard69", "cache")
+            .AddEntryPoint("web");
+
+        Assert.Equal(expected, system.GetCutSets());
+    }
+
     [Fact]
     public void A_dependency_of_both_startup_and_requests_is_reported_once_for_requests() =>
         Assert.Empty(

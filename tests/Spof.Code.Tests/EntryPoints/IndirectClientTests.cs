@@ -75,6 +75,21 @@ public sealed class IndirectClientTests
         Assert.Equal(expected, Describe(await ReadAsync("", services, ContextRoute, Context), "GET /"));
 
     [Theory]
+    [InlineData("services.AddSingleton(new DbContextOptionsBuilder().UseNpgsql().Options);", "postgreSql ? Hard")]
+    [InlineData("services.AddDbContext<Crew>(o => o.UseNpgsql());", "database ? Hard")]
+    public async Task A_context_uses_a_shared_provider_but_not_that_of_another_context(string provider, string expected)
+    {
+        const string Contexts = """
+            public class Fleet(DbContextOptions options) : DbContext(options);
+            public class Crew(DbContextOptions<Crew> options) : DbContext(options);
+            """;
+
+        var model = await ReadAsync("", provider + "services.AddContosoData<Fleet>(settings);", ContextRoute, Contexts);
+
+        Assert.Equal(expected, Describe(model, "GET /"));
+    }
+
+    [Theory]
     [InlineData("""builder.Configuration.AddAzureKeyVault(new Uri(settings["Vault"]), null);""", "keyVault Vault Hard")]
     [InlineData(
         """builder.Configuration.AddAzureAppConfiguration(o => o.Connect(settings["Store"]));""",

@@ -103,6 +103,35 @@ public sealed class LanguageCoverageTests
         Assert.Empty(project.Entries.Single(entry => entry.Name == "GET /without").Needs);
     }
 
+    [Fact]
+    public async Task A_function_pointer_requires_the_dependencies_of_its_target_only_when_it_is_called()
+    {
+        const string Pointers = """
+            static unsafe class Pointers
+            {
+                public static int Call()
+                {
+                    delegate*<int> target = &Remote.Call;
+                    return target();
+                }
+
+                public static bool Compare()
+                {
+                    delegate*<int> target = &Remote.Call;
+                    return target != null;
+                }
+            }
+            """;
+
+        var dependencies = await SampleWebApp.DescribeDependenciesAsync(
+            "",
+            """app.MapGet("/call", Pointers.Call); app.MapGet("/compare", Pointers.Compare);""",
+            Remote + Pointers
+        );
+
+        Assert.Equal("GET /call: api.stripe.com\nGET /compare:\nstart-up:", dependencies);
+    }
+
     [Theory]
     [InlineData("Func<Task<string>> load = \"https://api.stripe.com\".Load; return load();")]
     [InlineData("var url = \"https://api.stripe.com\"; Func<Task<string>> load = url.Load; return load();")]

@@ -8,7 +8,13 @@ public sealed class LibraryBehaviorTests
 {
     private const string Context = """services.AddDbContext<Fleet>(o => o.UseNpgsql(settings["Db"]));""";
 
-    private static async Task<CodeProject> ReadAsync(string package, string usings, string services, string handler)
+    private static async Task<CodeProject> ReadAsync(
+        string package,
+        string usings,
+        string services,
+        string handler,
+        string types = ""
+    )
     {
         string[] packages = [package, "Npgsql.EntityFrameworkCore.PostgreSQL", "StackExchange.Redis"];
         var references = string.Concat(
@@ -36,6 +42,7 @@ public sealed class LibraryBehaviorTests
                 app.Run();
                 public record Docked;
                 public class Fleet(DbContextOptions<Fleet> options) : DbContext(options);
+                {types}
                 """
             );
         return Assert.Single((await repository.ReadAsync()).Projects);
@@ -88,6 +95,34 @@ public sealed class LibraryBehaviorTests
         );
 
         Assert.Equal(expected, FindImpact(project, "Mq"));
+    }
+
+    [Theory]
+    [InlineData("public Task Handle(Docked message, Fleet fleet)", DependencyStrength.Hard)]
+    [InlineData("public static Task Handle(Docked message, Fleet fleet)", DependencyStrength.Hard)]
+    [InlineData("private Task Handle(Docked message, Fleet fleet)", null)]
+    [InlineData("public Task Handle(Departed message, Fleet fleet)", null)]
+    public async Task An_invoked_message_requires_what_its_public_handlers_require(string method, DependencyStrength? expected)
+    {
+        var project = await ReadAsync(
+            "WolverineFx.RabbitMQ",
+            "using Wolverine;",
+            Context + "builder.Host.UseWolverine(o => { });",
+            "async (IMessageBus bus) => await bus.InvokeAsync(new Docked())",
+            $$"""
+            public record Departed;
+            public class LogHandler
+            {
+                public void Handle(Docked message) => Console.WriteLine("Docked");
+            }
+            public class FleetHandler
+            {
+                {{method}} => fleet.SaveChangesAsync();
+            }
+            """
+        );
+
+        Assert.Equal(expected, FindImpact(project, "Db"));
     }
 
     [Theory]

@@ -1,5 +1,7 @@
 using System.Text.Json;
+using Spof.Tool.Baselines;
 using Spof.Tool.Tests.Commands;
+using Spof.Tool.Tests.Joins;
 
 namespace Spof.Tool.Tests.Changes;
 
@@ -324,6 +326,64 @@ public sealed class DiffTests : IDisposable
         var (code, text, _) = await _shop.ScanAsync("--since", "HEAD", "--now", "2027-03-01", "--quiet");
         Assert.Equal(1, code);
         Assert.Contains("because the acceptance expired: web", text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Removing_the_ingress_controller_is_an_outage_unless_another_replaces_it(bool isReplaced)
+    {
+        const string Image = "registry.k8s.io/ingress-nginx/controller:v1.12.0";
+        const string Ingress = """
+            apiVersion: networking.k8s.io/v1
+            kind: Ingress
+            metadata: { name: web, namespace: shop }
+            spec:
+              ingressClassName: nginx
+              defaultBackend: { service: { name: web, port: { number: 80 } } }
+            """;
+        var controller = Blog.Replace("registry.example.com/blog:1", Image).Replace("blog", "ingress-nginx");
+        _shop.Write(App, ShopFixture.Manifest.Replace("LoadBalancer", "ClusterIP"));
+        _shop.Write("deploy/ingress.yaml", Ingress);
+        _shop.Write("deploy/proxy.yaml", controller);
+        await _shop.RunOnFolderAsync("baseline", "create");
+        var replacement = controller.Replace(Image, "traefik:3").Replace("ingress-nginx", "traefik");
+        _shop.Write("deploy/proxy.yaml", isReplaced ? replacement : "");
+        _shop.Write("deploy/ingress.yaml", isReplaced ? Ingress.Replace("nginx", "traefik") : Ingress);
+
+        var (_, json, _) = await _shop.RunOnFolderAsync("diff", _shop.GetPath(".spof/baseline.json"), "--format", "json");
+
+        Assert.True(isReplaced != json.Contains("still needs a proxy", StringComparison.Ordinal), json);
+    }
+
+    [Fact]
+    public async Task Removing_the_manifest_of_a_program_names_the_programs_that_still_call_it()
+    {
+        File.Delete(_shop.GetPath(App));
+        new SmallSystem()
+            .AddProgram("desk", "", """app.MapGet("/", () => new HttpClient().GetStringAsync("http://stock"));""")
+            .AddProgram("stock", "", """app.MapGet("/", () => 1);""")
+            .Deploy("desk", 2)
+            .Deploy("stock", 2)
+            .WriteTo(_shop.Write);
+        await _shop.RunOnFolderAsync("baseline", "create");
+        File.Delete(_shop.GetPath("k8s/stock.yaml"));
+
+        var (_, json, _) = await _shop.RunOnFolderAsync("diff", _shop.GetPath(".spof/baseline.json"), "--format", "json");
+
+        Assert.Contains("'stock' was removed, but 'desk' still depends on it", json, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Other_programs_can_read_the_committed_content_from_a_full_copy_of_a_commit()
+    {
+        await ExternalPrograms.CommitAsync(_shop.Folder);
+        _shop.Write(App, Blog);
+        using var copy = GitCommitCopy.Create(_shop.Folder, "HEAD", fromMergeBase: false, TestContext.Current.CancellationToken);
+
+        copy.WriteAllFiles();
+
+        Assert.Equal(ShopFixture.Manifest, File.ReadAllText(Path.Join(copy.Root, App)));
     }
 
     [Fact]

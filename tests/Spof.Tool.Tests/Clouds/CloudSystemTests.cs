@@ -1,4 +1,5 @@
 using Spof.Model;
+using Spof.Tool.Tests.Commands;
 using Spof.Tool.Tests.Joins;
 
 namespace Spof.Tool.Tests.Clouds;
@@ -381,6 +382,53 @@ public sealed class CloudSystemTests
             scan.Findings.Where(f => f is { Level: > FindingLevel.Note, RuleId: [_, _, _, _, '6' or '7', ..] })
                 .Select(f => $"{f.Level} {f.RuleId} {f.NodeName}")
         );
+    }
+
+    [Theory]
+    [InlineData("standby=true", 0)]
+    [InlineData("standby=false", 1)]
+    [InlineData("standby", 2)]
+    public async Task A_Terraform_variable_is_set_on_the_command_line(string assignment, int exitCode)
+    {
+        using var folder = new TemporaryFolder()
+            .WithFile("main.tf", Database.Replace("STANDBY", "var.standby"))
+            .WithFile("variables.tf", """variable "standby" { type = bool }""");
+
+        var (code, output, error) = await ShopFixture.RunAsync("scan", folder.Root, "--var", assignment, "--fail-on", "warning");
+
+        Assert.True(code == exitCode, output + error);
+    }
+
+    [Theory]
+    [InlineData("mode=ZoneRedundant", 0)]
+    [InlineData("mode=Disabled", 1)]
+    [InlineData("FOLDER/eu.bicepparam", 0)]
+    [InlineData("FOLDER/us.bicepparam", 1)]
+    [InlineData("FOLDER/missing.bicepparam", 2)]
+    public async Task A_Bicep_parameter_is_set_on_the_command_line_or_by_a_file(string value, int exitCode)
+    {
+        const string Template = """
+            param mode string = 'Disabled'
+            resource db 'Microsoft.DBforPostgreSQL/flexibleServers@2024-08-01' = {
+              name: 'loans'
+              properties: { highAvailability: { mode: mode } }
+            }
+            """;
+        using var folder = new TemporaryFolder()
+            .WithFile("main.bicep", Template)
+            .WithFile("eu.bicepparam", "using 'main.bicep'\nparam mode = 'ZoneRedundant'")
+            .WithFile("us.bicepparam", "using 'main.bicep'\nparam mode = 'Disabled'");
+
+        var (code, output, error) = await ShopFixture.RunAsync(
+            "scan",
+            folder.Root,
+            "--parameters",
+            value.Replace("FOLDER", folder.Root),
+            "--fail-on",
+            "warning"
+        );
+
+        Assert.True(code == exitCode, output + error);
     }
 
     [Theory]

@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+
 namespace Spof.Tool.Tests.Commands;
 
 public sealed class AdviseTests : IDisposable
@@ -68,6 +70,28 @@ public sealed class AdviseTests : IDisposable
     [InlineData("--top", "0")]
     public async Task A_number_out_of_range_is_an_invalid_option(string option, string value) =>
         Assert.Equal(2, (await RunAsync("advise", option, value)).Code);
+
+    [Theory]
+    [InlineData(39)]
+    [InlineData(40, "replica:web")]
+    public async Task The_JSON_plan_has_the_changes_that_fit_the_budget(int budget, params string[] chosen)
+    {
+        _shop.Write("prices.yml", "unit: EUR\ninstance: 40\nnodes:\n  orders-db: 310\n");
+
+        var (_, json, _) = await RunAsync(
+            "advise",
+            "--budget",
+            $"{budget}",
+            "--prices",
+            _shop.GetPath("prices.yml"),
+            "--format",
+            "json"
+        );
+
+        var plan = JsonNode.Parse(json)!["targets"]![0]!["plan"]!;
+        Assert.Equal(budget, (decimal)plan["budget"]!);
+        Assert.Equal(chosen, plan["chosen"]!.AsArray().GetValues<string>());
+    }
 
     [Theory]
     [InlineData("store: much", "'store' must be a number from 0 to 1000000000")]

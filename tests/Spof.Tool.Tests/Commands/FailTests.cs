@@ -1,3 +1,5 @@
+using Spof.Tool.Tests.Joins;
+
 namespace Spof.Tool.Tests.Commands;
 
 public sealed class FailTests : IDisposable
@@ -326,6 +328,36 @@ public sealed class FailTests : IDisposable
         Assert.DoesNotContain("Overloaded", less, StringComparison.Ordinal);
 
         Assert.Equal(2, (await RunFailAsync("domain:zone/a", "--load", "80%")).Code);
+    }
+
+    [Theory]
+    [InlineData(5, 0)]
+    [InlineData(90, 1)]
+    public async Task A_route_with_a_fallback_survives_a_silent_server_only_with_a_short_timeout(int seconds, int exitCode)
+    {
+        const string Client = """
+            class Rates(HttpClient http)
+            {
+                public async Task<string> GetAsync()
+                {
+                    try { return await http.GetStringAsync("http://rates"); }
+                    catch (Exception) { return "1"; }
+                }
+            }
+            """;
+        new SmallSystem()
+            .AddProgram(
+                "desk",
+                $"builder.Services.AddHttpClient<Rates>(http => http.Timeout = TimeSpan.FromSeconds({seconds}));",
+                """app.MapGet("/", (Rates rates) => rates.GetAsync());""",
+                Client
+            )
+            .Deploy("desk", 2)
+            .Deploy("rates", 1)
+            .WriteTo(_shop.Write);
+        File.Delete(_shop.GetPath("deploy/app.yaml"));
+
+        Assert.Equal(exitCode, (await RunFailAsync("rates", "--silent", "--expect", "survive")).Code);
     }
 
     [Fact]

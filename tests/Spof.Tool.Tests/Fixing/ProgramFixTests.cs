@@ -40,20 +40,41 @@ public sealed class ProgramFixTests
     )]
     public async Task A_liveness_probe_stops_checking_the_database(string otherEndpoint, string probe)
     {
-        var system = new SmallSystem()
-            .AddProgram(
-                "desk",
-                """builder.Services.AddSingleton(Npgsql.NpgsqlDataSource.Create("Host=db")).AddHealthChecks().AddNpgSql();""",
-                """app.MapGet("/", (Npgsql.NpgsqlDataSource db) => db.OpenConnection()); app.MapHealthChecks("/health");"""
-                    + otherEndpoint,
-                "",
-                "Npgsql",
-                "AspNetCore.HealthChecks.NpgSql"
-            )
-            .Deploy("desk", 2, "livenessProbe: { httpGet: { path: /health, port: 8080 } }")
-            .Deploy("db", 1, image: "postgres:17");
+        var system = CreateSystemWithDatabaseCheck(otherEndpoint)
+            .Deploy("desk", 2, "livenessProbe: { httpGet: { path: /health, port: 8080 } }");
 
         Assert.Contains(probe, await FixAsync(system, "SPOF7009"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("path: /health", "port: 8080")]
+    [InlineData("port: 8080", "path: /health")]
+    public async Task A_liveness_probe_in_block_style_loses_only_its_path(string first, string second)
+    {
+        var manifest = $$"""
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: desk }
+            spec:
+              replicas: 2
+              selector: { matchLabels: { app: desk } }
+              template:
+                metadata: { labels: { app: desk } }
+                spec:
+                  containers:
+                    - name: main
+                      image: acme/desk
+                      livenessProbe:
+                        httpGet:
+                          {{first}}
+                          {{second}}
+                        periodSeconds: 5
+            """;
+        var system = CreateSystemWithDatabaseCheck(otherEndpoint: "")
+            .AddFile("k8s/desk.yaml", manifest)
+            .AddObject("v1", "Service", "desk", "spec: { type: LoadBalancer, selector: { app: desk }, ports: [{ port: 80 }] }");
+
+        Assert.Matches(@"livenessProbe:\s+tcpSocket:\s+port: 8080\s+periodSeconds: 5", await FixAsync(system, "SPOF7009"));
     }
 
     [Fact]
@@ -77,6 +98,19 @@ public sealed class ProgramFixTests
             StringComparison.Ordinal
         );
     }
+
+    private static SmallSystem CreateSystemWithDatabaseCheck(string otherEndpoint) =>
+        new SmallSystem()
+            .AddProgram(
+                "desk",
+                """builder.Services.AddSingleton(Npgsql.NpgsqlDataSource.Create("Host=db")).AddHealthChecks().AddNpgSql();""",
+                """app.MapGet("/", (Npgsql.NpgsqlDataSource db) => db.OpenConnection()); app.MapHealthChecks("/health");"""
+                    + otherEndpoint,
+                "",
+                "Npgsql",
+                "AspNetCore.HealthChecks.NpgSql"
+            )
+            .Deploy("db", 1, image: "postgres:17");
 
     private static async Task<string> FixAsync(SmallSystem system, string ruleId)
     {

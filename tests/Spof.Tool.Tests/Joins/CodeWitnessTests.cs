@@ -1,4 +1,5 @@
 using Spof.Model;
+using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Joins;
 
@@ -249,6 +250,48 @@ public sealed class CodeWitnessTests
         );
 
         Assert.Equal(FindingLevel.Warning, (await system.GetFindingAsync("SPOF3001"))?.Level);
+    }
+
+    [Fact]
+    public async Task A_warning_below_the_table_shows_both_ends_of_its_call_path()
+    {
+        using var folder = CreateSystem("", "")
+            .AddProgram("admin", Registration, Route, Types)
+            .Deploy("admin", 2)
+            .AddFile("spof.yml", "entryPoints: [{ name: admin, match: { node: admin }, tier: 3 }]")
+            .WriteTo(new TemporaryFolder(), "");
+
+        var (_, screen, _) = await ShopFixture.RunAsync("scan", folder.Root);
+
+        Assert.True(
+            screen.Contains("GET /stock fails: admin/Program.cs:4 -> admin/Program.cs:8", StringComparison.Ordinal),
+            screen
+        );
+    }
+
+    [Theory]
+    [InlineData(true, 1)]
+    [InlineData(false, 2)]
+    public async Task Programs_that_share_a_library_and_a_connection_get_one_warning_about_retries(bool isShared, int warnings)
+    {
+        const string Setup = """
+            builder.Services.AddSingleton(Npgsql.NpgsqlDataSource.Create(builder.Configuration.GetConnectionString("Db")));
+            """;
+        const string Query = """
+            app.MapGet("/", (Npgsql.NpgsqlDataSource db) => db.CreateCommand("SELECT 1").ExecuteScalarAsync());
+            """;
+        const string Settings = """{ "ConnectionStrings": { "Db": "Host=db1,db2;Target Session Attributes=primary" } }""";
+        var system = new SmallSystem()
+            .AddProgram("desk", Setup, Query, "", "Npgsql")
+            .AddFile("desk/appsettings.json", Settings)
+            .AddProgram("till", Setup, Query, "", "Npgsql")
+            .AddFile("till/appsettings.json", Settings)
+            .AddLibrary("data", "public class Row;", isShared ? ["desk", "till"] : ["desk"]);
+
+        Assert.Equal(
+            warnings,
+            (await system.ScanAsync()).Findings.Count(f => f is { RuleId: "SPOF2003", Level: FindingLevel.Warning })
+        );
     }
 
     [Theory]

@@ -232,6 +232,53 @@ public sealed class ProtocolTests : IDisposable
     }
 
     [Fact]
+    public async Task The_command_of_an_acceptance_moves_the_cursor_to_the_new_entry()
+    {
+        await using var editor = await TestEditor.StartAsync(_shop.Folder);
+        var command = (await editor.RequestAtAsync("textDocument/codeAction", App, WebReplicasLine))!.AsArray()[^1]!["command"]!;
+
+        await editor.RequestAsync("workspace/executeCommand", command);
+
+        Assert.Equal("window/showDocument", (string?)editor.LastServerRequest!["method"]);
+        var shown = editor.LastServerRequest["params"]!;
+        Assert.Equal((editor.GetUri(Risks), true), ((string?)shown["uri"], (bool)shown["takeFocus"]!));
+        Assert.Equal($"{command["arguments"]![0]!["range"]}", $"{shown["selection"]}");
+    }
+
+    [Fact]
+    public async Task A_workspace_folder_takes_precedence_over_the_root_URI()
+    {
+        using var other = new TemporaryFolder();
+        await using var editor = new TestEditor(_shop.Folder);
+
+        await editor.RequestAsync(
+            "initialize",
+            new
+            {
+                rootUri = editor.GetUri(other.Root),
+                workspaceFolders = new[] { new { uri = editor.GetUri(""), name = "shop" } },
+                capabilities = new { },
+            }
+        );
+        await editor.NotifyAsync("initialized", new { });
+        await editor.WaitForScanAsync();
+
+        Assert.Single(editor.GetDiagnostics(App, SingleWeb));
+    }
+
+    [Fact]
+    public async Task A_closed_file_that_changes_on_disk_is_scanned_again()
+    {
+        await using var editor = await TestEditor.StartAsync(_shop.Folder);
+        Assert.Single(editor.GetDiagnostics(App, SingleWeb));
+
+        _shop.Write(App, ShopFixture.CreateManifestWithWebReplicas(3));
+        await ReportChangeAsync(editor, App, type: 2);
+
+        Assert.Empty(editor.GetDiagnostics(App, SingleWeb));
+    }
+
+    [Fact]
     public async Task Invalid_requests_get_errors_and_do_not_end_the_server()
     {
         await using var editor = new TestEditor(_shop.Folder);

@@ -42,6 +42,9 @@ internal sealed class TestEditor : IAsyncDisposable
     /// <summary>The parameters of the last <c>spof/status</c>.</summary>
     public JsonNode Status { get; private set; } = new JsonObject();
 
+    /// <summary>The last request that the server sent.</summary>
+    public JsonNode? LastServerRequest { get; private set; }
+
     /// <summary>Starts a server and waits for its first scan.</summary>
     public static async Task<TestEditor> StartAsync(string folder, string capabilities = AllCapabilities)
     {
@@ -161,6 +164,7 @@ internal sealed class TestEditor : IAsyncDisposable
                     Status = message["params"]!;
                     break;
                 case not null when message["id"] is { } id:
+                    LastServerRequest = message;
                     await SendAsync(new() { ["id"] = id.DeepClone(), ["result"] = null });
                     break;
             }

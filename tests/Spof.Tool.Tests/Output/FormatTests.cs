@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.IO.Compression;
 using System.Text;
 using System.Text.Json;
 using System.Xml.Linq;
@@ -264,6 +265,45 @@ public sealed class FormatTests : IDisposable
         );
     }
 
+    [Fact]
+    public async Task The_text_counts_cut_sets_by_size_if_the_order_is_above_two()
+    {
+        _shop.Write("deploy/app.yaml", ShopFixture.CreateManifestWithWebReplicas(3));
+
+        Assert.Matches(@"by size\n +1 +2 +3\n.*web.*\(read\w*\) +1 +0 +1\n", (await _shop.ScanInFullAsync("--order", "3")).Out);
+        Assert.DoesNotContain("by size", (await _shop.ScanInFullAsync()).Out, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(3, 150, "web|50%|one instance: 1 of 3|75%|carried")]
+    [InlineData(2, 150, "web|75%|one instance: 1 of 2|150%|overloaded")]
+    [InlineData(1, 50, "web|50%|one instance: 1 of 1||none is left")]
+    public async Task The_page_shows_the_load_after_a_failure(int replicas, int load, string row)
+    {
+        _shop.Write("deploy/app.yaml", ShopFixture.CreateManifestWithWebReplicas(replicas));
+        _shop.Write("spof.yml", $$"""nodes: [{ match: web, capacity: { max: 100, load: {{load}} } }]""");
+
+        var tables = (await ReadPageDataAsync("details")).GetProperty("tables").EnumerateObject();
+
+        var table = tables
+            .SelectMany(tab => tab.Value.EnumerateArray())
+            .Single(t => t.GetProperty("title").ValueEquals("Load after a failure"));
+        Assert.Equal(row, string.Join('|', table.GetProperty("rows")[0].EnumerateArray()));
+    }
+
+    [Fact]
+    public async Task The_page_overview_lists_only_the_warnings_that_no_failure_mode_shows()
+    {
+        await _shop.RunOnFolderAsync("baseline", "create");
+        _shop.Write("deploy/app.yaml", ShopFixture.CreateManifestWithWebReplicas(0));
+
+        var overview = await ReadPageDataAsync("overview", "--baseline", _shop.GetPath(".spof/baseline.json"));
+
+        var finding = Assert.Single(overview.GetProperty("urgent").EnumerateArray());
+        Assert.Equal("web error", $"{finding.GetProperty("name")} {finding.GetProperty("level")}");
+        Assert.EndsWith("so it is down.", finding.GetProperty("impact").GetString(), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(0, 1)]
     [InlineData(1, 3)]
@@ -279,5 +319,14 @@ public sealed class FormatTests : IDisposable
             depth
         )!;
         Assert.Equal(parts, text.Split("<br>").Length - 1);
+    }
+
+    /// <summary>Returns the data that the HTML page embeds for its first target.</summary>
+    private async Task<JsonElement> ReadPageDataAsync(string id, params string[] options)
+    {
+        var (_, page, _) = await _shop.ScanAsync(["--format", "html", "--fixes", "none", .. options]);
+        var packed = page.Split($"""<script id="{id}" type="text/plain">""")[1].Split('<')[0];
+        await using var json = new ZLibStream(new MemoryStream(Convert.FromBase64String(packed)), CompressionMode.Decompress);
+        return JsonSerializer.Deserialize<JsonElement>(json)[0];
     }
 }

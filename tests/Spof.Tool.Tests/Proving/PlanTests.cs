@@ -1,7 +1,9 @@
 using Spof.Proving.Planning;
 using Spof.Proving.Requests;
+using Spof.Proving.Running;
 using Spof.Tool.Proving;
 using Spof.Tool.Scanning;
+using Spof.Tool.Tests.Joins;
 
 namespace Spof.Tool.Tests.Proving;
 
@@ -229,6 +231,59 @@ public sealed class PlanTests : IDisposable
         Assert.Matches("skip +.*cannot be relayed", (await folder.RunAsync("prove")).Error);
     }
 
+    [Theory]
+    [InlineData("https://stock/v1?a=b", true)]
+    [InlineData("https://localhost:5001/v1?a=b", true)]
+    [InlineData("https://localhost:5002/v1?a=b", false)]
+    public async Task The_URL_of_another_program_leads_to_its_relay_with_the_same_path(string url, bool isRedirected)
+    {
+        new SmallSystem()
+            .AddProgram("stock", "", """app.MapGet("/v1", () => 1);""")
+            .AddFile(
+                "stock/Properties/launchSettings.json",
+                """{ "profiles": { "a": { "commandName": "Project", "applicationUrl": "https://localhost:5001" } } }"""
+            )
+            .AddFile("Shop/appsettings.Development.json", $$"""{ "Stock": { "Url": "{{url}}" } }""")
+            .Deploy("stock", 1)
+            .WriteTo((path, text) => _folder.Add(path.Replace("k8s/", "deploy/"), text));
+
+        Assert.Equal(isRedirected, (await GetRedirectedSettingsAsync()).Contains("Stock:Url=http://127.0.0.1:7/v1?a=b"));
+    }
+
+    [Fact]
+    public async Task A_server_address_replaces_a_missing_URL_but_not_a_missing_database_connection_string()
+    {
+        const string Route = """app.MapGet("/rate", () => new HttpClient().GetStringAsync(app.Configuration["Rates:Url"]));""";
+        File.Delete(_folder["Shop/appsettings.json"]);
+        _folder
+            .Add("Shop/Program.cs", File.ReadAllText(_folder["Shop/Program.cs"]).Replace("app.Run", Route + "app.Run"))
+            .Add("Shop/appsettings.Production.json", """{ "Rates": { "Url": "https://api.stripe.com" } }""")
+            .Add(".spof/prove.yml", "servers: { db: 'localhost:1', api.stripe.com: 'localhost:2' }");
+
+        Assert.Matches(@"^Rates:Url=http://(localhost|127\.0\.0\.1):7$", Assert.Single(await GetRedirectedSettingsAsync()));
+        Assert.Contains("shop has no local address for db", await RunUntilErrorAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_changed_handler_selects_only_its_own_route()
+    {
+        const string Route = """app.MapGet("/count", (Npgsql.NpgsqlDataSource db) => Counter.Count(db));""";
+        const string Handler = """
+            class Counter
+            {
+                public static object Count(Npgsql.NpgsqlDataSource db) => db.CreateCommand("SELECT 2").ExecuteScalar();
+            }
+            """;
+        _folder.Add("Shop/Program.cs", File.ReadAllText(_folder["Shop/Program.cs"]).Replace("app.Run", Route + "app.Run"));
+        _folder.Add("Shop/Counter.cs", Handler);
+        var plan = await CreatePlanAsync();
+
+        var changed = new ChangedRoutes(plan, new HashSet<string> { "Shop/Counter.cs" });
+
+        Assert.True(changed.Contains(plan.Programs[0], "GET /count"));
+        Assert.False(changed.Contains(plan.Programs[0], "GET /orders"));
+    }
+
     [Fact]
     public void Only_the_prove_command_can_start_programs()
     {
@@ -255,6 +310,15 @@ public sealed class PlanTests : IDisposable
         return error;
     }
 
+    /// <summary>Returns the settings that connect the shop to a relay on port 7.</summary>
+    private async Task<string[]> GetRedirectedSettingsAsync() =>
+        [
+            .. (await CreatePlanAsync())
+                .Programs.Single(program => program.Name == "shop")
+                .Connections.SelectMany(connection => connection.CreateSettings(new(System.Net.IPAddress.Loopback, 7)))
+                .Select(setting => $"{setting.Key}={setting.Value}"),
+        ];
+
     private async Task<ProofPlan> CreatePlanAsync()
     {
         var request = new ScanRequest
@@ -264,6 +328,7 @@ public sealed class PlanTests : IDisposable
             Settings = Spof.Model.SpofSettings.Default,
         };
         var assessment = await ScanPipeline.RunAsync(request, progress: null, TestContext.Current.CancellationToken);
-        return ProofPlanner.CreatePlan(assessment.System, new ProofFiles(request).Root, new(), allowedHosts: []);
+        var files = new ProofFiles(request);
+        return ProofPlanner.CreatePlan(assessment.System, files.Root, files.ReadSettings(), allowedHosts: []);
     }
 }

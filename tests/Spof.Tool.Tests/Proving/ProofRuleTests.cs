@@ -133,6 +133,18 @@ public sealed class ProofRuleTests
         Assert.True(Assert.Single(ObservationApplier.Apply(CodeModel.Empty, _ => text).Remarks).IsError);
 
     [Theory]
+    [InlineData("""<input name="token" type="hidden" value="a&#x2B;b&amp;c" />""")]
+    [InlineData("""<INPUT value="a+b&amp;c" name="token">""")]
+    public void A_form_field_of_an_earlier_response_is_encoded_for_a_form_body(string field)
+    {
+        const string OtherField = """<input data-name="token" name="user" value="ada">""";
+        var scope = new VariableScope(new Dictionary<string, SavedResponse>(), []);
+        scope.Responses["login"] = new(new Dictionary<string, string>(), OtherField + field);
+
+        Assert.Equal("token=a%2Bb%26c", scope.Expand("token={{login.response.form.token}}", new("POST", "/")));
+    }
+
+    [Theory]
     [InlineData("GET {{shop}}/\n{ \"a\": 1 }", "a.http:2: expected a header")]
     [InlineData("\n\nshop/orders", "a.http:3: expected a request")]
     [InlineData("# @status ok\nGET {{shop}}/", "a.http:1: @status must be")]

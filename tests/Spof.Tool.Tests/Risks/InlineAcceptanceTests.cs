@@ -228,6 +228,19 @@ public sealed class InlineAcceptanceTests
     }
 
     [Fact]
+    public async Task The_text_names_the_check_that_another_scanner_skips()
+    {
+        using var folder = new TemporaryFolder().WithFile(
+            "main.tf",
+            Terraform.Replace("ABOVE", "").Replace("INSIDE", "#checkov:skip=CKV_AWS_157:test data")
+        );
+
+        var (_, text, _) = await ShopFixture.RunAsync("scan", folder.Root, "-v", "detailed");
+
+        Assert.Matches(@"elsewhere, as checkov:CKV_AWS_157 \(main.tf:\d+\); this does not accept", text);
+    }
+
+    [Fact]
     public async Task A_skipped_Checkov_check_is_shown_but_does_not_accept_the_finding() =>
         Assert.Equal(
             ["db"],

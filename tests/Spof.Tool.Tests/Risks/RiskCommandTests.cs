@@ -1,3 +1,5 @@
+using System.Xml.Linq;
+using Markdig;
 using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Risks;
@@ -129,6 +131,18 @@ public sealed class RiskCommandTests : IDisposable
             (await RunRiskCommandAsync("prune", "--environment", "Staging")).Error,
             StringComparison.Ordinal
         );
+    }
+
+    [Fact]
+    public async Task The_Markdown_list_has_one_escaped_row_for_each_accepted_risk()
+    {
+        await RunRiskCommandAsync("accept", "web", "--owner", "shop", "--reason", "a | <b>", "--until", "2027-06-30");
+
+        var (_, markdown, _) = await RunRiskCommandAsync("list", "--format", "md");
+
+        var table = XElement.Parse(Markdown.ToHtml(markdown, new MarkdownPipelineBuilder().UsePipeTables().Build()));
+        var cells = Assert.Single(table.Elements("tbody").Elements()).Elements().Select(cell => cell.Value);
+        Assert.Equal(["web", "SPOF7001", "shop", "2027-06-30", "accepted", "a | <b>"], cells.SkipLast(1));
     }
 
     [Fact]

@@ -80,6 +80,20 @@ public sealed class KeptScreenTests
     }
 
     [Fact]
+    public async Task The_default_cache_is_in_the_XDG_cache_folder()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Other systems have their own cache folders.");
+        using var folder = CreateRepository();
+
+        await ProcessState.RunSpofAsync(
+            ["scan", folder["shop"]],
+            new() { [CacheLocation.EnvironmentVariableName] = "", ["XDG_CACHE_HOME"] = folder["xdg"] }
+        );
+
+        Assert.NotEmpty(Directory.GetFileSystemEntries(folder["xdg/spof"]));
+    }
+
+    [Fact]
     public async Task A_scan_with_other_options_has_its_own_result()
     {
         using var folder = CreateRepository();

@@ -220,6 +220,31 @@ public sealed class ApplicationAnalyzerTests : IDisposable
         Assert.Equal(isReported, await WarnsAsync("SPOF3001"));
     }
 
+    [Theory]
+    [InlineData("warning", true)]
+    [InlineData("none", false)]
+    public async Task The_editorconfig_of_a_library_enables_an_opt_in_rule(string severity, bool isReported)
+    {
+        const string Library = """
+            public class Cleanup(Microsoft.EntityFrameworkCore.DbContext context) : BackgroundService
+            {
+                protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+                {
+                    using var timer = new PeriodicTimer(TimeSpan.FromMinutes(5));
+                    while (await timer.WaitForNextTickAsync(stoppingToken))
+                    {
+                        await context.SaveChangesAsync();
+                    }
+                }
+            }
+            """;
+        var config = $"[*.cs]\ndotnet_diagnostic.SPOF4009.severity = {severity}";
+        _test.Add("Library", ProjectRole.Library, Library, (".editorconfig", config));
+        AddHost("builder.Services.AddHostedService<Cleanup>();");
+
+        Assert.Equal(isReported, await WarnsAsync("SPOF4009"));
+    }
+
     [Fact]
     public async Task A_library_leaves_its_findings_to_a_host_only_while_that_is_being_built()
     {

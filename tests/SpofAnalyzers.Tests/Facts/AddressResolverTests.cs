@@ -43,6 +43,21 @@ public sealed class AddressResolverTests
     public void Constants_resolve_to_their_values(string source, string expected) => AssertText(expected, source);
 
     [Theory]
+    [InlineData("node => new Uri(node)", "Search:Nodes")]
+    [InlineData("node => new Uri(args[0])", null)]
+    public void A_configured_list_keeps_its_key_if_each_item_is_only_wrapped(string selector, string? key)
+    {
+        var address = FactProbe.ResolveAddress(
+            $"""
+            using System.Linq;
+            var nodes = WebApplication.CreateBuilder(args).Configuration.GetSection("Search:Nodes").Get<string[]>()!;
+            Sink.Use(nodes.Select({selector}));
+            """
+        );
+        Assert.Equal(key, address.Key);
+    }
+
+    [Theory]
     [InlineData("http://basket-api")]
     [InlineData("https+http://catalog-api")]
     [InlineData("https+http://catalog.shop.com")]

@@ -235,6 +235,40 @@ public sealed class HardCodedEndpointRuleTests
     [InlineData("await http.GetAsync(tenant);")]
     public Task Addresses_that_are_not_hard_coded_are_not_reported(string statement) => VerifyNotReportedAsync(statement);
 
+    [Theory]
+    [InlineData("AllowedOrigins", "https://www.harborbank.net", true)]
+    [InlineData("AllowedOrigins", "https://www.partner.de; https://www.harborbank.net", true)]
+    [InlineData("AllowedOrigins", "https://www.myharborbank.net", false)]
+    [InlineData("HelpPage", "https://www.harborbank.net", false)]
+    public Task A_TCP_server_in_the_domain_of_a_configured_origin_is_reported(string key, string value, bool isReported) =>
+        new RuleTest
+        {
+            Analyzer = Rule.Analyzer,
+            AdditionalFiles = [("appsettings.json", $$"""{ "{{key}}": "{{value}}" }""")],
+        }.VerifyAsync(isReported, CreateProgram("""using var client = new TcpClient([|"chat.harborbank.net"|], 6667);"""));
+
+    [Fact]
+    public Task Each_override_of_an_abstract_address_is_reported() =>
+        VerifyReportedAsync(
+            "",
+            """
+            public abstract class Feed
+            {
+                protected abstract string Url { get; }
+                public Task<string> ReadAsync(HttpClient http) => http.GetStringAsync(Url);
+            }
+            public class Orders : Feed
+            {
+                protected override string Url => [|"https://orders.shop.com"|];
+            }
+            public class Prices : Feed
+            {
+                protected override string Url { get; } = [|"https://prices.shop.com"|];
+                public string HelpUrl => "https://docs.shop.com";
+            }
+            """
+        );
+
     [Fact]
     public Task Defaults_of_an_options_class_are_not_reported() =>
         VerifyNotReportedAsync(

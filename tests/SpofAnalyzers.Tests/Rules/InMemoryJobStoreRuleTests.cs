@@ -23,7 +23,7 @@ public sealed class InMemoryJobStoreRuleTests
                 public static IGlobalConfiguration UseColouredLog(this IGlobalConfiguration configuration) => configuration;
             }
         }
-        namespace Hangfire.InMemory { public class InMemoryStorage : JobStorage { } }
+        namespace Hangfire.InMemory { public class InMemoryStorage : JobStorage { } public class InMemoryStorageOptions { } }
         """;
 
     private static string CreateProgram(string services, string types = "") =>
@@ -46,6 +46,12 @@ public sealed class InMemoryJobStoreRuleTests
             Rule = "SPOF4006",
             Libraries = [("Hangfire.Core", Hangfire)],
         };
+
+    [Theory]
+    [InlineData("InMemoryStorage storage; storage = [|new()|]; JobStorage.Current = storage;")]
+    [InlineData("InMemoryStorage storage; InMemoryStorageOptions options; options = new();")]
+    public Task A_target_typed_creation_is_reported_only_if_it_creates_the_store(string services) =>
+        Test.VerifyAsync("using Hangfire.InMemory;\n" + CreateProgram(services));
 
     [Theory]
     [InlineData("builder.Services.AddHangfire(c => c.[|UseInMemoryStorage|]());")]

@@ -41,6 +41,15 @@ public sealed class SingleRedisEndpointRuleTests
     public Task A_single_Redis_host_is_reported(string statements) => CreateRuleTest().VerifyAsync(CreateProgram(statements));
 
     [Theory]
+    [InlineData("redis3", true)]
+    [InlineData("redis07", true)]
+    [InlineData("cache7", true)]
+    [InlineData("redis7", false)]
+    [InlineData("redis10", false)]
+    public Task A_product_version_in_a_host_name_is_not_an_instance_number(string host, bool isReported) =>
+        CreateRuleTest().VerifyAsync(isReported, CreateProgram($"ConnectionMultiplexer.[|Connect|](\"{host}:6379\");"));
+
+    [Theory]
     [InlineData("ConnectionMultiplexer.Connect(\"a.contoso.com:6379,b.contoso.com:6379\");")]
     [InlineData("ConnectionMultiplexer.Connect(\"sentinel.contoso.com:26379,serviceName=mymaster\");")]
     [InlineData(
