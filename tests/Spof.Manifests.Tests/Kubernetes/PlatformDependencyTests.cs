@@ -73,6 +73,7 @@ public sealed class PlatformDependencyTests
     [InlineData("./wait-for-it.sh -h db -p 5432", "required")]
     [InlineData("./wait-for-it.sh db:5432 --strict -- echo http://other", "required")]
     [InlineData("./wait-for-it.sh db:5432 -- echo started", "none")]
+    [InlineData("./wait-for db:5432 -- echo started", "required")]
     public void An_init_container_requires_the_server_without_which_it_does_not_succeed(string script, string expected)
     {
         var pod = $$"""      initContainers: [{ name: wait, image: busybox, command: [sh, -c, "{{script}}"] }]""";
@@ -150,6 +151,9 @@ public sealed class PlatformDependencyTests
     [Theory]
     [InlineData("wait --for=condition=Available deployment/db", "k8s:shop/Deployment/db")]
     [InlineData("rollout status sts/bus", "k8s:shop/StatefulSet/bus")]
+    [InlineData("rollout status -n shop sts/bus", "k8s:shop/StatefulSet/bus")]
+    [InlineData("rollout status --namespace=other sts/bus", null)]
+    [InlineData("wait --for=delete deployment/db", null)]
     [InlineData("get deployment/db", null)]
     public void An_init_container_requires_the_workload_that_kubectl_waits_for(string arguments, string? serverId)
     {

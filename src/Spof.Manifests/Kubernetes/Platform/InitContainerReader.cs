@@ -24,7 +24,7 @@ internal sealed partial class InitContainerReader(KubernetesObjectSet objects)
         return server.WorkloadKind is { } kind
             ? dependency with
             {
-                ServerId = objects.Find(kind, scope, server.Address.Host)?.Id,
+                ServerId = objects.Find(kind, server.Namespace ?? scope, server.Address.Host)?.Id,
             }
             : dependency with
             {

@@ -12,6 +12,9 @@ internal sealed record AwaitedServer(EndpointAddress Address)
 
     /// <summary>The Kubernetes kind if the host is the name of a workload; otherwise null.</summary>
     public string? WorkloadKind { get; init; }
+
+    /// <summary>The namespace of that workload; null if the command names none, or uses a variable.</summary>
+    public string? Namespace { get; init; }
 }
 
 /// <summary>Recognizes the commands with which scripts commonly test whether a server is up.</summary>
@@ -32,7 +35,7 @@ internal static partial class WaitCommands
         ["wait4x"] = ReadAddresses,
         ["grpc_health_probe"] = ReadAddresses,
         ["wait-for"] = ReadWaitForArguments,
-        ["wait-for-it"] = ReadWaitForArguments,
+        ["wait-for-it"] = ReadWaitForItArguments,
         ["pg_isready"] = ReadHostOption,
         ["psql"] = ReadHostOption,
         ["mysql"] = ReadHostOption,
@@ -92,13 +95,14 @@ internal static partial class WaitCommands
             .Select(Parse);
 
     /// <summary>Without the strict option, wait-for-it runs the command after <c>--</c> even if the server never answers.</summary>
+    private static IEnumerable<AwaitedServer?> ReadWaitForItArguments(string[] arguments) =>
+        arguments.Contains("--") && !arguments.Any(argument => argument is "-s" or "--strict")
+            ? []
+            : ReadWaitForArguments(arguments);
+
+    /// <summary>The script of eficode/wait-for exits with an error after its timeout, also if a command follows.</summary>
     private static IEnumerable<AwaitedServer?> ReadWaitForArguments(string[] arguments)
     {
-        if (arguments.Contains("--") && !arguments.Any(argument => argument is "-s" or "--strict"))
-        {
-            return [];
-        }
-
         string[] ownArguments = [.. arguments.TakeWhile(argument => argument != "--")];
         return ReadHostOption(ownArguments).Concat(ReadAddresses(ownArguments));
     }
@@ -116,21 +120,25 @@ internal static partial class WaitCommands
 
     private static IEnumerable<AwaitedServer?> ReadKubectlWait(string[] arguments)
     {
-        if (!arguments.Any(argument => argument is "wait" or "status"))
+        if (!arguments.Any(argument => argument is "wait" or "status") || FindOption(arguments, "--for") == "delete")
         {
             return [];
         }
 
+        var ns = FindOption(arguments, "-n") ?? FindOption(arguments, "--namespace");
+        var knownNamespace = ns?.Contains('$') == false ? ns : null;
         return arguments.Select(argument =>
             argument.Split('/') switch
             {
                 ["deploy" or "deployment" or "deployments", var name] => new AwaitedServer(new(name))
                 {
                     WorkloadKind = "Deployment",
+                    Namespace = knownNamespace,
                 },
                 ["sts" or "statefulset" or "statefulsets", var name] => new AwaitedServer(new(name))
                 {
                     WorkloadKind = "StatefulSet",
+                    Namespace = knownNamespace,
                 },
                 _ => null,
             }
