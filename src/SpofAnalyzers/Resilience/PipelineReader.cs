@@ -56,7 +56,8 @@ internal static class PipelineReader
         var combined = initializer is null
             ? unknown
             : walk.Follow(() => ReadBuilder(initializer, context, walk, cancellationToken), unknown);
-        foreach (var link in GetCallsInExecutionOrder(local.GetRootOperation().Descendants()))
+        var operations = local.GetRootOperation().Descendants().ToList();
+        foreach (var link in GetCallsInExecutionOrder(operations))
         {
             var takesBuilder = IsOtherUse(link.Instance) || link.Arguments.Any(argument => IsOtherUse(argument.Value));
             if (takesBuilder && link.TargetMethod.Name != "Build")
@@ -65,7 +66,9 @@ internal static class PipelineReader
             }
         }
 
-        return combined;
+        // Strategies that are added through another variable are not followed.
+        var hasAlias = operations.Exists(operation => IsOtherUse(operation) && !IsUsedOnlyByCall(operation));
+        return hasAlias ? combined.CombineNested(unknown) : combined;
 
         // The caller has already read the chain that starts at this reference.
         bool IsOtherUse(IOperation? value) =>
@@ -75,6 +78,14 @@ internal static class PipelineReader
             && head.Syntax != local.Syntax
             && SymbolEqualityComparer.Default.Equals(head.Local, local.Local);
     }
+
+    private static bool IsUsedOnlyByCall(IOperation builder) =>
+        builder.Parent switch
+        {
+            IConversionOperation conversion => IsUsedOnlyByCall(conversion),
+            IArgumentOperation argument => argument.Parent is IInvocationOperation,
+            var parent => parent is IInvocationOperation or IExpressionStatementOperation or IPropertyReferenceOperation,
+        };
 
     private static IOperation GetChainRoot(IOperation chain)
     {

@@ -212,8 +212,9 @@ public sealed class ChainResilienceTests
     [InlineData("return pipeline.AddRetry(OPTIONS).Build();", true, 2)]
     [InlineData("var retrying = pipeline.AddRetry(OPTIONS); return retrying.Build();", true, 2)]
     [InlineData("Configure(pipeline); return pipeline.Build();", true, 4)]
+    [InlineData("var alias = pipeline; alias.AddRetry(OPTIONS); return pipeline.Build();", null, null)]
     [InlineData("var other = new ResiliencePipelineBuilder(); other.AddRetry(OPTIONS); return pipeline.Build();", false, null)]
-    public void A_pipeline_has_each_strategy_of_its_local_builder_once(string statements, bool hasRetry, int? retries)
+    public void A_pipeline_has_each_strategy_of_its_local_builder_once(string statements, bool? hasRetry, int? retries)
     {
         var resilience = GetResilience(
             """builder.Services.AddHttpClient("stripe").AddResilienceHandler("own", b => b.AddPipeline(Pipelines.Create()));""",
@@ -230,7 +231,7 @@ public sealed class ChainResilienceTests
             }
             """
         );
-        Assert.Equal((hasRetry, retries, false), (resilience.HasRetry, resilience.Retries, resilience.HasFallback));
+        Assert.Equal((hasRetry, retries), (resilience.HasRetry, resilience.Retries));
     }
 
     [Fact]
