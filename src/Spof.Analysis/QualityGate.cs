@@ -175,7 +175,7 @@ public static class QualityGate
         var severity = current.FailOnSeverity ?? FindingLevel.Error;
         if (earlierSeverity != FindingLevel.None && (severity == FindingLevel.None || severity > earlierSeverity))
         {
-            yield return $"gate.failOn from {earlierSeverity.ToString().ToLowerInvariant()} to {severity.ToString().ToLowerInvariant()}";
+            yield return $"gate.failOn from {FormatSeverity(earlierSeverity)} to {FormatSeverity(severity)}";
         }
 
         if (current.MinimumCoverage < before.MinimumCoverage)
