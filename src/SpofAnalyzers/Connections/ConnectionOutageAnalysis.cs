@@ -75,10 +75,7 @@ internal sealed class ConnectionOutageAnalysis
             var namedCalls = calls.MethodNames.SelectMany(n => SyntaxNameIndex.Get(tree, cancellationToken).GetCalls(n));
             foreach (var call in namedCalls)
             {
-                if (
-                    call.Expression is not MemberAccessExpressionSyntax { Expression: var target }
-                    || IsDeclaredAsOtherType(target, calls)
-                )
+                if (call.Expression is not MemberAccessExpressionSyntax { Expression: var target })
                 {
                     continue;
                 }
@@ -112,12 +109,6 @@ internal sealed class ConnectionOutageAnalysis
 
         return analyzedUseCount > 0 && !hasUnknownOutcome ? false : null;
     }
-
-    /// <summary>Returns true if the syntax alone shows that a receiver is not one of the client types.</summary>
-    private static bool IsDeclaredAsOtherType(ExpressionSyntax receiver, ServerCalls calls) =>
-        receiver is IdentifierNameSyntax variable
-        && DeclaredTypeLookup.FindDeclaredTypeName(variable) is { } type
-        && !calls.ReceiverTypeNames.Contains(type);
 
     /// <summary>
     /// Returns the files that mention a receiver type first. They are the most likely to have an unhandled call, which ends the

@@ -11,25 +11,6 @@ internal static class ConnectionPhase
         CancellationToken cancellationToken
     )
     {
-        var phase = GetPhaseFromCreationSite(operation, contextType, options, context, cancellationToken);
-        if (!phase.HasFlag(UsePhase.Request))
-        {
-            return phase;
-        }
-
-        // The request phase is only the default. The places that reference the client's type may show a more exact one.
-        var inferredPhase = TypeReferencePhase.InferPhase(operation, contextType, context, cancellationToken);
-        return inferredPhase is null ? phase : (phase & ~UsePhase.Request) | inferredPhase.Value;
-    }
-
-    private static UsePhase GetPhaseFromCreationSite(
-        IOperation operation,
-        INamedTypeSymbol? contextType,
-        IReadOnlyCollection<string> options,
-        FactContext context,
-        CancellationToken cancellationToken
-    )
-    {
         if (contextType is not null)
         {
             return StartupConnectionUses.GetOrCreate(context, cancellationToken).IsMigratedAtStartup(contextType)

@@ -168,11 +168,6 @@ internal sealed class Library
     public string? UnknownStrengthReason { get; init; }
 
     /// <summary>
-    /// Type and method names that appear wherever code uses the server, directly or indirectly. Empty if unknown.
-    /// </summary>
-    public string[] UsageNames { get; init; } = [];
-
-    /// <summary>
     /// Simple names of the services that the <c>Add…</c> methods register. If empty, a registered client counts as used.
     /// </summary>
     public string[] Services { get; init; } = [];

@@ -142,7 +142,6 @@ internal static class LibraryReader
             Defaults = fields.GetObjects("defaults", ReadDefaults),
             Waits = fields.GetObjects("waits", ReadWait),
             Recoveries = fields.Get("recovery") is null ? null : fields.GetObjects("recovery", ReadRecovery),
-            UsageNames = ReadNames(fields, "usageNames"),
             Services = ReadNames(fields, "services"),
             ServiceConsumers = ReadNames(fields, "serviceConsumers"),
             DerivedClients = ReadNames(fields, "derivedClients"),
