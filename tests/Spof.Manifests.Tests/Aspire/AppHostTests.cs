@@ -462,6 +462,14 @@ public sealed class AppHostTests
     }
 
     [Fact]
+    public void A_format_specifier_is_not_taken_for_part_of_an_address()
+    {
+        var desk = GetDeskWorkload(Read("""desk.WithEnvironment("Url", string.Format("https://pay.acme.io/{0:D2}", 2));"""));
+
+        Assert.DoesNotContain("pay.acme.io", Assert.Single(desk.Containers[0].Environment).Display, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_change_to_the_Compose_file_applies_only_to_the_named_service()
     {
         var model = Read(

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Spof.Manifests.Expressions;
 using Spof.Manifests.Values;
 
@@ -6,7 +7,7 @@ namespace Spof.Manifests.Aspire.CSharp;
 /// <summary>
 /// Emulates the .NET APIs that programs use to compute names, numbers and conditions. Unsupported calls return null.
 /// </summary>
-internal sealed class BaseClassLibraryEmulator(CSharpInterpreter interpreter, ILibraryEmulator library)
+internal sealed partial class BaseClassLibraryEmulator(CSharpInterpreter interpreter, ILibraryEmulator library)
 {
     private readonly CollectionEmulator _collections = new(interpreter);
 
@@ -99,9 +100,18 @@ internal sealed class BaseClassLibraryEmulator(CSharpInterpreter interpreter, IL
             _ => receiver.Text is { } text ? InvokeStringMethod(receiver, text, call) : null,
         };
 
-    private Value FormatString(InterpretedCall call)
+    /// <summary>Matches an escaped brace, or a format item with an alignment or a format specifier.</summary>
+    [GeneratedRegex(@"\{(\{|\d+[,:])")]
+    private static partial Regex GetUnsupportedFormatItemRegex();
+
+    private Value? FormatString(InterpretedCall call)
     {
         var text = interpreter.ConvertToText(call[0]);
+        if (GetUnsupportedFormatItemRegex().IsMatch(text.AsString))
+        {
+            return null;
+        }
+
         foreach (var (index, argument) in call.ArgumentValues.Skip(1).Index())
         {
             text = Replace(text.AsString, $"{{{index}}}", argument);
