@@ -10,5 +10,8 @@ internal static class ChildProcessSettings
     {
         Environment.SetEnvironmentVariable("DOTNET_TieredPGO", "0");
         Environment.SetEnvironmentVariable("DOTNET_TC_CallCountThreshold", "400");
+
+        // Write protection of JIT-compiled code costs system time in each process.
+        Environment.SetEnvironmentVariable("DOTNET_EnableWriteXorExecute", "0");
     }
 }

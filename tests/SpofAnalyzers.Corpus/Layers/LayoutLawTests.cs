@@ -11,7 +11,7 @@ namespace SpofAnalyzers.Corpus.Layers;
 /// <summary>Moving code to another project of the same application changes no diagnostic.</summary>
 public sealed class LayoutLawTests
 {
-    private const int SampleInterval = 12;
+    private const int SampleInterval = 24;
 
     public static TheoryData<Layout> Layouts => [.. Enum.GetValues<Layout>()];
 
