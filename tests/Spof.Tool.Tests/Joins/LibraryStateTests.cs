@@ -33,6 +33,18 @@ public sealed class LibraryStateTests
         Assert.Equal(level, await GetLevelAsync("Duende.IdentityServer", "AddIdentityServer()" + calls));
 
     [Theory]
+    [InlineData("<IPersistedGrantStore, InMemoryPersistedGrantStore>()", true)]
+    [InlineData("<IPersistedGrantStore>(_ => new InMemoryPersistedGrantStore())", true)]
+    [InlineData("<IPersistedGrantStore, TableGrants>()", false)]
+    [InlineData("<InMemoryPersistedGrantStore>().AddSingleton<IPersistedGrantStore, TableGrants>()", false)]
+    public async Task Registering_the_in_memory_store_of_a_library_replaces_nothing(string registration, bool isReported)
+    {
+        var calls = $"AddIdentityServer(){OfflineClient}; builder.Services.AddSingleton{registration}";
+
+        Assert.Equal(isReported, await GetLevelAsync("Duende.IdentityServer", calls) is not null);
+    }
+
+    [Theory]
     [InlineData("App", "", FindingLevel.Warning)]
     [InlineData("App", "[AuthorizeForScopes]", null)]
     [InlineData("Api", "", null)]

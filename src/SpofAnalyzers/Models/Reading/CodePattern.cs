@@ -25,7 +25,7 @@ internal enum CodePatternKind
 /// <summary>Describes code by its simple names, so that it is also found if its package is not restored.</summary>
 internal sealed record CodePattern(CodePatternKind Kind, string[] Names)
 {
-    /// <summary>The method names that are excluded from the wildcards of <see cref="Names"/>.</summary>
+    /// <summary>The methods that the wildcards of <see cref="Names"/> exclude, or the excluded implementations of a service.</summary>
     public string[] Except { get; init; } = [];
 
     /// <summary>The methods in whose callbacks the code does not match.</summary>

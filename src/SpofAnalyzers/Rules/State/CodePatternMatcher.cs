@@ -106,7 +106,8 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
             CodePatternKind.Property => pattern.Names.SelectMany(index.GetAssignments),
             CodePatternKind.Service => pattern
                 .Names.SelectMany(FindMentions)
-                .Where(CacheRegistrationAnalysis.IsImplementationOrRegistration),
+                .Where(CacheRegistrationAnalysis.IsImplementationOrRegistration)
+                .Where(service => !IsRegisteredWith(service, pattern.Except)),
             CodePatternKind.Identifier => pattern.Names.SelectMany(FindMentions),
             _ => file.GetRoot(cancellationToken).DescendantNodes().Where(IsStringWithName),
         };
@@ -121,6 +122,18 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
                 .FindIdentifiers(RemoveQualifier(name), file, cancellationToken)
                 .Where(mention => SyntaxNameIndex.GetMemberAccessOrSelf(mention).ToString().Contains(name));
     }
+
+    /// <summary>Returns true if the registration of a service names one of the implementation types after it.</summary>
+    private static bool IsRegisteredWith(SimpleNameSyntax service, string[] implementations) =>
+        service.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { } registration
+        && registration
+            .DescendantNodes()
+            .OfType<SimpleNameSyntax>()
+            .Where(name => name.SpanStart > service.SpanStart && !IsInBranchOf(registration, name))
+            .Any(name => implementations.Contains(name.Identifier.ValueText));
+
+    private static bool IsInBranchOf(SyntaxNode outer, SyntaxNode node) =>
+        node.Ancestors().TakeWhile(ancestor => ancestor != outer).Any(RegistrationConditions.IsBranch);
 
     private static string RemoveQualifier(string name) => name.Substring(name.LastIndexOf('.') + 1);
 
