@@ -85,7 +85,9 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
                     isRetried = true;
                     break;
                 case IForLoopOperation { Condition: not null } countedLoop
-                    when countedLoop.HasDelay() && !UsesCounter(call, countedLoop):
+                    when countedLoop.HasDelay()
+                        && !UsesCounter(call, countedLoop)
+                        && (outcome != CallOutcome.Propagates || !EndsLoopAfter(call)):
                     isRetried = true;
                     break;
                 case IAnonymousFunctionOperation function:
@@ -175,6 +177,16 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         && !loop
             .Body.GetOperationsInSameFunction()
             .Any(o => o is IReturnOperation or IBranchOperation { BranchKind: BranchKind.Break });
+
+    /// <summary>Returns true if the block of a call leaves the loop for every response, so that only a catch can repeat it.</summary>
+    private static bool EndsLoopAfter(IOperation call) =>
+        call.GetAncestors().FirstOrDefault(ancestor => ancestor is IBlockOperation or ILoopOperation)
+            is IBlockOperation
+            {
+                Operations: [.., { Kind: OperationKind.Return } or IBranchOperation { BranchKind: BranchKind.Break }]
+            } block
+        && block.Parent is not IAnonymousFunctionOperation
+        && !block.Descendants().Any(o => o is IThrowOperation or IBranchOperation { BranchKind: not BranchKind.Break });
 
     /// <summary>Returns true if each iteration makes a different call, as in paging.</summary>
     private static bool UsesCounter(IOperation call, IForLoopOperation loop) =>

@@ -59,6 +59,32 @@ public sealed class ClientBehaviorTests
         VerifyAsync("SPOF3001", count, "", statements);
 
     [Theory]
+    [InlineData(0, "HttpRequestException", "")]
+    [InlineData(1, "HttpIOException", "")]
+    [InlineData(0, "HttpIOException", "if (!response.IsSuccessStatusCode) continue;")]
+    public Task A_counted_loop_retries_only_if_a_failure_leads_to_the_next_attempt(int count, string exception, string test) =>
+        VerifyAsync(
+            "SPOF3001",
+            count,
+            "",
+            $$"""
+            for (var attempt = 0; attempt < 4; attempt++)
+            {
+                try
+                {
+                    var response = await http.GetAsync(text);
+                    {{test}}
+                    break;
+                }
+                catch ({{exception}}) when (attempt < 3)
+                {
+                    await Task.Delay(100);
+                }
+            }
+            """
+        );
+
+    [Theory]
     [InlineData(0, "services.AddHealthChecks().AddAsyncCheck(\"tides\", async () => { await Ping(); return default; });")]
     [InlineData(1, "builder.Build().MapGet(\"/ping\", Ping);")]
     public Task A_health_check_needs_no_retries(int count, string use) =>
