@@ -164,6 +164,23 @@ public sealed class PlatformDependencyTests
         Assert.Equal(serverId, target.Workloads.Single(w => w.Name == "orders").PlatformDependencies.SingleOrDefault()?.ServerId);
     }
 
+    [Fact]
+    public void Kubectl_may_name_the_namespace_of_a_manifest_that_has_none()
+    {
+        const string Pod =
+            """      initContainers: [{ name: wait, image: k, command: [sh, -c, "kubectl wait -n live deploy/db"] }]""";
+        const string Database = """
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: db }
+            spec: { template: { spec: { containers: [{ name: db, image: postgres }] } } }
+            """;
+
+        var orders = Read(CreateDeployment(pod: Pod), Database).Workloads.Single(w => w.Name == "orders");
+
+        Assert.Equal("k8s:default/Deployment/db", Assert.Single(orders.PlatformDependencies).ServerId);
+    }
+
     [Theory]
     [InlineData("shop", "rules: [{}]", "required")]
     [InlineData("istio-system", "rules: [{}]", "required")]

@@ -24,7 +24,7 @@ internal sealed partial class InitContainerReader(KubernetesObjectSet objects)
         return server.WorkloadKind is { } kind
             ? dependency with
             {
-                ServerId = objects.Find(kind, server.Namespace ?? scope, server.Address.Host)?.Id,
+                ServerId = FindWorkload(kind, server, scope)?.Id,
             }
             : dependency with
             {
@@ -32,6 +32,10 @@ internal sealed partial class InitContainerReader(KubernetesObjectSet objects)
                 Scope = scope,
             };
     }
+
+    /// <summary>Manifests without a namespace may be applied to the one that the command names.</summary>
+    private KubernetesObject? FindWorkload(string kind, AwaitedServer server, string scope) =>
+        objects.Find(kind, server.Namespace ?? scope, server.Address.Host) ?? objects.Find(kind, "default", server.Address.Host);
 
     /// <summary>Only the name of a headless Service stops resolving while its pods are down.</summary>
     private bool IsHeadlessService(string host, string scope)
