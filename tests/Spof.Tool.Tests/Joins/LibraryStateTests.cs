@@ -35,11 +35,20 @@ public sealed class LibraryStateTests
     [Theory]
     [InlineData("<IPersistedGrantStore, InMemoryPersistedGrantStore>()", true)]
     [InlineData("<IPersistedGrantStore>(_ => new InMemoryPersistedGrantStore())", true)]
+    [InlineData("<IPersistedGrantStore>(memory)", true)]
+    [InlineData("<Clock>(); server.AddPersistedGrantStore<InMemoryPersistedGrantStore>()", true)]
+    [InlineData("<Clock>(); server.AddPersistedGrantStore<TableGrants>()", false)]
+    [InlineData("<IPersistedGrantStore>(_ => new TableGrants(new InMemoryPersistedGrantStore()))", false)]
     [InlineData("<IPersistedGrantStore, TableGrants>()", false)]
     [InlineData("<InMemoryPersistedGrantStore>().AddSingleton<IPersistedGrantStore, TableGrants>()", false)]
     public async Task Registering_the_in_memory_store_of_a_library_replaces_nothing(string registration, bool isReported)
     {
-        var calls = $"AddIdentityServer(){OfflineClient}; builder.Services.AddSingleton{registration}";
+        var calls = $"""
+            AddLogging();
+            var server = builder.Services.AddIdentityServer(){OfflineClient};
+            var memory = new InMemoryPersistedGrantStore();
+            builder.Services.AddSingleton{registration}
+            """;
 
         Assert.Equal(isReported, await GetLevelAsync("Duende.IdentityServer", calls) is not null);
     }

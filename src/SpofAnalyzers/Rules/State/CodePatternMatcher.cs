@@ -108,7 +108,9 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
                 .Names.SelectMany(FindMentions)
                 .Where(CacheRegistrationAnalysis.IsImplementationOrRegistration)
                 .Where(service => !IsRegisteredWith(service, pattern.Except)),
-            CodePatternKind.Identifier => pattern.Names.SelectMany(FindMentions),
+            CodePatternKind.Identifier => pattern
+                .Names.SelectMany(FindMentions)
+                .Where(name => !IsRegisteredWith(name, pattern.Except)),
             _ => file.GetRoot(cancellationToken).DescendantNodes().Where(IsStringWithName),
         };
 
@@ -123,17 +125,34 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
                 .Where(mention => SyntaxNameIndex.GetMemberAccessOrSelf(mention).ToString().Contains(name));
     }
 
-    /// <summary>Returns true if the registration of a service names one of the implementation types after it.</summary>
-    private static bool IsRegisteredWith(SimpleNameSyntax service, string[] implementations) =>
-        service.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { } registration
-        && registration
-            .DescendantNodes()
-            .OfType<SimpleNameSyntax>()
-            .Where(name => name.SpanStart > service.SpanStart && !IsInBranchOf(registration, name))
-            .Any(name => implementations.Contains(name.Identifier.ValueText));
+    /// <summary>Returns true if the call around a name registers one of the types, an instance of it, or a factory for it.</summary>
+    private bool IsRegisteredWith(SimpleNameSyntax name, string[] implementations)
+    {
+        if (implementations.Length == 0 || name.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not { } call)
+        {
+            return false;
+        }
 
-    private static bool IsInBranchOf(SyntaxNode outer, SyntaxNode node) =>
-        node.Ancestors().TakeWhile(ancestor => ancestor != outer).Any(RegistrationConditions.IsBranch);
+        var model = context.GetSemanticModel(call.SyntaxTree);
+        return GetTypeArguments(call)
+            .Concat(GetOperands(call).Select(GetImplementation))
+            .Any(expression => implementations.Contains(model.GetTypeInfo(expression, cancellationToken).Type?.Name));
+    }
+
+    private static ExpressionSyntax GetImplementation(ExpressionSyntax argument) =>
+        argument switch
+        {
+            TypeOfExpressionSyntax typeOf => typeOf.Type,
+            LambdaExpressionSyntax { ExpressionBody: { } result } => result,
+            LambdaExpressionSyntax { Block.Statements: [.., ReturnStatementSyntax { Expression: { } result }] } => result,
+            _ => argument,
+        };
+
+    private static IEnumerable<TypeSyntax> GetTypeArguments(InvocationExpressionSyntax call)
+    {
+        var method = (call.Expression as MemberAccessExpressionSyntax)?.Name ?? call.Expression;
+        return method.DescendantNodes().OfType<TypeArgumentListSyntax>().SelectMany(list => list.Arguments);
+    }
 
     private static string RemoveQualifier(string name) => name.Substring(name.LastIndexOf('.') + 1);
 
@@ -154,9 +173,7 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
             return null;
         }
 
-        var method = (call.Expression as MemberAccessExpressionSyntax)?.Name ?? call.Expression;
-        var typeArguments = method.DescendantNodes().OfType<TypeArgumentListSyntax>().SelectMany(list => list.Arguments);
-        return typeArguments
+        return GetTypeArguments(call)
             .Concat(call.ArgumentList.Arguments.Select(argument => argument.Expression))
             .Select(expression => context.GetSemanticModel(node.SyntaxTree).GetTypeInfo(expression, cancellationToken).Type?.Name)
             .FirstOrDefault(name => name is not null && CodePattern.MatchesAny(pattern.TypeArguments, name));
