@@ -56,7 +56,8 @@ internal sealed class MemberWrites
         return expression is null ? null : _sources.GetOperation(expression, cancellationToken);
     }
 
-    private static ExpressionSyntax? FindSingleReturnExpression(ArrowExpressionClauseSyntax? arrow, BlockSyntax? body)
+    /// <summary>Returns the result of a function, or null if it has several <c>return</c> statements.</summary>
+    public static ExpressionSyntax? FindSingleReturnExpression(ArrowExpressionClauseSyntax? arrow, BlockSyntax? body)
     {
         if (arrow is not null)
         {

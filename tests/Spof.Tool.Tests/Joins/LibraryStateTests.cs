@@ -54,6 +54,30 @@ public sealed class LibraryStateTests
     }
 
     [Theory]
+    [InlineData("_ => args.Length == 0 ? new InMemoryPersistedGrantStore() : new TableGrants()", FindingLevel.Note)]
+    [InlineData("_ => args.Length == 0 ? new TableGrants() : new InMemoryPersistedGrantStore()", FindingLevel.Note)]
+    [InlineData(
+        "_ => { if (args is []) return new InMemoryPersistedGrantStore(); return new TableGrants(); }",
+        FindingLevel.Note
+    )]
+    [InlineData("_ => TableGrants.OrElse(new InMemoryPersistedGrantStore())", FindingLevel.Note)]
+    [InlineData("_ => new InMemoryPersistedGrantStore()", FindingLevel.Note)]
+    [InlineData("_ => { var cache = new InMemoryPersistedGrantStore(); return new TableGrants(); }", null)]
+    [InlineData("_ => TableGrants.OrElse(new TableGrants())", null)]
+    public async Task A_factory_that_may_return_the_in_memory_store_is_a_note(string factory, FindingLevel? level)
+    {
+        const string Store = """
+            class TableGrants : IPersistedGrantStore
+            {
+                public static IPersistedGrantStore OrElse(IPersistedGrantStore other) => other;
+            }
+            """;
+        var calls = $"AddIdentityServer(){OfflineClient}; builder.Services.AddSingleton<IPersistedGrantStore>({factory})";
+
+        Assert.Equal(level, await GetLevelAsync("Duende.IdentityServer", calls, Store));
+    }
+
+    [Theory]
     [InlineData("App", "", FindingLevel.Warning)]
     [InlineData("App", "[AuthorizeForScopes]", null)]
     [InlineData("Api", "", null)]

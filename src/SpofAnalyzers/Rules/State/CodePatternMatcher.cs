@@ -67,6 +67,16 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
             : !IsAmbiguous(call, names);
     }
 
+    /// <summary>Returns false if a match does not show which class provides the service, as in a factory that selects one.</summary>
+    public bool RegistersKnownClass(SyntaxNode service) =>
+        service.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { } call
+        && GetOperands(call).Select(GetImplementation).All(HasKnownClass);
+
+    private bool HasKnownClass(ExpressionSyntax value) =>
+        value is ObjectCreationExpressionSyntax or { Parent: TypeOfExpressionSyntax }
+        || GetExpressionType(value)
+            is { TypeKind: TypeKind.Class, IsAbstract: false, SpecialType: not SpecialType.System_Object };
+
     public bool IsLibraryPackage(string id) =>
         library.Packages.Any(package => (id + ".").StartsWith(package + ".", StringComparison.OrdinalIgnoreCase));
 
@@ -133,20 +143,23 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
             return false;
         }
 
-        var model = context.GetSemanticModel(call.SyntaxTree);
         return GetTypeArguments(call)
             .Concat(GetOperands(call).Select(GetImplementation))
-            .Any(expression => implementations.Contains(model.GetTypeInfo(expression, cancellationToken).Type?.Name));
+            .Any(expression => implementations.Contains(GetExpressionType(expression)?.Name));
     }
 
     private static ExpressionSyntax GetImplementation(ExpressionSyntax argument) =>
         argument switch
         {
             TypeOfExpressionSyntax typeOf => typeOf.Type,
-            LambdaExpressionSyntax { ExpressionBody: { } result } => result,
-            LambdaExpressionSyntax { Block.Statements: [.., ReturnStatementSyntax { Expression: { } result }] } => result,
+            LambdaExpressionSyntax lambda => lambda.ExpressionBody
+                ?? MemberWrites.FindSingleReturnExpression(arrow: null, lambda.Block)
+                ?? lambda,
             _ => argument,
         };
+
+    private ITypeSymbol? GetExpressionType(ExpressionSyntax expression) =>
+        context.GetSemanticModel(expression.SyntaxTree).GetTypeInfo(expression, cancellationToken).Type;
 
     private static IEnumerable<TypeSyntax> GetTypeArguments(InvocationExpressionSyntax call)
     {
@@ -175,7 +188,7 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
 
         return GetTypeArguments(call)
             .Concat(call.ArgumentList.Arguments.Select(argument => argument.Expression))
-            .Select(expression => context.GetSemanticModel(node.SyntaxTree).GetTypeInfo(expression, cancellationToken).Type?.Name)
+            .Select(expression => GetExpressionType(expression)?.Name)
             .FirstOrDefault(name => name is not null && CodePattern.MatchesAny(pattern.TypeArguments, name));
     }
 

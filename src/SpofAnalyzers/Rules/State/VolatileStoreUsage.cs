@@ -35,7 +35,8 @@ internal sealed class VolatileStoreUsage(
             return false;
         }
 
-        var mayRemain = Replacements.TrueForAll(IsComputedSwitch) || FindOptionalReplacement() is not null;
+        var mayRemain =
+            Replacements.TrueForAll(IsComputedSwitch) || MayRegisterVolatileClass() || FindOptionalReplacement() is not null;
         return mayRemain && IsMet(store.Requires) && !store.ReplacedBy.Any(IsConfigured) && !HasAlternative();
     }
 
@@ -58,6 +59,11 @@ internal sealed class VolatileStoreUsage(
         if (IsDefault && (Replacements.Exists(IsComputedSwitch) || MayBeReplacedByPackage() || HasUnknownSetupCall()))
         {
             return "a package or a setting may replace the default store";
+        }
+
+        if (MayRegisterVolatileClass())
+        {
+            return "the program has both an in-memory store and another one";
         }
 
         return IsMet(store.ConfirmedBy) ? null : "no code is known to depend on this state";
@@ -119,6 +125,16 @@ internal sealed class VolatileStoreUsage(
         && replacement is AssignmentExpressionSyntax assignment
         && SourceOperations.Get(context).GetOperation(assignment.Right, cancellationToken)
             is { Type.SpecialType: SpecialType.System_Boolean, ConstantValue.HasValue: false };
+
+    /// <summary>Returns true if the program uses the library's in-memory class, and no replacement is known to be another class.</summary>
+    private bool MayRegisterVolatileClass() =>
+        Replacements.Count > 0
+        && store.ReplacedBy.All(pattern =>
+            FindReplacements(pattern).All(service => UsesExcludedClass(pattern) && !_matcher.RegistersKnownClass(service))
+        );
+
+    private bool UsesExcludedClass(CodePattern pattern) =>
+        pattern.Kind == CodePatternKind.Service && Find(new CodePattern(CodePatternKind.Identifier, pattern.Except)).Any();
 
     private IEnumerable<SyntaxNode> FindReplacements(CodePattern pattern)
     {
