@@ -1,4 +1,4 @@
-# Checks the formatting and runs all tests on Linux, and runs the unit tests on Windows and macOS.
+# Checks the formatting and runs the tests on Linux, and the unit tests on Windows and macOS. The slowest tests run after a merge.
 name: ci
 on:
   pull_request:
@@ -22,6 +22,15 @@ jobs:
       # .ci/run installs system packages only as root. The runner already has Chromium, jq and curl.
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends graphviz
       - run: .ci/run
+  long-tests:
+    if: github.event_name == 'push'
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-dotnet@v5
+        with: { dotnet-version: 10.x }
+      - run: eng/long-tests
   unit-tests:
     strategy:
       fail-fast: false

@@ -108,7 +108,7 @@ public sealed class RestoreTests
         Assert.Equal(["Acme.Client"], model.Projects[1].Load.PackagesMissing);
     }
 
-    [Fact]
+    [LongFact]
     public async Task An_exact_scan_reports_no_gap_for_a_restore_with_warnings()
     {
         // The feed has only 1.0.0, so NuGet takes that and warns (NU1603).

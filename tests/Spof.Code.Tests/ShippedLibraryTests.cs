@@ -30,7 +30,7 @@ public sealed class ShippedLibraryTests
     /// <summary>The ID, version, assemblies and dependencies of each package.</summary>
     private static readonly string[][] Index = [.. File.ReadLines(BundledLibraries.IndexPath).Select(l => l.Split('\t'))];
 
-    [Fact]
+    [LongFact]
     public void A_bundled_library_has_exactly_the_public_API_of_its_package()
     {
         var real = LoadAssemblies(Bag);

@@ -8,7 +8,7 @@ public sealed class LanguageServerTests(ConsumerBuild build)
 {
     private const string Fixed = "new HttpClient(new SocketsHttpHandler { PooledConnectionLifetime = TimeSpan.FromMinutes(2) })";
 
-    [Fact]
+    [LongFact]
     public async Task An_editor_shows_the_diagnostic_message_and_fix_for_unsaved_text()
     {
         var folder = Path.Combine(build.Root, "NoConfiguration");

@@ -199,7 +199,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
     }
 
     /// <summary>One person adds it to the repository, the next one restores it.</summary>
-    [Fact]
+    [LongFact]
     public async Task The_tool_installs_as_a_local_tool_and_scans()
     {
         foreach (
@@ -225,7 +225,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
     }
 
     /// <summary>Runs the command that the SDK's <c>dnx</c> script calls.</summary>
-    [Fact]
+    [LongFact]
     public async Task The_tool_runs_without_being_installed() =>
         AssertScanned(
             await tool.RunAsync("once", "dnx", "--yes", $"{PackedTool.Id}@{tool.Version}", "scan", Sample, "--no-cache")
@@ -235,7 +235,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
     /// The portable package is used for runtimes without their own package. Neither package needs the files that it omits, even
     /// to read a build log.
     /// </summary>
-    [Fact]
+    [LongFact]
     public async Task The_portable_and_runtime_specific_tools_give_the_same_output()
     {
         var project = Directory.CreateDirectory(Path.Combine(tool.Folder, "logged")).FullName;
