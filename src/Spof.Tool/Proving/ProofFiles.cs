@@ -145,7 +145,9 @@ internal sealed class ProofFiles(ScanRequest request)
             .SelectMany(f => Directory.GetFiles(f, "*.json"));
         return files
             .Order(StringComparer.Ordinal)
-            .Select(file => (Path: Path.GetRelativePath(request.Folder, file), Text: request.ReadFile(file) ?? ""))
+            .Select(file =>
+                (Path: Path.GetRelativePath(request.Folder, file).Replace('\\', '/'), Text: request.ReadFile(file) ?? "")
+            )
             .Where(file =>
                 file.Text.Contains("\"openapi\":", StringComparison.Ordinal)
                 || file.Text.Contains("\"swagger\":", StringComparison.Ordinal)
