@@ -25,6 +25,7 @@ public sealed class LibraryStateTests
     [Theory]
     [InlineData(".AddInMemoryClients([new Client { AllowedGrantTypes = GrantTypes.Code }])", FindingLevel.Warning)]
     [InlineData(".AddInMemoryClients([new Client { AllowedGrantTypes = GrantTypes.ClientCredentials }])", null)]
+    [InlineData(".AddInMemoryClients([new Client { AllowedGrantTypes = GrantTypes.DeviceFlow }])", FindingLevel.Note)]
     [InlineData(".AddConfigurationStore()", FindingLevel.Note)]
     [InlineData(OfflineClient + ".AddOperationalStore()", null)]
     [InlineData(OfflineClient + ".AddContosoStores()", FindingLevel.Note)]
@@ -78,6 +79,51 @@ public sealed class LibraryStateTests
     }
 
     [Theory]
+    [InlineData("", FindingLevel.Note)]
+    [InlineData("services.AddSingleton<IPersistedGrantStore, TableGrants>()", null)]
+    [InlineData("services.TryAddSingleton<IPersistedGrantStore, TableGrants>()", FindingLevel.Note)]
+    [InlineData("services.Decorate<IPersistedGrantStore, TableGrants>()", FindingLevel.Note)]
+    [InlineData("services.AddSingleton<IPersistedGrantStore, LoggedGrants>()", FindingLevel.Note)]
+    [InlineData("services.AddSingleton<IReferenceTokenStore, TableTokens>()", FindingLevel.Note)]
+    [InlineData("services.Add(new(typeof(IPersistedGrantStore), new InMemoryPersistedGrantStore()))", FindingLevel.Note)]
+    [InlineData("services.Add(new(typeof(IPersistedGrantStore), new TableGrants()))", null)]
+    public async Task A_store_class_counts_only_if_its_registration_overrides_the_default(string call, FindingLevel? level)
+    {
+        const string Stores = "class TableGrants : IPersistedGrantStore; class LoggedGrants : InMemoryPersistedGrantStore;";
+        var calls = $"AddIdentityServer(){OfflineClient}; var services = builder.Services; {call}";
+
+        Assert.Equal(level, await GetLevelAsync("Duende.IdentityServer", calls, Stores));
+    }
+
+    [Theory]
+    [InlineData("UseInMemoryDatabase", FindingLevel.Note)]
+    [InlineData("UseSqlServer", null)]
+    public async Task A_store_in_an_in_memory_database_is_a_note(string provider, FindingLevel? level)
+    {
+        var store = $".AddOperationalStore(o => o.ConfigureDbContext = db => db.{provider}(args[0]))";
+
+        Assert.Equal(level, await GetLevelAsync("Duende.IdentityServer", "AddIdentityServer()" + OfflineClient + store));
+    }
+
+    [Theory]
+    [InlineData("true", null)]
+    [InlineData("false", FindingLevel.Warning)]
+    public async Task The_deployment_selects_between_an_in_memory_store_and_a_shared_one(string value, FindingLevel? level)
+    {
+        const string Setup = """
+            var server = builder.Services.AddGraphQLServer();
+            if (builder.Configuration.GetValue<bool>("Shared")) server.AddRedisSubscriptions();
+            else server.AddInMemorySubscriptions();
+            """;
+        var system = new SmallSystem()
+            .AddProgram("desk", Setup, Page, "class News(ITopicEventSender sender);", "HotChocolate")
+            .AddUsings("desk", "HotChocolate")
+            .Deploy("desk", 2, SmallSystem.FormatVariable("Shared", value));
+
+        Assert.Equal(level, (await system.GetFindingAsync(Rule))?.Level);
+    }
+
+    [Theory]
     [InlineData("App", "", FindingLevel.Warning)]
     [InlineData("App", "[AuthorizeForScopes]", null)]
     [InlineData("Api", "", null)]
@@ -102,6 +148,10 @@ public sealed class LibraryStateTests
     [Theory]
     [InlineData("Elsa", "AddElsa(e => e.UseWorkflowsApi().UseIdentity(i => i.UseEntityFrameworkCore()))", true)]
     [InlineData("Elsa", "AddElsa(e => e.UseWorkflowsApi().UseWorkflowManagement(m => m.UseEntityFrameworkCore()))", false)]
+    [InlineData("Elsa", "AddElsa(e => e.UseWorkflowsApi().UseWorkflowRuntime(r => r.UseEntityFrameworkCore()))", true)]
+    [InlineData("Duende.BFF", "AddOperationalStore(); builder.Services.AddBff().AddServerSideSessions()", true)]
+    [InlineData("Duende.BFF", "AddOperationalStore(); var bff = builder.Services.AddBff(); bff.AddServerSideSessions()", true)]
+    [InlineData("Duende.IdentityServer", "AddIdentityServer().AddServerSideSessions().AddOperationalStore()", false)]
     [InlineData("MagicOnion", "AddMagicOnion().UseRedisGroup(o => { }, registerAsDefault: false)", true)]
     [InlineData("MagicOnion", "AddMagicOnion().UseRedisGroup(o => { }, registerAsDefault: true)", false)]
     public async Task A_store_for_other_state_replaces_nothing(string package, string calls, bool isReported) =>

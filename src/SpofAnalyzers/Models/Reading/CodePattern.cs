@@ -31,6 +31,12 @@ internal sealed record CodePattern(CodePatternKind Kind, string[] Names)
     /// <summary>The methods in whose callbacks the code does not match.</summary>
     public string[] Outside { get; init; } = [];
 
+    /// <summary>The method whose result a call must use as its receiver, directly or in a chain of calls.</summary>
+    public string? Receiver { get; init; }
+
+    /// <summary>True if the code replaces the store for only a part of its state.</summary>
+    public bool IsPartial { get; init; }
+
     /// <summary>The types of which a call must have one as a type argument, or as the type of an argument.</summary>
     public string[] TypeArguments { get; init; } = [];
 

@@ -118,9 +118,11 @@ internal static class VolatileStoreReader
             Except = fields.GetStrings("except"),
             Outside = fields.GetStrings("outside"),
             TypeArguments = fields.GetStrings("typeArgument"),
+            Receiver = fields.GetString("receiver"),
             Parameter = fields.GetString("parameter"),
             Values = fields.GetStrings("value"),
             HasSingleItem = fields.GetBoolean("singleItem"),
+            IsPartial = fields.GetBoolean("partial"),
         };
     }
 }

@@ -67,16 +67,6 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
             : !IsAmbiguous(call, names);
     }
 
-    /// <summary>Returns false if a match does not show which class provides the service, as in a factory that selects one.</summary>
-    public bool RegistersKnownClass(SyntaxNode service) =>
-        service.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { } call
-        && GetOperands(call).Select(GetImplementation).All(HasKnownClass);
-
-    private bool HasKnownClass(ExpressionSyntax value) =>
-        value is ObjectCreationExpressionSyntax or { Parent: TypeOfExpressionSyntax }
-        || GetExpressionType(value)
-            is { TypeKind: TypeKind.Class, IsAbstract: false, SpecialType: not SpecialType.System_Object };
-
     public bool IsLibraryPackage(string id) =>
         library.Packages.Any(package => (id + ".").StartsWith(package + ".", StringComparison.OrdinalIgnoreCase));
 
@@ -136,36 +126,9 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
     }
 
     /// <summary>Returns true if the call around a name registers one of the types, an instance of it, or a factory for it.</summary>
-    private bool IsRegisteredWith(SimpleNameSyntax name, string[] implementations)
-    {
-        if (implementations.Length == 0 || name.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not { } call)
-        {
-            return false;
-        }
-
-        return GetTypeArguments(call)
-            .Concat(GetOperands(call).Select(GetImplementation))
-            .Any(expression => implementations.Contains(GetExpressionType(expression)?.Name));
-    }
-
-    private static ExpressionSyntax GetImplementation(ExpressionSyntax argument) =>
-        argument switch
-        {
-            TypeOfExpressionSyntax typeOf => typeOf.Type,
-            LambdaExpressionSyntax lambda => lambda.ExpressionBody
-                ?? MemberWrites.FindSingleReturnExpression(arrow: null, lambda.Block)
-                ?? lambda,
-            _ => argument,
-        };
-
-    private ITypeSymbol? GetExpressionType(ExpressionSyntax expression) =>
-        context.GetSemanticModel(expression.SyntaxTree).GetTypeInfo(expression, cancellationToken).Type;
-
-    private static IEnumerable<TypeSyntax> GetTypeArguments(InvocationExpressionSyntax call)
-    {
-        var method = (call.Expression as MemberAccessExpressionSyntax)?.Name ?? call.Expression;
-        return method.DescendantNodes().OfType<TypeArgumentListSyntax>().SelectMany(list => list.Arguments);
-    }
+    private bool IsRegisteredWith(SimpleNameSyntax name, string[] implementations) =>
+        implementations.Length > 0
+        && new StoreRegistration(name, context, cancellationToken).GetTypes().Any(type => implementations.Contains(type.Name));
 
     private static string RemoveQualifier(string name) => name.Substring(name.LastIndexOf('.') + 1);
 
@@ -173,9 +136,12 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
         (pattern.TypeArguments.Length == 0 || FindTypeArgument(pattern, node) is not null)
         && (
             pattern.Values.Length == 0
-            || pattern.Values.Intersect(GetOperands(node).Select(GetValue), StringComparer.OrdinalIgnoreCase).Any()
+            || pattern
+                .Values.Intersect(StoreRegistration.GetOperands(node).Select(GetValue), StringComparer.OrdinalIgnoreCase)
+                .Any()
         )
         && (pattern.Outside.Length == 0 || !IsInCallbackOf(pattern.Outside, node))
+        && (pattern.Receiver is null || IsChainedOn(pattern.Receiver, node))
         && (pattern.Parameter is null || MayHaveArgument(node, pattern.Parameter))
         && (!pattern.HasSingleItem || HasSingleItem(node));
 
@@ -186,9 +152,10 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
             return null;
         }
 
-        return GetTypeArguments(call)
+        return StoreRegistration
+            .GetTypeArguments(call)
             .Concat(call.ArgumentList.Arguments.Select(argument => argument.Expression))
-            .Select(expression => GetExpressionType(expression)?.Name)
+            .Select(expression => context.GetSemanticModel(node.SyntaxTree).GetTypeInfo(expression, cancellationToken).Type?.Name)
             .FirstOrDefault(name => name is not null && CodePattern.MatchesAny(pattern.TypeArguments, name));
     }
 
@@ -199,11 +166,19 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
                 call.ArgumentList.Contains(node) && CodePattern.MatchesAny(methods, SyntaxNameIndex.GetSimpleName(call) ?? "")
             );
 
-    private static IEnumerable<ExpressionSyntax> GetOperands(SyntaxNode node) =>
+    private bool IsChainedOn(string method, SyntaxNode node) =>
+        new FlowSearch<SyntaxNode>([node], FindReceiver).Any(receiver =>
+            receiver is InvocationExpressionSyntax call && SyntaxNameIndex.GetSimpleName(call) == method
+        ) == true;
+
+    /// <summary>Returns the receiver of a call, or the initializer of a variable.</summary>
+    private IEnumerable<SyntaxNode> FindReceiver(SyntaxNode node) =>
         node switch
         {
-            AssignmentExpressionSyntax assignment => [assignment.Right],
-            InvocationExpressionSyntax call => call.ArgumentList.Arguments.Select(argument => argument.Expression),
+            InvocationExpressionSyntax call when UnboundNameMatcher.GetReceiverExpression(call) is { } receiver => [receiver],
+            IdentifierNameSyntax
+                when GetMember(node) is ILocalSymbol local
+                    && SourceOperations.Get(context).GetInitializer(local, cancellationToken) is { } value => [value.Syntax],
             _ => [],
         };
 

@@ -16,6 +16,11 @@ internal sealed class VolatileStoreUsage(
 
     private List<SyntaxNode> Replacements => field ??= [.. store.ReplacedBy.SelectMany(FindReplacements).Select(GetCallOrSelf)];
 
+    private string[] InMemoryClasses =>
+        field ??= [
+            .. store.ReplacedBy.Where(pattern => pattern.Kind == CodePatternKind.Service).SelectMany(pattern => pattern.Except),
+        ];
+
     private bool IsDefault => !SelectsStore(trigger);
 
     /// <summary>True if any project of the process can decide the finding, such as a host that replaces a default.</summary>
@@ -36,16 +41,18 @@ internal sealed class VolatileStoreUsage(
         }
 
         var mayRemain =
-            Replacements.TrueForAll(IsComputedSwitch) || MayRegisterVolatileClass() || FindOptionalReplacement() is not null;
+            Replacements.TrueForAll(IsComputedSwitch) || AreReplacementsUnproven() || FindOptionalReplacement() is not null;
         return mayRemain && IsMet(store.Requires) && !store.ReplacedBy.Any(IsConfigured) && !HasAlternative();
     }
 
-    /// <summary>Returns the code that replaces a default store, if a deployment or a host may skip all of it; otherwise null.</summary>
+    /// <summary>Returns the code that replaces the store, if a deployment or a host may skip all of it; otherwise null.</summary>
     public OptionalProtection? FindOptionalReplacement()
     {
         // The declaration of a store class counts only if no registration is visible.
         var steps = Replacements.FindAll(node => node.FirstAncestorOrSelf<BaseListSyntax>() is null).ConvertAll(GetSetupStep);
-        return IsDefault ? OptionalProtection.Find([trigger], steps, context, cancellationToken) : null;
+        var isDecidedAtStartup =
+            IsDefault || (store.Kind == VolatileStoreKind.State && steps.TrueForAll(step => step is InvocationExpressionSyntax));
+        return isDecidedAtStartup ? OptionalProtection.Find([trigger], steps, context, cancellationToken) : null;
     }
 
     /// <summary>Returns the reason why the program may not lose anything, or null if it does.</summary>
@@ -61,9 +68,9 @@ internal sealed class VolatileStoreUsage(
             return "a package or a setting may replace the default store";
         }
 
-        if (MayRegisterVolatileClass())
+        if (AreReplacementsUnproven())
         {
-            return "the program has both an in-memory store and another one";
+            return "another store may replace the in-memory one";
         }
 
         return IsMet(store.ConfirmedBy) ? null : "no code is known to depend on this state";
@@ -126,15 +133,25 @@ internal sealed class VolatileStoreUsage(
         && SourceOperations.Get(context).GetOperation(assignment.Right, cancellationToken)
             is { Type.SpecialType: SpecialType.System_Boolean, ConstantValue.HasValue: false };
 
-    /// <summary>Returns true if the program uses the library's in-memory class, and no replacement is known to be another class.</summary>
-    private bool MayRegisterVolatileClass() =>
+    /// <summary>Returns true if the store has replacements, but none is known to remove the library's in-memory class.</summary>
+    private bool AreReplacementsUnproven() =>
         Replacements.Count > 0
-        && store.ReplacedBy.All(pattern =>
-            FindReplacements(pattern).All(service => UsesExcludedClass(pattern) && !_matcher.RegistersKnownClass(service))
-        );
+        && !store.ReplacedBy.Where(pattern => !pattern.IsPartial).SelectMany(FindReplacements).Any(IsProvenReplacement);
 
-    private bool UsesExcludedClass(CodePattern pattern) =>
-        pattern.Kind == CodePatternKind.Service && Find(new CodePattern(CodePatternKind.Identifier, pattern.Except)).Any();
+    private bool IsProvenReplacement(SyntaxNode match)
+    {
+        // Without such classes, the model does not describe a store that the container selects.
+        if (InMemoryClasses.Length == 0)
+        {
+            return true;
+        }
+
+        var registration = new StoreRegistration(match, context, cancellationToken);
+        return registration.OverridesEarlierStore
+            && !registration.DerivesFrom(InMemoryClasses)
+            && !registration.MayUseInMemoryDatabase()
+            && (registration.HasKnownClass || !Find(new CodePattern(CodePatternKind.Identifier, InMemoryClasses)).Any());
+    }
 
     private IEnumerable<SyntaxNode> FindReplacements(CodePattern pattern)
     {
