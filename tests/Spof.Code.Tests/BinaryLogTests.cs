@@ -30,6 +30,19 @@ public sealed class BinaryLogTests
         Assert.Equal([expected], invocations[project].Arguments);
     }
 
+    [Fact]
+    public void The_next_build_can_replace_a_log_that_was_read()
+    {
+        using var repository = new Repository();
+        var log = repository["build.binlog"];
+        WriteLog(log, repository["App.csproj"], "csc.exe /out:App.dll");
+
+        BinaryLogReader.Read(log, new Dictionary<string, string>(), TestContext.Current.CancellationToken);
+
+        using var replaced = File.Open(log, FileMode.Truncate, FileAccess.Write, FileShare.None);
+        Assert.Equal(0, replaced.Length);
+    }
+
     private static void WriteLog(string path, string project, params string[] commands)
     {
         var events = new EventArgsDispatcher();

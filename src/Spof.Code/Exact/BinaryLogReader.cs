@@ -55,7 +55,10 @@ internal static class BinaryLogReader
     private static IEnumerable<CompilerInvocation> ReadInvocations(string path, CancellationToken cancellationToken)
     {
         var projects = new Dictionary<int, string>();
-        foreach (var record in new BinLogReader().ReadRecords(path))
+
+        // In MSBuild.StructuredLogger 2.3.269, the overload that takes a path leaves the file open after the enumeration.
+        using var log = File.OpenRead(path);
+        foreach (var record in new BinLogReader().ReadRecords(log))
         {
             cancellationToken.ThrowIfCancellationRequested();
             if (record.Args is ProjectStartedEventArgs { ProjectFile: { Length: > 0 } file, BuildEventContext: { } started })
