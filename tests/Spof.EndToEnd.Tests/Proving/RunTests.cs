@@ -35,7 +35,7 @@ public sealed class RunTests(RunTests.Shop shop) : IClassFixture<RunTests.Shop>
         Assert.Contains("1 observation has expired", (await shop.RunAsync("scan")).Out, StringComparison.Ordinal);
     }
 
-    [LongFact]
+    [Fact]
     public async Task Requests_use_earlier_responses_and_status_200_is_not_enough()
     {
         shop.Reset(

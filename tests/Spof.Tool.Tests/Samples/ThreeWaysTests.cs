@@ -7,7 +7,7 @@ namespace Spof.Tool.Tests.Samples;
 [EndToEnd]
 public sealed class ThreeWaysTests
 {
-    [LongFact]
+    [Fact]
     public async Task FragileShop_has_the_same_findings_from_source_with_the_SDK_and_without_a_restore()
     {
         using var sample = new SampleCopy("FragileShop");
