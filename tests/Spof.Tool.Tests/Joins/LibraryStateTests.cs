@@ -82,6 +82,8 @@ public sealed class LibraryStateTests
     [InlineData("", FindingLevel.Note)]
     [InlineData("services.AddSingleton<IPersistedGrantStore, TableGrants>()", null)]
     [InlineData("services.TryAddSingleton<IPersistedGrantStore, TableGrants>()", FindingLevel.Note)]
+    [InlineData("services.TryAdd(ServiceDescriptor.Singleton<IPersistedGrantStore, TableGrants>())", FindingLevel.Note)]
+    [InlineData("services.Replace(ServiceDescriptor.Singleton<IPersistedGrantStore, TableGrants>())", null)]
     [InlineData("services.Decorate<IPersistedGrantStore, TableGrants>()", FindingLevel.Note)]
     [InlineData("services.AddSingleton<IPersistedGrantStore, LoggedGrants>()", FindingLevel.Note)]
     [InlineData("services.AddSingleton<IReferenceTokenStore, TableTokens>()", FindingLevel.Note)]
@@ -193,6 +195,13 @@ public sealed class LibraryStateTests
     [InlineData("server.AddOperationalStore()", "false", FindingLevel.Warning)]
     [InlineData("builder.Services.AddScoped<IPersistedGrantStore, Grants>()", "true", null)]
     [InlineData("builder.Services.AddScoped<IPersistedGrantStore, Grants>()", "false", FindingLevel.Warning)]
+    [InlineData("server.AddOperationalStore(); builder.Services.Decorate<IPersistedGrantStore, Log>()", "true", null)]
+    [InlineData(
+        "server.AddOperationalStore(); builder.Services.Decorate<IPersistedGrantStore, Log>()",
+        "false",
+        FindingLevel.Warning
+    )]
+    [InlineData("builder.Services.Decorate<IPersistedGrantStore, Log>()", "true", FindingLevel.Note)]
     public async Task A_store_that_a_setting_adds_counts_where_it_is_on(string call, string value, FindingLevel? level)
     {
         var setup = $"""

@@ -13,7 +13,7 @@ internal sealed class StoreRegistration(SyntaxNode match, FactContext context, C
 
     /// <summary>False if the container may go on using a store that was registered earlier.</summary>
     public bool OverridesEarlierStore =>
-        _syntax is not null && !CodePattern.MatchesAny(["TryAdd*", "*Decorat*"], GetMethodName(_syntax));
+        _syntax is not null && !CodePattern.MatchesAny(["TryAdd*", "*Decorat*"], GetMethodName(GetContainerCall(_syntax)));
 
     /// <summary>False if the class is selected at run time, as in a factory with branches.</summary>
     public bool HasKnownClass => Implementations.All(IsOfKnownClass);
@@ -28,12 +28,11 @@ internal sealed class StoreRegistration(SyntaxNode match, FactContext context, C
     }
 
     /// <summary>Returns true if the registered class is one of the named classes, or derives from one.</summary>
-    public bool DerivesFrom(string[] classes)
-    {
-        return GetTypes().Any(Matches);
-
-        bool Matches(ITypeSymbol? type) => type is not null && (classes.Contains(type.Name) || Matches(type.BaseType));
-    }
+    public bool DerivesFrom(string[] classes) =>
+        GetTypes()
+            .OfType<INamedTypeSymbol>()
+            .SelectMany(type => LibraryUsage.GetSupertypes(type).Prepend(type))
+            .Any(type => classes.Contains(type.Name));
 
     /// <summary>Returns true if a callback of the registration may select an in-memory database.</summary>
     public bool MayUseInMemoryDatabase()
@@ -61,6 +60,10 @@ internal sealed class StoreRegistration(SyntaxNode match, FactContext context, C
             ),
             _ => [],
         };
+
+    /// <summary>Returns the call that receives a <c>ServiceDescriptor</c>, or else the registration itself.</summary>
+    private static SyntaxNode GetContainerCall(SyntaxNode registration) =>
+        registration.Parent is ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } ? call : registration;
 
     private static string GetMethodName(SyntaxNode node) =>
         node is InvocationExpressionSyntax call && SyntaxNameIndex.GetSimpleName(call) is { } name ? name : "";

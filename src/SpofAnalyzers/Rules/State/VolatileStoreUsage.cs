@@ -16,6 +16,18 @@ internal sealed class VolatileStoreUsage(
 
     private List<SyntaxNode> Replacements => field ??= [.. store.ReplacedBy.SelectMany(FindReplacements).Select(GetCallOrSelf)];
 
+    /// <summary>The replacements that are known to remove the whole store if they run.</summary>
+    private List<SyntaxNode> ProvenReplacements =>
+        field ??= [
+            .. store
+                .ReplacedBy.Where(pattern => !pattern.IsPartial)
+                .SelectMany(FindReplacements)
+                .Where(IsProvenReplacement)
+                .Select(GetCallOrSelf),
+        ];
+
+    private bool AreReplacementsUnproven => Replacements.Count > 0 && ProvenReplacements.Count == 0;
+
     private string[] InMemoryClasses =>
         field ??= [
             .. store.ReplacedBy.Where(pattern => pattern.Kind == CodePatternKind.Service).SelectMany(pattern => pattern.Except),
@@ -41,7 +53,7 @@ internal sealed class VolatileStoreUsage(
         }
 
         var mayRemain =
-            Replacements.TrueForAll(IsComputedSwitch) || AreReplacementsUnproven() || FindOptionalReplacement() is not null;
+            Replacements.TrueForAll(IsComputedSwitch) || AreReplacementsUnproven || FindOptionalReplacement() is not null;
         return mayRemain && IsMet(store.Requires) && !store.ReplacedBy.Any(IsConfigured) && !HasAlternative();
     }
 
@@ -49,7 +61,9 @@ internal sealed class VolatileStoreUsage(
     public OptionalProtection? FindOptionalReplacement()
     {
         // The declaration of a store class counts only if no registration is visible.
-        var steps = Replacements.FindAll(node => node.FirstAncestorOrSelf<BaseListSyntax>() is null).ConvertAll(GetSetupStep);
+        var steps = ProvenReplacements
+            .FindAll(node => node.FirstAncestorOrSelf<BaseListSyntax>() is null)
+            .ConvertAll(GetSetupStep);
         var isDecidedAtStartup =
             IsDefault || (store.Kind == VolatileStoreKind.State && steps.TrueForAll(step => step is InvocationExpressionSyntax));
         return isDecidedAtStartup ? OptionalProtection.Find([trigger], steps, context, cancellationToken) : null;
@@ -68,7 +82,7 @@ internal sealed class VolatileStoreUsage(
             return "a package or a setting may replace the default store";
         }
 
-        if (AreReplacementsUnproven())
+        if (AreReplacementsUnproven)
         {
             return "another store may replace the in-memory one";
         }
@@ -133,14 +147,9 @@ internal sealed class VolatileStoreUsage(
         && SourceOperations.Get(context).GetOperation(assignment.Right, cancellationToken)
             is { Type.SpecialType: SpecialType.System_Boolean, ConstantValue.HasValue: false };
 
-    /// <summary>Returns true if the store has replacements, but none is known to remove the library's in-memory class.</summary>
-    private bool AreReplacementsUnproven() =>
-        Replacements.Count > 0
-        && !store.ReplacedBy.Where(pattern => !pattern.IsPartial).SelectMany(FindReplacements).Any(IsProvenReplacement);
-
     private bool IsProvenReplacement(SyntaxNode match)
     {
-        // Without such classes, the model does not describe a store that the container selects.
+        // Registrations are checked only if the model names the library's in-memory classes.
         if (InMemoryClasses.Length == 0)
         {
             return true;
