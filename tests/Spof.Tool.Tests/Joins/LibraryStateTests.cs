@@ -98,6 +98,59 @@ public sealed class LibraryStateTests
     }
 
     [Theory]
+    [InlineData("AddWorkflow().AddTransient<IPersistenceProvider, Tables>()", null)]
+    [InlineData("AddWorkflow(); builder.Services.AddTables()", null)]
+    [InlineData("AddTransient<IPersistenceProvider, Tables>().AddWorkflow()", FindingLevel.Note)]
+    [InlineData("AddTables().AddWorkflow()", FindingLevel.Note)]
+    [InlineData("AddWorkflow().AddTables().AddTransient<IPersistenceProvider, MemoryPersistenceProvider>()", FindingLevel.Note)]
+    [InlineData("AddWorkflow().AddTransient<IPersistenceProvider, MemoryPersistenceProvider>().AddTables()", null)]
+    public async Task The_last_registration_of_a_store_decides(string calls, FindingLevel? level)
+    {
+        const string Store = """
+            class Tables : IPersistenceProvider;
+            static class Setup
+            {
+                public static IServiceCollection AddTables(this IServiceCollection services) =>
+                    services.AddTransient<IPersistenceProvider, Tables>();
+            }
+            """;
+
+        Assert.Equal(level, await GetLevelAsync("WorkflowCore", calls, Store));
+    }
+
+    [Theory]
+    [InlineData("DeviceFlow", "", true)]
+    [InlineData("DeviceFlow", ".AddDeviceFlowStore<TableCodes>()", false)]
+    [InlineData("Code", "", false)]
+    public async Task A_grant_store_does_not_store_device_codes(string flow, string store, bool isReported)
+    {
+        var clients = $$""".AddInMemoryClients([new Client { AllowedGrantTypes = GrantTypes.{{flow}} }])""";
+        var calls = "AddSingleton<IPersistedGrantStore, TableGrants>().AddIdentityServer()" + clients + store;
+
+        Assert.Equal(isReported, await GetLevelAsync("Duende.IdentityServer", calls) is not null);
+    }
+
+    [Theory]
+    [InlineData("BffBuilder", true)]
+    [InlineData("IIdentityServerBuilder", false)]
+    public async Task The_type_of_a_builder_parameter_selects_the_session_store(string type, bool isReported)
+    {
+        var setup = $"class Setup {{ void Apply({type} builder) => builder.AddServerSideSessions(); }}";
+
+        Assert.Equal(isReported, await GetLevelAsync("Duende.BFF", "AddOperationalStore()", setup) is not null);
+    }
+
+    [Theory]
+    [InlineData("", FindingLevel.Note)]
+    [InlineData("AddSingleton<ISessionMigrationHandler, Sessions>().", null)]
+    public async Task A_service_class_needs_a_registration(string registration, FindingLevel? level)
+    {
+        var calls = registration + "AddMcpServer().WithHttpTransport()";
+
+        Assert.Equal(level, await GetLevelAsync(McpPackage + "@1.*", calls, "class Sessions : ISessionMigrationHandler;"));
+    }
+
+    [Theory]
     [InlineData("UseInMemoryDatabase", FindingLevel.Note)]
     [InlineData("UseSqlServer", null)]
     public async Task A_store_in_an_in_memory_database_is_a_note(string provider, FindingLevel? level)

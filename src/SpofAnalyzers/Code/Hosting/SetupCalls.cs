@@ -27,6 +27,28 @@ internal static class SetupCalls
                 : [];
     }
 
+    /// <summary>Returns true if a method reaches one call after another, directly or through the methods that it calls.</summary>
+    public static bool RunsAfter(SyntaxNode call, SyntaxNode earlier, FactContext context, CancellationToken cancellationToken)
+    {
+        return IsTrueForAnyCaller(call, second => IsTrueForAnyCaller(earlier, first => Follows(second, first)));
+
+        bool IsTrueForAnyCaller(SyntaxNode node, Func<SyntaxNode, bool> predicate) =>
+            new FlowSearch<SyntaxNode>([node], FindCallers).Any(predicate) == true;
+
+        IEnumerable<SyntaxNode> FindCallers(SyntaxNode node) =>
+            GetMethodOrFile(node) is MethodDeclarationSyntax method
+                ? CallSearch.FindMentions(method.Identifier.ValueText, context, cancellationToken)
+                : [];
+    }
+
+    private static bool Follows(SyntaxNode second, SyntaxNode first) =>
+        GetMethodOrFile(second) == GetMethodOrFile(first) && second.Span.End > first.Span.End;
+
+    private static SyntaxNode? GetMethodOrFile(SyntaxNode node) =>
+        node.FirstAncestorOrSelf<SyntaxNode>(outer =>
+            outer is BaseMethodDeclarationSyntax or LocalFunctionStatementSyntax or CompilationUnitSyntax
+        );
+
     private static MethodDeclarationSyntax? FindExtensionMethod(SyntaxNode node) =>
         node.FirstAncestorOrSelf<MethodDeclarationSyntax>() is { ParameterList.Parameters: [var first, ..] } method
         && first.Modifiers.Any(SyntaxKind.ThisKeyword)

@@ -31,8 +31,11 @@ internal sealed record CodePattern(CodePatternKind Kind, string[] Names)
     /// <summary>The methods in whose callbacks the code does not match.</summary>
     public string[] Outside { get; init; } = [];
 
-    /// <summary>The method whose result a call must use as its receiver, directly or in a chain of calls.</summary>
-    public string? Receiver { get; init; }
+    /// <summary>The methods or builder types of which one must supply the receiver of a call, also in a chain of calls.</summary>
+    public string[] Receivers { get; init; } = [];
+
+    /// <summary>True if the library keeps a service that the program registers before the library.</summary>
+    public bool AllowsAnyOrder { get; init; }
 
     /// <summary>True if the code replaces the store for only a part of its state.</summary>
     public bool IsPartial { get; init; }

@@ -141,7 +141,7 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
                 .Any()
         )
         && (pattern.Outside.Length == 0 || !IsInCallbackOf(pattern.Outside, node))
-        && (pattern.Receiver is null || IsChainedOn(pattern.Receiver, node))
+        && (pattern.Receivers.Length == 0 || IsChainedOn(pattern.Receivers, node))
         && (pattern.Parameter is null || MayHaveArgument(node, pattern.Parameter))
         && (!pattern.HasSingleItem || HasSingleItem(node));
 
@@ -166,9 +166,10 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
                 call.ArgumentList.Contains(node) && CodePattern.MatchesAny(methods, SyntaxNameIndex.GetSimpleName(call) ?? "")
             );
 
-    private bool IsChainedOn(string method, SyntaxNode node) =>
+    private bool IsChainedOn(string[] names, SyntaxNode node) =>
         new FlowSearch<SyntaxNode>([node], FindReceiver).Any(receiver =>
-            receiver is InvocationExpressionSyntax call && SyntaxNameIndex.GetSimpleName(call) == method
+            (receiver is InvocationExpressionSyntax call && names.Contains(SyntaxNameIndex.GetSimpleName(call)))
+            || names.Contains(context.GetSemanticModel(node.SyntaxTree).GetTypeInfo(receiver, cancellationToken).Type?.Name)
         ) == true;
 
     /// <summary>Returns the receiver of a call, or the initializer of a variable.</summary>

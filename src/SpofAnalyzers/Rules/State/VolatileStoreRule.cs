@@ -77,22 +77,30 @@ internal sealed class VolatileStoreRule(VolatileStoreKind kind, string? dependen
             return null;
         }
 
-        // The first model that describes the code decides, so that a user's model takes precedence.
+        var location = (operation.Syntax as AssignmentExpressionSyntax)?.Right.GetLocation() ?? operation.GetNameLocation();
+        var matched = new List<VolatileStore>();
         foreach (var store in context.Options.Models.GetVolatileStores(kind))
         {
             var usage = new VolatileStoreUsage(store, operation.Syntax, context, cancellationToken);
-            if (usage.FindMemberName() is { } member)
+            if (matched.Exists(earlier => TakesPrecedence(earlier, store)) || usage.FindMemberName() is not { } member)
             {
-                var location = (operation.Syntax as AssignmentExpressionSyntax)?.Right.GetLocation()
-                    ?? operation.GetNameLocation();
-                return usage.IsReported()
-                    ? CreateStoreFinding(store, usage, member, location)?.WithProtection(usage.FindOptionalReplacement())
-                    : null;
+                continue;
             }
+
+            if (usage.IsReported())
+            {
+                return CreateStoreFinding(store, usage, member, location)?.WithProtection(usage.FindOptionalReplacement());
+            }
+
+            matched.Add(store);
         }
 
         return null;
     }
+
+    /// <summary>The first model of the code decides, such as the user's. That model can have a store for each kind of content.</summary>
+    private static bool TakesPrecedence(VolatileStore earlier, VolatileStore later) =>
+        earlier.Library != later.Library || earlier.Content == later.Content;
 
     private RuleFinding? CreateStoreFinding(VolatileStore store, VolatileStoreUsage usage, string member, Location location)
     {

@@ -21,8 +21,7 @@ internal sealed class VolatileStoreUsage(
         field ??= [
             .. store
                 .ReplacedBy.Where(pattern => !pattern.IsPartial)
-                .SelectMany(FindReplacements)
-                .Where(IsProvenReplacement)
+                .SelectMany(pattern => FindReplacements(pattern).Where(match => IsProvenReplacement(pattern, match)))
                 .Select(GetCallOrSelf),
         ];
 
@@ -147,20 +146,32 @@ internal sealed class VolatileStoreUsage(
         && SourceOperations.Get(context).GetOperation(assignment.Right, cancellationToken)
             is { Type.SpecialType: SpecialType.System_Boolean, ConstantValue.HasValue: false };
 
-    private bool IsProvenReplacement(SyntaxNode match)
+    private bool IsProvenReplacement(CodePattern pattern, SyntaxNode match)
     {
-        // Registrations are checked only if the model names the library's in-memory classes.
-        if (InMemoryClasses.Length == 0)
-        {
-            return true;
-        }
-
         var registration = new StoreRegistration(match, context, cancellationToken);
-        return registration.OverridesEarlierStore
-            && !registration.DerivesFrom(InMemoryClasses)
+        var isEffective =
+            pattern.Kind != CodePatternKind.Service
+            || (registration.OverridesEarlierStore && (pattern.AllowsAnyOrder || RunsAfter(match, trigger)));
+        return isEffective
             && !registration.MayUseInMemoryDatabase()
-            && (registration.HasKnownClass || !Find(new CodePattern(CodePatternKind.Identifier, InMemoryClasses)).Any());
+            && (InMemoryClasses.Length == 0 || !MayRegisterInMemoryClass(registration))
+            && FindInMemoryRegistrations().All(other => RunsAfter(match, other) || AreAlternatives(match, other));
     }
+
+    private bool MayRegisterInMemoryClass(StoreRegistration registration) =>
+        registration.DerivesFrom(InMemoryClasses)
+        || (!registration.HasKnownClass && Find(new CodePattern(CodePatternKind.Identifier, InMemoryClasses)).Any());
+
+    private IEnumerable<SyntaxNode> FindInMemoryRegistrations() =>
+        store
+            .ReplacedBy.Where(pattern => pattern.Except.Intersect(InMemoryClasses).Any())
+            .SelectMany(pattern => Find(pattern with { Except = [] }).Except(Find(pattern)));
+
+    private bool RunsAfter(SyntaxNode call, SyntaxNode earlier) =>
+        SetupCalls.RunsAfter(call, earlier, context, cancellationToken);
+
+    private static bool AreAlternatives(SyntaxNode first, SyntaxNode second) =>
+        first.Ancestors().FirstOrDefault(outer => outer.Contains(second)) is IfStatementSyntax or SwitchStatementSyntax;
 
     private IEnumerable<SyntaxNode> FindReplacements(CodePattern pattern)
     {
