@@ -38,10 +38,10 @@ public sealed class TimeLimitTests
     {
         var ended = new TaskCompletionSource<CommandTimeoutException>();
 
-        // This tight loop never checks its token. Ending the loop simulates the end of the process.
+        // This work never checks its token. Ending it simulates the end of the process.
         var work = TimeoutRunner.RunAsync(
             1,
-            _ => Spin(ended.Task),
+            _ => Block(ended.Task),
             TestContext.Current.CancellationToken,
             ended.SetResult,
             gracePeriod: TimeSpan.Zero
@@ -50,10 +50,9 @@ public sealed class TimeLimitTests
         Assert.Equal("The command timed out after 1 s (--time-limit). Nothing was written.", (await ended.Task).Message);
         await work;
 
-        static Task<int> Spin(Task end)
+        static Task<int> Block(Task end)
         {
-            while (!end.IsCompleted) { }
-
+            end.Wait(CancellationToken.None);
             return Task.FromResult(1);
         }
     }
