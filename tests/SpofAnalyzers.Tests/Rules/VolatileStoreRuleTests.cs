@@ -42,7 +42,7 @@ public sealed class VolatileStoreRuleTests
     [Theory]
     [InlineData("services.AddDrafts().UseSqlDrafts();")]
     [InlineData("services.AddDrafts().Storage = Enum.Parse<Storage>(args[0]);")]
-    [InlineData("services.AddSingleton<IDraftStore>(_ => null!).AddDrafts();")]
+    [InlineData("services.AddDrafts(); services.AddSingleton<IDraftStore>(_ => null!);")]
     public Task A_default_that_code_replaces_is_not_reported(string setup) => VerifyAsync(setup);
 
     [Theory]
