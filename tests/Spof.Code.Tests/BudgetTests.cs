@@ -156,7 +156,7 @@ public sealed class BudgetTests
 
     [Theory]
     [InlineData(1, 0, 15, 700)]
-    [InlineData(1, 10, 90, 1200)]
+    [InlineData(1, 10, 1500, 2200)]
     [InlineData(10, 0, 150, 7000)]
     [InlineData(double.PositiveInfinity, 0, 100_000, 100_000)]
     public void A_work_item_within_its_budget_continues(double factor, int inputMegabytes, int seconds, int megabytes)
@@ -181,9 +181,9 @@ public sealed class BudgetTests
     }
 
     [Theory]
-    [InlineData(60, 0, "55 s of CPU time")]
-    [InlineData(0, 2000, "1700 MB of memory")]
-    public async Task The_process_ends_before_an_input_of_1_MB_takes_60_seconds_or_2_GB(int seconds, int megabytes, string limit)
+    [InlineData(360, 0, "340 s of CPU time")]
+    [InlineData(0, 2000, "1900 MB of memory")]
+    public async Task The_process_ends_before_an_input_of_1_MB_takes_6_minutes_or_2_GB(int seconds, int megabytes, string limit)
     {
         var process = new FakeProcess();
         var budget = new ScanBudget(1, process);

@@ -8,8 +8,8 @@ namespace Spof.Files;
 /// Create one instance for each scan.
 /// </summary>
 /// <remarks>
-/// Steps are counted, so the step limit is deterministic across machines. CPU time and memory are measured, and limit work
-/// that cannot count steps, such as that of the C# compiler.
+/// Steps are counted, so the step limit is deterministic across machines. CPU time and memory are measured. They only guard
+/// against hostile input to work that cannot count steps, such as that of the C# compiler, so they are far above normal use.
 /// </remarks>
 public sealed class ScanBudget
 {
@@ -24,9 +24,9 @@ public sealed class ScanBudget
     private const double BaseSyntaxDepth = 10_000;
     private const double BaseUnpackRatio = 200;
     private const double BaseCpuSeconds = 40;
-    private const double CpuSecondsPerMegabyte = 15;
+    private const double CpuSecondsPerMegabyte = 300;
     private const double BaseMemory = 1600 * Megabyte;
-    private const double MemoryPerByte = 100;
+    private const double MemoryPerByte = 300;
 
     private readonly double _factor;
     private readonly ResourceMonitor _monitor;
