@@ -85,7 +85,7 @@ internal static class FleetCommand
                 var forwardedArguments = new[] { scan.EnvironmentOption, scan.ResourceLimitFactorOption }.SelectMany(option =>
                     parsed.GetValue(option) is { } value ? new[] { option.Name, value } : []
                 );
-                var worker = new FleetWorker(
+                using var worker = new FleetWorker(
                     workFolder,
                     [.. forwardedArguments],
                     parsed.GetValue(limit) ?? DefaultTimeoutSeconds,

@@ -1,7 +1,6 @@
-using System.ComponentModel;
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
-using System.Text;
 using Spof.Files;
 using Spof.Model.Json;
 
@@ -22,18 +21,18 @@ internal enum RepositoryScanOutcome
     Lost,
 }
 
-/// <summary>Scans each repository in a separate process, so that one that exhausts time or memory affects no other.</summary>
+/// <summary>Scans repositories in child processes, so that one that exhausts time or memory affects no other.</summary>
 /// <param name="workFolder">The folder that receives the results.</param>
 /// <param name="options">The options of <c>spof fragment</c> that affect the result.</param>
 /// <param name="timeoutSeconds">The timeout of each step for one repository, in seconds.</param>
 /// <param name="shouldResume">True to skip repositories whose result is up to date.</param>
 internal sealed class FleetWorker(FleetWorkFolder workFolder, string[] options, int timeoutSeconds, bool shouldResume)
+    : IDisposable
 {
     /// <summary>The free space, in bytes, below which a disk is considered full.</summary>
     private const int MinFreeDiskBytes = 1024 * 1024;
 
-    /// <summary>The command line that starts this tool.</summary>
-    private static readonly string[] ToolCommand = GetToolCommand();
+    private readonly ConcurrentQueue<CommandProcess> _idleProcesses = new();
 
     /// <summary>Scans one repository and stores its fragment, log and status.</summary>
     /// <returns>The outcome, and either the elapsed time or the error message.</returns>
@@ -85,17 +84,12 @@ internal sealed class FleetWorker(FleetWorkFolder workFolder, string[] options, 
         }
     }
 
-    private static string[] GetToolCommand()
+    public void Dispose()
     {
-        var executable = Path.Join(AppContext.BaseDirectory, OperatingSystem.IsWindows() ? "spof.exe" : "spof");
-        if (File.Exists(executable))
+        while (_idleProcesses.TryDequeue(out var process))
         {
-            return [executable];
+            process.Dispose();
         }
-
-        // The portable package has no executable of its own.
-        var assembly = Path.Join(AppContext.BaseDirectory, "spof.dll");
-        return File.Exists(assembly) ? [Environment.ProcessPath!, assembly] : [Environment.ProcessPath!];
     }
 
     /// <summary>
@@ -154,25 +148,11 @@ internal sealed class FleetWorker(FleetWorkFolder workFolder, string[] options, 
             }
 
             var file = Path.Join(temporary.Path, "fragment" + FragmentFile.Extension);
-            await RunProcessAsync(
-                [
-                    .. ToolCommand,
-                    "fragment",
-                    folder,
-                    "--root",
-                    folder,
-                    "--name",
-                    repository.Name,
-                    "--output",
-                    file,
-                    "--no-cache",
-                    "--nologo",
-                    .. options,
-                ],
+            string[] arguments = ["fragment", folder, "--root", folder, "--name", repository.Name, "--output", file];
+            await RunStepAsync(
+                token => RunToolAsync([.. arguments, "--no-cache", "--nologo", .. options], log, token),
                 "the scan did not complete",
-                log,
-                cancellationToken,
-                temporary
+                cancellationToken
             );
             return await File.ReadAllBytesAsync(file, cancellationToken);
         }
@@ -183,6 +163,26 @@ internal sealed class FleetWorker(FleetWorkFolder workFolder, string[] options, 
         }
     }
 
+    private async Task<int> RunToolAsync(string[] arguments, TextWriter log, CancellationToken cancellationToken)
+    {
+        var process = _idleProcesses.TryDequeue(out var idle) ? idle : new();
+        try
+        {
+            return await process.RunAsync(arguments, log, cancellationToken);
+        }
+        finally
+        {
+            if (process.CanBeReused)
+            {
+                _idleProcesses.Enqueue(process);
+            }
+            else
+            {
+                process.Dispose();
+            }
+        }
+    }
+
     /// <summary>Runs a process and returns its standard output.</summary>
     /// <remarks>Standard error goes only to the log, because it contains local paths that must not be in the result.</remarks>
     /// <exception cref="UserError">The process fails or times out.</exception>
@@ -190,72 +190,49 @@ internal sealed class FleetWorker(FleetWorkFolder workFolder, string[] options, 
         string[] command,
         string failureMessage,
         TextWriter log,
-        CancellationToken cancellationToken,
-        ScratchFolder? temporary = null
+        CancellationToken cancellationToken
+    )
+    {
+        using var process = FleetProcesses.Start(command, temporary: null);
+        using var child = ExitCleanup.CreateForChild(process);
+        process.StandardInput.Close();
+        var output = "";
+        await RunStepAsync(WaitForExitAsync, failureMessage, cancellationToken);
+        return output;
+
+        async Task<int> WaitForExitAsync(CancellationToken token)
+        {
+            var standardError = process.StandardError.ReadToEndAsync(token);
+            var standardOutput = process.StandardOutput.ReadToEndAsync(token);
+            await process.WaitForExitAsync(token);
+            await log.WriteAsync(await standardError);
+            output = await standardOutput;
+            return process.ExitCode;
+        }
+    }
+
+    /// <summary>Runs a step that returns an exit code.</summary>
+    /// <exception cref="UserError">The step fails or times out.</exception>
+    private async Task RunStepAsync(
+        Func<CancellationToken, Task<int>> step,
+        string failureMessage,
+        CancellationToken cancellationToken
     )
     {
         using var timeoutSource = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         timeoutSource.CancelAfter(TimeSpan.FromSeconds(timeoutSeconds));
-        using var process = StartProcess(command, temporary);
-        using var child = ExitCleanup.CreateForChild(process);
         try
         {
-            process.StandardInput.Close();
-            var standardError = process.StandardError.ReadToEndAsync(timeoutSource.Token);
-            var standardOutput = process.StandardOutput.ReadToEndAsync(timeoutSource.Token);
-            await process.WaitForExitAsync(timeoutSource.Token);
-            await log.WriteAsync(await standardError);
+            var exitCode = await step(timeoutSource.Token);
             cancellationToken.ThrowIfCancellationRequested();
-            return process.ExitCode == 0
-                ? await standardOutput
-                : throw new UserError($"{failureMessage} (exit code {process.ExitCode}; see its log)");
+            if (exitCode != 0)
+            {
+                throw new UserError($"{failureMessage} (exit code {exitCode}; see its log)");
+            }
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             throw new UserError($"{failureMessage} within {timeoutSeconds} s");
-        }
-    }
-
-    /// <summary>Starts a command with redirected streams and without Git prompts or <c>SPOF_</c> variables.</summary>
-    /// <exception cref="IOException">The program cannot be started on this machine.</exception>
-    private static Process StartProcess(string[] command, ScratchFolder? temporary)
-    {
-        var start = new ProcessStartInfo(command[0], command[1..])
-        {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            StandardOutputEncoding = Encoding.UTF8,
-            StandardErrorEncoding = Encoding.UTF8,
-            Environment =
-            {
-                ["GIT_TERMINAL_PROMPT"] = "0",
-                ["GIT_ALLOW_PROTOCOL"] = "https:http:ssh:git:file",
-                ["GIT_LFS_SKIP_SMUDGE"] = "1",
-            },
-        };
-
-        // A scan that is killed cannot delete its temporary files, so it writes them to a folder that this process deletes.
-        if (temporary is not null)
-        {
-            start.Environment[OperatingSystem.IsWindows() ? "TMP" : "TMPDIR"] = temporary.Path;
-        }
-
-        // Only the options may affect the result, because the cache key does not include environment variables.
-        var spofVariables = start.Environment.Keys.Where(name => name.StartsWith("SPOF_", StringComparison.Ordinal)).ToArray();
-        foreach (var variable in spofVariables)
-        {
-            start.Environment.Remove(variable);
-        }
-
-        try
-        {
-            start.FileName = ExecutableLocator.Find(start.FileName);
-            return Process.Start(start)!;
-        }
-        catch (Win32Exception problem)
-        {
-            throw new IOException($"'{command[0]}' cannot be started: {problem.Message}", problem);
         }
     }
 }

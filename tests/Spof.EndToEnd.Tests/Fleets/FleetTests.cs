@@ -81,6 +81,21 @@ public sealed class FleetTests : IDisposable
     }
 
     [Fact]
+    public async Task A_result_does_not_depend_on_the_repositories_that_were_scanned_before()
+    {
+        _folder.WithFile("100% café/app.yaml", ShopFixture.Manifest.Replace("replicas: 1", "replicas: 2"));
+        _folder.WithFile("wrong/spof.yml", "nodse: []");
+        await ScanAsync("shop");
+        var alone = File.ReadAllBytes(_folder["work/shop/fragment.spof.gz"]);
+        Directory.Delete(_folder["work"], recursive: true);
+
+        var outcomes = await ScanAsync("wrong,,3\n100% café,cafe,2\nshop,,1", "--jobs", "1");
+
+        Assert.Equal("0: failed wrong, scanned cafe, scanned shop", outcomes);
+        Assert.Equal(alone, File.ReadAllBytes(_folder["work/shop/fragment.spof.gz"]));
+    }
+
+    [Fact]
     public async Task A_result_that_cannot_be_written_fails_the_shard_but_not_other_repositories()
     {
         _folder.WithFile("work/blocked", "a file where its folder would be");
