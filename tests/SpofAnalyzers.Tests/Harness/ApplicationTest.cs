@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Diagnostics;
+using Microsoft.CodeAnalysis.Text;
 using SpofAnalyzers.Projects;
 using SpofAnalyzers.Rules;
 
@@ -68,7 +69,7 @@ internal sealed class ApplicationTest : IDisposable
     /// <summary>Returns the compiler errors of all projects.</summary>
     public List<Diagnostic> GetErrors()
     {
-        var projects = ProjectLinker.Link([.. _projects.Keys.Select(Load)], ReferenceBag.EmptyCompilation);
+        var projects = new ProjectLinker().Link([.. _projects.Keys.Select(Load)], ReferenceBag.EmptyCompilation);
         return [.. projects.SelectMany(p => p.Compilation.GetDiagnostics()).Where(d => d.Severity == DiagnosticSeverity.Error)];
     }
 
@@ -86,7 +87,26 @@ internal sealed class ApplicationTest : IDisposable
         return [.. diagnostics.Where(diagnostic => !diagnostic.IsSuppressed)];
     }
 
+    /// <summary>Loads a project as an editor does. Its host must have been built.</summary>
+    public LoadedProject Open(string name)
+    {
+        var project = Load(name);
+        var stamp = new EmptyFile(Path.Combine(project.Manifest.RegistryFolder, HostRegistry.StampFileName));
+        return new(
+            project.Manifest,
+            project.Compilation.WithReferences(ReferenceBag.All),
+            project.Options.WithAdditionalFiles([stamp])
+        );
+    }
+
     public void Dispose() => Directory.Delete(Root, recursive: true);
 
     private LoadedProject Load(string name) => ProjectLoader.Load(_projects[name], openCompilation: null, CancellationToken.None);
+
+    private sealed class EmptyFile(string path) : AdditionalText
+    {
+        public override string Path => path;
+
+        public override SourceText? GetText(CancellationToken cancellationToken = default) => null;
+    }
 }

@@ -10,6 +10,9 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Application
 {
+    /// <summary>Link the projects of an editor before and after their uncalled setup code is removed.</summary>
+    private static readonly (ProjectLinker Complete, ProjectLinker Reduced) EditorLinkers = (new(), new());
+
     private readonly ConcurrentDictionary<SyntaxTree, RuleFinding[]> _findingsByFile = new();
     private readonly FactContext _context;
 
@@ -31,16 +34,18 @@ internal sealed class Application
     /// <summary>Loads the application of a host. The projects that the compiler has loaded are not read from disk.</summary>
     /// <param name="host">The manifest of the host.</param>
     /// <param name="current">The project that the analyzer runs on: the host, or one of its libraries.</param>
+    /// <param name="isBuild">True in a build, which keeps no symbols for the next one.</param>
     /// <param name="cancellationToken">Cancels the loading.</param>
-    public static Application Load(ProjectManifest host, LoadedProject current, CancellationToken cancellationToken)
+    public static Application Load(ProjectManifest host, LoadedProject current, bool isBuild, CancellationToken cancellationToken)
     {
         var openCompilations = current
             .Compilation.References.OfType<CompilationReference>()
             .ToLookup(r => r.Compilation.AssemblyName, r => r.Compilation);
         var manifests = host.ReadReferencedProjects(ProjectLoader.ReadManifest).Append(host);
-        var projects = ProjectLinker.Link([.. manifests.Select(LoadProject)], current.Compilation);
+        var (completeLinker, reducedLinker) = isBuild ? (new(), new()) : EditorLinkers;
+        var projects = completeLinker.Link([.. manifests.Select(LoadProject)], current.Compilation);
         var reduced = UncalledSetupCode.Remove(projects, cancellationToken);
-        return new(reduced is null ? projects : ProjectLinker.Link(reduced, current.Compilation));
+        return new(reduced is null ? projects : reducedLinker.Link(reduced, current.Compilation));
 
         LoadedProject LoadProject(ProjectManifest manifest) =>
             BuildFiles.IsSamePath(manifest.ProjectPath, current.Manifest.ProjectPath)
@@ -51,6 +56,7 @@ internal sealed class Application
     /// <summary>Returns the findings that the code of one file causes. They can be located in other files.</summary>
     public IReadOnlyList<RuleFinding> AnalyzeFile(SyntaxTree tree, CancellationToken cancellationToken)
     {
+        cancellationToken.ThrowIfCancellationRequested();
         if (IsGenerated(tree, cancellationToken))
         {
             return [];

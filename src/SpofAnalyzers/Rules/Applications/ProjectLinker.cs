@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using SpofAnalyzers.Projects;
 
 namespace SpofAnalyzers.Rules;
@@ -5,14 +6,17 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Connects the projects of an application, so that a call into another project binds to its source.</summary>
 /// <remarks>
 /// All projects get the same framework and package assemblies, in the versions that the host runs. A type is therefore the same
-/// symbol in every project, and the compiler's metadata is not loaded again.
+/// symbol in every project, and the compiler's metadata is not loaded again. An instance keeps its last result for each project,
+/// so that the projects that an edit cannot affect keep their symbols and bound methods. This type is thread-safe.
 /// </remarks>
-internal static class ProjectLinker
+internal sealed class ProjectLinker
 {
+    private readonly ConditionalWeakTable<ProjectManifest, StrongBox<Compilation?>> _lastResults = new();
+
     /// <summary>Returns the projects with their references.</summary>
     /// <param name="projects">The projects, each after those that it references. The last one is the host.</param>
     /// <param name="current">The compilation that the analyzer runs on.</param>
-    public static List<LoadedProject> Link(IReadOnlyList<LoadedProject> projects, Compilation current)
+    public List<LoadedProject> Link(IReadOnlyList<LoadedProject> projects, Compilation current)
     {
         var shared = CollectSharedAssemblies(projects, current);
         var visibleProjects = new Dictionary<string, Dictionary<string, MetadataReference>>(StringComparer.OrdinalIgnoreCase);
@@ -32,13 +36,48 @@ internal static class ProjectLinker
                 }
             }
 
-            var compilation = project.Compilation.WithReferences(ApplyAliases(shared.Concat(referenced), project.Manifest));
+            var last = _lastResults.GetValue(project.Manifest, _ => new());
+            var references = ApplyAliases(shared.Concat(referenced), project.Manifest);
+            var compilation = Reuse(last.Value, DisableNullableAnalysis(project.Compilation).WithReferences(references));
+            last.Value = compilation;
             referenced[project.Manifest.AssemblyName] = compilation.ToMetadataReference();
             visibleProjects[project.Manifest.AssemblyName] = referenced;
             linked.Add(project with { Compilation = compilation });
         }
 
         return linked;
+    }
+
+    /// <summary>No rule uses nullable analysis, which would be a second pass over every bound method.</summary>
+    private static Compilation DisableNullableAnalysis(Compilation compilation)
+    {
+        var options = (CSharpCompilationOptions)compilation.Options;
+        return compilation.WithOptions(
+            options.WithNullableContextOptions(options.NullableContextOptions & NullableContextOptions.Annotations)
+        );
+    }
+
+    /// <summary>Returns the equivalent of a compilation that shares most with the last one. Resolving references is slow.</summary>
+    private static Compilation Reuse(Compilation? last, Compilation next)
+    {
+        if (
+            last is null
+            || last.AssemblyName != next.AssemblyName
+            || !last.Options.Equals(next.Options)
+            || !last.ExternalReferences.SequenceEqual(next.ExternalReferences)
+            || last.SyntaxTrees.Count() != next.SyntaxTrees.Count()
+        )
+        {
+            return next;
+        }
+
+        var files = last.SyntaxTrees.Zip(next.SyntaxTrees, (before, after) => (Before: before, After: after));
+        return files.Where(file => file.Before != file.After).ToList() switch
+        {
+            [] => last,
+            [var edited] => last.ReplaceSyntaxTree(edited.Before, edited.After),
+            _ => next,
+        };
     }
 
     private static Dictionary<string, MetadataReference> CollectSharedAssemblies(

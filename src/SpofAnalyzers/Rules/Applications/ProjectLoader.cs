@@ -1,5 +1,4 @@
 using System.Reflection.PortableExecutable;
-using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis.Diagnostics;
 using Microsoft.CodeAnalysis.Text;
 using SpofAnalyzers.Projects;
@@ -20,9 +19,8 @@ internal static class ProjectLoader
     private static readonly FileCache<SourceText> Texts = new();
     private static readonly FileCache<AnalyzerConfig> Configs = new();
     private static readonly FileCache<PortableExecutableReference> Assemblies = new();
-
-    /// <summary>The last compilation of each project, whose table of declarations is reused while no file changes.</summary>
-    private static readonly ConditionalWeakTable<ProjectManifest, StrongBox<CSharpCompilation?>> Compilations = new();
+    private static readonly LastValueCache<ProjectManifest, AnalyzerSettings> Settings = new();
+    private static readonly LastValueCache<ProjectManifest, CSharpCompilation> Compilations = new();
 
     /// <inheritdoc cref="ProjectManifest.Read"/>
     public static ProjectManifest? ReadManifest(string path) => Manifests.Get(path, ProjectManifest.Read);
@@ -40,8 +38,11 @@ internal static class ProjectLoader
     /// <param name="cancellationToken">Cancels the parsing.</param>
     public static LoadedProject Load(ProjectManifest manifest, Compilation? openCompilation, CancellationToken cancellationToken)
     {
-        var configs = manifest.AnalyzerConfigs.Select(path => Configs.Get(path, _ => AnalyzerConfig.Parse(ReadText(path), path)));
-        var settings = new AnalyzerSettings([.. configs.OfType<AnalyzerConfig>()], getFullPath: path => path);
+        var configs = manifest
+            .AnalyzerConfigs.Select(path => Configs.Get(path, _ => AnalyzerConfig.Parse(ReadText(path), path)))
+            .OfType<AnalyzerConfig>()
+            .ToList();
+        var settings = Settings.Get(manifest, configs, () => new([.. configs], getFullPath: path => path));
         var additionalFiles = manifest.AdditionalFiles.Select(path => new AdditionalFile(path));
         var options = new AnalyzerOptions(additionalFiles.ToImmutableArray<AdditionalText>(), settings.Options);
         return new(manifest, openCompilation ?? CreateCompilation(manifest, settings, cancellationToken), options);
@@ -62,14 +63,9 @@ internal static class ProjectLoader
         );
         var options = arguments.CompilationOptions.WithSyntaxTreeOptionsProvider(settings.Severities);
         var trees = ParseSources(manifest, arguments.ParseOptions, cancellationToken);
-        var cached = Compilations.GetValue(manifest, _ => new());
-        if (cached.Value is not { } compilation || !compilation.SyntaxTrees.SequenceEqual(trees))
-        {
-            compilation = CSharpCompilation.Create(manifest.AssemblyName, trees, references: null, options);
-            cached.Value = compilation;
-        }
-
-        return compilation.WithOptions(options);
+        return Compilations.Get(manifest, [options, .. trees], () =>
+            CSharpCompilation.Create(manifest.AssemblyName, trees, references: null, options)
+        );
     }
 
     private static List<SyntaxTree> ParseSources(

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis.Diagnostics;
 using SpofAnalyzers.Projects;
@@ -10,10 +11,8 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class ProjectScope
 {
-    private static readonly ConditionalWeakTable<
-        Compilation,
-        ConditionalWeakTable<AdditionalText, StrongBox<ProjectScope?>>
-    > Cache = new();
+    /// <summary>The inner table must not be weak: its key outlives an edit, and would keep the scope and its compilation alive.</summary>
+    private static readonly ConditionalWeakTable<Compilation, ConcurrentDictionary<AdditionalText, ProjectScope?>> Cache = new();
 
     private readonly object _gate = new();
     private readonly IReadOnlyList<ProjectManifest> _hosts = [];
@@ -63,7 +62,7 @@ internal sealed class ProjectScope
         );
         return file is null
             ? null
-            : Cache.GetValue(compilation, _ => new()).GetValue(file, _ => new(Create(compilation, options, file))).Value;
+            : Cache.GetValue(compilation, _ => new()).GetOrAdd(file, _ => Create(compilation, options, file));
     }
 
     /// <summary>Returns true for a library that leaves its findings to its hosts, if it has any.</summary>
@@ -99,7 +98,7 @@ internal sealed class ProjectScope
         // A lock is used instead of Lazy<T>, which would cache the cancellation of the first caller.
         lock (_gate)
         {
-            return _applications ??= [.. _hosts.Select(host => Application.Load(host, Project, cancellationToken))];
+            return _applications ??= [.. _hosts.Select(host => Application.Load(host, Project, IsBuild, cancellationToken))];
         }
     }
 

@@ -8,6 +8,8 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class UncalledSetupCode
 {
+    private static readonly LastValueCache<SyntaxTree, SyntaxTree> ReducedTrees = new();
+
     private readonly IReadOnlyList<LoadedProject> _projects;
     private readonly CancellationToken _cancellationToken;
     private readonly HashSet<MemberDeclarationSyntax> _uncalled;
@@ -173,8 +175,10 @@ internal sealed class UncalledSetupCode
             var tree = members.Key;
             if (compilation.ContainsSyntaxTree(tree))
             {
-                var text = BlankOut(tree.GetText(_cancellationToken), members);
-                compilation = compilation.ReplaceSyntaxTree(tree, tree.WithChangedText(text));
+                var reduced = ReducedTrees.Get(tree, [.. members], () =>
+                    tree.WithChangedText(BlankOut(tree.GetText(_cancellationToken), members))
+                );
+                compilation = compilation.ReplaceSyntaxTree(tree, reduced);
             }
         }
 
