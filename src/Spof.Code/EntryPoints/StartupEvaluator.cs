@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using SpofAnalyzers.Interpreter;
 
@@ -9,6 +10,9 @@ namespace Spof.Code.EntryPoints;
 internal sealed class StartupEvaluator : IIntrinsic
 {
     private static readonly string[] StartupMethodNames = ["ConfigureServices", "ConfigureContainer", "Configure"];
+
+    /// <summary>The programs of a scan share the types of their libraries.</summary>
+    private static readonly ConditionalWeakTable<ITypeSymbol, IMethodSymbol[]> ConfigurationMethods = [];
 
     /// <summary>The names of the parameter types that identify a method that configures the host.</summary>
     private static readonly HashSet<string> HostBuilderTypeNames =
@@ -148,8 +152,7 @@ internal sealed class StartupEvaluator : IIntrinsic
         var modules =
             from type in graph.Types.SourceTypes
             where !type.IsInterface
-            from method in type.Symbol.GetMembers().OfType<IMethodSymbol>()
-            where IsConfigurationMethod(method)
+            from method in ConfigurationMethods.GetValue(type.Symbol, FindConfigurationMethods)
             where main is null || IsCalledByFramework(method, type, hasHost, graph)
             orderby TakesServiceContainer(method) descending
             select new ClosedMethod(method, type);
@@ -171,6 +174,9 @@ internal sealed class StartupEvaluator : IIntrinsic
             }
         }
     }
+
+    private static IMethodSymbol[] FindConfigurationMethods(ITypeSymbol type) =>
+        [.. type.GetMembers().OfType<IMethodSymbol>().Where(IsConfigurationMethod)];
 
     private static bool IsConfigurationMethod(IMethodSymbol method) =>
         method is { MethodKind: MethodKind.Ordinary or MethodKind.ExplicitInterfaceImplementation, IsAbstract: false }

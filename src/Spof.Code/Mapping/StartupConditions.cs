@@ -13,8 +13,8 @@ internal sealed class StartupConditions
     private static readonly ConditionalWeakTable<Compilation, StartupConditions> ConditionsByProgram = [];
 
     private readonly Compilation[] _projects;
-    private readonly Dictionary<SyntaxNode, Condition> _calls;
-    private readonly Dictionary<string, Condition> _hostedServices;
+    private readonly Dictionary<SyntaxNode, Lazy<Condition>> _calls;
+    private readonly Dictionary<string, Lazy<Condition>> _hostedServices;
     private readonly HashSet<SyntaxNode> _deadCode;
 
     private StartupConditions(Compilation program, CancellationToken cancellationToken)
@@ -33,8 +33,8 @@ internal sealed class StartupConditions
             .ToDictionary(calls => calls.Key, Combine);
         _deadCode = [.. new DeadCode(graph).FindAll()];
 
-        Condition Combine(IEnumerable<EvaluatedCall> calls) =>
-            calls.Aggregate(Condition.False, (any, call) => any.Or(call.Condition)).Assume(graph.HostCondition);
+        Lazy<Condition> Combine(IEnumerable<EvaluatedCall> calls) =>
+            CombineOnDemand([.. calls.Select(call => call.Condition)], graph.HostCondition);
     }
 
     /// <summary>Returns the conditions of a program. The first call evaluates its startup code. This method is thread-safe.</summary>
@@ -44,12 +44,15 @@ internal sealed class StartupConditions
     /// <summary>Returns the condition of a hosted service's class, or of the innermost call around another node; null if there is none.</summary>
     public Condition? Find(SyntaxNode node) =>
         node is TypeDeclarationSyntax type
-            ? _hostedServices.GetValueOrDefault(type.Identifier.ValueText)
-            : node.AncestorsAndSelf().Select(_calls.GetValueOrDefault).FirstOrDefault(condition => condition is not null);
+            ? _hostedServices.GetValueOrDefault(type.Identifier.ValueText)?.Value
+            : node.AncestorsAndSelf().Select(_calls.GetValueOrDefault).FirstOrDefault(condition => condition is not null)?.Value;
 
     /// <summary>Returns the condition under which the program adds the protection, or does not need it.</summary>
     public Condition GetSafeCondition(OptionalProtection protection) =>
         GetConditionOfAny(protection.Calls, "protection").Or(GetConditionOfAny(protection.Registrations, "registration").Not());
+
+    private static Lazy<Condition> CombineOnDemand(Condition[] conditions, Condition hostStarts) =>
+        new(() => conditions.Aggregate(Condition.False, (any, condition) => any.Or(condition)).Assume(hostStarts));
 
     private Condition GetConditionOfAny(IEnumerable<SyntaxNode> calls, string unknownName) =>
         calls.Aggregate(Condition.False, (any, call) => any.Or(GetCondition(call, unknownName)));
@@ -58,7 +61,7 @@ internal sealed class StartupConditions
     {
         if (_calls.TryGetValue(call, out var condition))
         {
-            return condition;
+            return condition.Value;
         }
 
         return

@@ -38,7 +38,9 @@ internal sealed partial class ClientCollector
 
     private IEnumerable<SyntaxTree> GetDeclaringAndRegisteringTrees(ClientFactBuilder builder)
     {
-        var declarations = builder.Types.SelectMany(GetTypeAndBaseTypes).SelectMany(t => t.DeclaringSyntaxReferences);
+        var declarations = builder
+            .Types.SelectMany(type => type.GetSelfAndBaseTypes())
+            .SelectMany(t => t.DeclaringSyntaxReferences);
         var trees = declarations.Select(r => r.SyntaxTree);
         return builder.ExternalRegistration?.SourceTree is { } registeringTree ? trees.Append(registeringTree) : trees;
     }
@@ -111,13 +113,5 @@ internal sealed partial class ClientCollector
 
         var clientName = ClientNames.GetConstantName(name, _context, _cancellationToken);
         return clientName is not null && _buildersByName.TryGetValue(clientName, out var builder) && builder.IsRegistered;
-    }
-
-    private static IEnumerable<INamedTypeSymbol> GetTypeAndBaseTypes(INamedTypeSymbol type)
-    {
-        for (var current = type; current is not null; current = current.BaseType)
-        {
-            yield return current;
-        }
     }
 }

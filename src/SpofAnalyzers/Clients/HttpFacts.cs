@@ -41,7 +41,7 @@ internal static class HttpFacts
         {
             IInvocationOperation call
                 when ClientCollector.IsRegistrationOrCreationMethod(call.TargetMethod.Name)
-                    || HttpClientMethods.IsRequestCall(call, context) => call.GetNameLocation(),
+                    || MayHaveUnregisteredClient(call, context, cancellationToken) => call.GetNameLocation(),
             IObjectCreationOperation creation when context.IsType(creation.Type, HttpClientMethods.HttpClientTypeName) =>
                 creation.Syntax.GetLocation(),
             _ => null,
@@ -57,9 +57,16 @@ internal static class HttpFacts
     )
     {
         var mentions = HttpMentions.Get(tree, HttpClientAliases.Get(context, cancellationToken), cancellationToken);
-        return mentions is { Registrations: [], Constructions: [], Calls: [] }
+        return mentions is { Registrations: [], Constructions: [] } && !mentions.Calls.Any(MayIntroduceClient)
             ? []
             : GetAllClients(context, cancellationToken).All.Where(client => client.Location.SourceTree == tree);
+
+        bool MayIntroduceClient(int position)
+        {
+            var name = (SimpleNameSyntax)tree.GetRoot(cancellationToken).FindToken(position).Parent!;
+            var operation = SourceOperations.Get(context).GetOperation(SyntaxNameIndex.GetInvocation(name)!, cancellationToken);
+            return operation is not IInvocationOperation call || MayHaveUnregisteredClient(call, context, cancellationToken);
+        }
     }
 
     /// <summary>Returns the clients in all non-generated files. The result is cached per context.</summary>
@@ -78,6 +85,13 @@ internal static class HttpFacts
             return cache.Clients;
         }
     }
+
+    /// <summary>A client without a registration or construction is located at its first request.</summary>
+    private static bool MayHaveUnregisteredClient(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) => HttpClientMethods.IsRequestCall(call, context) && !new TypedClientCalls(context, cancellationToken).Includes(call);
 
     private static ClientSet CreateClientSet(
         FactExtractionResult<ClientFact> clients,

@@ -1,4 +1,4 @@
-using System.Runtime.CompilerServices;
+using System.Collections.Concurrent;
 
 namespace SpofAnalyzers.Connections;
 
@@ -66,7 +66,8 @@ internal static class EndpointSinks
         var sinks = new List<EndpointSink>();
         foreach (var tree in trees)
         {
-            var candidates = FindCandidates(tree, context.Options.Models, cancellationToken);
+            var candidates = FindCandidates(tree, context.Options.Models, cancellationToken)
+                .Where(node => MayBeSink(node, context, cancellationToken));
             foreach (var node in candidates.OrderBy(n => n.SpanStart).ThenByDescending(n => n.Span.Length))
             {
                 if (
@@ -82,6 +83,15 @@ internal static class EndpointSinks
         return sinks;
     }
 
+    /// <summary>Returns false for a call whose receiver is not a client. It binds no method.</summary>
+    public static bool MayBeSink(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
+        node is not InvocationExpressionSyntax call
+        || context
+            .Options.Models.GetMethodModels(SyntaxNameIndex.GetSimpleName(call)!)
+            .Any(api =>
+                TakesHost(api) && DeclaredReceivers.Get(context).MayHaveType(call, api.ReceiverTypeNames, cancellationToken)
+            );
+
     private static IEnumerable<ExpressionSyntax> FindCandidates(
         SyntaxTree tree,
         LibraryModels models,
@@ -89,7 +99,7 @@ internal static class EndpointSinks
     )
     {
         var names = SyntaxNameIndex.Get(tree, cancellationToken);
-        var calls = names.FindCalls(models.MethodNames);
+        var calls = names.FindCalls(names.CallNames.Where(name => models.GetMethodModels(name).Length > 0));
         var namedCreations = names.FindObjectCreations(models.TypeNames);
         var targetTypedCreations = names
             .GetObjectCreations(name: "")
@@ -124,7 +134,7 @@ internal static class EndpointSinks
     /// </summary>
     private static IOperation? FindAddressArgument(ClientApi api, ImmutableArray<IArgumentOperation> arguments)
     {
-        if (api.TakesConnectionOrServiceName || api.Server == Server.FileShare)
+        if (!TakesHost(api))
         {
             return null;
         }
@@ -139,6 +149,8 @@ internal static class EndpointSinks
 
         return null;
     }
+
+    private static bool TakesHost(ClientApi api) => !api.TakesConnectionOrServiceName && api.Server != Server.FileShare;
 
     private static EndpointSink? FindSinkInAssignment(
         ISimpleAssignmentOperation assignment,
@@ -183,10 +195,10 @@ internal static class EndpointSinks
                 DefaultAddressGuards.RunsOnlyIfUnset(operation) || DefaultAddressGuards.MayBeOverwritten(operation),
             Api = api,
         };
-        return GetSinkCache(context).GetValue(operation, _ => sink);
+        return GetSinkCache(context).GetOrAdd(operation, sink);
     }
 
     /// <summary>Caches sinks, because several rules query the same operation and tracing its address is expensive.</summary>
-    private static ConditionalWeakTable<IOperation, EndpointSink> GetSinkCache(FactContext context) =>
-        context.GetOrCreate(_ => new ConditionalWeakTable<IOperation, EndpointSink>());
+    private static ConcurrentDictionary<IOperation, EndpointSink> GetSinkCache(FactContext context) =>
+        context.GetOrCreate(_ => new ConcurrentDictionary<IOperation, EndpointSink>());
 }

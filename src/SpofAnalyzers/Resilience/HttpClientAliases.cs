@@ -43,6 +43,9 @@ internal sealed class HttpClientAliases
     /// <summary>True if any file may use <c>HttpClient</c> without naming it.</summary>
     public bool HasAliasOrSubclass => HasSubclass || _aliases.Count > 0;
 
+    /// <summary>The names of the global aliases.</summary>
+    public IReadOnlyCollection<string> Names => _aliases;
+
     private bool HasSubclass { get; }
 
     public static HttpClientAliases Get(FactContext context, CancellationToken cancellationToken) =>

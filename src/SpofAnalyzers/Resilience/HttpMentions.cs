@@ -9,6 +9,7 @@ namespace SpofAnalyzers.Resilience;
 internal sealed class HttpMentions
 {
     private static readonly ConditionalWeakTable<SyntaxTree, HttpMentions> Cache = new();
+    private static readonly LastValueCache<SyntaxTree, HttpMentions> CacheWithAliases = new();
 
     /// <summary>Substrings that a relevant file must contain. Searching the text is cheaper than visiting the tokens.</summary>
     private static readonly string[] PrefilterSubstrings = ["Http", "RestService", "AddRefit", "Grpc", "ServiceDefaults"];
@@ -86,11 +87,11 @@ internal sealed class HttpMentions
         return Cache.GetValue(tree, _ => read);
     }
 
-    /// <summary>
-    /// Returns the mentions in a file, including aliases of <c>HttpClient</c>. With aliases, the result is not cached.
-    /// </summary>
+    /// <summary>Returns the mentions in a file, including aliases of <c>HttpClient</c>.</summary>
     public static HttpMentions Get(SyntaxTree tree, HttpClientAliases aliases, CancellationToken cancellationToken) =>
-        aliases.HasAliasOrSubclass ? Read(tree, aliases, cancellationToken) : Get(tree, cancellationToken);
+        aliases.HasAliasOrSubclass
+            ? CacheWithAliases.Get(tree, [.. aliases.Names], () => Read(tree, aliases, cancellationToken))
+            : Get(tree, cancellationToken);
 
     private static HttpMentions Read(SyntaxTree tree, HttpClientAliases? aliases, CancellationToken cancellationToken)
     {

@@ -87,9 +87,7 @@ internal sealed partial class AddressTracer
     }
 
     private (string Section, Location Location)? FindSectionBoundToType(ITypeSymbol? type) =>
-        type is null || type.SpecialType != SpecialType.None
-            ? null
-            : OptionsSections.Get(_context, _cancellationToken).FindSection(type, _cancellationToken);
+        type is null || type.SpecialType != SpecialType.None ? null : OptionsSections.Find(type, _context, _cancellationToken);
 
     /// <summary>Returns the section that an options object is bound to, or null if this compilation does not bind it.</summary>
     private (string Section, Location Location)? FindSectionOfOptionsObject(IOperation instance)

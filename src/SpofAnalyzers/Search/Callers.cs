@@ -186,6 +186,12 @@ internal sealed class Callers
             return false;
         }
 
+        var access = SyntaxNameIndex.GetMemberAccessOrSelf(name);
+        if (!targets.Any(target => DeclaredReceivers.Get(_context).MayBindTo(access, target, cancellationToken)))
+        {
+            return false;
+        }
+
         // For the name of a call, the compiler would also list and reduce all of its overloads.
         SyntaxNode use = call is not null && targets is [IMethodSymbol, ..] ? call : name;
         var info = _context.GetSemanticModel(name.SyntaxTree).GetSymbolInfo(use, cancellationToken);
@@ -207,12 +213,13 @@ internal sealed class Callers
             || (method.IsExtensionMethod && MemberLookup.AcceptsArgumentCount(method, count + 1));
     }
 
-    /// <summary>Binds the calls of a name once for each file, however many methods share the name.</summary>
+    /// <summary>Binds the calls of a name once for each file and declaring type, however many overloads it has.</summary>
     private ILookup<ISymbol?, IOperation> BindCalls(IMethodSymbol target, SyntaxTree tree, CancellationToken cancellationToken) =>
-        _callsInFile.GetOrAdd(($"{GetNameAtCallSite(target)} {target.Name}", tree), _ =>
+        _callsInFile.GetOrAdd(($"{target.ContainingType?.Name} {target.Name} {target.IsStatic}", tree), _ =>
         {
             var calls =
                 from syntax in GetCandidateCalls(target, tree, cancellationToken)
+                where DeclaredReceivers.Get(_context).MayBindTo(syntax, target, cancellationToken)
                 let call = _context.GetSemanticModel(tree).GetOperation(syntax, cancellationToken)
                 where call is not null
                 from callee in Callees.GetTargets(call)

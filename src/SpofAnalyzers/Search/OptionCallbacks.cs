@@ -45,7 +45,13 @@ internal sealed class OptionCallbacks
         var assignments = _context
             .Trees.SelectMany(tree => IdentifierSearch.FindIdentifiers(property.Name, tree, cancellationToken))
             .Select(GetAssignmentToName)
-            .OfType<AssignmentExpressionSyntax>();
+            .OfType<AssignmentExpressionSyntax>()
+            .ToList();
+        if (!assignments.Exists(MayBeInCallback))
+        {
+            return null;
+        }
+
         foreach (var syntax in assignments)
         {
             if (
@@ -71,6 +77,12 @@ internal sealed class OptionCallbacks
 
         return onlyAssignment?.Value;
     }
+
+    private static bool MayBeInCallback(AssignmentExpressionSyntax assignment) =>
+        assignment
+            .Ancestors()
+            .OfType<InvocationExpressionSyntax>()
+            .Any(call => SyntaxNameIndex.GetSimpleName(call) is "Configure" or "PostConfigure");
 
     /// <summary>Returns the assignment whose target is the name, or null.</summary>
     private static AssignmentExpressionSyntax? GetAssignmentToName(SimpleNameSyntax name)

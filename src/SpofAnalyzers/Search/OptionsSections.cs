@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Search;
 /// <summary>
 /// Finds the configuration section that an options class is bound to. Calls of <c>Configure&lt;T&gt;</c>, <c>Bind</c>,
 /// <c>BindConfiguration</c> and <c>Get&lt;T&gt;</c> are searched in this compilation and then in the other known projects. If
-/// there is none, a constant of the class such as <c>SectionName</c> is used. The index is built once per compilation.
+/// there is none, a constant of the class such as <c>SectionName</c> is used. An instance serves the classes of one name.
 /// </summary>
 internal sealed class OptionsSections
 {
@@ -29,22 +29,25 @@ internal sealed class OptionsSections
     private static readonly string[] SectionMethodNames = ["GetSection", "GetRequiredSection"];
 
     private readonly FactContext _context;
+    private readonly string _typeName;
     private readonly Dictionary<ITypeSymbol, (string? Section, Location Location)> _sections = new(
         CrossCompilationSymbolComparer.Instance!
     );
     private readonly ConcurrentDictionary<ITypeSymbol, (string? Section, Location Location)?> _sectionsInOtherProjects = new(
         CrossCompilationSymbolComparer.Instance!
     );
+    private bool? _hasAlias;
 
-    private OptionsSections(FactContext context, CancellationToken cancellationToken)
+    private OptionsSections(string typeName, FactContext context, CancellationToken cancellationToken)
     {
         _context = context;
+        _typeName = typeName;
         var genericBinderNames = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var tree in context.Trees)
+        foreach (var tree in FindFiles(BindingMethodNames, cancellationToken))
         {
             foreach (var call in FindCandidateBindingCalls(tree, cancellationToken))
             {
-                if (ReadBinding(call, cancellationToken) is var (type, section))
+                if (MayBindThisType(call, cancellationToken) && ReadBinding(call, cancellationToken) is var (type, section))
                 {
                     _sections[type] = MergeBinding(section, call, GetSectionInThisProject(type));
                 }
@@ -64,15 +67,15 @@ internal sealed class OptionsSections
     private void AddSectionsPassedToHelpers(CancellationToken cancellationToken)
     {
         var boundDirectly = new HashSet<ITypeSymbol>(_sections.Keys, _sections.Comparer);
-        var sections = _context.Trees.SelectMany(tree =>
-            SectionMethodNames.SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls)
-        );
+        var sections = FindFiles(SectionMethodNames, cancellationToken)
+            .SelectMany(tree => SectionMethodNames.SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls));
         foreach (var section in sections)
         {
             if (
                 section.Parent?.Parent is not ArgumentListSyntax { Arguments.Count: 1, Parent: InvocationExpressionSyntax call }
                 || call.Expression
                     is not MemberAccessExpressionSyntax { Name: GenericNameSyntax { TypeArgumentList.Arguments: [var argument] } }
+                || !MayBindThisType(call, cancellationToken)
             )
             {
                 continue;
@@ -122,9 +125,8 @@ internal sealed class OptionsSections
 
     private void AddSectionsNamedAfterTypes(HashSet<string> genericBinderNames, CancellationToken cancellationToken)
     {
-        var binderCalls = _context.Trees.SelectMany(tree =>
-            genericBinderNames.SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls)
-        );
+        var binderCalls = FindFiles(genericBinderNames, cancellationToken)
+            .SelectMany(tree => genericBinderNames.SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls));
         foreach (var call in binderCalls)
         {
             if (
@@ -139,11 +141,28 @@ internal sealed class OptionsSections
         }
     }
 
-    public static OptionsSections Get(FactContext context, CancellationToken cancellationToken) =>
-        context.GetOrCreate(c => new OptionsSections(c, cancellationToken));
+    private IEnumerable<SyntaxTree> FindFiles(IEnumerable<string> words, CancellationToken cancellationToken) =>
+        from project in _context.Sources.AnalyzedCompilations
+        let files = words.SelectMany(word => FileWordFilter.FindFiles(project, word, cancellationToken))
+        from file in project.SyntaxTrees.Intersect(files)
+        select file;
+
+    /// <summary>Returns false if a call names another type, as <c>Configure&lt;Other&gt;</c> does. It binds no method.</summary>
+    private bool MayBindThisType(InvocationExpressionSyntax call, CancellationToken cancellationToken) =>
+        call.Expression is not MemberAccessExpressionSyntax { Name: GenericNameSyntax { TypeArgumentList.Arguments: [var type] } }
+        || SyntaxNameIndex.GetSimpleName(type) == _typeName
+        || (_hasAlias ??= CallSearch.FindMentions(_typeName, _context, cancellationToken).Any(IsInUsingDirective));
+
+    private static bool IsInUsingDirective(SyntaxNode name) => name.FirstAncestorOrSelf<UsingDirectiveSyntax>() is not null;
 
     /// <summary>Returns the section of an options class, or null if the class is bound to no section or to several.</summary>
-    public (string Section, Location Location)? FindSection(ITypeSymbol type, CancellationToken cancellationToken)
+    public static (string Section, Location Location)? Find(
+        ITypeSymbol type,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) => context.GetOrCreate(root => new Cache(root)).Get(type.Name, cancellationToken).FindSection(type, cancellationToken);
+
+    private (string Section, Location Location)? FindSection(ITypeSymbol type, CancellationToken cancellationToken)
     {
         if ((GetSectionInThisProject(type) ?? GetSectionInOtherProjects(type, cancellationToken)) is { } found)
         {
@@ -321,4 +340,12 @@ internal sealed class OptionsSections
 
     private static bool IsConfigurationBinderCall(IInvocationOperation call) =>
         call.TargetMethod.ContainingType?.Name == "ConfigurationBinder";
+
+    private sealed class Cache(FactContext context)
+    {
+        private readonly ConcurrentDictionary<string, OptionsSections> _sectionsByTypeName = new(StringComparer.Ordinal);
+
+        public OptionsSections Get(string typeName, CancellationToken cancellationToken) =>
+            _sectionsByTypeName.GetOrAdd(typeName, _ => new(typeName, context, cancellationToken));
+    }
 }

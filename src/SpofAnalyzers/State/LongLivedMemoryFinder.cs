@@ -25,9 +25,11 @@ internal sealed class LongLivedMemoryFinder(INamedTypeSymbol owner, FactContext 
         from field in owner.GetMembers().OfType<IFieldSymbol>()
         let member = field.AssociatedSymbol ?? field
         where IsMutable(field) && member is { IsImplicitlyDeclared: false } and not IEventSymbol
+        // The uses of a private member are in its own files, but a lifetime requires the registrations of the whole program.
+        where member.DeclaredAccessibility != Accessibility.Private || MayBeChanged(member, field.Type)
         let isLongLived = IsLongLived(field)
         where isLongLived || SharedOptions.MayBeInjected(owner, context, cancellationToken)
-        where _uses.FindMentions(member, cancellationToken).Any(name => MayChange(name, field.Type))
+        where MayBeChanged(member, field.Type)
         where isLongLived || SharedOptions.IsChanged(member, context, cancellationToken)
         let initializer = _sources.GetInitializer(member, cancellationToken)
         where !IsAlias(member, field.Type)
@@ -41,6 +43,9 @@ internal sealed class LongLivedMemoryFinder(INamedTypeSymbol owner, FactContext 
         {
             Member = member,
         };
+
+    private bool MayBeChanged(ISymbol member, ITypeSymbol type) =>
+        _uses.FindMentions(member, cancellationToken).Any(name => MayChange(name, type));
 
     private bool IsLongLived(IFieldSymbol field) =>
         field.IsStatic
@@ -126,10 +131,29 @@ internal sealed class LongLivedMemoryFinder(INamedTypeSymbol owner, FactContext 
         return locals.Count > 0
             && nodes
                 .Where(IsFunction)
+                .SelectMany(function => function.DescendantNodesAndSelf())
+                .Where(node => IsFunction(node) && !IsConstructionCallback(node))
                 .SelectMany(function => function.DescendantTokens())
                 .Any(token => locals.Contains(token.Text));
 
         static bool IsFunction(SyntaxNode node) => node is AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax;
+    }
+
+    /// <summary>Returns true for a lambda that a constructor or a service registration receives. It is not a route handler.</summary>
+    private static bool IsConstructionCallback(SyntaxNode function)
+    {
+        var receiver = (function.Parent as ArgumentSyntax)?.Parent?.Parent;
+        if (receiver is BaseObjectCreationExpressionSyntax)
+        {
+            return true;
+        }
+
+        while (receiver is InvocationExpressionSyntax call)
+        {
+            receiver = UnboundNameMatcher.GetReceiverExpression(call);
+        }
+
+        return receiver is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Services" };
     }
 
     /// <summary>Returns false for a registration whose service type is written without type arguments.</summary>

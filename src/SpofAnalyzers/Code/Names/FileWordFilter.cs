@@ -1,4 +1,5 @@
 using System.Collections;
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 
 namespace SpofAnalyzers.Code;
@@ -15,7 +16,7 @@ internal sealed class FileWordFilter
     private const int BloomFilterSize = 2048;
 
     private static readonly ConditionalWeakTable<SyntaxTree, FileWordFilter> Cache = new();
-    private static readonly ConditionalWeakTable<Compilation, FileWordFilter[]> FiltersByCompilation = new();
+    private static readonly ConditionalWeakTable<Compilation, ProjectIndex> IndexesByCompilation = new();
 
     private readonly SyntaxTree _tree;
     private readonly uint[] _sortedHashes;
@@ -66,6 +67,7 @@ internal sealed class FileWordFilter
     {
         if (!Cache.TryGetValue(tree, out var filter))
         {
+            cancellationToken.ThrowIfCancellationRequested();
             var created = new FileWordFilter(tree, tree.GetText(cancellationToken).ToString());
             filter = Cache.GetValue(tree, _ => created);
         }
@@ -77,21 +79,14 @@ internal sealed class FileWordFilter
     public bool MayMention(string name) => Contains(ComputeHash(name));
 
     /// <summary>Returns the files of a compilation that may contain a word, in the order of the compilation.</summary>
-    public static List<SyntaxTree> FindFiles(Compilation compilation, string name, CancellationToken cancellationToken)
-    {
-        var filters = FiltersByCompilation.GetValue(compilation, c => [.. c.SyntaxTrees.Select(t => Get(t, cancellationToken))]);
-        var hash = ComputeHash(name);
-        var files = new List<SyntaxTree>();
-        foreach (var filter in filters)
-        {
-            if (filter.Contains(hash))
-            {
-                files.Add(filter._tree);
-            }
-        }
-
-        return files;
-    }
+    public static IReadOnlyList<SyntaxTree> FindFiles(
+        Compilation compilation,
+        string name,
+        CancellationToken cancellationToken
+    ) =>
+        IndexesByCompilation
+            .GetValue(compilation, c => new([.. c.SyntaxTrees.Select(tree => Get(tree, cancellationToken))]))
+            .FindFiles(ComputeHash(name));
 
     private bool Contains(uint hash) =>
         _bloomFilter[(int)(hash % BloomFilterSize)] && Array.BinarySearch(_sortedHashes, hash) >= 0;
@@ -111,4 +106,12 @@ internal sealed class FileWordFilter
         c is (>= 'a' and <= 'z') or (>= 'A' and <= 'Z') or '_' || (c > 127 && char.IsLetter(c));
 
     private static bool IsWordPart(char c) => c is >= '0' and <= '9' || IsWordStart(c);
+
+    private sealed class ProjectIndex(FileWordFilter[] filters)
+    {
+        private readonly ConcurrentDictionary<uint, SyntaxTree[]> _filesByWord = new();
+
+        public SyntaxTree[] FindFiles(uint hash) =>
+            _filesByWord.GetOrAdd(hash, _ => [.. filters.Where(filter => filter.Contains(hash)).Select(filter => filter._tree)]);
+    }
 }

@@ -33,8 +33,7 @@ internal sealed class SourceProgram
     public IEnumerable<SyntaxTree> Trees => Compilations.SelectMany(compilation => compilation.SyntaxTrees);
 
     /// <summary>All types that are declared in source, including nested types.</summary>
-    public IEnumerable<INamedTypeSymbol> Types =>
-        MayBind is null ? Compilations.SelectMany(compilation => GetTypes(compilation.Assembly.GlobalNamespace)) : [];
+    public IEnumerable<INamedTypeSymbol> Types => MayBind is null ? Compilations.SelectMany(GetDeclaredTypes) : [];
 
     /// <summary>
     /// An optional callback that keeps a query about a single method cheap. If it is set, <see cref="Types"/> is empty, and
@@ -74,7 +73,7 @@ internal sealed class SourceProgram
     public IEnumerable<IMethodSymbol> GetExtensionMethods(string name)
     {
         _extensionMethods ??= Types
-            .Where(type => type.MightContainExtensionMethods && type.IsStatic)
+            .Where(type => type.IsStatic && type.MightContainExtensionMethods)
             .SelectMany(type => type.GetMembers().OfType<IMethodSymbol>())
             .Where(method => method.IsExtensionMethod)
             .ToLookup(method => method.Name, StringComparer.Ordinal);
@@ -132,6 +131,9 @@ internal sealed class SourceProgram
                     ? compilation.GetTypesByMetadataName(fullName).FirstOrDefault()
                     : null;
             });
+
+    private static INamedTypeSymbol[] GetDeclaredTypes(Compilation compilation) =>
+        Cache.GetOrCreateValue(compilation).DeclaredTypes ??= [.. GetTypes(compilation.Assembly.GlobalNamespace)];
 
     private static IEnumerable<INamedTypeSymbol> GetTypes(INamespaceOrTypeSymbol container)
     {
@@ -219,6 +221,8 @@ internal sealed class SourceProgram
 
     private sealed class CompilationBindingCache
     {
+        public INamedTypeSymbol[]? DeclaredTypes { get; set; }
+
         public ConcurrentDictionary<string, INamedTypeSymbol?> Types { get; } = new(StringComparer.Ordinal);
 
         public ConcurrentDictionary<SyntaxNode, MethodBody?> Bodies { get; } = new();

@@ -20,11 +20,14 @@ internal static class CatalogRuleRunner
         FactContext context,
         SyntaxTree tree,
         CancellationToken cancellationToken
-    ) =>
-        context
-            .GetOrCreate(CreateRuleTable)
-            .FactRules.SelectMany(rule => rule.AnalyzeFile(tree, context, cancellationToken))
-            .Concat(AnalyzeFiles(context, [tree], [], cancellationToken));
+    ) => AnalyzeFactsOfFile(context, tree, cancellationToken).Concat(AnalyzeFiles(context, [tree], [], cancellationToken));
+
+    /// <summary>Returns the part of <see cref="AnalyzeFile"/> that is based on facts.</summary>
+    public static IEnumerable<RuleFinding> AnalyzeFactsOfFile(
+        FactContext context,
+        SyntaxTree tree,
+        CancellationToken cancellationToken
+    ) => context.GetOrCreate(CreateRuleTable).FactRules.SelectMany(rule => rule.AnalyzeFile(tree, context, cancellationToken));
 
     /// <summary>Returns the findings of the rules that need no facts about the whole compilation.</summary>
     /// <param name="context">The compilation and its options.</param>

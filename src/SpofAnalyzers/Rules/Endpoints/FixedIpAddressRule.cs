@@ -24,6 +24,9 @@ internal sealed class FixedIpAddressRule() : OperationRule(Rule)
 
     public override IEnumerable<string> GetModeledAssignments(LibraryModels models) => models.PropertyNames;
 
+    public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
+        EndpointSinks.MayBeSink(node, context, cancellationToken);
+
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (EndpointSinks.FindSink(operation, context, cancellationToken) is not { } sink)

@@ -39,6 +39,11 @@ internal sealed class UnlimitedRetriesRule() : OperationRule(Rule)
 
     public override IReadOnlyList<string> AssignedMemberNames => ["MaxRetryAttempts"];
 
+    public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
+        node is not InvocationExpressionSyntax call
+        || !HttpClientMethods.IsRequestMethodName(SyntaxNameIndex.GetSimpleName(call)!)
+        || call.Ancestors().Any(outer => outer is WhileStatementSyntax or DoStatementSyntax or ForStatementSyntax);
+
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         switch (operation)

@@ -62,6 +62,9 @@ internal sealed class LocalFileStorageRule() : OperationRule(Rule)
 
     public override IReadOnlyList<string> CreatedTypeNames => ["FileStream", "StreamWriter"];
 
+    public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
+        DeclaredReceivers.Get(context).MayHaveType(node, ["File"], cancellationToken);
+
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         var (apiName, path) = operation switch

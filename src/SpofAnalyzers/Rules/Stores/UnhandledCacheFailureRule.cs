@@ -41,7 +41,8 @@ internal sealed class UnhandledCacheFailureRule() : OperationRule(Rule)
         ];
 
     public override bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
-        context
+        DeclaredReceivers.Get(context).MayHaveType(node, CacheInterfaceNames, cancellationToken)
+        && context
             .GetOrCreate(c => FindCacheNames(c, cancellationToken))
             .Names.Any(FileWordFilter.Get(node.SyntaxTree, cancellationToken).MayMention);
 
