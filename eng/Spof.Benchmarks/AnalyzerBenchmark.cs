@@ -26,7 +26,6 @@ internal sealed class AnalyzerBenchmark(string package, TextWriter output)
         var calls = await RecordCompilerCallsAsync(folder, solution.SolutionFile);
         await ReportAsync(calls);
         await CompareAsync(calls, repetitions);
-        await new EditorBenchmark(output).RunAsync(calls);
     }
 
     private async Task<IReadOnlyList<CompilerCall>> RecordCompilerCallsAsync(string folder, string solution)

@@ -79,9 +79,15 @@ var log = new Argument<FileInfo>("log")
 {
     Description = "Binary log of a build with the package, as 'analyzers --folder' leaves one.",
 };
-var editor = new Command("editor", "Cost of the rules while somebody types.") { log };
+var editedFiles = new Argument<string[]>("files") { Description = "The ends of the paths of the files to edit." };
+var editCount = new Option<int>("--edits") { Description = "Measured edits per file.", DefaultValueFactory = _ => 250 };
+var editor = new Command("editor", "Cost of the rules while somebody types.") { log, editedFiles, editCount };
 editor.SetAction(
-    (parsed, _) => new EditorBenchmark(Console.Out).RunAsync(BuildLog.ReadCompilerCalls(parsed.GetValue(log)!.FullName))
+    (parsed, _) =>
+        new EditorBenchmark(Console.Out, parsed.GetValue(editCount)).RunAsync(
+            BuildLog.ReadCompilerCalls(parsed.GetValue(log)!.FullName),
+            parsed.GetValue(editedFiles)!
+        )
 );
 
 var into = new Argument<DirectoryInfo>("folder");

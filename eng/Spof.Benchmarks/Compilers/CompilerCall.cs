@@ -13,16 +13,6 @@ internal sealed record CompilerCall(string Folder, IReadOnlyList<string> Argumen
             Arguments = [.. Arguments.Where(a => !packages.Any(p => IsFromPackage(p, a)))],
         };
 
-    /// <summary>Returns a copy with only the analyzers of one package.</summary>
-    public CompilerCall WithOnlyPackage(string package) =>
-        this with
-        {
-            Arguments =
-            [
-                .. Arguments.Where(a => !a.StartsWith("/analyzer:", StringComparison.Ordinal) || IsFromPackage(package, a)),
-            ],
-        };
-
     public CompilerCall WithArguments(params IReadOnlyList<string> more) => this with { Arguments = [.. Arguments, .. more] };
 
     private static bool IsFromPackage(string package, string argument) =>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Reflection;
 using Microsoft.CodeAnalysis;
@@ -12,6 +13,8 @@ namespace Spof.Benchmarks.Compilers;
 /// </summary>
 internal sealed class LoadedCompilerCall
 {
+    private static readonly ConcurrentDictionary<string, MetadataReference> Assemblies = new();
+
     private readonly CompilationWithAnalyzersOptions _options;
 
     private LoadedCompilerCall(
@@ -25,7 +28,7 @@ internal sealed class LoadedCompilerCall
             options,
             onAnalyzerException: null,
             concurrentAnalysis: true,
-            logAnalyzerExecutionTime: true,
+            logAnalyzerExecutionTime: false,
             reportSuppressedDiagnostics: false
         );
     }
@@ -35,7 +38,8 @@ internal sealed class LoadedCompilerCall
     public ImmutableArray<DiagnosticAnalyzer> Analyzers { get; }
 
     /// <param name="call">A compiler call with the analyzers to measure.</param>
-    public static LoadedCompilerCall Load(CompilerCall call)
+    /// <param name="openProjects">The projects that are referenced as source.</param>
+    public static LoadedCompilerCall Load(CompilerCall call, List<LoadedCompilerCall> openProjects)
     {
         var arguments = CSharpCommandLineParser.Default.Parse(call.Arguments, call.Folder, sdkDirectory: null);
         var trees = arguments
@@ -44,26 +48,37 @@ internal sealed class LoadedCompilerCall
             )
             .ToList();
         var references = arguments.MetadataReferences.Select(r =>
-            MetadataReference.CreateFromFile(Path.Combine(call.Folder, r.Reference))
+            openProjects
+                .Find(project => project.Compilation.AssemblyName == Path.GetFileNameWithoutExtension(r.Reference))
+                ?.Compilation.ToMetadataReference()
+            ?? Assemblies.GetOrAdd(Path.Combine(call.Folder, r.Reference), path => MetadataReference.CreateFromFile(path))
         );
         var configurations = AnalyzerConfigSet.Create(
             arguments.AnalyzerConfigPaths.Select(p => AnalyzerConfig.Parse(File.ReadAllText(p), p)).ToList()
         );
         var compilation = CSharpCompilation.Create(arguments.CompilationName, trees, references, arguments.CompilationOptions);
-        var files = arguments.AdditionalFiles.Select(AdditionalText (f) => new FileText(f.Path));
-        var loader = new AnalyzerLoader();
-        var analyzers = arguments.AnalyzerReferences.SelectMany(r =>
-            new AnalyzerFileReference(Path.Combine(call.Folder, r.FilePath), loader).GetAnalyzers(LanguageNames.CSharp)
-        );
-        return new LoadedCompilerCall(
-            compilation,
-            [.. analyzers],
-            new AnalyzerOptions([.. files], new ConfigOptionsProvider(configurations))
-        );
+        var files = arguments.AdditionalFiles.Select(AdditionalText (f) => new FileText(GetPathInEditor(f.Path, call)));
+        var options = new AnalyzerOptions([.. files], new ConfigOptionsProvider(configurations));
+        var packages = arguments
+            .AnalyzerReferences.Select(r => new AnalyzerFileReference(
+                Path.Combine(call.Folder, r.FilePath),
+                new AnalyzerLoader()
+            ))
+            .ToList();
+        var generators = packages.SelectMany(package => package.GetGenerators(LanguageNames.CSharp));
+        CSharpGeneratorDriver
+            .Create(generators, options.AdditionalFiles, arguments.ParseOptions, options.AnalyzerConfigOptionsProvider)
+            .RunGeneratorsAndUpdateCompilation(compilation, out var generated, out _);
+        var analyzers = packages.First(package => package.Display == AnalyzerBenchmark.Ours).GetAnalyzers(LanguageNames.CSharp);
+        return new LoadedCompilerCall((CSharpCompilation)generated, analyzers, options);
     }
 
     public CompilationWithAnalyzers AttachAnalyzers(Compilation compilation, ImmutableArray<DiagnosticAnalyzer> analyzers) =>
         new(compilation, analyzers, _options);
+
+    /// <summary>A design-time build passes the stamp of a project instead of its manifest.</summary>
+    private static string GetPathInEditor(string path, CompilerCall call) =>
+        Path.GetFileName(path) == "spof.manifest" ? Path.Join(call.Folder, "obj", "spof", "spof.stamp") : path;
 
     private sealed class AnalyzerLoader : IAnalyzerAssemblyLoader
     {
@@ -74,7 +89,7 @@ internal sealed class LoadedCompilerCall
 
     private sealed class FileText(string path) : AdditionalText
     {
-        private readonly SourceText _text = SourceText.From(File.ReadAllText(path));
+        private readonly SourceText _text = SourceText.From(File.Exists(path) ? File.ReadAllText(path) : "");
 
         public override string Path => path;
 
