@@ -136,8 +136,8 @@ internal sealed class CodeAnalysisRun
         return await LoadAsync(discovery, discovered);
     }
 
-    /// <summary>Runs the rules that need no facts on one file, in each project that compiles it without a syntax error.</summary>
-    public async Task<List<ProjectRuleResult>> AnalyzeFileAsync(string path)
+    /// <summary>Runs the rules on one file, in each project that compiles it without a syntax error.</summary>
+    public async Task<List<ProjectRuleResult>> AnalyzeFileAsync(string path, bool hadFactFindings)
     {
         var scan = _options.Compilations.StartScan();
         var order = await LoadAsync();
@@ -153,7 +153,9 @@ internal sealed class CodeAnalysisRun
             )
             {
                 var analyzer = project.GetAnalyzer(_options, libraryConsumers.GetConsumers(project));
-                RunProjectPhase(project.File, "analyzing a file", token => results.Add(analyzer.AnalyzeFile(file, token)));
+                RunProjectPhase(project.File, "analyzing a file", token =>
+                    results.Add(analyzer.AnalyzeFile(file, hadFactFindings, token))
+                );
             }
         }
 

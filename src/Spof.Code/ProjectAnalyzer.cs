@@ -60,11 +60,28 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
     public ImmutableArray<RuleFinding> GetRuleFindings(CancellationToken cancellationToken) =>
         GetRuleRun(cancellationToken).Findings;
 
-    /// <summary>Runs only the rules that need no facts, on one file.</summary>
-    public ProjectRuleResult AnalyzeFile(SyntaxTree tree, CancellationToken cancellationToken)
+    /// <summary>Runs the rules on one file.</summary>
+    /// <param name="tree">The file.</param>
+    /// <param name="hadFactFindings">True if a <see cref="FactRule"/> reported an earlier version of the file.</param>
+    /// <param name="cancellationToken">Cancels the analysis.</param>
+    public ProjectRuleResult AnalyzeFile(SyntaxTree tree, bool hadFactFindings, CancellationToken cancellationToken)
     {
-        var context = project.Application?.CreateContext() ?? CreateContext();
-        var findings = CatalogRuleRunner.AnalyzeFiles(context, [tree], [], cancellationToken);
+        var context = CreateContext();
+        var programContext = project.Application?.CreateContext() ?? context;
+        var findings = CatalogRuleRunner.AnalyzeFiles(programContext, [tree], [], cancellationToken);
+
+        // Only the facts of the whole project give the findings of a scan. Most files do not need them.
+        if (hadFactFindings || CatalogRuleRunner.AnalyzeFactsOfFile(programContext, tree, cancellationToken).Any())
+        {
+            var facts = GetFacts(cancellationToken) with
+            {
+                State = StateFactExtractor.Extract(context, [tree], cancellationToken),
+            };
+            findings = findings.Concat(
+                CatalogRuleRunner.AnalyzeFacts(context.WithConfiguration(programContext.Configuration), facts)
+            );
+        }
+
         return MapFindings(findings, context, cancellationToken).Result;
     }
 

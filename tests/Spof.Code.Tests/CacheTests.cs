@@ -536,7 +536,7 @@ public sealed class CacheTests
     private static async Task<WeakReference> CompileAsync(CodeReaderOptions options)
     {
         var run = new CodeAnalysisRun(new(options.RootPath), options, progress: null, TestContext.Current.CancellationToken);
-        await run.AnalyzeFileAsync("Shop/Program.cs");
+        await run.AnalyzeFileAsync("Shop/Program.cs", hadFactFindings: false);
         return new(run.LoadedProjects.Values.Single().Compilation);
     }
 

@@ -7,7 +7,7 @@ namespace Spof.Tool.LanguageServer;
 /// <summary>Computes the diagnostics to show between the edit of a C# file and the end of its scan.</summary>
 internal static class EditPreview
 {
-    /// <summary>Runs the rules on the edited file, and moves its other diagnostics with the text.</summary>
+    /// <summary>Runs the rules on the edited file, and moves the diagnostics that still apply with the text.</summary>
     /// <param name="earlier">The result of the last complete scan.</param>
     /// <param name="path">The full path of the edited file.</param>
     /// <param name="before">The text of that file in the last complete scan.</param>
@@ -36,19 +36,23 @@ internal static class EditPreview
 
         var uri = DocumentUri.FromPath(path);
         var after = new DocumentText(documents.Read(path) ?? "");
+        var oldFindings = GetKeys(earlier.Code).ConvertAll(key => key with { Line = after.MapLine(key.Line, before) });
+        var newFindings = GetKeys(code);
+        var removed = oldFindings.Except(newFindings).ToList();
+        var added = newFindings.Except(oldFindings).ToList();
         LocatedDiagnostic[] kept =
         [
-            .. earlier.Findings.Where(located => !IsReplaced(located)).Select(Move),
+            .. earlier.Findings.Select(Move).Where(located => !IsOneOf(located, removed)),
             .. earlier.InputProblems,
         ];
-        if (code is { Findings: [], DeferredFindings: [] })
+        if (added.Count == 0)
         {
             return kept;
         }
 
         // The deployment and the accepted risks decide the severity of a finding.
         var scan = await LimitedScan.RunAsync(request with { Code = code }, CurrentProcess.MonitoredInstance, cancellationToken);
-        return [.. kept, .. new WorkspaceResult(request, scan, documents).Findings.Where(IsReplaced)];
+        return [.. kept, .. new WorkspaceResult(request, scan, documents).Findings.Where(located => IsOneOf(located, added))];
 
         Task<CodeModel?> AnalyzeFileAsync(ScanBudget budget, CancellationToken token) =>
             SingleFileAnalysis.ReplaceFindingsAsync(
@@ -58,8 +62,16 @@ internal static class EditPreview
                 token
             );
 
-        bool IsReplaced(LocatedDiagnostic located) =>
-            located.Uri == uri && SingleFileAnalysis.RuleIds.Contains(located.Finding!.RuleId);
+        List<FindingKey> GetKeys(CodeModel model) =>
+            [
+                .. SingleFileAnalysis
+                    .GetFindings(model, relativePath)
+                    .Select(finding => new FindingKey(finding.RuleId, finding.Evidence[0].At.Line - 1, finding.Message)),
+            ];
+
+        bool IsOneOf(LocatedDiagnostic located, List<FindingKey> keys) =>
+            located.Uri == uri
+            && keys.Exists(key => key.RuleId == located.Finding!.RuleId && key.Line == located.Diagnostic.Range.Start.Line);
 
         LocatedDiagnostic Move(LocatedDiagnostic located)
         {
@@ -72,4 +84,7 @@ internal static class EditPreview
             return located with { Diagnostic = located.Diagnostic with { Range = range } };
         }
     }
+
+    /// <summary>Identifies a finding across an edit. The line starts at 0.</summary>
+    private sealed record FindingKey(string RuleId, int Line, string Message);
 }

@@ -37,6 +37,45 @@ public sealed class ProtocolTests : IDisposable
         Assert.Contains(editor.GetDiagnostics(Source), diagnostic => (string?)diagnostic["code"] == "SPOF7001");
     }
 
+    [Theory]
+    [InlineData("SPOF1001", """app.MapGet("/a", () => new HttpClient().GetStringAsync("https://orders.corp.internal"));""")]
+    [InlineData("SPOF2001", """app.MapGet("/a", () => new Npgsql.NpgsqlConnection("Host=10.1.2.3").OpenAsync());""")]
+    [InlineData("SPOF3001", """app.MapGet("/a", () => new HttpClient().GetStringAsync("https://api.stripe.com"));""")]
+    [InlineData(
+        "SPOF4001",
+        """List<string> all = []; app.MapPost("/a", (string s) => all.Add(s)); app.MapGet("/a", () => all);"""
+    )]
+    public async Task The_first_diagnostics_after_an_edit_add_move_and_remove_a_main_finding(string rule, string route)
+    {
+        const string Source = "desk/Program.cs";
+        using var folder = new SmallSystem()
+            .AddProgram("desk", "", """app.MapGet("/", () => 1); // route""", "", "Npgsql")
+            .Deploy("desk", 2)
+            .WriteTo(new TemporaryFolder(), "");
+        await using var editor = await TestEditor.StartAsync(folder[""]);
+        await editor.OpenAsync(Source);
+
+        Assert.Single(await GetFirstLinesAsync(route));
+        Assert.Equal(GetLines().Select(line => line + 3), await GetFirstLinesAsync(route, header: "\n\n\n"));
+        Assert.Empty(await GetFirstLinesAsync(""));
+
+        async Task<int[]> GetFirstLinesAsync(string code, string header = "")
+        {
+            await editor.TypeAsync(Source, header + File.ReadAllText(folder[Source]).Replace("// route", code));
+            await editor.WaitForDiagnosticsAsync(Source);
+            var first = GetLines();
+            await editor.WaitForScanAsync();
+            return first;
+        }
+
+        int[] GetLines() =>
+            [
+                .. from diagnostic in editor.GetDiagnostics(Source)
+                where (string?)diagnostic["code"] == rule
+                select (int)diagnostic["range"]!["start"]!["line"]!,
+            ];
+    }
+
     [Fact]
     public async Task An_unsaved_replica_count_in_a_values_file_gets_a_diagnostic_that_names_the_routes()
     {
