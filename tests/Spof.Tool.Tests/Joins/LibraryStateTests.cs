@@ -85,6 +85,14 @@ public sealed class LibraryStateTests
     [InlineData("services.TryAdd(ServiceDescriptor.Singleton<IPersistedGrantStore, TableGrants>())", FindingLevel.Note)]
     [InlineData("services.Replace(ServiceDescriptor.Singleton<IPersistedGrantStore, TableGrants>())", null)]
     [InlineData("services.Decorate<IPersistedGrantStore, TableGrants>()", FindingLevel.Note)]
+    [InlineData("services.AddKeyedSingleton<IPersistedGrantStore, TableGrants>(1)", FindingLevel.Note)]
+    [InlineData("new ServiceCollection().AddSingleton<IPersistedGrantStore, TableGrants>()", FindingLevel.Note)]
+    [InlineData("services.AddScoped<IPersistedGrantStore, TableGrants>().RemoveAll<IPersistedGrantStore>()", FindingLevel.Note)]
+    [InlineData("services.RemoveAll<IPersistedGrantStore>().AddScoped<IPersistedGrantStore, TableGrants>()", null)]
+    [InlineData(
+        "services.AddScoped<IPersistedGrantStore, TableGrants>().AddScoped<IPersistedGrantStore, LoggedGrants>()",
+        FindingLevel.Note
+    )]
     [InlineData("services.AddSingleton<IPersistedGrantStore, LoggedGrants>()", FindingLevel.Note)]
     [InlineData("services.AddSingleton<IReferenceTokenStore, TableTokens>()", FindingLevel.Note)]
     [InlineData("services.Add(new(typeof(IPersistedGrantStore), new InMemoryPersistedGrantStore()))", FindingLevel.Note)]
@@ -102,12 +110,18 @@ public sealed class LibraryStateTests
     [InlineData("AddWorkflow(); builder.Services.AddTables()", null)]
     [InlineData("AddTransient<IPersistenceProvider, Tables>().AddWorkflow()", FindingLevel.Note)]
     [InlineData("AddTables().AddWorkflow()", FindingLevel.Note)]
+    [InlineData("AddTables().AddWorkflow(); Other.AddTables()", FindingLevel.Note)]
+    [InlineData(
+        "AddLogging(); Action add = () => builder.Services.AddWorkflow(); builder.Services.AddTables(); add()",
+        FindingLevel.Note
+    )]
     [InlineData("AddWorkflow().AddTables().AddTransient<IPersistenceProvider, MemoryPersistenceProvider>()", FindingLevel.Note)]
     [InlineData("AddWorkflow().AddTransient<IPersistenceProvider, MemoryPersistenceProvider>().AddTables()", null)]
     public async Task The_last_registration_of_a_store_decides(string calls, FindingLevel? level)
     {
         const string Store = """
             class Tables : IPersistenceProvider;
+            class Other { public static void AddTables() { } }
             static class Setup
             {
                 public static IServiceCollection AddTables(this IServiceCollection services) =>

@@ -27,17 +27,21 @@ internal static class SetupCalls
                 : [];
     }
 
-    /// <summary>Returns true if a method reaches one call after another, directly or through the methods that it calls.</summary>
+    /// <summary>Returns true if the methods that reach both calls, also through other methods, do so in this order.</summary>
     public static bool RunsAfter(SyntaxNode call, SyntaxNode earlier, FactContext context, CancellationToken cancellationToken)
     {
-        return IsTrueForAnyCaller(call, second => IsTrueForAnyCaller(earlier, first => Follows(second, first)));
+        return MayFollow(call, earlier) && !MayFollow(earlier, call);
+
+        bool MayFollow(SyntaxNode later, SyntaxNode other) =>
+            IsTrueForAnyCaller(later, second => IsTrueForAnyCaller(other, first => Follows(second, first)));
 
         bool IsTrueForAnyCaller(SyntaxNode node, Func<SyntaxNode, bool> predicate) =>
             new FlowSearch<SyntaxNode>([node], FindCallers).Any(predicate) == true;
 
         IEnumerable<SyntaxNode> FindCallers(SyntaxNode node) =>
-            GetMethodOrFile(node) is MethodDeclarationSyntax method
-                ? CallSearch.FindMentions(method.Identifier.ValueText, context, cancellationToken)
+            GetMethodOrFile(node) is MethodDeclarationSyntax declaration
+            && context.GetSemanticModel(node.SyntaxTree).GetDeclaredSymbol(declaration, cancellationToken) is { } method
+                ? MemberUses.Get(context).Find(method, cancellationToken).Select(use => use.Syntax)
                 : [];
     }
 
@@ -46,7 +50,11 @@ internal static class SetupCalls
 
     private static SyntaxNode? GetMethodOrFile(SyntaxNode node) =>
         node.FirstAncestorOrSelf<SyntaxNode>(outer =>
-            outer is BaseMethodDeclarationSyntax or LocalFunctionStatementSyntax or CompilationUnitSyntax
+            outer
+                is BaseMethodDeclarationSyntax
+                    or LocalFunctionStatementSyntax
+                    or CompilationUnitSyntax
+                    or AnonymousFunctionExpressionSyntax { Parent: not ArgumentSyntax }
         );
 
     private static MethodDeclarationSyntax? FindExtensionMethod(SyntaxNode node) =>

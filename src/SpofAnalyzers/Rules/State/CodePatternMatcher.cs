@@ -166,7 +166,8 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
                 call.ArgumentList.Contains(node) && CodePattern.MatchesAny(methods, SyntaxNameIndex.GetSimpleName(call) ?? "")
             );
 
-    private bool IsChainedOn(string[] names, SyntaxNode node) =>
+    /// <summary>Returns true if one of the methods or types supplies the receiver of a call.</summary>
+    public bool IsChainedOn(string[] names, SyntaxNode node) =>
         new FlowSearch<SyntaxNode>([node], FindReceiver).Any(receiver =>
             (receiver is InvocationExpressionSyntax call && names.Contains(SyntaxNameIndex.GetSimpleName(call)))
             || names.Contains(context.GetSemanticModel(node.SyntaxTree).GetTypeInfo(receiver, cancellationToken).Type?.Name)

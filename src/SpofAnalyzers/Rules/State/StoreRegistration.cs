@@ -6,6 +6,9 @@ namespace SpofAnalyzers.Rules;
 /// <param name="cancellationToken">Cancels the binding.</param>
 internal sealed class StoreRegistration(SyntaxNode match, FactContext context, CancellationToken cancellationToken)
 {
+    /// <summary>The methods of Microsoft's container and of Autofac with which the last registration wins.</summary>
+    private static readonly string[] OverridingMethods = ["Add", "AddSingleton", "AddScoped", "AddTransient", "Replace", "As"];
+
     /// <summary>Null if nothing is registered here, as in the declaration of a store class.</summary>
     private readonly SyntaxNode? _syntax = match.FirstAncestorOrSelf<SyntaxNode>(node =>
         node is InvocationExpressionSyntax or BaseObjectCreationExpressionSyntax or AssignmentExpressionSyntax
@@ -13,7 +16,12 @@ internal sealed class StoreRegistration(SyntaxNode match, FactContext context, C
 
     /// <summary>False if the container may go on using a store that was registered earlier.</summary>
     public bool OverridesEarlierStore =>
-        _syntax is not null && !CodePattern.MatchesAny(["TryAdd*", "*Decorat*"], GetMethodName(GetContainerCall(_syntax)));
+        _syntax is not null
+        && OverridingMethods.Contains(GetMethodName(GetContainerCall(_syntax)))
+        && !GetMethodName(_syntax).Contains("Keyed");
+
+    /// <summary>True if the call removes the earlier stores, so that the library can add its default.</summary>
+    public bool IsRemoval => _syntax is not null && GetMethodName(_syntax) == "RemoveAll";
 
     /// <summary>False if the class is selected at run time, as in a factory with branches.</summary>
     public bool HasKnownClass => Implementations.All(IsOfKnownClass);

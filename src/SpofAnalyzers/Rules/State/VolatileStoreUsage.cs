@@ -151,7 +151,11 @@ internal sealed class VolatileStoreUsage(
         var registration = new StoreRegistration(match, context, cancellationToken);
         var isEffective =
             pattern.Kind != CodePatternKind.Service
-            || (registration.OverridesEarlierStore && (pattern.AllowsAnyOrder || RunsAfter(match, trigger)));
+            || (
+                registration.OverridesEarlierStore
+                && HasOwnContainer(match) == HasOwnContainer(trigger)
+                && (pattern.AllowsAnyOrder || RunsAfter(match, trigger))
+            );
         return isEffective
             && !registration.MayUseInMemoryDatabase()
             && (InMemoryClasses.Length == 0 || !MayRegisterInMemoryClass(registration))
@@ -165,7 +169,15 @@ internal sealed class VolatileStoreUsage(
     private IEnumerable<SyntaxNode> FindInMemoryRegistrations() =>
         store
             .ReplacedBy.Where(pattern => pattern.Except.Intersect(InMemoryClasses).Any())
-            .SelectMany(pattern => Find(pattern with { Except = [] }).Except(Find(pattern)));
+            .SelectMany(pattern => Find(pattern with { Except = [] }).Where(RestoresInMemoryStore));
+
+    private bool RestoresInMemoryStore(SyntaxNode match)
+    {
+        var registration = new StoreRegistration(match, context, cancellationToken);
+        return registration.IsRemoval || registration.DerivesFrom(InMemoryClasses);
+    }
+
+    private bool HasOwnContainer(SyntaxNode match) => _matcher.IsChainedOn(["ServiceCollection"], GetCallOrSelf(match));
 
     private bool RunsAfter(SyntaxNode call, SyntaxNode earlier) =>
         SetupCalls.RunsAfter(call, earlier, context, cancellationToken);
