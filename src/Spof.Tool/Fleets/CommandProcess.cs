@@ -31,7 +31,11 @@ internal sealed class CommandProcess : IDisposable
     }
 
     /// <summary>True if the last command succeeded and left nothing that could affect the next one.</summary>
-    public bool CanBeReused { get; private set; }
+    public bool CanBeReused
+    {
+        get => field && !_process.HasExited;
+        private set;
+    }
 
     /// <summary>Runs the commands that the parent sends, and returns the exit code of the child.</summary>
     public static async Task<int> ServeAsync(TextReader input, TextWriter error)

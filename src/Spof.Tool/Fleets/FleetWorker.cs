@@ -165,7 +165,7 @@ internal sealed class FleetWorker(FleetWorkFolder workFolder, string[] options, 
 
     private async Task<int> RunToolAsync(string[] arguments, TextWriter log, CancellationToken cancellationToken)
     {
-        var process = _idleProcesses.TryDequeue(out var idle) ? idle : new();
+        var process = GetOrStartProcess();
         try
         {
             return await process.RunAsync(arguments, log, cancellationToken);
@@ -181,6 +181,21 @@ internal sealed class FleetWorker(FleetWorkFolder workFolder, string[] options, 
                 process.Dispose();
             }
         }
+    }
+
+    private CommandProcess GetOrStartProcess()
+    {
+        while (_idleProcesses.TryDequeue(out var idle))
+        {
+            if (idle.CanBeReused)
+            {
+                return idle;
+            }
+
+            idle.Dispose();
+        }
+
+        return new();
     }
 
     /// <summary>Runs a process and returns its standard output.</summary>
