@@ -23,56 +23,69 @@ internal static class CustomHealthEndpoints
 
     private static readonly string[] HealthTypeWords = ["Health", "Ping", "Liveness", "Readiness", "Heartbeat"];
 
+    /// <summary>An edit leaves most projects unchanged, and this search visits every declaration.</summary>
+    private static readonly LastValueCache<Compilation, Candidates> CandidatesByProject = new();
+
     /// <summary>Returns true if the code may have a custom health endpoint that is also available in production.</summary>
     public static bool MayExist(FactContext context, CancellationToken cancellationToken) =>
-        context.Trees.Any(tree => MayExistInFile(tree, context, cancellationToken));
+        context
+            .Sources.AnalyzedCompilations.Reverse()
+            .Select(project => GetCandidates(project, context, cancellationToken))
+            .Any(found => found.HasDeclaration || found.Calls.Any(call => MayMapInProduction(call, context, cancellationToken)));
 
-    private static bool MayExistInFile(SyntaxTree tree, FactContext context, CancellationToken cancellationToken)
+    private static Candidates GetCandidates(Compilation project, FactContext context, CancellationToken cancellationToken) =>
+        CandidatesByProject.Get(project, [.. context.Options.HealthMethods], () =>
+            project.SyntaxTrees.Any(tree => DeclaresEndpoint(tree, cancellationToken))
+                ? new(HasDeclaration: true, [])
+                : new(
+                    HasDeclaration: false,
+                    [.. project.SyntaxTrees.SelectMany(tree => FindCalls(tree, context, cancellationToken))]
+                )
+        );
+
+    private static IEnumerable<InvocationExpressionSyntax> FindCalls(
+        SyntaxTree tree,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var names = SyntaxNameIndex.Get(tree, cancellationToken);
         var mayContainHealthPath = HealthPath.MayContainHealthPath(FileWordFilter.Get(tree, cancellationToken));
-        foreach (var name in names.CallNames)
+        var routingCalls =
+            from name in names.CallNames
+            where !HealthMappings.MethodNames.Contains(name) && MethodNameVerbs.StartsWithWord(name, RoutingMethodPrefixes)
+            from call in names.GetCalls(name)
+            where IsNamedHealth(name) || (mayContainHealthPath && HasHealthPath(call, context, cancellationToken))
+            select call;
+        return names.FindCalls(context.Options.HealthMethods).Concat(routingCalls);
+    }
+
+    private static bool MayMapInProduction(
+        InvocationExpressionSyntax call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (SourceOperations.Get(context).GetOperation(call, cancellationToken) is not IInvocationOperation operation)
         {
-            var isConfiguredHealthMethod = context.Options.HealthMethods.Contains(name);
-            var isCandidate =
-                isConfiguredHealthMethod
-                || (!HealthMappings.MethodNames.Contains(name) && MethodNameVerbs.StartsWithWord(name, RoutingMethodPrefixes));
-            if (!isCandidate)
-            {
-                continue;
-            }
-
-            var isNamedHealth =
-                name.IndexOf("Health", StringComparison.Ordinal) > 0
-                && !name.StartsWith("MapHealthChecksUI", StringComparison.Ordinal);
-            foreach (var call in names.GetCalls(name))
-            {
-                var mayMapHealthEndpoint =
-                    isConfiguredHealthMethod
-                    || isNamedHealth
-                    || (mayContainHealthPath && HasHealthPath(call, context, cancellationToken));
-                if (!mayMapHealthEndpoint)
-                {
-                    continue;
-                }
-
-                if (context.GetSemanticModel(tree).GetOperation(call, cancellationToken) is not IInvocationOperation operation)
-                {
-                    continue;
-                }
-
-                if (!isConfiguredHealthMethod && isNamedHealth && IsDeclaredInThisProject(operation.TargetMethod, context))
-                {
-                    continue;
-                }
-
-                if (!HealthMappings.IsDevelopmentOnly(operation, context, cancellationToken))
-                {
-                    return true;
-                }
-            }
+            return false;
         }
 
+        // The body of such a method is searched instead.
+        var name = SyntaxNameIndex.GetSimpleName(call)!;
+        var isOwnWrapper = IsNamedHealth(name) && IsDeclaredInThisProject(operation.TargetMethod, context);
+        return (!isOwnWrapper || context.Options.HealthMethods.Contains(name))
+            && !HealthMappings.IsDevelopmentOnly(operation, context, cancellationToken);
+    }
+
+    private static bool IsNamedHealth(string method) =>
+        method.IndexOf("Health", StringComparison.Ordinal) > 0
+        && !method.StartsWith("MapHealthChecksUI", StringComparison.Ordinal);
+
+    private static bool DeclaresEndpoint(SyntaxTree tree, CancellationToken cancellationToken)
+    {
+        var names = SyntaxNameIndex.Get(tree, cancellationToken);
+        var mayContainHealthPath = HealthPath.MayContainHealthPath(FileWordFilter.Get(tree, cancellationToken));
         var declarations = tree.GetRoot(cancellationToken).DescendantNodes(n => n is not (BlockSyntax or ExpressionSyntax));
         return declarations.Any(node =>
             IsCustomEndpointType(node, names) || (mayContainHealthPath && IsHealthRouteAttribute(node))
@@ -129,4 +142,6 @@ internal static class CustomHealthEndpoints
 
     private static bool IsDeclaredInThisProject(IMethodSymbol method, FactContext context) =>
         context.Sources.IsAnalyzed(method.ContainingAssembly);
+
+    private sealed record Candidates(bool HasDeclaration, InvocationExpressionSyntax[] Calls);
 }

@@ -41,17 +41,21 @@ internal sealed class OptionCallbacks
 
     private IOperation? FindConfiguredValue(IPropertySymbol property, CancellationToken cancellationToken)
     {
-        ISimpleAssignmentOperation? onlyAssignment = null;
-        var assignments = _context
-            .Trees.SelectMany(tree => IdentifierSearch.FindIdentifiers(property.Name, tree, cancellationToken))
-            .Select(GetAssignmentToName)
-            .OfType<AssignmentExpressionSyntax>()
-            .ToList();
-        if (!assignments.Exists(MayBeInCallback))
+        var simpleAssignments = _context
+            .Sources.AnalyzedCompilations.SelectMany(project =>
+                FileWordFilter.FindFiles(project, property.Name, cancellationToken)
+            )
+            .SelectMany(tree => SyntaxNameIndex.Get(tree, cancellationToken).GetAssignments(property.Name));
+        if (!simpleAssignments.Any(MayBeInCallback))
         {
             return null;
         }
 
+        ISimpleAssignmentOperation? onlyAssignment = null;
+        var assignments = _context
+            .Trees.SelectMany(tree => IdentifierSearch.FindIdentifiers(property.Name, tree, cancellationToken))
+            .Select(GetAssignmentToName)
+            .OfType<AssignmentExpressionSyntax>();
         foreach (var syntax in assignments)
         {
             if (

@@ -149,9 +149,19 @@ internal sealed class OptionsSections
 
     /// <summary>Returns false if a call names another type, as <c>Configure&lt;Other&gt;</c> does. It binds no method.</summary>
     private bool MayBindThisType(InvocationExpressionSyntax call, CancellationToken cancellationToken) =>
-        call.Expression is not MemberAccessExpressionSyntax { Name: GenericNameSyntax { TypeArgumentList.Arguments: [var type] } }
+        FindOptionsTypeSyntax(call) is not { } type
         || SyntaxNameIndex.GetSimpleName(type) == _typeName
         || (_hasAlias ??= CallSearch.FindMentions(_typeName, _context, cancellationToken).Any(IsInUsingDirective));
+
+    private static TypeSyntax? FindOptionsTypeSyntax(InvocationExpressionSyntax call) =>
+        call.Expression switch
+        {
+            MemberAccessExpressionSyntax { Name: GenericNameSyntax { TypeArgumentList.Arguments: [var type] } } => type,
+            MemberAccessExpressionSyntax { Expression: InvocationExpressionSyntax builder }
+                when SyntaxNameIndex.GetSimpleName(builder) is "AddOptions" or "AddOptionsWithValidateOnStart" =>
+                FindOptionsTypeSyntax(builder),
+            _ => null,
+        };
 
     private static bool IsInUsingDirective(SyntaxNode name) => name.FirstAncestorOrSelf<UsingDirectiveSyntax>() is not null;
 
@@ -271,6 +281,7 @@ internal sealed class OptionsSections
             || !IsConfigurationBindingMethod(call.TargetMethod)
             || GetBoundOptionsType(call)
                 is not { TypeKind: TypeKind.Class or TypeKind.Struct, SpecialType: SpecialType.None } type
+            || type.Name != _typeName
         )
         {
             return null;

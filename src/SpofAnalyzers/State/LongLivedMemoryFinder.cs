@@ -139,11 +139,11 @@ internal sealed class LongLivedMemoryFinder(INamedTypeSymbol owner, FactContext 
         static bool IsFunction(SyntaxNode node) => node is AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax;
     }
 
-    /// <summary>Returns true for a lambda that a constructor or a service registration receives. It is not a route handler.</summary>
+    /// <summary>Returns true for a lambda that a service registration or the constructor of a local receives.</summary>
     private static bool IsConstructionCallback(SyntaxNode function)
     {
         var receiver = (function.Parent as ArgumentSyntax)?.Parent?.Parent;
-        if (receiver is BaseObjectCreationExpressionSyntax)
+        if (receiver is BaseObjectCreationExpressionSyntax { Parent: EqualsValueClauseSyntax })
         {
             return true;
         }

@@ -1,8 +1,12 @@
+using System.Runtime.CompilerServices;
+
 namespace SpofAnalyzers.Code;
 
 /// <summary>Determines whether the analyzed host uses a class of a library, which may also have classes for other hosts.</summary>
 internal static class LibraryUsage
 {
+    private static readonly ConditionalWeakTable<Compilation, HashSet<string>> ReferencesOfCompiledAssemblies = new();
+
     /// <summary>
     /// Returns true if the code may be set up by a host that is not analyzed: the library is analyzed alone, or the analyzed host
     /// does not use the class.
@@ -52,10 +56,7 @@ internal static class LibraryUsage
 
     /// <summary>Returns true if a compiled reference of the host, such as a project without the analyzers, uses a library.</summary>
     public static bool HasCallersWithoutSource(IAssemblySymbol library, Compilation host) =>
-        host
-            .SourceModule.ReferencedAssemblySymbols.Where(assembly => assembly.Locations is [{ IsInMetadata: true }, ..])
-            .SelectMany(assembly => assembly.Modules)
-            .Any(module => module.ReferencedAssemblies.Any(identity => identity.Name == library.Name));
+        ReferencesOfCompiledAssemblies.GetValue(host, FindReferencesOfCompiledAssemblies).Contains(library.Name);
 
     /// <summary>Returns true if an assembly scan may find the type by an attribute, or by a base type from a package.</summary>
     public static bool IsDiscoverable(INamedTypeSymbol type) =>
@@ -74,6 +75,14 @@ internal static class LibraryUsage
         return handlerSuffixes.Append("Controller").Any(suffix => type.Name.EndsWith(suffix, StringComparison.Ordinal))
             || type.GetMembers().Any(member => !member.GetAttributes().IsEmpty);
     }
+
+    private static HashSet<string> FindReferencesOfCompiledAssemblies(Compilation host) =>
+        [
+            .. host
+                .SourceModule.ReferencedAssemblySymbols.Where(assembly => assembly.Locations is [{ IsInMetadata: true }, ..])
+                .SelectMany(assembly => assembly.Modules)
+                .SelectMany(module => module.ReferencedAssemblies, (_, identity) => identity.Name),
+        ];
 
     private static IEnumerable<string> GetNamesThatReach(INamedTypeSymbol type, TypeDeclarationSyntax declaration)
     {
