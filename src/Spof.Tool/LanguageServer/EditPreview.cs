@@ -38,21 +38,24 @@ internal static class EditPreview
         var after = new DocumentText(documents.Read(path) ?? "");
         var oldFindings = GetKeys(earlier.Code).ConvertAll(key => key with { Line = after.MapLine(key.Line, before) });
         var newFindings = GetKeys(code);
-        var removed = oldFindings.Except(newFindings).ToList();
-        var added = newFindings.Except(oldFindings).ToList();
+        var changed = oldFindings
+            .Except(newFindings)
+            .Concat(newFindings.Except(oldFindings))
+            .Select(key => (key.RuleId, key.Line))
+            .ToHashSet();
         LocatedDiagnostic[] kept =
         [
-            .. earlier.Findings.Select(Move).Where(located => !IsOneOf(located, removed)),
+            .. earlier.Findings.Select(Move).Where(located => !IsChanged(located)),
             .. earlier.InputProblems,
         ];
-        if (added.Count == 0)
+        if (!newFindings.Exists(key => changed.Contains((key.RuleId, key.Line))))
         {
             return kept;
         }
 
         // The deployment and the accepted risks decide the severity of a finding.
         var scan = await LimitedScan.RunAsync(request with { Code = code }, CurrentProcess.MonitoredInstance, cancellationToken);
-        return [.. kept, .. new WorkspaceResult(request, scan, documents).Findings.Where(located => IsOneOf(located, added))];
+        return [.. kept, .. new WorkspaceResult(request, scan, documents).Findings.Where(IsChanged)];
 
         Task<CodeModel?> AnalyzeFileAsync(ScanBudget budget, CancellationToken token) =>
             SingleFileAnalysis.ReplaceFindingsAsync(
@@ -69,9 +72,8 @@ internal static class EditPreview
                     .Select(finding => new FindingKey(finding.RuleId, finding.Evidence[0].At.Line - 1, finding.Message)),
             ];
 
-        bool IsOneOf(LocatedDiagnostic located, List<FindingKey> keys) =>
-            located.Uri == uri
-            && keys.Exists(key => key.RuleId == located.Finding!.RuleId && key.Line == located.Diagnostic.Range.Start.Line);
+        bool IsChanged(LocatedDiagnostic located) =>
+            located.Uri == uri && changed.Contains((located.Finding!.RuleId, located.Diagnostic.Range.Start.Line));
 
         LocatedDiagnostic Move(LocatedDiagnostic located)
         {

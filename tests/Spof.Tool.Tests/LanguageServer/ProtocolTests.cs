@@ -43,7 +43,7 @@ public sealed class ProtocolTests : IDisposable
     [InlineData("SPOF3001", """app.MapGet("/a", () => new HttpClient().GetStringAsync("https://api.stripe.com"));""")]
     [InlineData(
         "SPOF4001",
-        """List<string> all = []; app.MapPost("/a", (string s) => all.Add(s)); app.MapGet("/a", () => all);"""
+        """List<string> all = []; app.MapPost("/a", new Action<string>(s => all.Add(s))); app.MapGet("/a", new Func<object>(() => all));"""
     )]
     public async Task The_first_diagnostics_after_an_edit_add_move_and_remove_a_main_finding(string rule, string route)
     {
@@ -74,6 +74,26 @@ public sealed class ProtocolTests : IDisposable
                 where (string?)diagnostic["code"] == rule
                 select (int)diagnostic["range"]!["start"]!["line"]!,
             ];
+    }
+
+    [Fact]
+    public async Task Deleting_a_finding_keeps_the_one_that_moves_to_its_line()
+    {
+        const string Source = "desk/Program.cs";
+        const string First = """app.MapGet("/a", () => new System.Net.Sockets.TcpClient("10.0.0.1", 80).Connected);""" + "\n";
+        const string Second = """app.MapGet("/b", () => new System.Net.Sockets.TcpClient("10.0.0.2", 80).Connected);""";
+        using var folder = new SmallSystem()
+            .AddProgram("desk", "", First + Second)
+            .Deploy("desk", 2)
+            .WriteTo(new TemporaryFolder(), "");
+        await using var editor = await TestEditor.StartAsync(folder[""]);
+        await editor.OpenAsync(Source);
+
+        await editor.TypeAsync(Source, File.ReadAllText(folder[Source]).Replace(First, ""));
+        await editor.WaitForDiagnosticsAsync(Source);
+
+        var diagnostic = Assert.Single(editor.GetDiagnostics(Source, "fixed IP address"));
+        Assert.Contains("10.0.0.2", $"{diagnostic["message"]}", StringComparison.Ordinal);
     }
 
     [Fact]
