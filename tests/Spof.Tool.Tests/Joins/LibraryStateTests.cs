@@ -284,6 +284,14 @@ public sealed class LibraryStateTests
     }
 
     [Fact]
+    public async Task A_shared_store_after_an_explicit_in_memory_one_is_a_note()
+    {
+        const string Calls = "AddGraphQLServer().AddInMemorySubscriptions().AddRedisSubscriptions()";
+
+        Assert.Equal(FindingLevel.Note, await GetLevelAsync("HotChocolate", Calls, "class News(ITopicEventSender sender);"));
+    }
+
+    [Fact]
     public async Task A_method_of_the_same_name_on_a_database_model_registers_nothing()
     {
         const string Tables =

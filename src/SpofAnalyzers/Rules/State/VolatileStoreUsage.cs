@@ -157,9 +157,21 @@ internal sealed class VolatileStoreUsage(
                 && (pattern.AllowsAnyOrder || RunsAfter(match, trigger))
             );
         return isEffective
+            && !(pattern.Kind == CodePatternKind.Method && IsSelectedTogetherWith(match))
             && !registration.MayUseInMemoryDatabase()
             && (InMemoryClasses.Length == 0 || !MayRegisterInMemoryClass(registration))
             && FindInMemoryRegistrations().All(other => RunsAfter(match, other) || AreAlternatives(match, other));
+    }
+
+    /// <summary>Returns true if the code selects two stores in turn. Some libraries keep the first, and others the last.</summary>
+    private bool IsSelectedTogetherWith(SyntaxNode other)
+    {
+        return store.Kind == VolatileStoreKind.State
+            && !IsDefault
+            && (AlwaysPrecedes(trigger, other) || AlwaysPrecedes(other, trigger));
+
+        bool AlwaysPrecedes(SyntaxNode first, SyntaxNode second) =>
+            !RegistrationConditions.IsConditional(first) && RunsAfter(second, first);
     }
 
     private bool MayRegisterInMemoryClass(StoreRegistration registration) =>
