@@ -1,3 +1,4 @@
+using SpofAnalyzers.Code;
 using SpofAnalyzers.Interpreter;
 using Setting = SpofAnalyzers.Interpreter.Setting;
 
@@ -35,7 +36,9 @@ internal sealed class OptionsResolver(CallGraph graph)
         }
 
         var builder = call.GetChain()
-            .FirstOrDefault(link => link.Name.StartsWith("AddOptions", StringComparison.Ordinal) && !link.TypeArguments.IsEmpty);
+            .FirstOrDefault(link =>
+                link.Name.StartsWith(ConfigurationApi.AddOptions, StringComparison.Ordinal) && !link.TypeArguments.IsEmpty
+            );
         var isOnBuilder = builder is not null && call.ReceiverType?.Name is null or "OptionsBuilder";
         var declaration = isOnBuilder ? builder! : call;
         if (declaration.TypeArguments is not [{ IsSource: true } type, ..] || (!isOnBuilder && call.Name == "Bind"))

@@ -158,7 +158,7 @@ internal sealed class OptionsSections
         {
             MemberAccessExpressionSyntax { Name: GenericNameSyntax { TypeArgumentList.Arguments: [var type] } } => type,
             MemberAccessExpressionSyntax { Expression: InvocationExpressionSyntax builder }
-                when SyntaxNameIndex.GetSimpleName(builder) is "AddOptions" or "AddOptionsWithValidateOnStart" =>
+                when SyntaxNameIndex.GetSimpleName(builder) is ConfigurationApi.AddOptions or "AddOptionsWithValidateOnStart" =>
                 FindOptionsTypeSyntax(builder),
             _ => null,
         };

@@ -3,6 +3,9 @@ namespace SpofAnalyzers.Code;
 /// <summary>Recognizes the types of Microsoft.Extensions.Configuration and combines configuration keys.</summary>
 internal static class ConfigurationApi
 {
+    /// <summary>The name of the method that returns an <c>OptionsBuilder</c>, and the prefix of its variants.</summary>
+    public const string AddOptions = "AddOptions";
+
     /// <summary>The simple names of the interfaces that represent the whole configuration.</summary>
     public static string[] RootInterfaceNames { get; } = ["IConfiguration", "IConfigurationRoot", "IConfigurationManager"];
 
