@@ -131,29 +131,10 @@ internal sealed class LongLivedMemoryFinder(INamedTypeSymbol owner, FactContext 
         return locals.Count > 0
             && nodes
                 .Where(IsFunction)
-                .SelectMany(function => function.DescendantNodesAndSelf())
-                .Where(node => IsFunction(node) && !IsConstructionCallback(node))
                 .SelectMany(function => function.DescendantTokens())
                 .Any(token => locals.Contains(token.Text));
 
         static bool IsFunction(SyntaxNode node) => node is AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax;
-    }
-
-    /// <summary>Returns true for a lambda that a service registration or the constructor of a local receives.</summary>
-    private static bool IsConstructionCallback(SyntaxNode function)
-    {
-        var receiver = (function.Parent as ArgumentSyntax)?.Parent?.Parent;
-        if (receiver is BaseObjectCreationExpressionSyntax { Parent: EqualsValueClauseSyntax })
-        {
-            return true;
-        }
-
-        while (receiver is InvocationExpressionSyntax call)
-        {
-            receiver = UnboundNameMatcher.GetReceiverExpression(call);
-        }
-
-        return receiver is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Services" };
     }
 
     /// <summary>Returns false for a registration whose service type is written without type arguments.</summary>
