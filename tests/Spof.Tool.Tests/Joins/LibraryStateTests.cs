@@ -283,12 +283,15 @@ public sealed class LibraryStateTests
         Assert.Equal(level, (await system.GetFindingAsync(Rule))?.Level);
     }
 
-    [Fact]
-    public async Task A_shared_store_after_an_explicit_in_memory_one_is_a_note()
+    [Theory]
+    [InlineData("server.AddInMemorySubscriptions().AddRedisSubscriptions()")]
+    [InlineData("if (args is []) { server.AddInMemorySubscriptions(); server.AddRedisSubscriptions(); }")]
+    [InlineData("server.AddInMemorySubscriptions(); Share(); void Share() => server.AddRedisSubscriptions()")]
+    public async Task A_shared_store_after_an_explicit_in_memory_one_is_a_note(string setup)
     {
-        const string Calls = "AddGraphQLServer().AddInMemorySubscriptions().AddRedisSubscriptions()";
+        var calls = "AddLogging(); var server = builder.Services.AddGraphQLServer();" + setup;
 
-        Assert.Equal(FindingLevel.Note, await GetLevelAsync("HotChocolate", Calls, "class News(ITopicEventSender sender);"));
+        Assert.Equal(FindingLevel.Note, await GetLevelAsync("HotChocolate", calls, "class News(ITopicEventSender sender);"));
     }
 
     [Fact]

@@ -163,15 +163,15 @@ internal sealed class VolatileStoreUsage(
             && FindInMemoryRegistrations().All(other => RunsAfter(match, other) || AreAlternatives(match, other));
     }
 
-    /// <summary>Returns true if the code selects two stores in turn. Some libraries keep the first, and others the last.</summary>
+    /// <summary>Returns true if the code may select two stores in turn. Some libraries keep the first, and others the last.</summary>
     private bool IsSelectedTogetherWith(SyntaxNode other)
     {
-        return store.Kind == VolatileStoreKind.State
-            && !IsDefault
-            && (AlwaysPrecedes(trigger, other) || AlwaysPrecedes(other, trigger));
+        return store.Kind == VolatileStoreKind.State && !IsDefault && (MayPrecede(trigger, other) || MayPrecede(other, trigger));
 
-        bool AlwaysPrecedes(SyntaxNode first, SyntaxNode second) =>
-            !RegistrationConditions.IsConditional(first) && RunsAfter(second, first);
+        bool MayPrecede(SyntaxNode first, SyntaxNode second) =>
+            first.Ancestors().Where(RegistrationConditions.IsBranch).All(branch => branch.Contains(second))
+            && !AreAlternatives(first, second)
+            && !RunsAfter(first, second);
     }
 
     private bool MayRegisterInMemoryClass(StoreRegistration registration) =>
@@ -195,7 +195,11 @@ internal sealed class VolatileStoreUsage(
         SetupCalls.RunsAfter(call, earlier, context, cancellationToken);
 
     private static bool AreAlternatives(SyntaxNode first, SyntaxNode second) =>
-        first.Ancestors().FirstOrDefault(outer => outer.Contains(second)) is IfStatementSyntax or SwitchStatementSyntax;
+        first.Ancestors().FirstOrDefault(outer => outer.Contains(second))
+            is IfStatementSyntax
+                or SwitchStatementSyntax
+                or ConditionalExpressionSyntax
+                or SwitchExpressionSyntax;
 
     private IEnumerable<SyntaxNode> FindReplacements(CodePattern pattern)
     {
