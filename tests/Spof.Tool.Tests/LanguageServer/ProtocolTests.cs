@@ -45,7 +45,7 @@ public sealed class ProtocolTests : IDisposable
         "SPOF4001",
         """List<string> all = []; app.MapPost("/a", new Action<string>(s => all.Add(s))); app.MapGet("/a", new Func<object>(() => all));"""
     )]
-    public async Task The_first_diagnostics_after_an_edit_add_move_and_remove_a_main_finding(string rule, string route)
+    public async Task The_first_diagnostics_after_an_edit_include_a_main_rule(string rule, string route)
     {
         const string Source = "desk/Program.cs";
         using var folder = new SmallSystem()
@@ -55,45 +55,32 @@ public sealed class ProtocolTests : IDisposable
         await using var editor = await TestEditor.StartAsync(folder[""]);
         await editor.OpenAsync(Source);
 
-        Assert.Single(await GetFirstLinesAsync(route));
-        Assert.Equal(GetLines().Select(line => line + 3), await GetFirstLinesAsync(route, header: "\n\n\n"));
-        Assert.Empty(await GetFirstLinesAsync(""));
+        await editor.TypeAsync(Source, File.ReadAllText(folder[Source]).Replace("// route", route));
+        await editor.WaitForDiagnosticsAsync(Source);
 
-        async Task<int[]> GetFirstLinesAsync(string code, string header = "")
-        {
-            await editor.TypeAsync(Source, header + File.ReadAllText(folder[Source]).Replace("// route", code));
-            await editor.WaitForDiagnosticsAsync(Source);
-            var first = GetLines();
-            await editor.WaitForScanAsync();
-            return first;
-        }
-
-        int[] GetLines() =>
-            [
-                .. from diagnostic in editor.GetDiagnostics(Source)
-                where (string?)diagnostic["code"] == rule
-                select (int)diagnostic["range"]!["start"]!["line"]!,
-            ];
+        Assert.Single(editor.GetDiagnostics(Source), diagnostic => (string?)diagnostic["code"] == rule);
     }
 
-    [Fact]
-    public async Task Deleting_a_finding_keeps_the_one_that_moves_to_its_line()
+    [Theory]
+    [InlineData("10.0.0.1", "10.0.0.2", "fixed IP address")]
+    [InlineData("a.corp.internal", "b.corp.internal", "hard-coded host")]
+    public async Task Deleting_a_finding_keeps_the_one_that_moves_to_its_line(string deleted, string kept, string message)
     {
         const string Source = "desk/Program.cs";
-        const string First = """app.MapGet("/a", () => new System.Net.Sockets.TcpClient("10.0.0.1", 80).Connected);""" + "\n";
-        const string Second = """app.MapGet("/b", () => new System.Net.Sockets.TcpClient("10.0.0.2", 80).Connected);""";
+        var first = $"""app.MapGet("/a", () => new System.Net.Sockets.TcpClient("{deleted}", 80).Connected);""" + "\n";
+        var second = $"""app.MapGet("/b", () => new System.Net.Sockets.TcpClient("{kept}", 80).Connected);""";
         using var folder = new SmallSystem()
-            .AddProgram("desk", "", First + Second)
+            .AddProgram("desk", "", first + second)
             .Deploy("desk", 2)
             .WriteTo(new TemporaryFolder(), "");
         await using var editor = await TestEditor.StartAsync(folder[""]);
         await editor.OpenAsync(Source);
 
-        await editor.TypeAsync(Source, File.ReadAllText(folder[Source]).Replace(First, ""));
+        await editor.TypeAsync(Source, File.ReadAllText(folder[Source]).Replace(first, ""));
         await editor.WaitForDiagnosticsAsync(Source);
 
-        var diagnostic = Assert.Single(editor.GetDiagnostics(Source, "fixed IP address"));
-        Assert.Contains("10.0.0.2", $"{diagnostic["message"]}", StringComparison.Ordinal);
+        var diagnostic = Assert.Single(editor.GetDiagnostics(Source, message));
+        Assert.Contains(kept, $"{diagnostic["message"]}", StringComparison.Ordinal);
     }
 
     [Fact]

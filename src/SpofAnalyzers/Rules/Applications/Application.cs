@@ -10,7 +10,7 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Application
 {
-    /// <summary>Link the projects of an editor before and after their uncalled setup code is removed.</summary>
+    /// <summary>The linkers that all edits share: one for complete projects, and one for those without uncalled setup code.</summary>
     private static readonly (ProjectLinker Complete, ProjectLinker Reduced) EditorLinkers = (new(), new());
 
     private readonly ConcurrentDictionary<SyntaxTree, RuleFinding[]> _findingsByFile = new();
