@@ -78,7 +78,7 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
                 State = StateFactExtractor.Extract(context, [tree], cancellationToken),
             };
             findings = findings.Concat(
-                CatalogRuleRunner.AnalyzeFacts(context.WithConfiguration(programContext.Configuration), facts)
+                CatalogRuleRunner.AnalyzeFacts(context.WithConfiguration(programContext.Configuration), facts, cancellationToken)
             );
         }
 
@@ -126,7 +126,8 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
         var application = project.Application;
         var factFindings = CatalogRuleRunner.AnalyzeFacts(
             context.WithConfiguration(application?.Configuration ?? context.Configuration),
-            facts
+            facts,
+            cancellationToken
         );
         var fileFindings = application?.GetFindings(_compilation, cancellationToken)
             ?? CatalogRuleRunner.AnalyzeFiles(context, trees, configurationPaths, cancellationToken);

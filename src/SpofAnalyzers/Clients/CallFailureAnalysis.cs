@@ -3,12 +3,15 @@ using SpofAnalyzers.Resilience;
 namespace SpofAnalyzers.Clients;
 
 /// <summary>Determines how callers handle the failure of each call, and which calls are fallbacks for other calls.</summary>
-/// <remarks>Add all calls before querying any of them, because each call may be the fallback for any other.</remarks>
+/// <remarks>If <see cref="HasPossibleFallback"/> is true, add the calls of all clients before querying any of them.</remarks>
 internal sealed class CallFailureAnalysis(FactContext context, CancellationToken cancellationToken)
 {
     private readonly Dictionary<IOperation, IReadOnlyList<CallFailureContext>> _contextsByCall = [];
     private readonly Dictionary<(IOperation Call, CallFailureMode Failure), CallFailureContext> _contextsWithinFunction = [];
     private readonly Dictionary<(SyntaxTree Tree, int Start), List<(Location Call, ISymbol? Receiver)>> _callsByTryStatement = [];
+
+    /// <summary>True if an added call can run after a failure, so that it may be the fallback for any other call.</summary>
+    public bool HasPossibleFallback => _contextsByCall.Values.Any(paths => paths.Any(path => path.EnclosingCatchBlocks.Any()));
 
     public void AddCall(IOperation call, ClientCallSite site)
     {

@@ -113,7 +113,7 @@ internal sealed partial class ClientCollector
 
     private void AddCall(ClientFactBuilder builder, ClientCallSite site, IOperation call)
     {
-        _calls.Add((builder, builder.Calls.Count, call));
+        _calls.Add(new(builder, builder.Calls.Count, call));
         builder.Calls.Add(site);
     }
 
@@ -220,26 +220,6 @@ internal sealed partial class ClientCollector
     private bool IsCallOnType(string typeName, InvocationExpressionSyntax call) =>
         call.Expression is MemberAccessExpressionSyntax { Name.Identifier.ValueText: not "WithHost" } access
         && _context.GetSemanticModel(call.SyntaxTree).GetTypeInfo(access.Expression, _cancellationToken).Type?.Name == typeName;
-
-    /// <summary>Determines how the failure of each call is handled, and which calls are fallbacks for others.</summary>
-    private void AnalyzeFailureHandling()
-    {
-        var analysis = new CallFailureAnalysis(_context, _cancellationToken);
-        var reportedCalls = _calls.Where(c => !c.Builder.IsOwnedByCallingProject);
-        foreach (var (builder, index, call) in reportedCalls)
-        {
-            analysis.AddCall(call, builder.Calls[index]);
-        }
-
-        var unusedClassFinder = new UnusedClassFinder(_context, _trees, _cancellationToken);
-        foreach (var (builder, index, call) in reportedCalls)
-        {
-            builder.Calls[index] = analysis.AnalyzeCallSite(builder.Calls[index], call) with
-            {
-                UnusedContainingTypeName = unusedClassFinder.FindUnusedContainingClass(call.Syntax),
-            };
-        }
-    }
 
     /// <summary>
     /// Returns true if a Refit call returns its error in the response, so catch clauses do not show how it is handled.

@@ -15,7 +15,7 @@ internal sealed partial class ClientCollector
     private readonly List<ClientFactBuilder> _builders = [];
     private readonly Dictionary<string, ClientFactBuilder> _buildersByName = new(StringComparer.Ordinal);
     private readonly Dictionary<ClientOrigin.Creation, ClientFactBuilder> _buildersByCreation = [];
-    private readonly List<(ClientFactBuilder Builder, int Index, IOperation Call)> _calls = [];
+    private readonly List<CollectedCall> _calls = [];
     private readonly List<ClientFactBuilder> _clientsOfUnknownOrigin = [];
     private readonly Dictionary<SyntaxTree, HttpMentions> _mentionsByTree = [];
     private readonly HashSet<string> _requestedNames = new(StringComparer.Ordinal);
@@ -44,8 +44,10 @@ internal sealed partial class ClientCollector
         HttpMentions.IsRegistrationMethod(method) || HttpMentions.IsConstructionMethod(method);
 
     /// <summary>Finds the registrations, constructions and calls of all clients, and builds one fact per client.</summary>
-    /// <param name="includeVendorSdks">True to include the calls of vendor SDKs, which no analyzer rule checks.</param>
-    public FactExtractionResult<ClientFact> CollectClients(bool includeVendorSdks)
+    /// <param name="isForScan">
+    /// True to analyze all calls at once, and to include those of vendor SDKs, which no analyzer rule checks.
+    /// </param>
+    public FactExtractionResult<ClientFact> CollectClients(bool isForScan)
     {
         VisitCandidates<InvocationExpressionSyntax, IInvocationOperation>(
             m => m.Registrations,
@@ -67,7 +69,7 @@ internal sealed partial class ClientCollector
         VisitUsesInReferencedProjects();
         AddRefitCalls();
         AddGrpcCalls();
-        if (includeVendorSdks)
+        if (isForScan)
         {
             AddVendorSdkCalls();
         }
@@ -79,9 +81,15 @@ internal sealed partial class ClientCollector
         }
 
         var defaults = ReadDefaults();
-        AnalyzeFailureHandling();
+        var callAnalyzer = new ClientCallAnalyzer(_context, _trees, _calls.FindAll(call => !call.Client.IsOwnedByCallingProject));
         var usageClassifier = new ClientUsageClassifier(_context, RequestedNames, _cancellationToken);
-        var clients = _builders.Select(builder => builder.Build(defaults, usageClassifier.ClassifyUsage(builder)));
+        var clients = _builders.Select(builder => builder.Build(defaults, usageClassifier.ClassifyUsage(builder), callAnalyzer));
+        if (isForScan)
+        {
+            callAnalyzer.AnalyzeAll(_cancellationToken);
+            clients = clients.Select(client => client.WithAnalyzedCalls(_cancellationToken));
+        }
+
         return new([.. clients], _candidateCount, _boundCount, _matchedByNameCount);
     }
 

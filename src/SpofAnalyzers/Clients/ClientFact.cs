@@ -50,7 +50,11 @@ internal sealed record ClientFact
     /// <summary>Whether the resilience settings of <c>ConfigureHttpClientDefaults</c> apply to this client.</summary>
     public bool IsUsingFactoryDefaults { get; init; }
 
+    /// <summary>The requests. A rule that reads their failure handling must first call <see cref="WithAnalyzedCalls"/>.</summary>
     public IReadOnlyList<ClientCallSite> Calls { get; init; } = [];
+
+    /// <summary>Returns the calls with their failure handling; null if <see cref="Calls"/> already has it, as in a scan.</summary>
+    public Func<CancellationToken, IReadOnlyList<ClientCallSite>>? PendingCallAnalysis { private get; init; }
 
     /// <summary>The hedging routes, whose hosts replace the client's address; null if there are none.</summary>
     public HedgingRoutes? HedgingRoutes { get; init; }
@@ -89,6 +93,10 @@ internal sealed record ClientFact
 
     /// <summary>The vendor SDK that provides the client; null for other clients.</summary>
     public VendorSdkUse? Vendor { get; init; }
+
+    /// <summary>Returns the client with the outcomes, pipelines, timeouts and fallbacks that its callers give its calls.</summary>
+    public ClientFact WithAnalyzedCalls(CancellationToken cancellationToken) =>
+        PendingCallAnalysis is { } analyze ? this with { Calls = analyze(cancellationToken), PendingCallAnalysis = null } : this;
 }
 
 /// <summary>Describes how a project uses a vendor SDK.</summary>

@@ -83,7 +83,7 @@ internal sealed class ClientFactBuilder(string name, ClientKind kind, Location l
     /// <inheritdoc cref="ClientFact.Vendor"/>
     public VendorSdkUse? Vendor { get; init; }
 
-    public ClientFact Build(ClientDefaults defaults, ClientUse use)
+    public ClientFact Build(ClientDefaults defaults, ClientUse use, ClientCallAnalyzer callAnalyzer)
     {
         var resilience =
             IsFromFactory && !IsDefaultResilienceRemoved ? defaults.Resilience.CombineNested(Resilience) : Resilience;
@@ -107,7 +107,8 @@ internal sealed class ClientFactBuilder(string name, ClientKind kind, Location l
             IsRegistered = IsRegistered,
             UnregisteredName = UnregisteredName,
             IsUsingFactoryDefaults = IsFromFactory && !IsDefaultResilienceRemoved,
-            Calls = Calls,
+            Calls = Calls.ConvertAll(call => call with { Outcome = CallOutcome.Unknown }),
+            PendingCallAnalysis = token => callAnalyzer.GetAnalyzedCalls(this, token),
             HedgingRoutes = HedgingRoutes,
             Handlers = Handlers,
             Defaults = IsFromFactory && IsDefaultResilienceRemoved ? defaults.WithoutResilience() : appliedDefaults,

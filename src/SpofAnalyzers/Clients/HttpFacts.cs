@@ -17,7 +17,7 @@ internal static class HttpFacts
     )
     {
         var collector = new ClientCollector(context, trees, cancellationToken);
-        var clients = collector.CollectClients(includeVendorSdks: true);
+        var clients = collector.CollectClients(isForScan: true);
         var cache = context.GetOrCreate(_ => new ClientSetCache());
         lock (cache)
         {
@@ -26,6 +26,13 @@ internal static class HttpFacts
 
         return (clients, collector.RequestedNames);
     }
+
+    /// <summary>Returns true for a registration, a construction or a request. It reads no other code.</summary>
+    public static bool MayCreateClient(IOperation operation, FactContext context) =>
+        operation is IInvocationOperation call
+            ? ClientCollector.IsRegistrationOrCreationMethod(call.TargetMethod.Name)
+                || HttpClientMethods.IsRequestCall(call, context)
+            : operation is IObjectCreationOperation && context.IsType(operation.Type, HttpClientMethods.HttpClientTypeName);
 
     /// <summary>Returns the clients that a registration or construction creates.</summary>
     /// <remarks>
@@ -78,7 +85,7 @@ internal static class HttpFacts
             if (cache.Clients is null)
             {
                 SyntaxTree[] trees = [.. context.Trees.Where(context.IsNonGenerated)];
-                var clients = new ClientCollector(context, trees, cancellationToken).CollectClients(includeVendorSdks: false);
+                var clients = new ClientCollector(context, trees, cancellationToken).CollectClients(isForScan: false);
                 cache.Clients = CreateClientSet(clients, context, trees);
             }
 

@@ -199,18 +199,25 @@ internal static class ConnectionExtractor
             ? CreateFact(connection, path: null, usageAnalysis: null, context, cancellationToken)
             : null;
 
+    /// <summary>Returns true if a call or object creation uses an API that creates connections. It reads no other code.</summary>
+    public static bool MayCreateConnection(IOperation operation, LibraryModels models) =>
+        GetCalledMethod(operation).Method is { } method && models.FindConnectionApi(method) is not null;
+
+    private static (IMethodSymbol? Method, ImmutableArray<IArgumentOperation> Arguments) GetCalledMethod(IOperation operation) =>
+        operation switch
+        {
+            IInvocationOperation call => (call.TargetMethod, call.Arguments),
+            IObjectCreationOperation creation => (creation.Constructor, creation.Arguments),
+            _ => default,
+        };
+
     private static ConnectionCreation? FindConnection(
         IOperation operation,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        var (method, arguments) = operation switch
-        {
-            IInvocationOperation call => (call.TargetMethod, call.Arguments),
-            IObjectCreationOperation { Constructor: { } constructor } creation => (constructor, creation.Arguments),
-            _ => default,
-        };
+        var (method, arguments) = GetCalledMethod(operation);
         if (method is null || context.Options.Models.FindConnectionApi(method) is not { } api)
         {
             return null;

@@ -28,32 +28,12 @@ internal static class EndpointSinks
 {
     /// <summary>Returns the sink for the operation, or null if the operation does not pass an address to a client.</summary>
     public static EndpointSink? FindSink(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        operation switch
-        {
-            IInvocationOperation call => FindSinkInCall(
-                call,
-                call.TargetMethod,
-                context.Options.Models.GetMethodModels(call.TargetMethod.Name),
-                call.Arguments,
-                context,
-                cancellationToken
-            ),
-            IObjectCreationOperation { Constructor: { } constructor } creation => FindSinkInCall(
-                creation,
-                constructor,
-                context.Options.Models.GetConstructorModels(constructor.ContainingType.Name),
-                creation.Arguments,
-                context,
-                cancellationToken
-            ),
-            ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target } assignment => FindSinkInAssignment(
-                assignment,
-                target.Property,
-                context,
-                cancellationToken
-            ),
-            _ => null,
-        };
+        FindAddress(operation, context.Options.Models) is var (api, value)
+            ? GetOrCreateSink(operation, value, api, context, cancellationToken)
+            : null;
+
+    /// <summary>Returns true if the operation passes an address to a client. It does not trace the address.</summary>
+    public static bool IsSink(IOperation operation, LibraryModels models) => FindAddress(operation, models) is not null;
 
     /// <summary>Returns all sinks in the files, in source order. Only syntax with a matching name is bound.</summary>
     public static IReadOnlyList<EndpointSink> Extract(
@@ -108,20 +88,35 @@ internal static class EndpointSinks
         return calls.Concat<ExpressionSyntax>(namedCreations).Concat(targetTypedCreations).Concat(assignments);
     }
 
-    private static EndpointSink? FindSinkInCall(
-        IOperation operation,
+    private static (ClientApi Api, IOperation Value)? FindAddress(IOperation operation, LibraryModels models) =>
+        operation switch
+        {
+            IInvocationOperation { TargetMethod: var method } call => FindAddressInCall(
+                method,
+                models.GetMethodModels(method.Name),
+                call.Arguments
+            ),
+            IObjectCreationOperation { Constructor: { } constructor } creation => FindAddressInCall(
+                constructor,
+                models.GetConstructorModels(constructor.ContainingType.Name),
+                creation.Arguments
+            ),
+            ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target } assignment
+                when FindPropertyModel(target.Property, models) is { } api => (api, assignment.Value),
+            _ => null,
+        };
+
+    private static (ClientApi Api, IOperation Value)? FindAddressInCall(
         IMethodSymbol method,
         ClientApi[] apis,
-        ImmutableArray<IArgumentOperation> arguments,
-        FactContext context,
-        CancellationToken cancellationToken
+        ImmutableArray<IArgumentOperation> arguments
     )
     {
         foreach (var api in apis)
         {
             if (FindAddressArgument(api, arguments) is { } value && api.Matches(method))
             {
-                return GetOrCreateSink(operation, value, api, context, cancellationToken);
+                return (api, value);
             }
         }
 
@@ -152,23 +147,8 @@ internal static class EndpointSinks
 
     private static bool TakesHost(ClientApi api) => !api.TakesConnectionOrServiceName && api.Server != Server.FileShare;
 
-    private static EndpointSink? FindSinkInAssignment(
-        ISimpleAssignmentOperation assignment,
-        IPropertySymbol property,
-        FactContext context,
-        CancellationToken cancellationToken
-    )
-    {
-        foreach (var api in context.Options.Models.GetPropertyModels(property.Name))
-        {
-            if (api.Matches(property))
-            {
-                return GetOrCreateSink(assignment, assignment.Value, api, context, cancellationToken);
-            }
-        }
-
-        return null;
-    }
+    private static ClientApi? FindPropertyModel(IPropertySymbol property, LibraryModels models) =>
+        models.GetPropertyModels(property.Name).FirstOrDefault(api => api.Matches(property));
 
     private static EndpointSink GetOrCreateSink(
         IOperation operation,

@@ -254,20 +254,24 @@ internal sealed class Callers
     {
         // A target-typed creation does not name its type.
         var name = target.MethodKind == MethodKind.Constructor ? "new" : GetNameAtCallSite(target);
-        IEnumerable<SyntaxTree> trees = target switch
+        ISymbol? scope = target switch
         {
-            { MethodKind: MethodKind.LocalFunction } => target.DeclaringSyntaxReferences.Select(r => r.SyntaxTree),
-            { DeclaredAccessibility: Accessibility.Private, MethodKind: not MethodKind.Constructor } => target
-                .GetDeclaringClass()
-                .DeclaringSyntaxReferences.Select(r => r.SyntaxTree)
-                .Distinct(),
-            _ => _context
-                .Sources.GetCompilationsThatCanReference(target)
-                .SelectMany(c => FileWordFilter.FindFiles(c, name, cancellationToken)),
+            { MethodKind: MethodKind.LocalFunction } => target,
+            { DeclaredAccessibility: Accessibility.Private, MethodKind: not MethodKind.Constructor } =>
+                target.GetDeclaringClass(),
+            _ => null,
         };
-        return trees.Where(t =>
-            FileWordFilter.Get(t, cancellationToken).MayMention(name) && _context.Sources.FindContainingCompilation(t) is not null
-        );
+        if (scope is null)
+        {
+            return _context
+                .Sources.GetCompilationsThatCanReference(target)
+                .SelectMany(project => FileWordFilter.FindFiles(project, name, cancellationToken));
+        }
+
+        return scope
+            .DeclaringSyntaxReferences.Select(declaration => declaration.SyntaxTree)
+            .Distinct()
+            .Where(tree => _context.Sources.FindContainingCompilation(tree) is not null);
     }
 
     private bool IsCallableOnlyFromAnalyzedProjects(IMethodSymbol target)

@@ -160,8 +160,29 @@ internal sealed class OptionsSections
             MemberAccessExpressionSyntax { Expression: InvocationExpressionSyntax builder }
                 when SyntaxNameIndex.GetSimpleName(builder) is ConfigurationApi.AddOptions or "AddOptionsWithValidateOnStart" =>
                 FindOptionsTypeSyntax(builder),
+            MemberAccessExpressionSyntax { Expression: InvocationExpressionSyntax section }
+                when SectionMethodNames.Contains(SyntaxNameIndex.GetSimpleName(section)) => FindTypeOfBoundLocal(call),
             _ => null,
         };
+
+    /// <summary>Returns <c>T</c> for <c>Bind(options)</c> in a block that declares <c>var options = new T()</c>.</summary>
+    private static TypeSyntax? FindTypeOfBoundLocal(InvocationExpressionSyntax call)
+    {
+        if (
+            call
+            is not { Parent.Parent: BlockSyntax block, ArgumentList.Arguments: [{ Expression: IdentifierNameSyntax target }] }
+        )
+        {
+            return null;
+        }
+
+        var local = block
+            .Statements.OfType<LocalDeclarationStatementSyntax>()
+            .Where(statement => statement.Declaration.Type.IsVar)
+            .SelectMany(statement => statement.Declaration.Variables)
+            .FirstOrDefault(variable => variable.Identifier.ValueText == target.Identifier.ValueText);
+        return (local?.Initializer?.Value as ObjectCreationExpressionSyntax)?.Type;
+    }
 
     private static bool IsInUsingDirective(SyntaxNode name) => name.FirstAncestorOrSelf<UsingDirectiveSyntax>() is not null;
 
@@ -241,8 +262,7 @@ internal sealed class OptionsSections
         var candidateCalls = _context
             .Sources.GetCompilationsThatCanReference(type)
             .Except(_context.Sources.AnalyzedCompilations)
-            .SelectMany(compilation => compilation.SyntaxTrees)
-            .Where(tree => FileWordFilter.Get(tree, cancellationToken).MayMention(type.Name))
+            .SelectMany(compilation => FileWordFilter.FindFiles(compilation, type.Name, cancellationToken))
             .SelectMany(tree => FindCandidateBindingCalls(tree, cancellationToken))
             .Where(call => MentionsIdentifier(call, type.Name));
         foreach (var call in candidateCalls)

@@ -216,6 +216,8 @@ public sealed class AddressResolverTests
         "builder.Services.Configure<RedisOptions>(builder.Configuration.GetSection(nameof(RedisOptions)));",
         "RedisOptions:Endpoint"
     )]
+    [InlineData("{ var o = new RedisOptions(); builder.Configuration.GetSection(\"Redis\").Bind(o); }", "Redis:Endpoint")]
+    [InlineData("{ var o = new NodeOptions(); builder.Configuration.GetSection(\"Redis\").Bind(o); }", "Cache:Redis:Endpoint")]
     [InlineData("", "Cache:Redis:Endpoint")]
     public void Options_resolve_to_their_bound_section(string binding, string expected) =>
         AssertKey(

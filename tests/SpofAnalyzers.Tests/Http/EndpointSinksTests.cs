@@ -72,7 +72,13 @@ public sealed class EndpointSinksTests
         );
         var sinks = EndpointSinks.Extract(context, trees, TestContext.Current.CancellationToken);
         Assert.Equal(2, sinks.Count);
-        var finding = Assert.Single(new HardCodedEndpointRule().AnalyzeFacts(new CompilationFacts { Sinks = sinks }, context));
+        var finding = Assert.Single(
+            new HardCodedEndpointRule().AnalyzeFacts(
+                new CompilationFacts { Sinks = sinks },
+                context,
+                TestContext.Current.CancellationToken
+            )
+        );
         Assert.Equal(sinks[0].Location, Assert.Single(finding.AdditionalLocations));
     }
 
@@ -88,7 +94,8 @@ public sealed class EndpointSinksTests
         var (context, trees) = ClientCode.CreateContext(FactOptions.Default, program);
         var extracted = new HardCodedEndpointRule().AnalyzeFacts(
             new CompilationFacts { Sinks = EndpointSinks.Extract(context, trees, TestContext.Current.CancellationToken) },
-            context
+            context,
+            TestContext.Current.CancellationToken
         );
         var reported = await new RuleTest { Analyzer = new HardCodedEndpointAnalyzer() }.RunAsync(program);
         Assert.Equal(reported.Select(d => d.Location.SourceSpan), extracted.Select(f => f.Location.SourceSpan));

@@ -162,7 +162,11 @@ public sealed class CriticalStateFindingTests
         var (context, files) = ClientCode.CreateContext(FactOptions.Default, CreateProgram(PutCart).Replace("Carts", field));
         var state = Assert.Single(StateFactExtractor.Extract(context, files, TestContext.Current.CancellationToken));
 
-        var findings = Rule.AnalyzeFacts(new() { State = [state with { Writer = writer, Reader = reader }] }, context);
+        var findings = Rule.AnalyzeFacts(
+            new() { State = [state with { Writer = writer, Reader = reader }] },
+            context,
+            TestContext.Current.CancellationToken
+        );
 
         Assert.Equal(
             $"'Store.{field}' keeps what {shortWriter} writes in memory, "

@@ -19,7 +19,15 @@ public sealed class DatabaseWithoutFailoverFindingTests
         var probe = new FactProbe(Program);
         var connection = Assert.Single(probe.Connections) with { IsMatchedByName = isMatchedByName };
 
-        Assert.Equal(count, Rule.AnalyzeFacts(new CompilationFacts { Connections = [connection] }, probe.Context).Count());
+        Assert.Equal(
+            count,
+            Rule.AnalyzeFacts(
+                    new CompilationFacts { Connections = [connection] },
+                    probe.Context,
+                    TestContext.Current.CancellationToken
+                )
+                .Count()
+        );
     }
 
     [Fact]

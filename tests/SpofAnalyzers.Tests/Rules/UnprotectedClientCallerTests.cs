@@ -63,7 +63,9 @@ public sealed class UnprotectedClientCallerTests
         var context = RuleFindings.CreateScanContext(host);
         var clients = HttpFacts.GetAllClients(context, TestContext.Current.CancellationToken).All;
 
-        var finding = Assert.Single(Rule.AnalyzeFacts(new() { Clients = clients }, context));
+        var finding = Assert.Single(
+            Rule.AnalyzeFacts(new() { Clients = clients }, context, TestContext.Current.CancellationToken)
+        );
 
         Assert.Equal("true", finding.Properties["isRegisteredByLibrary"]);
     }

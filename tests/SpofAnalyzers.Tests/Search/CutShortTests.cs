@@ -1,3 +1,4 @@
+using SpofAnalyzers.Code;
 using SpofAnalyzers.Interpreter;
 using SpofAnalyzers.Search;
 using SpofAnalyzers.Tests.Facts;
@@ -64,6 +65,30 @@ public sealed class CutShortTests
             $"var v0 = \"https://rates.acme.com/\"; {Repeat(locals, i => $"var v{i + 1} = v{i};")} Sink.Use(v{locals});"
         );
         Assert.Equal((text, text is null), (address.Text, address.UnknownReason is not null));
+    }
+
+    [Theory]
+    [InlineData(WithinLimit, "", true)]
+    [InlineData(WithinLimit, "Second(); First();", false)]
+    [InlineData(FlowLimits.MaxSteps, "Second(); First();", false)]
+    public void A_caller_beyond_the_limit_may_reverse_the_order_of_setup_calls(int callers, string lastCaller, bool isKnown)
+    {
+        var token = TestContext.Current.CancellationToken;
+        var (context, files) = ClientCode.CreateContext(
+            FactOptions.Default,
+            $$"""
+            class Setup
+            {
+                void First() => Console.Beep();
+                void Second() => Console.Beep();
+                void Both() { First(); Second(); }
+                {{Repeat(callers, i => $"void M{i}() => Second();")}}
+                void Last() { {{lastCaller}} }
+            }
+            """
+        );
+        var calls = SyntaxNameIndex.Get(files[0], token).GetCalls("Beep");
+        Assert.Equal(isKnown, SetupCalls.RunsAfter(calls[1], calls[0], context, token));
     }
 
     private static string Repeat(int count, Func<int, string> code) => string.Join("\n", Enumerable.Range(0, count).Select(code));

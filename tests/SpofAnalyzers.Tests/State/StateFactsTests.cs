@@ -37,7 +37,11 @@ public sealed class StateFactsTests
         var reported = await new Harness.RuleTest { Analyzer = new CriticalStateAnalyzer() }.RunAsync(row.Source);
         var context = StateCompilation.CreateContext(StateCompilation.Compile(row.Source));
         var found = new CriticalStateRule()
-            .AnalyzeFacts(new() { State = StateCompilation.ExtractFacts(context) }, context)
+            .AnalyzeFacts(
+                new() { State = StateCompilation.ExtractFacts(context) },
+                context,
+                TestContext.Current.CancellationToken
+            )
             .Select(f => f.ToDiagnostic(context.Compilation));
         Assert.Equal(reported.Select(Show), found.Select(Show));
 

@@ -102,13 +102,18 @@ internal sealed class PackageCallIntrinsics(CallGraph graph, PackageCallClassifi
     /// <summary>Returns the target of a call if <see cref="LoweredCodeRewriter"/> has removed its body; otherwise null.</summary>
     private static IMethodSymbol? FindMethodLeftAsIL(EvaluatedCall call)
     {
-        var overrides =
-            call.Receiver is Instance { Type: { IsSource: true } type } && DecompiledFile.Declares(type.Symbol)
-                ? MemberLookup.FindByName(type, call.Name).Select(found => found.Method)
-                : [];
-        return overrides
-            .Append(call.Method)
-            .FirstOrDefault(method => method is { IsExtern: true } && DecompiledFile.Declares(method));
+        if (call.Receiver is Instance { Type: { IsSource: true } type } && DecompiledFile.Declares(type.Symbol))
+        {
+            return MemberLookup
+                .FindByName(type, call.Name)
+                .Select(found => found.Method)
+                .Append(call.Method)
+                .FirstOrDefault(IsLeftAsIL);
+        }
+
+        return IsLeftAsIL(call.Method) ? call.Method : null;
+
+        static bool IsLeftAsIL(IMethodSymbol? method) => method is { IsExtern: true } && DecompiledFile.Declares(method);
     }
 
     /// <summary>Returns true for a call through an abstraction of .NET, or on a client that the model of its store omits.</summary>

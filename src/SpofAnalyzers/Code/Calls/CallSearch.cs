@@ -11,13 +11,8 @@ internal static class CallSearch
         CancellationToken cancellationToken
     )
     {
-        foreach (var tree in context.Trees)
+        foreach (var tree in FindAnalyzedFiles(name, context, cancellationToken))
         {
-            if (!FileWordFilter.Get(tree, cancellationToken).MayMention(name))
-            {
-                continue;
-            }
-
             foreach (var call in SyntaxNameIndex.Get(tree, cancellationToken).GetCalls(name))
             {
                 if (context.GetSemanticModel(tree).GetOperation(call, cancellationToken) is IInvocationOperation operation)
@@ -52,12 +47,23 @@ internal static class CallSearch
 
     /// <summary>Returns true if any file uses one of the names as an identifier. The check is syntactic.</summary>
     public static bool ContainsAnyIdentifier(FactContext context, CancellationToken cancellationToken, params string[] names) =>
-        names.Any(name => context.Trees.Any(tree => IdentifierSearch.FindIdentifiers(name, tree, cancellationToken).Any()));
+        names.Any(name =>
+            FindAnalyzedFiles(name, context, cancellationToken)
+                .Any(tree => IdentifierSearch.FindIdentifiers(name, tree, cancellationToken).Any())
+        );
 
     /// <summary>Returns true if any file contains a word, even in a string. Punctuation such as a dot separates words.</summary>
     public static bool ContainsWord(string word, FactContext context, CancellationToken cancellationToken) =>
-        context.Trees.Any(tree =>
-            FileWordFilter.Get(tree, cancellationToken).MayMention(word)
-            && tree.GetText(cancellationToken).ToString().IndexOf(word, StringComparison.Ordinal) >= 0
-        );
+        FindAnalyzedFiles(word, context, cancellationToken)
+            .Any(tree => tree.GetText(cancellationToken).ToString().IndexOf(word, StringComparison.Ordinal) >= 0);
+
+    /// <summary>Returns the <see cref="FactContext.Trees"/> that may contain a word, in their order.</summary>
+    public static IEnumerable<SyntaxTree> FindAnalyzedFiles(
+        string word,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context
+            .Sources.AnalyzedCompilations.SelectMany(project => FileWordFilter.FindFiles(project, word, cancellationToken))
+            .Distinct();
 }

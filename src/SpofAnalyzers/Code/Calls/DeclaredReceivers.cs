@@ -1,4 +1,4 @@
-using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 
 namespace SpofAnalyzers.Code;
 
@@ -9,8 +9,9 @@ namespace SpofAnalyzers.Code;
 /// </remarks>
 internal sealed class DeclaredReceivers
 {
+    private static readonly ConditionalWeakTable<SyntaxNode, HashSet<string>> LocalNames = new();
+
     private readonly FactContext _context;
-    private readonly ConcurrentDictionary<SyntaxNode, HashSet<string>> _localNames = new();
 
     private DeclaredReceivers(FactContext context) => _context = context;
 
@@ -68,7 +69,7 @@ internal sealed class DeclaredReceivers
         var name = identifier.Identifier.ValueText;
         if (
             identifier.FirstAncestorOrSelf<BaseMethodDeclarationSyntax>() is not { Parent: ClassDeclarationSyntax owner } method
-            || _localNames.GetOrAdd(method, FindLocalNames).Contains(name)
+            || LocalNames.GetValue(method, FindLocalNames).Contains(name)
         )
         {
             return null;

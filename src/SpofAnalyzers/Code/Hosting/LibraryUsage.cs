@@ -45,7 +45,7 @@ internal static class LibraryUsage
 
             var mentions =
                 from name in GetNamesThatReach(type, declaration).Where(searchedNames.Add)
-                from file in context.Trees
+                from file in CallSearch.FindAnalyzedFiles(name, context, cancellationToken)
                 from mention in IdentifierSearch.FindIdentifiers(name, file, cancellationToken)
                 select mention;
             mentions.ToList().ForEach(pending.Enqueue);

@@ -30,13 +30,19 @@ internal static class SetupCalls
     /// <summary>Returns true if the methods that reach both calls, also through other methods, do so in this order.</summary>
     public static bool RunsAfter(SyntaxNode call, SyntaxNode earlier, FactContext context, CancellationToken cancellationToken)
     {
-        return MayFollow(call, earlier) && !MayFollow(earlier, call);
+        var callSearch = new FlowSearch<SyntaxNode>([call], FindCallers);
+        var earlierSearch = new FlowSearch<SyntaxNode>([earlier], FindCallers);
+        var callSites = callSearch.GetNodes().ToList();
+        var earlierSites = earlierSearch.GetNodes().ToList();
 
-        bool MayFollow(SyntaxNode later, SyntaxNode other) =>
-            IsTrueForAnyCaller(later, second => IsTrueForAnyCaller(other, first => Follows(second, first)));
+        // A caller beyond the limit may have the opposite order.
+        return !callSearch.IsCutShort
+            && !earlierSearch.IsCutShort
+            && MayFollow(callSites, earlierSites)
+            && !MayFollow(earlierSites, callSites);
 
-        bool IsTrueForAnyCaller(SyntaxNode node, Func<SyntaxNode, bool> predicate) =>
-            new FlowSearch<SyntaxNode>([node], FindCallers).Any(predicate) == true;
+        static bool MayFollow(List<SyntaxNode> later, List<SyntaxNode> others) =>
+            later.Exists(second => others.Exists(first => Follows(second, first)));
 
         IEnumerable<SyntaxNode> FindCallers(SyntaxNode node) =>
             GetMethodOrFile(node) is MethodDeclarationSyntax declaration

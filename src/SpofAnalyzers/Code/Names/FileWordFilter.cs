@@ -1,4 +1,3 @@
-using System.Collections;
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 
@@ -13,7 +12,8 @@ internal sealed class FileWordFilter
 {
     private const uint FnvOffsetBasis = 2166136261;
     private const uint FnvPrime = 16777619;
-    private const int BloomFilterSize = 2048;
+    private const int BloomFilterBlocks = 64;
+    private const int BitsPerBlock = 64;
 
     private static readonly ConditionalWeakTable<SyntaxTree, FileWordFilter> Cache = new();
     private static readonly ConditionalWeakTable<Compilation, ProjectIndex> IndexesByCompilation = new();
@@ -22,7 +22,7 @@ internal sealed class FileWordFilter
     private readonly uint[] _sortedHashes;
 
     /// <summary>Rules out most absent words without a binary search.</summary>
-    private readonly BitArray _bloomFilter = new(BloomFilterSize);
+    private readonly ulong[] _bloomFilter = new ulong[BloomFilterBlocks];
 
     private FileWordFilter(SyntaxTree tree, string text)
     {
@@ -54,7 +54,7 @@ internal sealed class FileWordFilter
         Array.Sort(_sortedHashes);
         foreach (var hash in _sortedHashes)
         {
-            _bloomFilter[(int)(hash % BloomFilterSize)] = true;
+            _bloomFilter[GetBlock(hash)] |= GetBit(hash);
         }
 
         RegistrationPositions = registrations;
@@ -89,7 +89,11 @@ internal sealed class FileWordFilter
             .FindFiles(ComputeHash(name));
 
     private bool Contains(uint hash) =>
-        _bloomFilter[(int)(hash % BloomFilterSize)] && Array.BinarySearch(_sortedHashes, hash) >= 0;
+        (_bloomFilter[GetBlock(hash)] & GetBit(hash)) != 0 && Array.BinarySearch(_sortedHashes, hash) >= 0;
+
+    private static uint GetBlock(uint hash) => hash / BitsPerBlock % BloomFilterBlocks;
+
+    private static ulong GetBit(uint hash) => 1UL << (int)(hash % BitsPerBlock);
 
     private static uint ComputeHash(string word)
     {
@@ -111,7 +115,24 @@ internal sealed class FileWordFilter
     {
         private readonly ConcurrentDictionary<uint, SyntaxTree[]> _filesByWord = new();
 
-        public SyntaxTree[] FindFiles(uint hash) =>
-            _filesByWord.GetOrAdd(hash, _ => [.. filters.Where(filter => filter.Contains(hash)).Select(filter => filter._tree)]);
+        /// <summary>Each block of all Bloom filters in one array, so that a search reads adjacent memory.</summary>
+        private readonly ulong[]?[] _blocks = new ulong[BloomFilterBlocks][];
+
+        public SyntaxTree[] FindFiles(uint hash) => _filesByWord.GetOrAdd(hash, Search);
+
+        private SyntaxTree[] Search(uint hash)
+        {
+            var blocks = _blocks[GetBlock(hash)] ??= Array.ConvertAll(filters, filter => filter._bloomFilter[GetBlock(hash)]);
+            var files = new List<SyntaxTree>();
+            for (var index = 0; index < blocks.Length; index++)
+            {
+                if ((blocks[index] & GetBit(hash)) != 0 && filters[index].Contains(hash))
+                {
+                    files.Add(filters[index]._tree);
+                }
+            }
+
+            return [.. files];
+        }
     }
 }

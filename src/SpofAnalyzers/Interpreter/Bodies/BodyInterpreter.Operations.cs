@@ -319,8 +319,9 @@ internal sealed partial class BodyInterpreter
 
     private Value EvaluateConversion(IConversionOperation conversion)
     {
-        var value = conversion.Conversion.IsIdentity ? Evaluate(conversion.Operand) : EvaluateOperand(conversion.Operand);
-        if (CallOperator(conversion, conversion.OperatorMethod, [value]) is { } converted)
+        var kind = conversion.Conversion;
+        var value = kind.IsIdentity ? Evaluate(conversion.Operand) : EvaluateOperand(conversion.Operand);
+        if (kind.MethodSymbol is { } method && CallOperator(conversion, method, [value]) is { } converted)
         {
             return converted;
         }
@@ -335,7 +336,7 @@ internal sealed partial class BodyInterpreter
             return member.Number is { } number ? new Constant(number) : Value.Unknown;
         }
 
-        return conversion.Conversion.IsNumeric ? Value.Unknown : value;
+        return kind.IsNumeric ? Value.Unknown : value;
     }
 
     private Value EvaluateBinary(IBinaryOperation binary)

@@ -18,7 +18,7 @@ internal static class ContextWidening
         // An initializer needs the exact object that it fills, and a mapping helper needs its exact route.
         var isInitializer = context.Body.Method is null or { MethodKind: MethodKind.Constructor };
         var isConfigurationHelper =
-            context.StartupCondition is not null && context.Arguments.Append(context.This).Any(IsLibraryObject);
+            context.StartupCondition is not null && (IsLibraryObject(context.This) || context.Arguments.Any(IsLibraryObject));
 
         // Every assignment in the callee combines this condition with others, which takes quadratic time in their sizes.
         if (!isConfigurationHelper && context.StartupCondition is { } condition)

@@ -1,8 +1,13 @@
+using System.Runtime.CompilerServices;
+
 namespace SpofAnalyzers.Interpreter;
 
 /// <summary>Models counters and collection sizes after a failure. Handlers often count failures and throw later.</summary>
 internal static class FailureCounts
 {
+    /// <summary>Every failure pass of a method searches the same blocks.</summary>
+    private static readonly ConditionalWeakTable<SyntaxNode, IdentifierNameSyntax[]> Changes = new();
+
     /// <summary>A number that is at least 1.</summary>
     public static Value Positive { get; } = new MarkerValue(nameof(Positive));
 
@@ -47,8 +52,8 @@ internal static class FailureCounts
         return declaration?.Initializer?.Value is LiteralExpressionSyntax { Token.Value: 0 } && body.Syntax.Contains(declaration);
     }
 
-    private static IEnumerable<IdentifierNameSyntax> FindChanges(SyntaxNode code) =>
-        code.DescendantNodes().OfType<IdentifierNameSyntax>().Where(IsChanged);
+    private static IdentifierNameSyntax[] FindChanges(SyntaxNode code) =>
+        Changes.GetValue(code, node => [.. node.DescendantNodes().OfType<IdentifierNameSyntax>().Where(IsChanged)]);
 
     private static bool IsChanged(IdentifierNameSyntax name) =>
         name.Parent switch

@@ -67,6 +67,11 @@ internal sealed class ErrorExitAttribution
     /// </summary>
     private static void AssumeLastAttempt(ControlFlowGraph graph, FailureScenario scenario)
     {
+        if (!scenario.Exits.Exists(exit => exit.Value is ThrownException { IsCausedByOutage: true }))
+        {
+            return;
+        }
+
         var counters = scenario
             .ReachedBlocks.SelectMany(block => block.Operations.Append(block.BranchValue))
             .SelectMany(operation => operation.DescendantsAndSelf())

@@ -29,6 +29,9 @@ internal sealed class ValueList<T>(T[] items) : IReadOnlyList<T>, IEquatable<Val
 
     public ValueList<T> Map(Converter<T, T> map) => Count == 0 ? this : new(Array.ConvertAll(_items, map));
 
+    /// <summary>Returns true if an item matches. Unlike the LINQ method, it allocates no enumerator.</summary>
+    public bool Any(Predicate<T> predicate) => Array.Exists(_items, predicate);
+
     /// <summary>Returns the largest size among the items; 0 for an empty list.</summary>
     public int GetMax(Func<T, int> getSize)
     {

@@ -54,19 +54,14 @@ internal sealed class Application
     }
 
     /// <summary>Returns the findings that the code of one file causes. They can be located in other files.</summary>
-    public IReadOnlyList<RuleFinding> AnalyzeFile(SyntaxTree tree, CancellationToken cancellationToken)
+    public IReadOnlyList<RuleFinding> AnalyzeFile(SyntaxTree tree, CancellationToken cancellationToken) =>
+        [.. GetFindings(tree, cancellationToken).Where(ReportedConstants.Get(_context).IsFirstUse)];
+
+    /// <summary>Computes the results of <see cref="AnalyzeAllFiles"/> in advance, on several threads.</summary>
+    public void AnalyzeInParallel(CancellationToken cancellationToken)
     {
-        cancellationToken.ThrowIfCancellationRequested();
-        if (IsGenerated(tree, cancellationToken))
-        {
-            return [];
-        }
-
-        return _findingsByFile.GetOrAdd(tree, _ =>
-            [.. CatalogRuleRunner.AnalyzeFile(_context, tree, cancellationToken).Where(IsReported)]
-        );
-
-        bool IsReported(RuleFinding finding) => !finding.DependsOnDeployment && !IsGenerated(finding.Location, cancellationToken);
+        var trees = ReportedProjects.SelectMany(project => project.Compilation.SyntaxTrees);
+        ParallelAnalysis.Run(trees, tree => GetFindings(tree, cancellationToken), Host.Compilation, cancellationToken);
     }
 
     /// <summary>Returns all findings, each with the project that has its file. A finding can occur more than once.</summary>
@@ -103,6 +98,21 @@ internal sealed class Application
     /// <summary>Returns false for code in a library class that the host does not use.</summary>
     public bool MayUse(Location location, CancellationToken cancellationToken) =>
         !LibraryUsage.IsUnusedByHost(location, _context, cancellationToken);
+
+    private RuleFinding[] GetFindings(SyntaxTree tree, CancellationToken cancellationToken)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        if (IsGenerated(tree, cancellationToken))
+        {
+            return [];
+        }
+
+        return _findingsByFile.GetOrAdd(tree, _ =>
+            [.. CatalogRuleRunner.AnalyzeFile(_context, tree, cancellationToken).Where(IsReported)]
+        );
+
+        bool IsReported(RuleFinding finding) => !finding.DependsOnDeployment && !IsGenerated(finding.Location, cancellationToken);
+    }
 
     private static bool HasFile(LoadedProject project, Location location) =>
         location.SourceTree is { } tree

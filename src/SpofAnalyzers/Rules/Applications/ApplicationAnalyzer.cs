@@ -82,6 +82,7 @@ public sealed class ApplicationAnalyzer : DiagnosticAnalyzer
     private static void ReportLibraries(ProjectScope scope, CompilationAnalysisContext context)
     {
         var application = scope.GetApplications(context.CancellationToken).Single();
+        application.AnalyzeInParallel(context.CancellationToken);
         var findings = application
             .AnalyzeAllFiles(context.CancellationToken)
             .ToLookup(found => found.Project, found => found.Finding);

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis.Text;
 
 namespace SpofAnalyzers.Rules;
@@ -9,6 +10,7 @@ namespace SpofAnalyzers.Rules;
 internal sealed class UncalledSetupCode
 {
     private static readonly LastValueCache<SyntaxTree, SyntaxTree> ReducedTrees = new();
+    private static readonly ConditionalWeakTable<SyntaxTree, MemberDeclarationSyntax[]> SetupMembers = new();
 
     private readonly IReadOnlyList<LoadedProject> _projects;
     private readonly CancellationToken _cancellationToken;
@@ -43,12 +45,18 @@ internal sealed class UncalledSetupCode
             .SetupTypeNames.Append("Services")
             .SelectMany(name => FileWordFilter.FindFiles(compilation, name, _cancellationToken))
             .Distinct()
-            .SelectMany(tree => tree.GetRoot(_cancellationToken).DescendantNodes(CanDeclareMembers))
-            .OfType<MemberDeclarationSyntax>()
-            .Where(member =>
-                member is GlobalStatementSyntax
-                || (member is MethodDeclarationSyntax method && IsSetupMethod(method) && !IsDiscoverable(method, compilation))
-            );
+            .SelectMany(tree => SetupMembers.GetValue(tree, FindSetupMembers))
+            .Where(member => member is not MethodDeclarationSyntax method || !IsDiscoverable(method, compilation));
+
+    private MemberDeclarationSyntax[] FindSetupMembers(SyntaxTree tree) =>
+        [
+            .. tree.GetRoot(_cancellationToken)
+                .DescendantNodes(CanDeclareMembers)
+                .OfType<MemberDeclarationSyntax>()
+                .Where(member =>
+                    member is GlobalStatementSyntax || (member is MethodDeclarationSyntax method && IsSetupMethod(method))
+                ),
+        ];
 
     private static bool CanDeclareMembers(SyntaxNode node) =>
         node is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax or TypeDeclarationSyntax;

@@ -20,129 +20,88 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
 
     private protected sealed override void RegisterActions(CompilationStartAnalysisContext context, FactContext facts)
     {
+        var scope = ProjectScope.Get(context.Compilation, context.Options);
+
         // ApplicationAnalyzer analyzes the code of an application. Configuration files do not depend on other projects.
-        var isAnalyzedAlone = ProjectScope.Get(context.Compilation, context.Options)?.IsAnalyzedAlone ?? true;
+        var isAnalyzedAlone = scope?.IsAnalyzedAlone ?? true;
         var rules = _rules
             .Where(r => (isAnalyzedAlone || r is SettingsRule) && r.AppliesTo(facts) && r.HasTriggerAssembly(facts))
             .ToArray();
-        var factRules = rules.OfType<FactRule>().ToArray();
-        if (factRules.Length > 0)
+        var table = new RuleTable(rules, facts.Options.Models);
+        var dispatcher = new RuleDispatcher(table, facts, new RuleScheduler(context, facts, scope));
+        if (rules.Any(rule => rule is FactRule or OperationRule))
         {
             context.RegisterOperationAction(
-                c => AnalyzeFactsOfOperation(c, factRules, facts),
+                dispatcher.AnalyzeOperation,
                 OperationKind.Invocation,
                 OperationKind.ObjectCreation,
                 OperationKind.SimpleAssignment
             );
-            context.RegisterSymbolAction(c => AnalyzeFactsOfType(c, factRules, facts), SymbolKind.NamedType);
         }
 
-        var table = new RuleTable(rules, facts.Options.Models);
-        if (table.HasCallRules)
+        if (rules.Any(rule => rule is FactRule or TypeRule))
         {
-            context.RegisterOperationAction(
-                c => AnalyzeOperation(c, table.GetRulesForCall(((IInvocationOperation)c.Operation).TargetMethod.Name), facts),
-                OperationKind.Invocation
-            );
-        }
-
-        if (table.HasCreationRules)
-        {
-            context.RegisterOperationAction(
-                c => AnalyzeOperation(c, c.Operation.Type is { } type ? table.GetRulesForCreation(type.Name) : [], facts),
-                OperationKind.ObjectCreation
-            );
-        }
-
-        if (table.HasAssignmentRules)
-        {
-            context.RegisterOperationAction(c => AnalyzeAssignment(c, table, facts), OperationKind.SimpleAssignment);
-        }
-
-        if (table.HasTypeRules)
-        {
-            context.RegisterSymbolAction(c => AnalyzeClass(c, table, facts), SymbolKind.NamedType);
+            context.RegisterSymbolAction(dispatcher.AnalyzeType, SymbolKind.NamedType);
         }
 
         if (table.SettingsRules.Count > 0)
         {
-            context.RegisterAdditionalFileAction(c =>
-                Report(
-                    table.SettingsRules.SelectMany(r => r.AnalyzeSettings(c.AdditionalFile.Path, facts)),
-                    facts,
-                    c.Options,
-                    c.ReportDiagnostic
-                )
-            );
+            context.RegisterAdditionalFileAction(dispatcher.AnalyzeSettings);
         }
     }
 
-    private static void AnalyzeFactsOfOperation(OperationAnalysisContext context, FactRule[] rules, FactContext facts)
+    /// <summary>Schedules the rules that match each operation, type and configuration file.</summary>
+    private sealed class RuleDispatcher(RuleTable table, FactContext facts, RuleScheduler scheduler)
     {
-        var report = context.ReportDiagnostic;
-        foreach (var rule in rules)
+        public void AnalyzeOperation(OperationAnalysisContext context)
         {
-            Report(rule.AnalyzeOperation(context.Operation, facts, context.CancellationToken), facts, context.Options, report);
-        }
-    }
-
-    private static void AnalyzeFactsOfType(SymbolAnalysisContext context, FactRule[] rules, FactContext facts)
-    {
-        foreach (var rule in rules)
-        {
-            Report(
-                rule.AnalyzeType((INamedTypeSymbol)context.Symbol, facts, context.CancellationToken),
-                facts,
-                context.Options,
-                context.ReportDiagnostic
-            );
-        }
-    }
-
-    private static void AnalyzeAssignment(OperationAnalysisContext context, RuleTable table, FactContext facts)
-    {
-        if (((ISimpleAssignmentOperation)context.Operation).Target is IMemberReferenceOperation target)
-        {
-            AnalyzeOperation(context, table.GetRulesForAssignment(target.Member.Name), facts);
-        }
-    }
-
-    private static void AnalyzeClass(SymbolAnalysisContext context, RuleTable table, FactContext facts)
-    {
-        if (context.Symbol is INamedTypeSymbol { TypeKind: TypeKind.Class } type)
-        {
-            var findings = table.GetRulesForType(type).Select(rule => rule.AnalyzeType(type, facts, context.CancellationToken));
-            Report(findings, facts, context.Options, context.ReportDiagnostic);
-        }
-    }
-
-    private static void AnalyzeOperation(OperationAnalysisContext context, OperationRule[] rules, FactContext facts)
-    {
-        if (rules.Length > 0)
-        {
-            Report(
-                rules.Select(r => r.AnalyzeOperation(context.Operation, facts, context.CancellationToken)),
-                facts,
-                context.Options,
-                context.ReportDiagnostic
-            );
-        }
-    }
-
-    private static void Report(
-        IEnumerable<RuleFinding?> findings,
-        FactContext facts,
-        AnalyzerOptions options,
-        Action<Diagnostic> report
-    )
-    {
-        foreach (var finding in findings)
-        {
-            if (finding?.RelocateInto(facts.Compilation) is { DependsOnDeployment: false } relocated)
+            var operation = context.Operation;
+            foreach (var rule in table.FactRules)
             {
-                ProjectScope.Get(facts.Compilation, options)?.RecordReported(relocated);
-                report(relocated.ToDiagnostic(facts.Compilation));
+                if (rule.MayApplyToOperation(operation, facts))
+                {
+                    Schedule(token => rule.AnalyzeOperation(operation, facts, token));
+                }
             }
+
+            foreach (var rule in table.GetRulesForOperation(operation))
+            {
+                Schedule(token => [rule.AnalyzeOperation(operation, facts, token)]);
+            }
+
+            void Schedule(RuleScheduler.RuleAction action)
+            {
+                scheduler.RetainFile(operation.Syntax.SyntaxTree);
+                scheduler.Schedule(action, context.ReportDiagnostic, context.CancellationToken);
+            }
+        }
+
+        public void AnalyzeType(SymbolAnalysisContext context)
+        {
+            if (context.Symbol is not INamedTypeSymbol { TypeKind: TypeKind.Class } type)
+            {
+                return;
+            }
+
+            foreach (var rule in table.FactRules)
+            {
+                Schedule(token => rule.AnalyzeType(type, facts, token));
+            }
+
+            foreach (var rule in table.GetRulesForType(type))
+            {
+                scheduler.RetainFile(type.Locations[0].SourceTree!);
+                Schedule(token => [rule.AnalyzeType(type, facts, token)]);
+            }
+
+            void Schedule(RuleScheduler.RuleAction action) =>
+                scheduler.Schedule(action, context.ReportDiagnostic, context.CancellationToken);
+        }
+
+        public void AnalyzeSettings(AdditionalFileAnalysisContext context)
+        {
+            var findings = table.SettingsRules.SelectMany(rule => rule.AnalyzeSettings(context.AdditionalFile.Path, facts));
+            scheduler.Report(findings, context.ReportDiagnostic);
         }
     }
 }

@@ -9,18 +9,23 @@ namespace SpofAnalyzers.Rules;
 internal static class CatalogRuleRunner
 {
     /// <summary>Returns the findings of the rules that analyze the extracted facts of a whole compilation.</summary>
-    public static IEnumerable<RuleFinding> AnalyzeFacts(FactContext context, CompilationFacts facts) =>
+    public static IEnumerable<RuleFinding> AnalyzeFacts(
+        FactContext context,
+        CompilationFacts facts,
+        CancellationToken cancellationToken
+    ) =>
         RuleCatalog
             .All.OfType<FactRule>()
             .Where(rule => IsEnabled(rule, context) && rule.AppliesTo(context))
-            .SelectMany(rule => rule.AnalyzeFacts(facts, context));
+            .SelectMany(rule => rule.AnalyzeFacts(facts, context, cancellationToken));
 
     /// <summary>Returns the findings that the code of one file causes. Facts are extracted on demand.</summary>
+    /// <remarks>The caller applies <see cref="ReportedConstants"/>.</remarks>
     public static IEnumerable<RuleFinding> AnalyzeFile(
         FactContext context,
         SyntaxTree tree,
         CancellationToken cancellationToken
-    ) => AnalyzeFactsOfFile(context, tree, cancellationToken).Concat(AnalyzeFiles(context, [tree], [], cancellationToken));
+    ) => AnalyzeFactsOfFile(context, tree, cancellationToken).Concat(AnalyzeSyntaxOfFile(context, tree, cancellationToken));
 
     /// <summary>Returns the part of <see cref="AnalyzeFile"/> that is based on facts.</summary>
     public static IEnumerable<RuleFinding> AnalyzeFactsOfFile(
@@ -42,27 +47,25 @@ internal static class CatalogRuleRunner
     )
     {
         var table = context.GetOrCreate(CreateRuleTable);
-        foreach (var tree in trees)
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-            foreach (var finding in AnalyzeOperations(table, tree, context, cancellationToken))
-            {
-                yield return finding;
-            }
-
-            foreach (var finding in AnalyzeTypes(table, tree, context, cancellationToken))
-            {
-                yield return finding;
-            }
-        }
-
         var settingsFindings = settingsPaths.SelectMany(path =>
             table.SettingsRules.SelectMany(rule => rule.AnalyzeSettings(path, context))
         );
-        foreach (var finding in settingsFindings)
-        {
-            yield return finding;
-        }
+        return trees
+            .SelectMany(tree => AnalyzeSyntaxOfFile(context, tree, cancellationToken))
+            .Where(ReportedConstants.Get(context).IsFirstUse)
+            .Concat(settingsFindings);
+    }
+
+    private static IEnumerable<RuleFinding> AnalyzeSyntaxOfFile(
+        FactContext context,
+        SyntaxTree tree,
+        CancellationToken cancellationToken
+    )
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        var table = context.GetOrCreate(CreateRuleTable);
+        return AnalyzeOperations(table, tree, context, cancellationToken)
+            .Concat(AnalyzeTypes(table, tree, context, cancellationToken));
     }
 
     private static RuleTable CreateRuleTable(FactContext context)

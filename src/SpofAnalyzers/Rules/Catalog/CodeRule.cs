@@ -114,7 +114,11 @@ internal abstract class SettingsRule(DiagnosticDescriptor descriptor) : CodeRule
 internal abstract class FactRule(DiagnosticDescriptor descriptor) : CodeRule(descriptor)
 {
     /// <summary>Returns the findings for a whole compilation, in the order of the facts.</summary>
-    public abstract IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context);
+    public abstract IEnumerable<RuleFinding> AnalyzeFacts(
+        CompilationFacts facts,
+        FactContext context,
+        CancellationToken cancellationToken
+    );
 
     /// <summary>Returns the findings for the facts of one file of an application.</summary>
     public abstract IEnumerable<RuleFinding> AnalyzeFile(
@@ -122,6 +126,9 @@ internal abstract class FactRule(DiagnosticDescriptor descriptor) : CodeRule(des
         FactContext context,
         CancellationToken cancellationToken
     );
+
+    /// <summary>Returns false if <see cref="AnalyzeOperation"/> need not be called. It must not read other code.</summary>
+    public virtual bool MayApplyToOperation(IOperation operation, FactContext context) => false;
 
     /// <summary>Returns the findings for the facts of one invocation, object creation or assignment.</summary>
     public virtual IEnumerable<RuleFinding> AnalyzeOperation(

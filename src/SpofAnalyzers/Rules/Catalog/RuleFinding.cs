@@ -26,6 +26,9 @@ internal sealed record RuleFinding(
     /// </summary>
     public bool DependsOnDeployment { get; init; }
 
+    /// <summary>The use that causes a finding at a constant, or null. <see cref="ReportedConstants"/> keeps one use of each.</summary>
+    public Location? UseOfConstant { get; init; }
+
     /// <summary>Setup code that prevents the problem. The finding applies only where a program skips it.</summary>
     public OptionalProtection? Protection { get; init; }
 

@@ -29,19 +29,24 @@ internal sealed class RuleTable
 
     public IEnumerable<KeyValuePair<string, OperationRule[]>> RulesByAssignedMember => _assignments;
 
-    public bool HasCallRules => _calls.Count > 0;
-
     public bool HasCreationRules => _creations.Count > 0;
-
-    public bool HasAssignmentRules => _assignments.Count > 0;
 
     public bool HasTypeRules => _rulesByBaseType.Count > 0;
 
-    public OperationRule[] GetRulesForCall(string method) => _calls.TryGetValue(method, out var rules) ? rules : [];
+    public OperationRule[] GetRulesForCreation(string type) => FindRules(_creations, type);
 
-    public OperationRule[] GetRulesForCreation(string type) => _creations.TryGetValue(type, out var rules) ? rules : [];
-
-    public OperationRule[] GetRulesForAssignment(string member) => _assignments.TryGetValue(member, out var rules) ? rules : [];
+    /// <summary>Returns the rules that match the name of a called method, a created type or an assigned member.</summary>
+    public OperationRule[] GetRulesForOperation(IOperation operation) =>
+        operation switch
+        {
+            IInvocationOperation call => FindRules(_calls, call.TargetMethod.Name),
+            IObjectCreationOperation { Type: { } type } => GetRulesForCreation(type.Name),
+            ISimpleAssignmentOperation { Target: IMemberReferenceOperation target } => FindRules(
+                _assignments,
+                target.Member.Name
+            ),
+            _ => [],
+        };
 
     /// <summary>Returns the distinct rules that match a base class or an interface of the type.</summary>
     public IEnumerable<TypeRule> GetRulesForType(INamedTypeSymbol type)
@@ -67,6 +72,9 @@ internal sealed class RuleTable
             }
         }
     }
+
+    private static OperationRule[] FindRules(Dictionary<string, OperationRule[]> index, string name) =>
+        index.TryGetValue(name, out var rules) ? rules : [];
 
     private static Dictionary<string, T[]> IndexByName<T>(IEnumerable<T> rules, Func<T, IEnumerable<string>> getNames) =>
         rules

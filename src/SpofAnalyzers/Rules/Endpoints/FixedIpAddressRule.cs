@@ -42,14 +42,10 @@ internal sealed class FixedIpAddressRule() : OperationRule(Rule)
             return null;
         }
 
-        if (!ReportedConstants.Get(context).IsFirstUse(RuleIds.FixedIpAddress, sink.Address.Location, sink.Location))
-        {
-            return null;
-        }
-
-        return CreateFinding(sink.Address.Location, Fix, sink.ContainingTypeName, host, " from configuration")
+        var finding = CreateFinding(sink.Address.Location, Fix, sink.ContainingTypeName, host, " from configuration")
             .WithAdditionalLocations(sink.Location)
             .WithProperty(FindingKeys.DependencyKind, sink.Server.Key)
             .WithProperty(FindingKeys.Host, host);
+        return finding with { UseOfConstant = sink.Location };
     }
 }

@@ -22,8 +22,11 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
     public override bool AppliesTo(FactContext context) =>
         context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Client;
 
-    public override IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context) =>
-        FindFirstPerHost(facts.Sinks, context);
+    public override IEnumerable<RuleFinding> AnalyzeFacts(
+        CompilationFacts facts,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) => FindFirstPerHost(facts.Sinks, context, cancellationToken);
 
     public override IEnumerable<RuleFinding> AnalyzeFile(
         SyntaxTree tree,
@@ -33,7 +36,10 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
     {
         // A URL in this file can reach a sink in another project.
         var hasUrl = tree.GetText(cancellationToken).ToString().Contains("\"http");
-        if (!hasUrl && !FindFirstPerHost(EndpointSinks.Extract(context, [tree], cancellationToken), context).Any())
+        if (
+            !hasUrl
+            && !FindFirstPerHost(EndpointSinks.Extract(context, [tree], cancellationToken), context, cancellationToken).Any()
+        )
         {
             return [];
         }
@@ -43,6 +49,9 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
             .Where(finding => finding.Location.SourceTree == tree || finding.AdditionalLocations[0].SourceTree == tree);
     }
 
+    public override bool MayApplyToOperation(IOperation operation, FactContext context) =>
+        EndpointSinks.IsSink(operation, context.Options.Models);
+
     public override IEnumerable<RuleFinding> AnalyzeOperation(
         IOperation operation,
         FactContext context,
@@ -51,7 +60,7 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
     {
         if (
             EndpointSinks.FindSink(operation, context, cancellationToken) is not { } sink
-            || !FindFirstPerHost([sink], context).Any()
+            || !FindFirstPerHost([sink], context, cancellationToken).Any()
         )
         {
             return [];
@@ -64,19 +73,25 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
         context.GetOrCreate(c =>
         {
             var sinks = EndpointSinks.Extract(c, [.. c.Trees.Where(c.IsNonGenerated)], cancellationToken);
-            return new HostFindings(FindFirstPerHost(sinks, c).ToLookup(finding => finding.AdditionalLocations[0]));
+            return new HostFindings(
+                FindFirstPerHost(sinks, c, cancellationToken).ToLookup(finding => finding.AdditionalLocations[0])
+            );
         });
 
-    private static IEnumerable<RuleFinding> FindFirstPerHost(IEnumerable<EndpointSink> sinks, FactContext context) =>
+    private static IEnumerable<RuleFinding> FindFirstPerHost(
+        IEnumerable<EndpointSink> sinks,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         from sink in sinks
         from address in sink.Address.Literals
-        let finding = AnalyzeSink(sink with { Address = address }, context)
+        let finding = AnalyzeSink(sink with { Address = address }, context, cancellationToken)
         where finding is not null
         group finding by finding.Properties[FindingKeys.Host] into findings
         select findings.First();
 
     /// <summary>Analyzes one sink. Returns null if its address is not constant, not remote or exempt.</summary>
-    private static RuleFinding? AnalyzeSink(EndpointSink sink, FactContext context)
+    private static RuleFinding? AnalyzeSink(EndpointSink sink, FactContext context, CancellationToken cancellationToken)
     {
         if (HardCodedAddress.GetConstantEndpoint(sink, context) is not { } endpoint)
         {
@@ -87,13 +102,13 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
         if (
             !IsFixedHost(classification.Class, sink)
             || HasFailover(sink)
-            || IsExempt(endpoint.Host, classification, sink, context)
+            || IsExempt(endpoint.Host, classification, sink, context, cancellationToken)
         )
         {
             return null;
         }
 
-        return CreateHostFinding(endpoint.Host, classification, sink, context);
+        return CreateHostFinding(endpoint.Host, classification, sink, context, cancellationToken);
     }
 
     /// <summary>
@@ -132,11 +147,17 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
                 .Options.Any(SingleHostChecks.IsFailoverOption);
     }
 
-    private static bool IsExempt(string host, HostClassification classification, EndpointSink sink, FactContext context)
+    private static bool IsExempt(
+        string host,
+        HostClassification classification,
+        EndpointSink sink,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         // A raw TCP connection to a third-party server, such as a chat server, has no alternative address.
         var isPublicTcpServer = sink.Server == Server.Tcp && classification.Class == HostClass.PublicName;
-        return (isPublicTcpServer && !HostOwner.IsOwnHost(host, context))
+        return (isPublicTcpServer && !HostOwner.IsOwnHost(host, context, cancellationToken))
             || classification.Category == KnownHosts.TelemetryCategory
             || KnownHosts.IsIdentifierUriHost(host)
             || HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, host);
@@ -146,11 +167,14 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
         string host,
         HostClassification classification,
         EndpointSink sink,
-        FactContext context
+        FactContext context,
+        CancellationToken cancellationToken
     )
     {
         var isThirdParty =
-            classification.Class == HostClass.PublicName && sink.Server.IsWeb && !HostOwner.IsOwnHost(host, context);
+            classification.Class == HostClass.PublicName
+            && sink.Server.IsWeb
+            && !HostOwner.IsOwnHost(host, context, cancellationToken);
         var properties = ImmutableDictionary<string, string?>
             .Empty.Add(FindingKeys.DependencyKind, sink.Server.Key)
             .Add(FindingKeys.Host, host)

@@ -32,18 +32,19 @@ internal static class HostOwner
     /// </summary>
     /// <param name="host">A public host name in lowercase.</param>
     /// <param name="context">The compilation and its configuration.</param>
-    public static bool IsOwnHost(string host, FactContext context)
+    /// <param name="cancellationToken">Cancels the search.</param>
+    public static bool IsOwnHost(string host, FactContext context, CancellationToken cancellationToken)
     {
         var domain = HostClassifier.GetRegistrableDomain(host);
         return Array.Exists(HostingPlatformDomains, p => HostClassifier.IsDomainOrSubdomain(host, p))
-            || HasCorsOriginInCode(domain, context)
+            || HasCorsOriginInCode(domain, context, cancellationToken)
             || HasConnectionStringInDomain(domain, context)
             || HasOriginInConfiguration(domain, context);
     }
 
-    private static bool HasCorsOriginInCode(string domain, FactContext context) =>
+    private static bool HasCorsOriginInCode(string domain, FactContext context, CancellationToken cancellationToken) =>
         CallSearch
-            .FindCallsByName("WithOrigins", context, CancellationToken.None)
+            .FindCallsByName("WithOrigins", context, cancellationToken)
             .SelectMany(c => c.Descendants())
             .Any(o => o.ConstantValue is { HasValue: true, Value: string origin } && IsOriginInDomain(origin, domain));
 
@@ -78,10 +79,10 @@ internal static class HostOwner
     /// Returns true if <see cref="IsOwnHost"/> does, or if the settings name at least three hosts in the same domain. The latter
     /// is too weak as evidence for a warning, but enough not to treat the host as a third party.
     /// </summary>
-    public static bool IsLikelyOwnHost(string host, FactContext context)
+    public static bool IsLikelyOwnHost(string host, FactContext context, CancellationToken cancellationToken)
     {
         const int MinHostsInDomain = 3;
-        if (IsOwnHost(host, context))
+        if (IsOwnHost(host, context, cancellationToken))
         {
             return true;
         }

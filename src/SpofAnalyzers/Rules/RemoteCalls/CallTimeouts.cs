@@ -14,7 +14,7 @@ internal static class CallTimeouts
     )
     {
         ClientCallSite? firstWithoutTimeout = null;
-        foreach (var site in client.Calls)
+        foreach (var site in client.WithAnalyzedCalls(cancellationToken).Calls)
         {
             if (site.Location.SourceTree is not { } tree || MentionsEventStream(tree, cancellationToken))
             {

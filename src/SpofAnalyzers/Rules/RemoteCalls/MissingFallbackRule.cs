@@ -34,18 +34,19 @@ internal sealed class MissingFallbackRule() : OperationRule(Rule)
                 || client.Use == ClientUse.Unused
                 || client.HedgingRoutes is not null
                 || client.Resilience is not { IsPresentOrUnknown: true, HasFallback: false }
+                || client.Calls.All(call => ThirdPartyDestination.FindForCall(client, call, context, cancellationToken) is null)
             )
             {
                 continue;
             }
 
-            foreach (var call in client.Calls)
+            foreach (var call in client.WithAnalyzedCalls(cancellationToken).Calls)
             {
                 if (
                     call.IsFailurePropagated
                     && !call.IsInResiliencePipeline
                     && !call.IsFallback
-                    && ThirdPartyDestination.FindForCall(client, call, context)
+                    && ThirdPartyDestination.FindForCall(client, call, context, cancellationToken)
                         is { Category: "payments" or "identity" } destination
                     && !HasSecondProvider(client, call, context, cancellationToken)
                 )
@@ -65,7 +66,7 @@ internal sealed class MissingFallbackRule() : OperationRule(Rule)
 
                 if (
                     call is { Outcome: CallOutcome.Substitutes, IsInResiliencePipeline: false }
-                    && ThirdPartyDestination.FindForCall(client, call, context) is { } guardedDestination
+                    && ThirdPartyDestination.FindForCall(client, call, context, cancellationToken) is { } guardedDestination
                     && FindUncaughtPipelineFailures(client, call, context, cancellationToken)
                         is [var (_, tryStatement), ..] uncaught
                 )
@@ -106,7 +107,9 @@ internal sealed class MissingFallbackRule() : OperationRule(Rule)
         var otherClients = HttpFacts.GetAllClients(context, cancellationToken).All.Where(c => !ReferenceEquals(c, client));
         foreach (var other in otherClients)
         {
-            var isFallback = other.Calls.Any(c => c.PrimaryCallLocations.Contains(call.Location));
+            var isFallback = other
+                .WithAnalyzedCalls(cancellationToken)
+                .Calls.Any(c => c.PrimaryCallLocations.Contains(call.Location));
             if (isFallback || other.TypeNames.Intersect(client.TypeNames).Any())
             {
                 return true;

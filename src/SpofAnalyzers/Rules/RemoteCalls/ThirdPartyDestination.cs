@@ -12,7 +12,12 @@ internal sealed record ThirdPartyDestination(string? Host, string? Category, str
     /// Returns the third party that the call is sent to. Returns null if the call goes to this machine, to an internal service, to a
     /// telemetry provider or to an address that cannot be determined.
     /// </summary>
-    public static ThirdPartyDestination? FindForCall(ClientFact client, ClientCallSite call, FactContext context)
+    public static ThirdPartyDestination? FindForCall(
+        ClientFact client,
+        ClientCallSite call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var address = call.GetEffectiveAddress(client);
         switch (address.Source)
@@ -20,7 +25,7 @@ internal sealed record ThirdPartyDestination(string? Host, string? Category, str
             case AddressSource.ServiceDiscovery:
                 return null;
             case AddressSource.Literal:
-                return FromAddress(address.Text, context);
+                return FromAddress(address.Text, context, cancellationToken);
         }
 
         // Configuration values take precedence over the default value in code.
@@ -32,14 +37,14 @@ internal sealed record ThirdPartyDestination(string? Host, string? Category, str
         {
             if (ParseSingleUriEndpoint(text) is not null)
             {
-                return FromAddress(text, context);
+                return FromAddress(text, context, cancellationToken);
             }
         }
 
         return address.Key is { } key ? FromBrandInName(key) : null;
     }
 
-    private static ThirdPartyDestination? FromAddress(string? address, FactContext context)
+    private static ThirdPartyDestination? FromAddress(string? address, FactContext context, CancellationToken cancellationToken)
     {
         if (
             address is null
@@ -55,7 +60,7 @@ internal sealed record ThirdPartyDestination(string? Host, string? Category, str
         {
             { Category: KnownHosts.TelemetryCategory } => null,
             { Class: HostClass.Saas, Category: { } category } => new(endpoint.Host, category, $"'{endpoint.Host}' ({category})"),
-            { Class: HostClass.PublicName } when !HostOwner.IsLikelyOwnHost(endpoint.Host, context) => new(
+            { Class: HostClass.PublicName } when !HostOwner.IsLikelyOwnHost(endpoint.Host, context, cancellationToken) => new(
                 endpoint.Host,
                 null,
                 $"'{endpoint.Host}'"

@@ -40,14 +40,20 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
     /// Analyzes only the clients that have <see cref="ClientFact.IsAnalyzedByRules"/> set. The other clients get no diagnostic, but
     /// the <c>spof</c> tool still includes them in its model of the system, together with how certain their detection is.
     /// </summary>
-    public override IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context) =>
-        AnalyzeClients(facts.Clients.Where(c => c.IsAnalyzedByRules), context, CancellationToken.None);
+    public override IEnumerable<RuleFinding> AnalyzeFacts(
+        CompilationFacts facts,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) => AnalyzeClients(facts.Clients.Where(c => c.IsAnalyzedByRules), context, cancellationToken);
 
     public override IEnumerable<RuleFinding> AnalyzeFile(
         SyntaxTree tree,
         FactContext context,
         CancellationToken cancellationToken
     ) => AnalyzeClients(HttpFacts.GetClientsCreatedIn(tree, context, cancellationToken), context, cancellationToken);
+
+    public override bool MayApplyToOperation(IOperation operation, FactContext context) =>
+        HttpFacts.MayCreateClient(operation, context);
 
     public override IEnumerable<RuleFinding> AnalyzeOperation(
         IOperation operation,
@@ -94,12 +100,14 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
             return null;
         }
 
+        var calls = client.WithAnalyzedCalls(cancellationToken).Calls;
+
         // If callers retry some methods of a typed client, its unused methods say nothing about them.
-        var isProtectedByCallers = client.Kind == ClientKind.Typed && client.Calls.Any(call => call.IsInResiliencePipeline);
-        return client
-            .Calls.Where(call => !IsProtected(client, call))
+        var isProtectedByCallers = client.Kind == ClientKind.Typed && calls.Any(call => call.IsInResiliencePipeline);
+        return calls
+            .Where(call => !IsProtected(client, call))
             .Where(call => !isProtectedByCallers || !IsInUnusedMethod(call, context, cancellationToken))
-            .OrderBy(call => ThirdPartyDestination.FindForCall(client, call, context) is null)
+            .OrderBy(call => ThirdPartyDestination.FindForCall(client, call, context, cancellationToken) is null)
             .FirstOrDefault(call => !IsOnlyForMonitoring(call, context, cancellationToken));
     }
 
@@ -211,14 +219,14 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         CancellationToken cancellationToken
     )
     {
-        var destination = ThirdPartyDestination.FindForCall(client, call, context);
+        var destination = ThirdPartyDestination.FindForCall(client, call, context, cancellationToken);
         var earlierClients = HttpFacts
             .GetAllClients(context, cancellationToken)
             .All.TakeWhile(other => other.Location != client.Location);
         return earlierClients.Any(other =>
             (other.Kind, other.Name, other.Location.SourceTree) == (client.Kind, client.Name, client.Location.SourceTree)
             && FindUnprotectedCall(other, context, cancellationToken) is { } otherCall
-            && ThirdPartyDestination.FindForCall(other, otherCall, context) == destination
+            && ThirdPartyDestination.FindForCall(other, otherCall, context, cancellationToken) == destination
         );
     }
 
@@ -232,7 +240,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
     {
         var mayBeProtected = MayBeProtectedByReferencingApp(client, context, cancellationToken);
         var action = DescribeRecommendedAction(client);
-        if (ThirdPartyDestination.FindForCall(client, call, context) is { } thirdParty)
+        if (ThirdPartyDestination.FindForCall(client, call, context, cancellationToken) is { } thirdParty)
         {
             var name = thirdParty.Host is { } host ? $"'{host}'" : thirdParty.Description;
             return CreateClientFinding(client, call, name, action + " and a fallback", ThirdPartyFixText, mayBeProtected)

@@ -129,14 +129,14 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
         name.Substring(name.LastIndexOf('.') + 1) == type.Name
         || (type is INamedTypeSymbol generic && generic.TypeArguments.Any(argument => HasName(argument, name)));
 
-    protected override RuleFinding? AnalyzeState(StateFact fact, FactContext context)
+    protected override RuleFinding? AnalyzeState(StateFact fact, FactContext context, CancellationToken cancellationToken)
     {
         if (fact.IsPendingWork)
         {
             return null;
         }
 
-        var finding = DescribeState(fact, context);
+        var finding = DescribeState(fact, context, cancellationToken);
         return finding.FormatMessage().EndsWith(finding.Arguments.Last() + ".", StringComparison.Ordinal)
             ? finding
             : DescribeState(
@@ -145,11 +145,12 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
                     Writer = Shorten(fact.Writer, fact.Reader),
                     Reader = Shorten(fact.Reader, fact.Writer),
                 },
-                context
+                context,
+                cancellationToken
             );
     }
 
-    private RuleFinding DescribeState(StateFact fact, FactContext context)
+    private RuleFinding DescribeState(StateFact fact, FactContext context, CancellationToken cancellationToken)
     {
         if (fact.Evidence.IsLive)
         {
@@ -157,7 +158,7 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
         }
 
         var consequence = $"{fact.Reader} {fact.Evidence.MissEffect ?? "misses it"} on another or restarted replica";
-        var hasSharedCache = fact.Memory.Shape == StateShape.Map && HasSharedCache(context);
+        var hasSharedCache = fact.Memory.Shape == StateShape.Map && HasSharedCache(context, cancellationToken);
         return CreateStateFinding(fact, FixText, $"what {fact.Writer} writes", consequence, "Use a shared store")
             .WithProperty("hasSharedCache", hasSharedCache ? "true" : null);
     }
@@ -174,11 +175,9 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
     /// <summary>
     /// Returns true if the project registers a cache server, such as Redis, as its distributed cache and never the in-memory one.
     /// </summary>
-    private static bool HasSharedCache(FactContext context) =>
-        DistributedCaches
-            .FindRegistrations(context, CancellationToken.None)
-            .Any(call => !DevelopmentOnlyCode.IsDevelopmentOnly(call))
-        && !CallSearch.ContainsAnyIdentifier(context, CancellationToken.None, "AddDistributedMemoryCache");
+    private static bool HasSharedCache(FactContext context, CancellationToken cancellationToken) =>
+        DistributedCaches.FindRegistrations(context, cancellationToken).Any(call => !DevelopmentOnlyCode.IsDevelopmentOnly(call))
+        && !CallSearch.ContainsAnyIdentifier(context, cancellationToken, "AddDistributedMemoryCache");
 
     /// <summary>
     /// Keeps one part of <c>Class.Method</c>, so that the message has room for its action: the action of a controller, the

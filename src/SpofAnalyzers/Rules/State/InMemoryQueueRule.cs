@@ -16,7 +16,7 @@ internal sealed class InMemoryQueueRule() : InProcessStateRule(Rule)
         "Accepted work that waits in an in-process channel, queue or task is lost when the process stops. Write it to an outbox table or a broker first."
     );
 
-    protected override RuleFinding? AnalyzeState(StateFact fact, FactContext context) =>
+    protected override RuleFinding? AnalyzeState(StateFact fact, FactContext context, CancellationToken cancellationToken) =>
         fact.IsPendingWork
             ? CreateStateFinding(fact, FixText, $"queues work of {fact.Writer} in memory for {fact.Reader}")
             : null;

@@ -8,8 +8,15 @@ internal abstract class InProcessStateRule(DiagnosticDescriptor descriptor) : Fa
 {
     public override bool AppliesTo(FactContext context) => StateFactExtractor.ShouldAnalyze(context);
 
-    public override IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context) =>
-        facts.State.Where(fact => !fact.IsAlternative).Select(fact => AnalyzeState(fact, context)).OfType<RuleFinding>();
+    public override IEnumerable<RuleFinding> AnalyzeFacts(
+        CompilationFacts facts,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        facts
+            .State.Where(fact => !fact.IsAlternative)
+            .Select(fact => AnalyzeState(fact, context, cancellationToken))
+            .OfType<RuleFinding>();
 
     public override IEnumerable<RuleFinding> AnalyzeFile(
         SyntaxTree tree,
@@ -32,11 +39,11 @@ internal abstract class InProcessStateRule(DiagnosticDescriptor descriptor) : Fa
         StateFactExtractor
             .ExtractFromType(type, context, cancellationToken)
             .Where(fact => !fact.IsAlternative)
-            .Select(fact => AnalyzeState(fact, context))
+            .Select(fact => AnalyzeState(fact, context, cancellationToken))
             .OfType<RuleFinding>();
 
     /// <summary>Returns the finding for the state, or null if another rule covers it.</summary>
-    protected abstract RuleFinding? AnalyzeState(StateFact fact, FactContext context);
+    protected abstract RuleFinding? AnalyzeState(StateFact fact, FactContext context, CancellationToken cancellationToken);
 
     /// <summary>Creates a finding whose message arguments are the name of the memory and the details.</summary>
     protected RuleFinding CreateStateFinding(StateFact fact, string fix, params string[] details)

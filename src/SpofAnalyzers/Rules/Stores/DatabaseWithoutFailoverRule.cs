@@ -30,8 +30,11 @@ internal sealed class DatabaseWithoutFailoverRule() : FactRule(Rule)
 
     public override IReadOnlyList<string> TriggerAssemblies => DriverAssemblyNames;
 
-    public override IEnumerable<RuleFinding> AnalyzeFacts(CompilationFacts facts, FactContext context) =>
-        facts.Connections.Where(c => !c.IsMatchedByName).Select(c => AnalyzeConnection(c, context)).OfType<RuleFinding>();
+    public override IEnumerable<RuleFinding> AnalyzeFacts(
+        CompilationFacts facts,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) => facts.Connections.Where(c => !c.IsMatchedByName).Select(c => AnalyzeConnection(c, context)).OfType<RuleFinding>();
 
     public override IEnumerable<RuleFinding> AnalyzeFile(
         SyntaxTree tree,
@@ -43,6 +46,9 @@ internal sealed class DatabaseWithoutFailoverRule() : FactRule(Rule)
             .Select(node => SourceOperations.Get(context).GetOperation(node, cancellationToken))
             .OfType<IOperation>()
             .SelectMany(operation => AnalyzeOperation(operation, context, cancellationToken));
+
+    public override bool MayApplyToOperation(IOperation operation, FactContext context) =>
+        ConnectionExtractor.MayCreateConnection(operation, context.Options.Models);
 
     public override IEnumerable<RuleFinding> AnalyzeOperation(
         IOperation operation,

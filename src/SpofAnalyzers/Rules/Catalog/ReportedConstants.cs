@@ -12,5 +12,7 @@ internal sealed class ReportedConstants
 
     public static ReportedConstants Get(FactContext context) => context.GetOrCreate(_ => new ReportedConstants());
 
-    public bool IsFirstUse(string rule, Location constant, Location use) => _uses.GetOrAdd((rule, constant), use).Equals(use);
+    /// <summary>Returns false if another use of the finding's constant came first. For a stable result, call it in source order.</summary>
+    public bool IsFirstUse(RuleFinding finding) =>
+        finding.UseOfConstant is not { } use || _uses.GetOrAdd((finding.Rule.Id, finding.Location), use).Equals(use);
 }
