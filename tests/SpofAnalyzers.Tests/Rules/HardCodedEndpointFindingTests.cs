@@ -63,12 +63,16 @@ public sealed class HardCodedEndpointFindingTests
         Assert.Equal(["File0.cs", "File1.cs"], reported.Select(file => file.FilePath));
     }
 
-    [Fact]
-    public void A_file_without_an_address_does_not_bind_other_files()
+    [Theory]
+    [InlineData("record Order(int Id);")]
+    [InlineData("""/** <see href="https://docs.shop.com"/> */ record Order(int Id);""")]
+    [InlineData("record Order(int Id) { public static implicit operator Order(int id) => new(id); }")]
+    [InlineData("record Order(int Id) { public Order this[int id] => new(id); }")]
+    public void A_file_without_an_address_does_not_bind_other_files(string code)
     {
         var (context, files) = ClientCode.CreateContext(
             FactOptions.Default,
-            "record Order(int Id);",
+            code,
             """await new HttpClient().GetAsync("https://orders.shop.com");"""
         );
 

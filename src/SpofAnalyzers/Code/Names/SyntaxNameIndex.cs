@@ -172,7 +172,8 @@ internal sealed class SyntaxNameIndex
                 }
             } => declaration.Type,
             { Parent: EqualsValueClauseSyntax { Parent: PropertyDeclarationSyntax property } } => property.Type,
-            { Parent: ArrowExpressionClauseSyntax { Parent: PropertyDeclarationSyntax property } } => property.Type,
+            { Parent: ArrowExpressionClauseSyntax { Parent: BasePropertyDeclarationSyntax property } } => property.Type,
+            { Parent: ArrowExpressionClauseSyntax { Parent: ConversionOperatorDeclarationSyntax conversion } } => conversion.Type,
             { Parent: ArrowExpressionClauseSyntax { Parent: MethodDeclarationSyntax method } } => method.ReturnType,
             _ => null,
         };

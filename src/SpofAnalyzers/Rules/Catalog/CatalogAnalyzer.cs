@@ -28,7 +28,13 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
             .Where(r => (isAnalyzedAlone || r is SettingsRule) && r.AppliesTo(facts) && r.HasTriggerAssembly(facts))
             .ToArray();
         var table = new RuleTable(rules, facts.Options.Models);
-        var dispatcher = new RuleDispatcher(table, facts, new RuleScheduler(context, facts, scope));
+        var scheduler = new RuleScheduler(facts, scope);
+        var dispatcher = new RuleDispatcher(table, facts, scheduler);
+        if (scheduler.IsDeferring)
+        {
+            context.RegisterCompilationEndAction(scheduler.RunDeferred);
+        }
+
         if (rules.Any(rule => rule is FactRule or OperationRule))
         {
             context.RegisterOperationAction(
@@ -56,6 +62,7 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
         public void AnalyzeOperation(OperationAnalysisContext context)
         {
             var operation = context.Operation;
+            scheduler.RetainFile(operation.Syntax.SyntaxTree);
             foreach (var rule in table.FactRules)
             {
                 if (rule.MayApplyToOperation(operation, facts))
@@ -69,11 +76,8 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
                 Schedule(token => [rule.AnalyzeOperation(operation, facts, token)]);
             }
 
-            void Schedule(RuleScheduler.RuleAction action)
-            {
-                scheduler.RetainFile(operation.Syntax.SyntaxTree);
+            void Schedule(RuleScheduler.RuleAction action) =>
                 scheduler.Schedule(action, context.ReportDiagnostic, context.CancellationToken);
-            }
         }
 
         public void AnalyzeType(SymbolAnalysisContext context)
@@ -90,7 +94,6 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
 
             foreach (var rule in table.GetRulesForType(type))
             {
-                scheduler.RetainFile(type.Locations[0].SourceTree!);
                 Schedule(token => [rule.AnalyzeType(type, facts, token)]);
             }
 

@@ -17,7 +17,9 @@ internal static class ParallelAnalysis
         var options = new ParallelOptions
         {
             CancellationToken = cancellationToken,
+#pragma warning disable RS1035 // The number of processors does not affect the findings.
             MaxDegreeOfParallelism = compilation.Options.ConcurrentBuild ? Environment.ProcessorCount : 1,
+#pragma warning restore RS1035
         };
         var errors = new ConcurrentQueue<Exception>();
         Parallel.ForEach(Partitioner.Create(items, EnumerablePartitionerOptions.NoBuffering), options, AnalyzeItem);

@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// Ensures that a constant with several uses is reported only for the first use that is analyzed. If the IDE analyzes that same
+/// Ensures that a constant with several uses is reported only for the first use that is checked. If the IDE analyzes that same
 /// use a second time, it still counts as the first.
 /// </summary>
 internal sealed class ReportedConstants

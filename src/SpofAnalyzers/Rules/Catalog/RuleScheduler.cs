@@ -8,63 +8,60 @@ namespace SpofAnalyzers.Rules;
 /// Rules read the methods of other files. By the end, the compiler has bound them, and no other analyzer has to wait for a
 /// thread that a search blocks. This type is thread-safe.
 /// </remarks>
-internal sealed class RuleScheduler
+internal sealed class RuleScheduler(FactContext facts, ProjectScope? scope)
 {
-    private readonly FactContext _facts;
-    private readonly ProjectScope? _scope;
-    private readonly ConcurrentQueue<RuleAction>? _deferred;
+    private readonly ConcurrentQueue<RuleAction> _deferred = new();
 
-    public RuleScheduler(CompilationStartAnalysisContext context, FactContext facts, ProjectScope? scope)
-    {
-        _facts = facts;
-        _scope = scope;
-        if (scope is { IsBuild: true })
-        {
-            _deferred = new();
-            context.RegisterCompilationEndAction(RunDeferred);
-        }
-    }
-
-    /// <summary>Applies rules to one operation, type or file. A null item stands for no finding.</summary>
+    /// <summary>Applies rules to one operation or type. A null item stands for no finding.</summary>
     public delegate IEnumerable<RuleFinding?> RuleAction(CancellationToken cancellationToken);
 
-    /// <summary>Keeps the bound methods of a file for the rules. The compiler releases them when it has finished the file.</summary>
-    public void RetainFile(SyntaxTree tree) => SemanticModels.Get(_facts.Compilation, tree);
+    /// <summary>True if scheduled actions wait for <see cref="RunDeferred"/>.</summary>
+    public bool IsDeferring => scope is { IsBuild: true };
+
+    /// <summary>Keeps the bound methods of a file for deferred rules. Otherwise, the compiler releases them.</summary>
+    public void RetainFile(SyntaxTree tree)
+    {
+        if (IsDeferring)
+        {
+            SemanticModels.Get(facts.Compilation, tree);
+        }
+    }
 
     /// <summary>Runs or defers an action. A deferred action uses the callback and the token of the end of the compilation.</summary>
     public void Schedule(RuleAction action, Action<Diagnostic> report, CancellationToken cancellationToken)
     {
-        if (_deferred is null)
+        if (IsDeferring)
         {
-            Report(action(cancellationToken), report);
+            _deferred.Enqueue(action);
         }
         else
         {
-            _deferred.Enqueue(action);
+            Report(action(cancellationToken), report);
         }
     }
 
     /// <summary>Reports the findings that do not depend on the deployment.</summary>
     public void Report(IEnumerable<RuleFinding?> findings, Action<Diagnostic> report)
     {
-        foreach (var finding in findings.OfType<RuleFinding>().Where(ReportedConstants.Get(_facts).IsFirstUse))
+        foreach (var finding in findings.OfType<RuleFinding>().Where(ReportedConstants.Get(facts).IsFirstUse))
         {
-            if (finding.RelocateInto(_facts.Compilation) is { DependsOnDeployment: false } relocated)
+            if (finding.RelocateInto(facts.Compilation) is { DependsOnDeployment: false } relocated)
             {
-                _scope?.RecordReported(relocated);
-                report(relocated.ToDiagnostic(_facts.Compilation));
+                scope?.RecordReported(relocated);
+                report(relocated.ToDiagnostic(facts.Compilation));
             }
         }
     }
 
-    private void RunDeferred(CompilationAnalysisContext context)
+    /// <summary>Runs the deferred actions in parallel, and reports their findings in source order.</summary>
+    public void RunDeferred(CompilationAnalysisContext context)
     {
         var token = context.CancellationToken;
         var results = new ConcurrentQueue<RuleFinding[]>();
         try
         {
             ParallelAnalysis.Run(
-                _deferred!,
+                _deferred,
                 action => results.Enqueue([.. action(token).OfType<RuleFinding>()]),
                 context.Compilation,
                 token
@@ -79,7 +76,7 @@ internal sealed class RuleScheduler
 
     private IEnumerable<RuleFinding> SortByCause(IEnumerable<RuleFinding> findings)
     {
-        var files = _facts.Trees.ToList();
+        var files = facts.Trees.ToList();
         return from finding in findings
             let cause = finding.UseOfConstant ?? finding.Location
             orderby files.IndexOf(cause.SourceTree!), cause.SourceSpan, finding.Rule.Id

@@ -35,9 +35,8 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
     )
     {
         // A URL in this file can reach a sink in another project.
-        var hasUrl = tree.GetText(cancellationToken).ToString().Contains("\"http");
         if (
-            !hasUrl
+            !HasUrlInCode(tree, cancellationToken)
             && !FindFirstPerHost(EndpointSinks.Extract(context, [tree], cancellationToken), context, cancellationToken).Any()
         )
         {
@@ -68,6 +67,13 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
 
         return GetAllFindings(context, cancellationToken).BySink[sink.Location];
     }
+
+    /// <summary>Returns true if a string may start with a URL. The links of documentation comments do not count.</summary>
+    private static bool HasUrlInCode(SyntaxTree tree, CancellationToken cancellationToken) =>
+        tree.GetText(cancellationToken).ToString().Contains("\"http")
+        && tree.GetRoot(cancellationToken)
+            .DescendantTokens()
+            .Any(token => !token.IsKind(SyntaxKind.IdentifierToken) && token.Text.Contains("http"));
 
     private static HostFindings GetAllFindings(FactContext context, CancellationToken cancellationToken) =>
         context.GetOrCreate(c =>
