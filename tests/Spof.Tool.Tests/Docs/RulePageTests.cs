@@ -1,6 +1,6 @@
-using System.Reflection;
 using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Diagnostics;
 using Spof.Reporting;
 using Spof.Tool.Risks;
@@ -95,85 +95,23 @@ public sealed partial class RulePageTests
 
     /// <summary>An editor does not show compilation-end diagnostics while the user types.</summary>
     [Fact]
-    public void A_page_states_whether_an_editor_shows_the_rule_while_typing()
+    public async Task A_page_states_whether_an_editor_shows_the_rule_while_typing()
     {
-        // ApplicationAnalyzer reports in both ways. LayeredEditorTests checks what it reports while the user types.
-        Assert.All(Analyzers.Where(a => a is not ApplicationAnalyzer), a =>
-            Assert.All(a.SupportedDiagnostics, d =>
-                Assert.Equal(
-                    ReportsAtCompilationEnd(a.GetType()) ? "only in a build" : "yes",
-                    RuleTable.GetCell(RuleBook.Find(d.Id)!, "Live in the IDE")
-                )
-            )
-        );
-        Assert.True(ReportsAtCompilationEnd(typeof(CompilationEndRegistration)));
-    }
-
-    /// <summary>Returns true if the analyzer or one of its base classes registers an action for the whole compilation.</summary>
-    private static bool ReportsAtCompilationEnd(Type? analyzer)
-    {
-        for (
-            var type = analyzer;
-            type is not null && type != typeof(DiagnosticAnalyzer) && type != typeof(object);
-            type = type.BaseType
-        )
+        // Without a manifest, the analyzers behave as in an editor. LayeredEditorTests covers projects with libraries.
+        var token = TestContext.Current.CancellationToken;
+        var allEnabled = Descriptors.ToDictionary(d => d.Id, _ => ReportDiagnostic.Warn);
+        var options = new CSharpCompilationOptions(OutputKind.ConsoleApplication, specificDiagnosticOptions: allEnabled);
+        var analysis = CSharpCompilation.Create("Web", options: options).WithAnalyzers([.. Analyzers]);
+        foreach (var analyzer in Analyzers)
         {
-            var bodies = type.GetNestedTypes(Everything)
-                .Append(type)
-                .SelectMany(t => t.GetMethods(Everything))
-                .Where(m => m.GetMethodBody() is not null);
-            if (
-                bodies.Any(m =>
-                    GetCalledMethods(m)
-                        .Any(c =>
-                            c.Name
-                                is nameof(CompilationStartAnalysisContext.RegisterCompilationEndAction)
-                                    or nameof(AnalysisContext.RegisterCompilationAction)
-                        )
-                )
-            )
-            {
-                return true;
-            }
+            var actions = await analysis.GetAnalyzerTelemetryInfoAsync(analyzer, token);
+            var isLive =
+                actions is { CompilationStartActionsCount: > 0, CompilationEndActionsCount: 0, CompilationActionsCount: 0 };
+
+            Assert.All(analyzer.SupportedDiagnostics, d =>
+                Assert.Equal(isLive ? "yes" : "only in a build", RuleTable.GetCell(RuleBook.Find(d.Id)!, "Live in the IDE"))
+            );
         }
-
-        return false;
-    }
-
-    private const BindingFlags Everything =
-        BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static | BindingFlags.Instance | BindingFlags.DeclaredOnly;
-
-    /// <summary>
-    /// Returns the methods that the body might call. Every method token in the IL bytes counts, so that no call is missed.
-    /// </summary>
-    private static IEnumerable<MethodBase> GetCalledMethods(MethodInfo method)
-    {
-        var code = method.GetMethodBody()!.GetILAsByteArray()!;
-        for (var at = 0; at + 4 <= code.Length; at++)
-        {
-            var token = BitConverter.ToInt32(code, at);
-            if ((token >> 24) is 0x06 or 0x0A && Resolve(method.Module, token) is { } called)
-            {
-                yield return called;
-            }
-        }
-    }
-
-    private static MethodBase? Resolve(Module module, int token)
-    {
-        try
-        {
-            return module.ResolveMember(token) as MethodBase;
-        }
-        catch (Exception e) when (e is ArgumentException or BadImageFormatException)
-        {
-            return null; // Bytes that only look like a token.
-        }
-    }
-
-    private static class CompilationEndRegistration
-    {
-        public static void Register(AnalysisContext context) => context.RegisterCompilationAction(_ => { });
     }
 
     /// <summary>Set SPOF_UPDATE=1 to regenerate the tables.</summary>
