@@ -128,6 +128,7 @@ internal abstract class FactRule(DiagnosticDescriptor descriptor) : CodeRule(des
     );
 
     /// <summary>Returns false if <see cref="AnalyzeOperation"/> need not be called. It must not read other code.</summary>
+    /// <remarks>The default is false, so a rule that overrides <see cref="AnalyzeOperation"/> must override this too.</remarks>
     public virtual bool MayApplyToOperation(IOperation operation, FactContext context) => false;
 
     /// <summary>Returns the findings for the facts of one invocation, object creation or assignment.</summary>

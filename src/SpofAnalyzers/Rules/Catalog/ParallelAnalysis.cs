@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Spreads the work at the end of a compilation over the processors, which the compiler no longer uses.</summary>
 internal static class ParallelAnalysis
 {
-    /// <summary>Analyzes each item, also if another one fails. It uses one thread if the compiler does (<c>-parallel-</c>).</summary>
+    /// <summary>Analyzes each item, even if another one fails. It uses one thread if the compiler does (<c>-parallel-</c>).</summary>
     /// <exception cref="AggregateException">The analysis of at least one item threw an exception.</exception>
     public static void Run<T>(
         IEnumerable<T> items,
