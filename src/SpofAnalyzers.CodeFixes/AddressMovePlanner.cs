@@ -129,7 +129,7 @@ internal sealed class AddressMovePlanner(
         }
 
         return text.Contains('=') || diagnostic.Properties.Contains(FindingKeys.DependencyKind, "redis")
-            ? "ConnectionStrings"
+            ? "ConnectionOverrides"
             : "Hosts";
     }
 

@@ -80,26 +80,38 @@ public sealed class CriticalStateCodeFix() : SpofCodeFix(RuleIds.CriticalState)
             return;
         }
 
-        RegisterFix(context, diagnostic, Title, () =>
-        {
-            var editor = new SyntaxEditor(root, solution.Services);
-            var innermostFirst = replacements.Select(r => r!.Value).OrderBy(r => r.Use.Span.Length);
-            foreach (var (use, rewrite) in innermostFirst)
+        RegisterFix(
+            context,
+            diagnostic,
+            Title,
+            () =>
             {
-                editor.ReplaceNode(use, (current, _) => rewrite(current).WithTriviaFrom(current));
-            }
+                var editor = new SyntaxEditor(root, solution.Services);
+                var innermostFirst = replacements.Select(r => r!.Value).OrderBy(r => r.Use.Span.Length);
+                foreach (var (use, rewrite) in innermostFirst)
+                {
+                    editor.ReplaceNode(use, (current, _) => rewrite(current).WithTriviaFrom(current));
+                }
 
-            editor.ReplaceNode(declaration, rewriter.CreateField().WithTriviaFrom(declaration));
-            editor.ReplaceNode(owner, (current, _) => rewriter.AddMembers((ClassDeclarationSyntax)current, root));
-            var changed = UsingDirectiveEditor.AddUsingIfMissing(
-                editor.GetChangedRoot(),
-                model,
-                owner.SpanStart,
-                CacheNamespace,
-                "IDistributedCache"
-            );
-            return UsingDirectiveEditor.AddUsingIfMissing(changed, model, owner.SpanStart, "System.Text.Json", "JsonSerializer");
-        });
+                editor.ReplaceNode(declaration, rewriter.CreateField().WithTriviaFrom(declaration));
+                editor.ReplaceNode(owner, (current, _) => rewriter.AddMembers((ClassDeclarationSyntax)current, root));
+                var changed = UsingDirectiveEditor.AddUsingIfMissing(
+                    editor.GetChangedRoot(),
+                    model,
+                    owner.SpanStart,
+                    CacheNamespace,
+                    "IDistributedCache"
+                );
+                return UsingDirectiveEditor.AddUsingIfMissing(
+                    changed,
+                    model,
+                    owner.SpanStart,
+                    "System.Text.Json",
+                    "JsonSerializer"
+                );
+            },
+            supportsFixAll: false
+        );
     }
 
     /// <summary>

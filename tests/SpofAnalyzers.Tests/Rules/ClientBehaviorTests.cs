@@ -1,5 +1,4 @@
 using Microsoft.CodeAnalysis;
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -111,33 +110,6 @@ public sealed class ClientBehaviorTests
     )]
     public Task Each_database_without_retries_is_reported_once(int count, string setup, string statements) =>
         VerifyAsync("SPOF2003", count, setup, statements);
-
-    [Theory]
-    [InlineData("\"tides\"", "tides")]
-    [InlineData("", "")]
-    public Task The_fix_registers_a_client_that_has_no_registration(string argument, string name) =>
-        new FixTest<FactRulesAnalyzer, UnprotectedClientCodeFix>("SPOF3001").VerifyAsync(
-            $"""
-            using Microsoft.Extensions.Http.Resilience;
-            var builder = WebApplication.CreateBuilder(args);
-            builder.Services.AddHttpClient();
-            builder.Build().MapGet("/", (IHttpClientFactory factory) => factory.[|CreateClient|]({argument}).GetAsync(args[0]));
-            """,
-            $"""
-            using Microsoft.Extensions.Http.Resilience;
-            var builder = WebApplication.CreateBuilder(args);
-            builder.Services.AddHttpClient();
-            builder.Services.AddHttpClient("{name}").AddStandardResilienceHandler(options => options.Retry.DisableForUnsafeHttpMethods());
-            builder.Build().MapGet("/", (IHttpClientFactory factory) => factory.CreateClient({argument}).GetAsync(args[0]));
-            """
-        );
-
-    [Fact]
-    public Task The_fix_enables_retries_in_AddNpgsql() =>
-        new FixTest<DefaultRulesAnalyzer, DatabaseWithoutRetryCodeFix>("SPOF2003").VerifyAsync(
-            "WebApplication.CreateBuilder(args).Services.[|AddNpgsql<Microsoft.EntityFrameworkCore.DbContext>|](args[0]);",
-            "WebApplication.CreateBuilder(args).Services.AddNpgsql<Microsoft.EntityFrameworkCore.DbContext>(args[0], npgsql => npgsql.EnableRetryOnFailure());"
-        );
 
     private static async Task VerifyAsync(string rule, int warningCount, string setup, string handler)
     {

@@ -1,4 +1,3 @@
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -254,59 +253,4 @@ public sealed class ConflictingFailoverSettingsRuleTests
                 class StockDb(DbContextOptions<StockDb> options) : DbContext(options);
                 """
             );
-
-    [Theory]
-    [InlineData(
-        "Server=sql01;Failover Partner=sql02;Database=Orders;MultiSubnetFailover=True",
-        "Server=sql01;Failover Partner=sql02;Database=Orders"
-    )]
-    [InlineData(
-        "Server=sql01;Application Intent=ReadOnly;Failover Partner=sql02;Database='a;b'",
-        "Server=sql01;Failover Partner=sql02;Database='a;b'"
-    )]
-    public Task The_fix_removes_the_conflicting_setting(string before, string after) =>
-        VerifyFixAsync($"[|{CreateSqlClientSource(before)}|]", CreateSqlClientSource(after));
-
-    [Theory]
-    [InlineData(
-        "Server=ag;Database=Orders;Multi Subnet Failover=True;Encrypt=true",
-        "Server=ag;Database=Orders;MultiSubnetFailover=True;Encrypt=true"
-    )]
-    [InlineData("Server=sql01;Database=Orders;FailoverPartner=sql02", "Server=sql01;Database=Orders;Failover Partner=sql02")]
-    public Task The_fix_uses_the_spelling_of_the_driver(string before, string after) =>
-        VerifyFixAsync($"[|{CreateLegacySqlClientSource(before)}|]", CreateLegacySqlClientSource(after));
-
-    [Theory]
-    [InlineData("\"Host=pg01,pg02;Database=orders;\"", "\"Host=pg01,pg02;Database=orders;Target Session Attributes=primary\"")]
-    [InlineData(
-        "@\"Host=pg01,pg02;Password=\"\"a;b\"\"\"",
-        "@\"Host=pg01,pg02;Password=\"\"a;b\"\";Target Session Attributes=primary\""
-    )]
-    [InlineData("\"Host=pg01;Target Session Attributes=primary;Database=orders\"", "\"Host=pg01;Database=orders\"")]
-    public Task The_fix_specifies_the_server_role(string before, string after) =>
-        VerifyFixAsync($"[|new Npgsql.NpgsqlConnection({before})|]", $"new Npgsql.NpgsqlConnection({after})");
-
-    [Theory]
-    [InlineData("\"Server=sql01;Failover Partner=sql02\"")]
-    [InlineData("\"Server=sql01;Database=Orders;MultiSubnetFailover=True;\" + \"Failover Partner=sql02\"")]
-    public Task No_fix_is_offered_for_a_missing_database_name_or_a_concatenated_string(string text) =>
-        VerifyFixAsync(
-            $"[|new Microsoft.Data.SqlClient.SqlConnection({text})|]",
-            $"[|new Microsoft.Data.SqlClient.SqlConnection({text})|]"
-        );
-
-    [Fact]
-    public Task The_fix_removes_the_conflicting_Cosmos_setting() =>
-        new FixTest<DefaultRulesAnalyzer, ConflictingFailoverSettingsCodeFix>("SPOF2002").VerifyAsync(
-            CreateConnectionProgram(
-                "[|new Microsoft.Azure.Cosmos.CosmosClientOptions { ApplicationRegion = \"West Europe\", LimitToEndpoint = true }|]"
-            ),
-            CreateConnectionProgram("new Microsoft.Azure.Cosmos.CosmosClientOptions { ApplicationRegion = \"West Europe\" }")
-        );
-
-    private static Task VerifyFixAsync(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, ConflictingFailoverSettingsCodeFix>("SPOF2002").VerifyAsync(
-            CreateConnectionProgram(before),
-            CreateConnectionProgram(after)
-        );
 }

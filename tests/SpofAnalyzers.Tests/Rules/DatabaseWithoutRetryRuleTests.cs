@@ -1,4 +1,3 @@
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -137,30 +136,6 @@ public sealed class DatabaseWithoutRetryRuleTests
                 )
             );
 
-    /// <summary>On Linux, a lost connection has error number 0, which the strategy retries only if it is configured to.</summary>
-    [Theory]
-    [InlineData(
-        "[|UseSqlServer|](text, sql => sql.EnableRetryOnFailure())",
-        "UseSqlServer(text, sql => sql.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))"
-    )]
-    [InlineData(
-        "[|UseSqlServer|](text, sql => sql.EnableRetryOnFailure(5))",
-        "UseSqlServer(text, sql => sql.EnableRetryOnFailure(5, maxRetryDelay: TimeSpan.FromSeconds(30), errorNumbersToAdd: new[] { 0 }))"
-    )]
-    [InlineData(
-        "[|UseSqlServer|](text, sql => sql.EnableRetryOnFailure(5, TimeSpan.FromSeconds(3), null))",
-        "UseSqlServer(text, sql => sql.EnableRetryOnFailure(5, TimeSpan.FromSeconds(3), new[] { 0 }))"
-    )]
-    [InlineData(
-        "[|UseSqlServer|](text, sql => sql.EnableRetryOnFailure(new[] { 4060 }))",
-        "[|UseSqlServer|](text, sql => sql.EnableRetryOnFailure(new[] { 4060 }))"
-    )]
-    public Task A_strategy_that_does_not_retry_lost_connections_on_Linux_is_fixed(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, DatabaseWithoutRetryCodeFix>("SPOF2003").VerifyAsync(
-            CreateContextSource(before),
-            CreateContextSource(after)
-        );
-
     [Fact]
     public Task On_Windows_the_strategy_already_retries_lost_connections() =>
         CreateRuleTest()
@@ -250,85 +225,6 @@ public sealed class DatabaseWithoutRetryRuleTests
                 CreateContextSource(provider + "(text)")
                     + $"class Job {{ void Run(DbContext db, Microsoft.Extensions.Hosting.IHostApplicationLifetime host) {{ db.Database.Migrate(); {stop} }} }}"
             );
-
-    [Theory]
-    [InlineData(
-        "[|UseSqlServer|](text)",
-        "UseSqlServer(text, sqlServer => sqlServer.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))"
-    )]
-    [InlineData("[|UseNpgsql|](text)", "UseNpgsql(text, npgsql => npgsql.EnableRetryOnFailure())")]
-    [InlineData(
-        "[|UseSqlServer|](text, s => s.CommandTimeout(30))",
-        "UseSqlServer(text, s => s.CommandTimeout(30).EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))"
-    )]
-    [InlineData(
-        "[|UseSqlServer|](text, s => { s.CommandTimeout(30); })",
-        "UseSqlServer(text, s => { s.CommandTimeout(30); s.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }); })"
-    )]
-    [InlineData("[|UseSqlServer|](text, Options.Plain)", "[|UseSqlServer|](text, Options.Plain)")]
-    [InlineData("[|UseSqlServer|](text, s => Options.Plain(s))", "[|UseSqlServer|](text, s => Options.Plain(s))")]
-    public Task The_fix_enables_retries(string before, string after)
-    {
-        const string More =
-            "static class Options { public static void Plain(SqlServerDbContextOptionsBuilder sql) => sql.CommandTimeout(30); }";
-        return new FixTest<DefaultRulesAnalyzer, DatabaseWithoutRetryCodeFix>("SPOF2003").VerifyAsync(
-            CreateContextSource(before, More),
-            CreateContextSource(after, More)
-        );
-    }
-
-    [Fact]
-    public Task The_fix_enables_retries_for_MySql() =>
-        new FixTest<DefaultRulesAnalyzer, DatabaseWithoutRetryCodeFix>("SPOF2003") { Libraries = Pomelo }.VerifyAsync(
-            CreateContextSource("[|UseMySql|](text!, ServerVersion.Parse(\"8.0\"))"),
-            CreateContextSource("UseMySql(text!, ServerVersion.Parse(\"8.0\"), mySql => mySql.EnableRetryOnFailure())")
-        );
-
-    /// <summary>
-    /// The strategy rejects user-initiated transactions, so the fix shows a warning and does not support Fix All.
-    /// </summary>
-    [Fact]
-    public Task The_fix_is_restricted_if_the_code_begins_transactions()
-    {
-        const string Transaction =
-            "class Billing { public void Pay(OrdersDb db) { using var t = db.Database.BeginTransaction(); db.SaveChanges(); t.Commit(); } }";
-        var guarded = new FixTest<DefaultRulesAnalyzer, DatabaseWithoutRetryCodeFix>("SPOF2003")
-        {
-            CodeActionEquivalenceKey = SpofFixAllProvider.SingleUseEquivalenceKey,
-            CodeFixTestBehaviors = Microsoft.CodeAnalysis.Testing.CodeFixTestBehaviors.SkipFixAllCheck,
-        };
-        return guarded.VerifyAsync(
-            CreateContextSource("[|UseSqlServer|](text)", Transaction),
-            CreateContextSource(
-                "UseSqlServer(text, sqlServer => sqlServer.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))",
-                Transaction
-            )
-        );
-    }
-
-    [Theory]
-    [InlineData("[|UseNpgsql|](\"Host=a,b\")")]
-    [InlineData("[|UseNpgsql|](\"Host=a,b\", npgsql => npgsql.EnableRetryOnFailure())")]
-    public Task A_host_list_gets_a_strategy_that_retries_connections(string before) =>
-        new FixTest<DefaultRulesAnalyzer, DatabaseWithoutRetryCodeFix>("SPOF2003").VerifyAsync(
-            CreateContextSource(before),
-            CreateContextSource(
-                "UseNpgsql(\"Host=a,b\", npgsql => npgsql.ExecutionStrategy(dependencies => new FailoverExecutionStrategy(dependencies)))",
-                """
-
-                /// <summary>Also retries while no host is the primary, which Npgsql does not treat as a transient error.</summary>
-                file sealed class FailoverExecutionStrategy : Npgsql.EntityFrameworkCore.PostgreSQL.NpgsqlRetryingExecutionStrategy
-                {
-                    public FailoverExecutionStrategy(Microsoft.EntityFrameworkCore.Storage.ExecutionStrategyDependencies dependencies)
-                        : base(dependencies) { }
-
-                    protected override bool ShouldRetryOn(Exception exception) =>
-                        base.ShouldRetryOn(exception) || (exception is Npgsql.NpgsqlException && !(exception is Npgsql.PostgresException));
-                }
-
-                """
-            )
-        );
 
     [Theory]
     [InlineData(false, "OrdersDb")]

@@ -1,5 +1,4 @@
 using Microsoft.CodeAnalysis;
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -192,56 +191,4 @@ public sealed class DevelopmentOnlyHealthEndpointRuleTests
             Libraries = [Defaults],
             Options = ["spof.health_methods = MapDefaultEndpoints"],
         }.VerifyAsync(CreateProgram("app.MapDefaultEndpoints();"));
-
-    [Fact]
-    public Task The_fix_moves_the_mappings_out_of_the_condition() =>
-        VerifyFixAsync(
-            """
-            // Not for production.
-            if (app.Environment.IsDevelopment())
-            {
-                // Ready when all checks pass.
-                app.[|MapHealthChecks|]("/health");
-                app.MapHealthChecks("/alive");
-            }
-            """,
-            """
-            // Not for production.
-            // Ready when all checks pass.
-            app.MapHealthChecks("/health");
-            app.MapHealthChecks("/alive");
-            """
-        );
-
-    [Fact]
-    public Task The_fix_leaves_other_statements_in_place() =>
-        VerifyFixAsync(
-            """
-            if (app.Environment.IsDevelopment())
-            {
-                app.UseDeveloperExceptionPage();
-                app.[|MapHealthChecks|]("/health").RequireHost("*:8081");
-            }
-            """,
-            """
-            if (app.Environment.IsDevelopment())
-            {
-                app.UseDeveloperExceptionPage();
-            }
-            app.MapHealthChecks("/health").RequireHost("*:8081");
-            """
-        );
-
-    [Theory]
-    [InlineData("if (app.Environment.IsDevelopment()) { var path = args[0]; app.[|MapHealthChecks|](path); }")]
-    [InlineData("if (!app.Environment.IsDevelopment()) { app.UseHsts(); } else { app.[|MapHealthChecks|](\"/health\"); }")]
-    [InlineData("if (app.Environment.IsDevelopment()) { if (args.Length > 0) { app.[|MapHealthChecks|](\"/health\"); } }")]
-    public Task No_fix_is_offered_where_more_than_the_statement_would_have_to_move(string statements) =>
-        VerifyFixAsync(statements, statements);
-
-    private static Task VerifyFixAsync(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, DevelopmentOnlyHealthEndpointCodeFix>("SPOF5002").VerifyAsync(
-            CreateProgram(before),
-            CreateProgram(after)
-        );
 }

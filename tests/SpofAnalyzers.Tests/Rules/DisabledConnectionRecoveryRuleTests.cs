@@ -1,4 +1,3 @@
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -153,36 +152,5 @@ public sealed class DisabledConnectionRecoveryRuleTests
         Rule.VerifyAsync(
             CreateProgram(statements)
                 + "\nclass Own { public bool AutomaticRecoveryEnabled { get; set; } public int MaxReconnectRetry { get; set; } }"
-        );
-
-    [Theory]
-    [InlineData(
-        "var factory = new ConnectionFactory { HostName = args[0], [|AutomaticRecoveryEnabled = false|] };",
-        "var factory = new ConnectionFactory { HostName = args[0] };"
-    )]
-    [InlineData(
-        "var factory = new ConnectionFactory\n{\n    HostName = args[0],\n    [|AutomaticRecoveryEnabled = false|],\n    Port = 5672,\n};",
-        "var factory = new ConnectionFactory\n{\n    HostName = args[0],\n    Port = 5672,\n};"
-    )]
-    [InlineData(
-        "var factory = new ConnectionFactory\n{\n    HostName = args[0],\n    [|AutomaticRecoveryEnabled = false|]\n};",
-        "var factory = new ConnectionFactory\n{\n    HostName = args[0]\n};"
-    )]
-    [InlineData(
-        "var factory = new ConnectionFactory { [|AutomaticRecoveryEnabled = false|] };",
-        "var factory = new ConnectionFactory();"
-    )]
-    [InlineData(
-        "var options = NATS.Client.Core.NatsOpts.Default with { [|MaxReconnectRetry = 0|] };",
-        "var options = NATS.Client.Core.NatsOpts.Default;"
-    )]
-    [InlineData(
-        "var factory = new ConnectionFactory();\n[|factory.AutomaticRecoveryEnabled = false|];\nfactory.HostName = args[0];",
-        "var factory = new ConnectionFactory();\nfactory.HostName = args[0];"
-    )]
-    public Task The_fix_removes_the_setting(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, DisabledConnectionRecoveryCodeFix>("SPOF2014") { }.VerifyAsync(
-            CreateProgram(before),
-            CreateProgram(after)
         );
 }

@@ -173,7 +173,7 @@ public sealed class HardCodedEndpointCodeFixTests
                 """;
         return VerifyMoveToSettingsAsync(
             Connection("[|" + Text + "|]"),
-            Connection("configuration.GetConnectionString(\"Pg\") ?? " + Text),
+            Connection("configuration[\"ConnectionOverrides:Pg\"] ?? " + Text),
             "{}",
             "{}"
         );
@@ -311,8 +311,8 @@ public sealed class HardCodedEndpointCodeFixTests
     public Task A_connection_string_without_a_password_moves_into_the_file() =>
         VerifyMoveToSettingsAsync(
             "public class Orders { public object Open(IConfiguration c) => new Npgsql.NpgsqlConnection([|\"Host=pg;Username=shop\"|]); }",
-            "public class Orders { public object Open(IConfiguration c) => new Npgsql.NpgsqlConnection(c.GetConnectionString(\"Pg\")); }",
+            "public class Orders { public object Open(IConfiguration c) => new Npgsql.NpgsqlConnection(c[\"ConnectionOverrides:Pg\"]); }",
             "{}",
-            "{\n  \"ConnectionStrings\": {\n    \"Pg\": \"Host=pg;Username=shop\"\n  }\n}"
+            "{\n  \"ConnectionOverrides\": {\n    \"Pg\": \"Host=pg;Username=shop\"\n  }\n}"
         );
 }

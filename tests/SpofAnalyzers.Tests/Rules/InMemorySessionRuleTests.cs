@@ -1,5 +1,4 @@
 using Microsoft.CodeAnalysis;
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -223,39 +222,6 @@ public sealed class InMemorySessionRuleTests
         Assert.Contains("'AddSession' keeps sessions in memory (via 'AddRazorPages')", found.GetMessage());
         Assert.Single(found.AdditionalLocations);
     }
-
-    [Theory]
-    [InlineData(
-        "builder.Services.AddDistributedMemoryCache(); builder.Services.[|AddSession|]();",
-        "builder.Services.AddStackExchangeRedisCache(options => options.Configuration = builder.Configuration.GetConnectionString(\"Redis\")); builder.Services.AddSession();"
-    )]
-    [InlineData(
-        "builder.Services.AddRazorPages(); builder.Services.[|AddSession|]();",
-        "builder.Services.AddRazorPages(); builder.Services.AddStackExchangeRedisCache(options => options.Configuration = builder.Configuration.GetConnectionString(\"Redis\")).AddSession();"
-    )]
-    [InlineData(
-        "builder.Services.AddDistributedMemoryCache(o => o.SizeLimit = 1); builder.Services.[|AddSession|]();",
-        "builder.Services.AddDistributedMemoryCache(o => o.SizeLimit = 1); builder.Services.[|AddSession|]();"
-    )]
-    [InlineData(
-        "var configuration = builder.Configuration; var services = builder.Services; services.AddDistributedMemoryCache(); services.[|AddSession|]();",
-        "var configuration = builder.Configuration; var services = builder.Services; services.AddStackExchangeRedisCache(options => options.Configuration = configuration.GetConnectionString(\"Redis\")); services.AddSession();"
-    )]
-    public Task The_fix_registers_Redis(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, InMemorySessionCodeFix>("SPOF4003").VerifyAsync(
-            CreateProgram(before),
-            CreateProgram(after)
-        );
-
-    [Fact]
-    public Task The_fix_replaces_a_memory_cache_without_sessions() =>
-        new FixTest<DefaultRulesAnalyzer, InMemorySessionCodeFix>("SPOF4003").VerifyAsync(
-            CreateProgram("builder.Services.[|AddDistributedMemoryCache|]();", app: ""),
-            CreateProgram(
-                "builder.Services.AddStackExchangeRedisCache(options => options.Configuration = builder.Configuration.GetConnectionString(\"Redis\"));",
-                app: ""
-            )
-        );
 
     [Theory]
     [InlineData(

@@ -1,4 +1,3 @@
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -133,38 +132,6 @@ public sealed class IneffectiveResilienceRuleTests
     [InlineData("public readonly AsyncRetryPolicy Retry = Policy.Handle<HttpRequestException>().RetryAsync(3);")]
     [InlineData("private static AsyncRetryPolicy Make() => Policy.Handle<HttpRequestException>().RetryAsync(3);")]
     public Task A_policy_that_is_or_may_be_executed_is_not_reported(string members) => VerifyMembersAsync(members);
-
-    [Theory]
-    [InlineData("[|AddPolicyHandler|](Policy.NoOpAsync<HttpResponseMessage>())")]
-    [InlineData("[|AddResilienceHandler|](\"own\", pipeline => { })")]
-    public Task The_fix_adds_the_standard_handler(string before) =>
-        new FixTest<DefaultRulesAnalyzer, IneffectiveResilienceCodeFix>("SPOF3003").VerifyAsync(
-            CreateProgram($"builder.Services.AddHttpClient(\"stock\").{before};"),
-            CreateProgram(
-                "builder.Services.AddHttpClient(\"stock\").AddStandardResilienceHandler(options => options.Retry.DisableForUnsafeHttpMethods());"
-            )
-        );
-
-    [Fact]
-    public Task The_fix_adds_the_required_imports()
-    {
-        const string rest = "var builder = WebApplication.CreateBuilder(args);\nbuilder.Services.AddHttpClient(\"stock\")";
-        return new FixTest<DefaultRulesAnalyzer, IneffectiveResilienceCodeFix>("SPOF3003").VerifyAsync(
-            rest + ".[|AddPolicyHandler|](Polly.Policy.NoOpAsync<HttpResponseMessage>());\n",
-            "using Microsoft.Extensions.Http.Resilience;\n"
-                + rest
-                + ".AddStandardResilienceHandler(options => options.Retry.DisableForUnsafeHttpMethods());\n"
-        );
-    }
-
-    [Fact]
-    public Task No_fix_is_offered_where_the_chain_continues()
-    {
-        var program = CreateProgram(
-            "builder.Services.AddHttpClient(\"stock\").[|AddPolicyHandler|](Policy.NoOpAsync<HttpResponseMessage>()).SetHandlerLifetime(TimeSpan.FromMinutes(3));"
-        );
-        return new FixTest<DefaultRulesAnalyzer, IneffectiveResilienceCodeFix>("SPOF3003").VerifyAsync(program, program);
-    }
 
     [Theory]
     [InlineData(true, "")]

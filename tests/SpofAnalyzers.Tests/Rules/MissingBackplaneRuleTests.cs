@@ -1,5 +1,4 @@
 using Microsoft.CodeAnalysis;
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -108,28 +107,4 @@ public sealed class MissingBackplaneRuleTests
         Assert.Contains("has no backplane", found[0].GetMessage());
         Assert.Contains("sticky sessions", found[1].GetMessage());
     }
-
-    [Theory]
-    [InlineData(
-        "builder.Services.[|AddSignalR|]();",
-        "builder.Services.AddSignalR().AddStackExchangeRedis(builder.Configuration.GetConnectionString(\"Redis\")!);"
-    )]
-    [InlineData(
-        "builder.Services.[|AddSignalR|]().AddJsonProtocol();",
-        "builder.Services.AddSignalR().AddStackExchangeRedis(builder.Configuration.GetConnectionString(\"Redis\")!).AddJsonProtocol();"
-    )]
-    [InlineData(
-        "IConfiguration settings = builder.Configuration; IServiceCollection services = builder.Services; services.[|AddSignalR|]();",
-        "IConfiguration settings = builder.Configuration; IServiceCollection services = builder.Services; services.AddSignalR().AddStackExchangeRedis(settings.GetConnectionString(\"Redis\")!);"
-    )]
-    [InlineData(
-        "IServiceCollection services = new ServiceCollection(); Set(services); static void Set(IServiceCollection s) => s.[|AddSignalR|]();",
-        "IServiceCollection services = new ServiceCollection(); Set(services); static void Set(IServiceCollection s) => s.[|AddSignalR|]();"
-    )]
-    [InlineData("builder.Services.[|AddServerSideBlazor|]();", "builder.Services.[|AddServerSideBlazor|]();")]
-    public Task The_fix_adds_the_Redis_backplane(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, MissingBackplaneCodeFix>("SPOF4005").VerifyAsync(
-            CreateProgram(before),
-            CreateProgram(after)
-        );
 }

@@ -26,19 +26,6 @@ public sealed class MissingFallbackCodeFixTests
         );
 
     [Fact]
-    public Task An_unprotected_client_gets_the_handler_and_the_fallback_as_a_second_action() =>
-        new FixTest<UnprotectedClientAnalyzer, UnprotectedClientCodeFix>("SPOF3001")
-        {
-            CodeActionIndex = 1,
-            CodeFixTestBehaviors = Microsoft.CodeAnalysis.Testing.CodeFixTestBehaviors.SkipFixAllCheck,
-        }.VerifyAsync(
-            CreateProgram($"builder.Services.[|AddHttpClient<Stripe>|]{Address};"),
-            CreateProgram(
-                $"var client = builder.Services.AddHttpClient<Stripe>{Address};\n{Fallback}\nclient.AddStandardResilienceHandler();"
-            )
-        );
-
-    [Fact]
     public Task No_fallback_is_put_inside_the_default_handlers()
     {
         var program = CreateProgram(

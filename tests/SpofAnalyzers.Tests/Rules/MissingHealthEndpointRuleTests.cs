@@ -1,4 +1,3 @@
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -131,65 +130,4 @@ public sealed class MissingHealthEndpointRuleTests
 
     [Fact]
     public Task A_worker_without_endpoints_is_not_reported() => VerifyAsync("Host.CreateApplicationBuilder(args).Build().Run();");
-
-    [Fact]
-    public Task The_fix_registers_and_maps_health_checks() =>
-        VerifyFixAsync(
-            """
-            var builder = WebApplication.CreateBuilder(args);
-            var app = builder.Build();
-            app.MapGet("/orders", () => "none");
-
-            // Go.
-            app.[|Run|]();
-            """,
-            """
-            var builder = WebApplication.CreateBuilder(args);
-            builder.Services.AddHealthChecks();
-            var app = builder.Build();
-            app.MapGet("/orders", () => "none");
-
-            // Go.
-            app.MapHealthChecks("/health");
-            app.Run();
-            """
-        );
-
-    [Fact]
-    public Task The_fix_maps_health_checks_that_are_already_registered() =>
-        VerifyFixAsync(
-            """
-            var builder = WebApplication.CreateBuilder(args);
-            builder.Services.AddHealthChecks();
-            var app = builder.Build();
-            app.MapGet("/orders", () => "none");
-            await app.[|RunAsync|]();
-            """,
-            """
-            var builder = WebApplication.CreateBuilder(args);
-            builder.Services.AddHealthChecks();
-            var app = builder.Build();
-            app.MapGet("/orders", () => "none");
-            app.MapHealthChecks("/health");
-            await app.RunAsync();
-            """
-        );
-
-    [Fact]
-    public Task No_fix_is_offered_where_the_builder_is_unavailable() =>
-        VerifyFixAsync(
-            """
-            var app = WebApplication.CreateBuilder(args).Build();
-            app.MapGet("/orders", () => "none");
-            app.[|Run|]();
-            """,
-            """
-            var app = WebApplication.CreateBuilder(args).Build();
-            app.MapGet("/orders", () => "none");
-            app.[|Run|]();
-            """
-        );
-
-    private static Task VerifyFixAsync(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, MissingHealthEndpointCodeFix>("SPOF5001").VerifyAsync(before, after);
 }

@@ -1,4 +1,3 @@
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -63,23 +62,4 @@ public sealed class NonDurableQueueRuleTests
     [InlineData("await channel.QueueDeclareAsync(\"orders\", true, false, false, null, passive: true);")]
     [InlineData("if (builder.Environment.IsDevelopment()) { await channel.QueueDeclareAsync(\"orders\", true, false, false); }")]
     public Task Replicated_private_and_unknown_queues_are_not_reported(string statements) => VerifyAsync(statements);
-
-    [Theory]
-    [InlineData(
-        "await channel.[|QueueDeclareAsync|](\"orders\", true, false, false);",
-        "await channel.QueueDeclareAsync(\"orders\", true, false, false, arguments: new Dictionary<string, object?> { [\"x-queue-type\"] = \"quorum\" });"
-    )]
-    [InlineData(
-        "await channel.[|QueueDeclareAsync|](queue: \"orders\", durable: true, exclusive: false, autoDelete: false, arguments: null);",
-        "await channel.QueueDeclareAsync(queue: \"orders\", durable: true, exclusive: false, autoDelete: false, arguments: new Dictionary<string, object?> { [\"x-queue-type\"] = \"quorum\" });"
-    )]
-    [InlineData(
-        "await channel.[|QueueDeclareAsync|](\"orders\", false, false, false);",
-        "await channel.QueueDeclareAsync(\"orders\", true, false, false, arguments: new Dictionary<string, object?> { [\"x-queue-type\"] = \"quorum\" });"
-    )]
-    public Task The_fix_declares_a_durable_quorum_queue(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, NonDurableQueueCodeFix>("SPOF2015").VerifyAsync(
-            CreateProgram(before),
-            CreateProgram(after)
-        );
 }

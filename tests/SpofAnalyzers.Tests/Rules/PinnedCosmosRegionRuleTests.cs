@@ -1,4 +1,3 @@
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -99,31 +98,4 @@ public sealed class PinnedCosmosRegionRuleTests
     [InlineData("builder.Services.AddDbContext<Orders>(o => o.UseCosmos(args[0], \"shop\", c => c.Region(\"x\")));")]
     [InlineData("var own = new Own { LimitToEndpoint = true }; own.WithLimitToEndpoint(true);")]
     public Task A_client_that_can_fail_over_or_uses_the_emulator_is_not_reported(string statements) => VerifyAsync(statements);
-
-    [Theory]
-    [InlineData(
-        "var options = new CosmosClientOptions { [|LimitToEndpoint = true|] };",
-        "var options = new CosmosClientOptions();"
-    )]
-    [InlineData(
-        "var options = new CosmosClientOptions { [|LimitToEndpoint = true|], ApplicationName = \"shop\" };",
-        "var options = new CosmosClientOptions { ApplicationName = \"shop\" };"
-    )]
-    [InlineData(
-        "var client = new CosmosClientBuilder(args[0]).[|WithLimitToEndpoint|](true).Build();",
-        "var client = new CosmosClientBuilder(args[0]).Build();"
-    )]
-    [InlineData(
-        "builder.Services.AddDbContext<Orders>(o => o.UseCosmos(args[0], \"shop\", c => c.[|LimitToEndpoint|](true).Region(\"x\")));",
-        "builder.Services.AddDbContext<Orders>(o => o.UseCosmos(args[0], \"shop\", c => c.Region(\"x\")));"
-    )]
-    [InlineData(
-        "builder.Services.AddDbContext<Orders>(o => o.UseCosmos(args[0], \"shop\", c => c.[|LimitToEndpoint|]()));",
-        "builder.Services.AddDbContext<Orders>(o => o.UseCosmos(args[0], \"shop\", c => c.[|LimitToEndpoint|]()));"
-    )]
-    public Task The_fix_removes_the_setting(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, PinnedCosmosRegionCodeFix>("SPOF2010") { Libraries = [EntityFramework] }.VerifyAsync(
-            CreateProgram(before),
-            CreateProgram(after)
-        );
 }

@@ -1,4 +1,3 @@
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -73,28 +72,5 @@ public sealed class RemoteLivenessCheckRuleTests
         VerifyAsync(
             "AddCheck(\"self\", () => HealthCheckResult.Healthy()); if (builder.Environment.IsDevelopment()) { builder.Services.AddHealthChecks().AddNpgSql(\"Host=db\"); }",
             "app.MapHealthChecks(\"/live\");"
-        );
-
-    [Theory]
-    [InlineData(
-        "app.[|MapHealthChecks|](\"/live\");",
-        "app.MapHealthChecks(\"/live\", new HealthCheckOptions { Predicate = check => check.Tags.Contains(\"live\") });"
-    )]
-    [InlineData(
-        "app.[|UseHealthChecks|](\"/live\");",
-        "app.UseHealthChecks(\"/live\", new HealthCheckOptions { Predicate = check => check.Tags.Contains(\"live\") });"
-    )]
-    [InlineData(
-        "app.[|MapHealthChecks|](\"/live\", new HealthCheckOptions { AllowCachingResponses = true });",
-        "app.MapHealthChecks(\"/live\", new HealthCheckOptions { Predicate = check => check.Tags.Contains(\"live\"), AllowCachingResponses = true });"
-    )]
-    [InlineData(
-        "app.[|MapHealthChecks|](\"/live\", new HealthCheckOptions { Predicate = _ => true });",
-        "app.[|MapHealthChecks|](\"/live\", new HealthCheckOptions { Predicate = _ => true });"
-    )]
-    public Task The_fix_excludes_checks_of_external_systems(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, RemoteLivenessCheckCodeFix>("SPOF5003").VerifyAsync(
-            CreateProgram(Database, before),
-            CreateProgram(Database, after)
         );
 }

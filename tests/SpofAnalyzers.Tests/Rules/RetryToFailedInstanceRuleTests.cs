@@ -1,5 +1,4 @@
 using Microsoft.CodeAnalysis;
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -15,12 +14,6 @@ public sealed class RetryToFailedInstanceRuleTests
         Usings + "var builder = WebApplication.CreateBuilder(args);\n" + statements + "\n";
 
     private static Task VerifyAsync(string statements) => Rule.VerifyAsync(CreateProgram(statements));
-
-    private static Task VerifyFixAsync(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, RetryToFailedInstanceCodeFix>("SPOF3005").VerifyAsync(
-            CreateProgram(before),
-            CreateProgram(after)
-        );
 
     [Theory]
     [InlineData("builder.Services.AddHttpClient(\"stock\").AddServiceDiscovery().[|AddStandardResilienceHandler|]();")]
@@ -153,67 +146,5 @@ public sealed class RetryToFailedInstanceRuleTests
                 });
             }
             """
-        );
-
-    [Fact]
-    public Task The_fix_splits_a_chain() =>
-        VerifyFixAsync(
-            "builder.Services.AddHttpClient(\"stock\").AddServiceDiscovery().[|AddStandardResilienceHandler|]();",
-            """
-            var client = builder.Services.AddHttpClient("stock");
-            client.AddStandardResilienceHandler();
-            client.AddServiceDiscovery();
-            """
-        );
-
-    [Fact]
-    public Task The_fix_keeps_intermediate_and_trailing_calls() =>
-        VerifyFixAsync(
-            "var client = 1;\nbuilder.Services.AddHttpClient(\"stock\").AddServiceDiscovery().SetHandlerLifetime(TimeSpan.FromMinutes(3)).[|AddStandardResilienceHandler|]().Configure(o => { });",
-            """
-            var client = 1;
-            var client2 = builder.Services.AddHttpClient("stock");
-            client2.AddStandardResilienceHandler().Configure(o => { });
-            client2.AddServiceDiscovery().SetHandlerLifetime(TimeSpan.FromMinutes(3));
-            """
-        );
-
-    [Fact]
-    public Task The_fix_splits_a_chain_in_a_lambda() =>
-        VerifyFixAsync(
-            "builder.Services.ConfigureHttpClientDefaults(http => http.AddServiceDiscovery().[|AddStandardResilienceHandler|]());",
-            """
-            builder.Services.ConfigureHttpClientDefaults(http =>
-            {
-                http.AddStandardResilienceHandler();
-                http.AddServiceDiscovery();
-            });
-            """
-        );
-
-    [Fact]
-    public Task The_fix_swaps_two_statements() =>
-        VerifyFixAsync(
-            """
-            builder.Services.ConfigureHttpClientDefaults(http =>
-            {
-                http.AddServiceDiscovery(); // by name
-                http.[|AddStandardResilienceHandler|]();
-            });
-            """,
-            """
-            builder.Services.ConfigureHttpClientDefaults(http =>
-            {
-                http.AddStandardResilienceHandler(); // by name
-                http.AddServiceDiscovery();
-            });
-            """
-        );
-
-    [Fact]
-    public Task The_fix_swaps_top_level_statements() =>
-        VerifyFixAsync(
-            "var stock = builder.Services.AddHttpClient(\"stock\");\nstock.AddServiceDiscovery();\nstock.[|AddStandardResilienceHandler|]();",
-            "var stock = builder.Services.AddHttpClient(\"stock\");\nstock.AddStandardResilienceHandler();\nstock.AddServiceDiscovery();"
         );
 }

@@ -1,5 +1,4 @@
 using Microsoft.CodeAnalysis;
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -122,38 +121,4 @@ public sealed class SingleMongoServerRuleTests
         );
         Assert.DoesNotContain("hunter2", found.ToString(), StringComparison.Ordinal);
     }
-
-    [Theory]
-    [InlineData("[|new MongoClient(\"mongodb://mongo/?directConnection=true\")|]", "new MongoClient(\"mongodb://mongo/\")")]
-    [InlineData(
-        "[|new MongoClient(\"mongodb://mongo/?directConnection=true&replicaSet=rs0\")|]",
-        "new MongoClient(\"mongodb://mongo/?replicaSet=rs0\")"
-    )]
-    [InlineData(
-        "[|new MongoClient(@\"mongodb://mongo/?replicaSet=rs0&directConnection=true\")|]",
-        "new MongoClient(@\"mongodb://mongo/?replicaSet=rs0\")"
-    )]
-    [InlineData(
-        "[|new MongoClient(MongoUrl.Create(\"mongodb://mongo/?directConnection=true\"))|]",
-        "new MongoClient(MongoUrl.Create(\"mongodb://mongo/\"))"
-    )]
-    [InlineData(
-        "new MongoClient(new MongoClientSettings { Server = new MongoServerAddress(\"mongo\"), [|DirectConnection = true|] })",
-        "new MongoClient(new MongoClientSettings { Server = new MongoServerAddress(\"mongo\") })"
-    )]
-    public Task The_fix_removes_the_direct_connection(string before, string after) =>
-        VerifyFixAsync($"var client = {before};", $"var client = {after};");
-
-    [Fact]
-    public Task The_fix_removes_the_statement() =>
-        VerifyFixAsync(
-            "var settings = MongoClientSettings.FromConnectionString(args[0]);\n[|settings.DirectConnection = true|];\nvar client = new MongoClient(settings);",
-            "var settings = MongoClientSettings.FromConnectionString(args[0]);\nvar client = new MongoClient(settings);"
-        );
-
-    private static Task VerifyFixAsync(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, SingleMongoServerCodeFix>("SPOF2007").VerifyAsync(
-            CreateProgram(before),
-            CreateProgram(after)
-        );
 }

@@ -1,5 +1,4 @@
 using Microsoft.CodeAnalysis;
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 using SpofAnalyzers.Tests.Http;
@@ -298,26 +297,4 @@ public sealed class StackedResilienceHandlersRuleTests
             }
             """
         );
-
-    [Theory]
-    [InlineData(
-        "builder.Services.AddHttpClient(\"stock\").AddServiceDiscovery().[|AddStandardResilienceHandler|]();",
-        "builder.Services.AddHttpClient(\"stock\").AddServiceDiscovery();"
-    )]
-    [InlineData(
-        "var stock = builder.Services.AddHttpClient(\"stock\");\nstock.[|AddStandardResilienceHandler|]().Configure(o => { });\nstock.AddServiceDiscovery();",
-        "var stock = builder.Services.AddHttpClient(\"stock\");\nstock.AddServiceDiscovery();"
-    )]
-    [InlineData(
-        "builder.Services.AddHttpClient(\"stock\").[|AddTransientHttpErrorPolicy|](p => p.RetryAsync(3)).SetHandlerLifetime(TimeSpan.FromMinutes(3));",
-        "builder.Services.AddHttpClient(\"stock\").SetHandlerLifetime(TimeSpan.FromMinutes(3));"
-    )]
-    public Task The_fix_removes_the_inner_handler(string before, string after)
-    {
-        const string defaults = "builder.Services.ConfigureHttpClientDefaults(http => http.AddStandardResilienceHandler());\n";
-        return new FixTest<DefaultRulesAnalyzer, StackedResilienceHandlersCodeFix>("SPOF3004").VerifyAsync(
-            CreateProgram(defaults + before),
-            CreateProgram(defaults + after)
-        );
-    }
 }

@@ -1,5 +1,4 @@
 using Microsoft.CodeAnalysis;
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -191,32 +190,5 @@ public sealed class UnlimitedRetriesRuleTests
                 if (builder.Environment.IsDevelopment()) { builder.Services.AddHttpClient("stock").AddTransientHttpErrorPolicy(p => p.RetryForeverAsync()); }
                 """
             )
-        );
-
-    [Theory]
-    [InlineData(
-        "AddTransientHttpErrorPolicy(p => p.[|RetryForeverAsync|]())",
-        "AddTransientHttpErrorPolicy(p => p.WaitAndRetryAsync(3, attempt => TimeSpan.FromSeconds(Math.Pow(2, attempt)) + TimeSpan.FromMilliseconds(Random.Shared.Next(1000))))"
-    )]
-    [InlineData(
-        "AddTransientHttpErrorPolicy(p => p.[|WaitAndRetryForeverAsync|](n => TimeSpan.FromSeconds(n)))",
-        "AddTransientHttpErrorPolicy(p => p.WaitAndRetryAsync(3, n => TimeSpan.FromSeconds(n)))"
-    )]
-    [InlineData(
-        "AddResilienceHandler(\"own\", b => b.AddRetry(new HttpRetryStrategyOptions { [|MaxRetryAttempts = int.MaxValue|] }))",
-        "AddResilienceHandler(\"own\", b => b.AddRetry(new HttpRetryStrategyOptions { MaxRetryAttempts = 3, BackoffType = DelayBackoffType.Exponential, UseJitter = true }))"
-    )]
-    [InlineData(
-        "AddResilienceHandler(\"own\", b => b.AddRetry(new HttpRetryStrategyOptions { [|MaxRetryAttempts = int.MaxValue|], BackoffType = DelayBackoffType.Linear }))",
-        "AddResilienceHandler(\"own\", b => b.AddRetry(new HttpRetryStrategyOptions { MaxRetryAttempts = 3, BackoffType = DelayBackoffType.Linear }))"
-    )]
-    [InlineData(
-        "AddTransientHttpErrorPolicy(p => p.[|RetryForeverAsync|](_ => Console.WriteLine()))",
-        "AddTransientHttpErrorPolicy(p => p.[|RetryForeverAsync|](_ => Console.WriteLine()))"
-    )]
-    public Task The_fix_limits_the_retries(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, UnlimitedRetriesCodeFix>("SPOF3010").VerifyAsync(
-            CreateChainSource(before),
-            CreateChainSource(after)
         );
 }

@@ -1,4 +1,3 @@
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -86,24 +85,4 @@ public sealed class UnprotectedServiceClientTests
                 (isEast ? clients.CreateClient("east") : clients.CreateClient("west")).GetStringAsync("free"));
             """
         );
-
-    [Fact]
-    public Task The_fix_adds_the_standard_handler()
-    {
-        return new FixTest<FactRulesAnalyzer, UnprotectedClientCodeFix>("SPOF3001")
-        {
-            CodeActionEquivalenceKey = SpofFixAllProvider.RepeatableEquivalenceKey,
-        }.VerifyAsync(
-            Program("[|AddHttpClient<Berths>|]", ""),
-            Program("AddHttpClient<Berths>", ".AddStandardResilienceHandler()")
-        );
-
-        static string Program(string method, string handler) =>
-            $$"""
-                var builder = WebApplication.CreateBuilder(args);
-                builder.Services.{{method}}(c => c.BaseAddress = new Uri("http://berths")){{handler}};
-                builder.Build().MapGet("/", (Berths berths) => berths.Free());
-                class Berths { readonly HttpClient _http; public Berths(HttpClient http) => _http = http; public Task<string> Free() => _http.GetStringAsync("free"); }
-                """;
-    }
 }

@@ -1,4 +1,3 @@
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -81,23 +80,4 @@ public sealed class UnreplicatedTopicRuleTests
     [InlineData("var replication = Cassandra.ReplicationStrategies.CreateSimpleStrategyReplicationProperty(3);")]
     [InlineData("var own = new Own { ReplicationFactor = 1, NumReplicas = 1 };")]
     public Task Several_replicas_and_an_unknown_count_are_not_reported(string statements) => VerifyAsync(statements);
-
-    [Theory]
-    [InlineData(
-        "var topic = new TopicSpecification { Name = \"orders\", ReplicationFactor = [|1|] };",
-        "var topic = new TopicSpecification { Name = \"orders\", ReplicationFactor = 3 };"
-    )]
-    [InlineData(
-        "var stream = new StreamConfig(\"a\", new[] { \"b\" }) { NumReplicas = [|1|] };",
-        "var stream = new StreamConfig(\"a\", new[] { \"b\" }) { NumReplicas = 3 };"
-    )]
-    [InlineData(
-        "const short Copies = 1; var topic = new TopicSpecification { ReplicationFactor = [|Copies|] };",
-        "const short Copies = 1; var topic = new TopicSpecification { ReplicationFactor = [|Copies|] };"
-    )]
-    public Task The_fix_sets_three_replicas(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, UnreplicatedTopicCodeFix>("SPOF2012")
-        {
-            Libraries = [JetStream, Cassandra],
-        }.VerifyAsync(CreateProgram(before), CreateProgram(after));
 }

@@ -21,7 +21,7 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
     /// </summary>
     public const string HostListPropertyKey = "hostList";
 
-    private const string TransactionAdvice = "Explicit transactions must then run inside 'CreateExecutionStrategy().Execute'.";
+    private const string TransactionAdvice = "Do this only if the context has no transactions.";
 
     public static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         RuleIds.DatabaseWithoutRetry,

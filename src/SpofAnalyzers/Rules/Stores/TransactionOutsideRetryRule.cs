@@ -9,13 +9,13 @@ namespace SpofAnalyzers.Rules;
 internal sealed class TransactionOutsideRetryRule() : OperationRule(Rule)
 {
     private const string FixText =
-        "Run the transaction inside 'db.Database.CreateExecutionStrategy().ExecuteAsync'. The whole transaction is then retried as a unit.";
+        "Use an execution strategy that does not retry inside transactions. Repeating a transaction on the same context can lose or repeat its writes.";
 
     private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         RuleIds.TransactionOutsideRetry,
         DiagnosticSeverity.Warning,
         "Transaction runs outside the retrying execution strategy",
-        "{0} uses retries, but this transaction starts outside the execution strategy. Its first query or save throws. Wrap it in CreateExecutionStrategy().ExecuteAsync.",
+        "{0} uses retries, but this transaction starts outside the execution strategy. Its first query or save throws. Retry only outside transactions.",
         "With EnableRetryOnFailure, a transaction must run inside the execution strategy."
     );
 
