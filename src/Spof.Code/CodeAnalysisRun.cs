@@ -61,6 +61,9 @@ internal sealed class CodeAnalysisRun
     /// <summary>The state of each loaded project, by full path.</summary>
     public IReadOnlyDictionary<string, ProjectAnalysisState> LoadedProjects => _projects;
 
+    /// <summary>The projects that have been loaded.</summary>
+    public IEnumerable<ProjectAnalysisState> Projects => _projects.Values;
+
     /// <summary>Loads and analyzes the projects, and combines the results into one model.</summary>
     /// <param name="discovery">The discovery that found the projects, with its solutions and gaps.</param>
     /// <param name="discovered">The projects to analyze.</param>

@@ -17,9 +17,14 @@ internal static class RegularFile
     /// <exception cref="UnauthorizedAccessException">Access is denied.</exception>
     public static Stream OpenRead(string path)
     {
+        if (UnsavedFiles.Open(path) is { } unsaved)
+        {
+            return unsaved;
+        }
+
         ThrowIfNotRegularFile(path);
         DeferredFile.EnsureContent(path);
-        return UnsavedFiles.Open(path) ?? File.OpenRead(path);
+        return File.OpenRead(path);
     }
 
     /// <summary>Returns the text of a regular file.</summary>

@@ -5,7 +5,7 @@ namespace Spof.Files;
 /// <summary>
 /// Holds the text of the files that are open in an editor, or that a fix would change. Within
 /// <see cref="RunAsync"/>, <see cref="RegularFile"/> returns
-/// this text instead of the content on disk. A file that does not exist on disk is not part of a scan.
+/// this text instead of the content on disk. Of the files that do not exist on disk, only C# files in a project folder are scanned.
 /// </summary>
 internal sealed class UnsavedFiles
 {
@@ -37,6 +37,13 @@ internal sealed class UnsavedFiles
 
         return extended;
     }
+
+    /// <summary>Returns the full paths of the files directly in a folder that do not exist on disk.</summary>
+    public static IEnumerable<string> ListNewFiles(string folder) =>
+        Current.Value?._contentsByPath.Keys.Where(path =>
+            ScanRoot.PathComparer.Equals(Path.GetDirectoryName(path), folder) && !Path.Exists(path)
+        )
+        ?? [];
 
     /// <summary>Opens the editor's text of a file as UTF-8, or returns null if the file is read from disk.</summary>
     public static Stream? Open(string path)

@@ -1,3 +1,4 @@
+using Spof.Analysis.Findings;
 using Spof.Shared;
 
 namespace Spof.Fixing;
@@ -10,14 +11,14 @@ internal sealed class EditProof(Assessment before, Assessment after)
     /// <summary>The rules that show harm even as notes: a transaction that throws, and pods that cannot be scheduled.</summary>
     private static readonly string[] BreakingRuleIds = [RuleIds.TransactionOutsideRetry, RuleIds.UnschedulableInstances];
 
-    private readonly ILookup<FindingKey, Finding> _findingsBefore = before.AnalyzedFindings.ToLookup(GetKey);
-    private readonly ILookup<FindingKey, Finding> _findingsAfter = after.AnalyzedFindings.ToLookup(GetKey);
+    private readonly ILookup<FindingKey, Finding> _findingsBefore = ListFindings(before).ToLookup(GetKey);
+    private readonly ILookup<FindingKey, Finding> _findingsAfter = ListFindings(after).ToLookup(GetKey);
 
     /// <summary>Returns the finding of another scan that is the same as a given one; null if there is none.</summary>
     public static Finding? FindSame(Finding finding, Assessment assessment)
     {
         // The fingerprint of a code finding contains its ordinal, which changes when an earlier finding is resolved.
-        var candidates = assessment.AnalyzedFindings.Where(other => GetKey(other) == GetKey(finding));
+        var candidates = ListFindings(assessment).Where(other => GetKey(other) == GetKey(finding));
         return finding.TargetId is null
             ? candidates.FirstOrDefault(other => other.Message == finding.Message)
             : candidates.FirstOrDefault(other => other.Fingerprint == finding.Fingerprint);
@@ -70,7 +71,8 @@ internal sealed class EditProof(Assessment before, Assessment after)
 
     /// <summary>Returns the harm that the edit does; null if the scan shows none.</summary>
     /// <param name="finding">The finding that the edit resolves.</param>
-    public Refusal? FindHarm(Finding finding)
+    /// <param name="changesManifests">False for code fixes, which may add a setting or a call that the scan cannot resolve.</param>
+    public Refusal? FindHarm(Finding finding, bool changesManifests)
     {
         if (after.System.Gaps.Count(gap => gap.IsError) > before.System.Gaps.Count(gap => gap.IsError))
         {
@@ -78,7 +80,7 @@ internal sealed class EditProof(Assessment before, Assessment after)
         }
 
         var (coverageBefore, coverageAfter) = (before.System.Coverage, after.System.Coverage);
-        if (coverageAfter.UnknownCount > coverageBefore.UnknownCount)
+        if (changesManifests && coverageAfter.UnknownCount > coverageBefore.UnknownCount)
         {
             return new("After the edit, less of the system would be known.");
         }
@@ -97,7 +99,7 @@ internal sealed class EditProof(Assessment before, Assessment after)
         var raised = _findingsAfter
             .Where(group => CountSevere(group) > CountSevere(_findingsBefore[group.Key]))
             .Select(group => group.MaxBy(other => other.Level)!)
-            .FirstOrDefault(other => !IsNextWeakness(other, changedIds));
+            .FirstOrDefault(other => !IsNextWeakness(other, changedIds) && !IsRevealedBy(other, finding));
         return raised is null ? null : new($"The edit would cause {raised.RuleId}: {raised.Message}", raised.PrimaryEvidence?.At);
     }
 
@@ -122,10 +124,25 @@ internal sealed class EditProof(Assessment before, Assessment after)
             : null;
     }
 
-    private static FindingKey GetKey(Finding finding) => new(finding.RuleId, finding.NodeId, finding.TargetId);
+    /// <summary>Retries do not remove the dependency on a third party, so its clients count as findings of their own.</summary>
+    private static IEnumerable<Finding> ListFindings(Assessment assessment) =>
+        assessment.AnalyzedFindings.Concat(CodeRuleFindings.ListMergedClients(assessment));
+
+    private static FindingKey GetKey(Finding finding) =>
+        finding.TargetId is null
+            ? new(
+                finding.RuleId,
+                finding.NodeId,
+                $"{finding.Properties.GetValueOrDefault(FindingKeys.ProjectId)} {finding.NodeName}"
+            )
+            : new(finding.RuleId, finding.NodeId, finding.TargetId);
 
     private static int CountSevere(IEnumerable<Finding> findings) =>
         findings.Count(finding => finding.Level >= FindingLevel.Warning || BreakingRuleIds.Contains(finding.RuleId));
+
+    /// <summary>A code rule reports a server once, so a fix can reveal another client that had the same problem before.</summary>
+    private static bool IsRevealedBy(Finding finding, Finding resolved) =>
+        finding.TargetId is null && finding.RuleId == resolved.RuleId;
 
     /// <summary>Returns true for the host or zone of a changed component. Its single instance depended on these too.</summary>
     private static bool IsNextWeakness(Finding finding, string[] changedIds) =>
@@ -148,5 +165,5 @@ internal sealed class EditProof(Assessment before, Assessment after)
             select component;
     }
 
-    private readonly record struct FindingKey(string RuleId, string NodeId, string? TargetId);
+    private readonly record struct FindingKey(string RuleId, string NodeId, string Scope);
 }

@@ -1,3 +1,4 @@
+using Spof.Analysis.Findings;
 using Spof.Shared;
 
 namespace Spof.Fixing;
@@ -7,13 +8,7 @@ namespace Spof.Fixing;
 internal sealed class EditSelector(Assessment assessment)
 {
     /// <summary>The code rules that are reported as evidence of a system finding, and whose fix resolves that finding.</summary>
-    private static readonly string[] MergedCodeRuleIds =
-    [
-        RuleIds.RedisBlocksStartup,
-        RuleIds.CriticalState,
-        RuleIds.DevelopmentOnlyHealthEndpoint,
-        RuleIds.RemoteLivenessCheck,
-    ];
+    private static readonly string[] MergedCodeRuleIds = [RuleIds.RedisBlocksStartup, RuleIds.CriticalState];
 
     /// <summary>
     /// Returns the findings that are not accepted risks, in the order of <c>spof advise</c>. Findings without advice follow in
@@ -24,9 +19,11 @@ internal sealed class EditSelector(Assessment assessment)
         var advice = assessment
             .Targets.SelectMany(target => target.Advice, (target, item) => (target.TargetId, item.Id))
             .ToList();
-        return assessment.UnacceptedFindings.OrderBy(finding =>
-            advice.IndexOf((finding.TargetId ?? "", finding.Advice ?? "")) is >= 0 and var index ? index : advice.Count
-        );
+        return assessment
+            .UnacceptedFindings.Concat(CodeRuleFindings.ListMergedClients(assessment))
+            .OrderBy(finding =>
+                advice.IndexOf((finding.TargetId ?? "", finding.Advice ?? "")) is >= 0 and var index ? index : advice.Count
+            );
     }
 
     /// <summary>Returns the edit of a deployment file that the remedy of a finding calls for; null if none is possible.</summary>
@@ -56,23 +53,13 @@ internal sealed class EditSelector(Assessment assessment)
             && (finding.Class is null || finding.Modes is [OperationMode.Start])
         );
 
-    /// <summary>Returns the option that resolves a finding, for each setting that may hold the connection string.</summary>
-    public IEnumerable<(SourcePosition Setting, string Option, char Separator)> GetConnectionOptions(Finding finding)
-    {
-        if (finding.Remedy.ConnectionOption is { } option)
-        {
-            return GetSettings(finding.Chain).Select(at => (at, option, ';'));
-        }
-
-        return GetCodeFindings(finding)
-            .Where(code => code.RuleId == RuleIds.RedisBlocksStartup && !code.Properties.ContainsKey("isEmbedded"))
-            .SelectMany(code => GetSettings(code.Evidence))
-            .Select(at => (at, "abortConnect=false", ','));
-
-        // The last evidence is nearest to the value.
-        static IEnumerable<SourcePosition> GetSettings(IEnumerable<Evidence> chain) =>
-            chain.Where(evidence => evidence.Layer != EvidenceLayer.Code).Select(evidence => evidence.At).Reverse().Distinct();
-    }
+    /// <summary>Returns the settings that may hold the connection string of a finding, starting with the nearest to the value.</summary>
+    public static IEnumerable<SourcePosition> GetSettings(Finding finding) =>
+        finding
+            .Chain.Where(evidence => evidence.Layer != EvidenceLayer.Code)
+            .Select(evidence => evidence.At)
+            .Reverse()
+            .Distinct();
 
     /// <summary>Returns the finding that the instances of a component can share a host; null if there is none.</summary>
     public Finding? FindHostFinding(string targetId, Component component) =>

@@ -48,6 +48,7 @@ internal sealed partial class EditableFiles(ScanRoot root)
             var real when root.GetRelativePath(real).Split('/').Any(ForeignFolderNames.Contains) => "is vendored or generated",
             _ when GetGeneratedMarkerRegex().IsMatch(change.Before.AsSpan(0, Math.Min(HeaderLength, change.Before.Length))) =>
                 "is generated",
+            _ when change.IsNewFile => IsAsRead(change) ? null : "exists, but is not part of its project",
             var real when IsReadOnly(real) => "is read-only",
             _ => null,
         };
@@ -61,7 +62,7 @@ internal sealed partial class EditableFiles(ScanRoot root)
         var realPaths = changes.Select(change => root.Resolve(GetFullPath(change.Path))).ToList();
         foreach (var (change, real) in changes.Zip(realPaths))
         {
-            if (real is null || ReadCurrentText(change.Path) != change.Before || realPaths.Count(other => other == real) > 1)
+            if (real is null || !IsAsRead(change) || realPaths.Count(other => other == real) > 1)
             {
                 throw new IOException(
                     $"Nothing was written, because '{change.Path}' has changed since the scan or is edited twice."
@@ -81,12 +82,22 @@ internal sealed partial class EditableFiles(ScanRoot root)
         {
             for (var index = 0; index < written; index++)
             {
-                WriteText(realPaths[index]!, changes[index].Before);
+                if (changes[index].IsNewFile)
+                {
+                    File.Delete(realPaths[index]!);
+                }
+                else
+                {
+                    WriteText(realPaths[index]!, changes[index].Before);
+                }
             }
 
             throw new IOException($"Nothing was written, because '{changes[written].Path}' cannot be written: {problem.Message}");
         }
     }
+
+    private bool IsAsRead(FileChange change) =>
+        change.IsNewFile ? !Path.Exists(GetFullPath(change.Path)) : ReadCurrentText(change.Path) == change.Before;
 
     private static void WriteText(string path, string text)
     {

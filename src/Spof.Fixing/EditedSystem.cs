@@ -43,9 +43,11 @@ internal sealed class EditedSystem
 
     /// <summary>Returns the edits that set an option in a connection string and so may resolve a finding.</summary>
     public IEnumerable<ProposedEdit> ProposeConnectionOptions(Finding finding) =>
-        Selector
-            .GetConnectionOptions(finding)
-            .SelectMany(edit => _scan.Manifests.ProposeConnectionOption(edit.Setting, edit.Option, edit.Separator, ReadText));
+        finding.Remedy.ConnectionOption is { } option
+            ? EditSelector
+                .GetSettings(finding)
+                .SelectMany(setting => _scan.Manifests.ProposeConnectionOption(setting, option, ReadText))
+            : [];
 
     /// <summary>Returns the code fix for a finding of a code rule; null if there is none.</summary>
     public Task<ProposedEdit?> ProposeCodeFixAsync(string ruleId, SourcePosition at, CancellationToken cancellationToken)

@@ -39,12 +39,20 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
             start.ProposeConnectionOptions(finding).Where(edit => options.AllowsCodeFixes || !edit.ChangesCode)
         );
 
-    /// <summary>Applies the code fix at each location of the finding, from the bottom up, so that the other locations stay valid.</summary>
+    /// <summary>Applies the code fix at each location of the finding. One edit can move or fix the other locations.</summary>
     private async Task<FixAttempt?> FixCodeAsync()
     {
         var progress = new Progress(start, []);
-        foreach (var code in start.Selector.GetCodeFindings(finding).OrderByDescending(code => code.Evidence[0].At))
+        for (var remaining = start.Selector.GetCodeFindings(finding).Count(); remaining > 0; remaining--)
         {
+            if (
+                EditProof.FindSame(finding, progress.System.Assessment) is not { } current
+                || progress.System.Selector.GetCodeFindings(current).FirstOrDefault() is not { } code
+            )
+            {
+                break;
+            }
+
             if (await ApplyCodeFixAsync(progress, code.RuleId, code.Evidence[0].At) is not { } next)
             {
                 return null;
@@ -103,9 +111,9 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
         while (obstacles.Count > 0)
         {
             // An obstacle without a fix is reported first, because it makes the other fixes pointless.
-            var obstacle = obstacles.Find(other => !CodeFixer.HasCompleteFix(other.RuleId)) ?? obstacles[0];
+            var obstacle = obstacles.Find(other => !CodeFixer.HasFix(other.RuleId)) ?? obstacles[0];
             var next =
-                CodeFixer.HasCompleteFix(obstacle.RuleId) && obstacle.Refusal.At is { } at
+                CodeFixer.HasFix(obstacle.RuleId) && obstacle.Refusal.At is { } at
                     ? await ApplyCodeFixAsync(progress, obstacle.RuleId!, at)
                     : null;
             var remaining = next is null ? obstacles : FindObstacles(next.System);
@@ -150,17 +158,12 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
     /// <summary>Scans the system with one more edit. Returns null if the edit is refused or changes more than it should.</summary>
     private async Task<Progress?> ApplyAsync(Progress progress, ProposedEdit edit)
     {
-        if (edit.RemainingWork is { } work)
-        {
-            return Fail(FixStatus.Manual, new($"The edit is incomplete. {work}"), [edit]);
-        }
-
         if (
             (edit.Refusal ?? edit.Changes.Select(start.Files.FindRefusal).FirstOrDefault(found => found is not null)) is
             { } refusal
         )
         {
-            return Fail(FixStatus.Blocked, refusal, []);
+            return Block(refusal, []);
         }
 
         var after = await progress.System.ApplyAsync(edit, cancellationToken);
@@ -172,7 +175,7 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
 
         // An edit in the wrong place, which does not even resolve the finding, explains nothing.
         var isEffective = new EditProof(start.Assessment, after.Assessment).IsResolved(finding);
-        return isEffective ? Fail(FixStatus.Blocked, sideEffect with { At = FindFirstChangedLine(edit) }, next.Steps) : null;
+        return isEffective ? Block(sideEffect with { At = FindFirstChangedLine(edit) }, next.Steps) : null;
     }
 
     /// <summary>Returns the fix if its steps resolve the finding without harm; otherwise null.</summary>
@@ -186,12 +189,14 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
 
         var others = start.Selector.ListFindings().Where(other => other != finding && proof.IsResolved(other));
         var fix = new FindingFix(finding, FixStatus.Fixable) { Steps = progress.Steps, Resolves = [finding, .. others] };
-        if ((proof.FindHarm(finding) ?? FindMissingConsent(fix)) is not { } refusal)
+        if (
+            (proof.FindHarm(finding, progress.Steps.Any(step => !step.ChangesCode)) ?? FindMissingConsent(fix)) is not { } refusal
+        )
         {
             return new(fix, progress.System);
         }
 
-        Fail(FixStatus.Blocked, refusal, progress.Steps);
+        Block(refusal, progress.Steps);
         return null;
     }
 
@@ -211,11 +216,11 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
         new(edit.Changes[0].Path, TextHunk.FromChange(edit.Changes[0])[0].Line);
 
     /// <summary>Records the first reason why the finding is not fixed, which is that of the preferred edit. Returns null.</summary>
-    private Progress? Fail(FixStatus status, Refusal refusal, ImmutableArray<ProposedEdit> steps)
+    private Progress? Block(Refusal refusal, ImmutableArray<ProposedEdit> steps)
     {
         if (_failure.Refusal is null)
         {
-            _failure = new(finding, status) { Refusal = refusal, Steps = steps };
+            _failure = new(finding, FixStatus.Blocked) { Refusal = refusal, Steps = steps };
         }
 
         return null;

@@ -4,7 +4,7 @@ namespace SpofAnalyzers.CodeFixes;
 internal static class HostProjects
 {
     /// <summary>Returns the executables that reference a library, except tests. If there are none, returns the project itself.</summary>
-    public static async Task<List<Project>> FindAsync(Project project, CancellationToken cancellationToken)
+    private static async Task<List<Project>> FindAsync(Project project, CancellationToken cancellationToken)
     {
         var solution = project.Solution;
         var hosts = new List<Project>();
@@ -30,16 +30,20 @@ internal static class HostProjects
         return hosts.Count == 0 ? [project] : hosts;
     }
 
-    /// <summary>Returns a project, followed by its host and the host's other references if it has only one host.</summary>
+    /// <summary>Returns a project, followed by its hosts and their references. Each project file appears once.</summary>
     public static async Task<IEnumerable<Project>> FindApplicationAsync(Project project, CancellationToken cancellationToken)
     {
-        if (await FindAsync(project, cancellationToken).ConfigureAwait(false) is not [var host])
-        {
-            return [project];
-        }
-
-        var references = host.Solution.GetProjectDependencyGraph().GetProjectsThatThisProjectTransitivelyDependsOn(host.Id);
-        return new[] { project, host }.Union(host.Solution.Projects.Where(p => references.Contains(p.Id)));
+        var graph = project.Solution.GetProjectDependencyGraph();
+        var hosts = await FindAsync(project, cancellationToken).ConfigureAwait(false);
+        var references = hosts
+            .Prepend(project)
+            .SelectMany(host => graph.GetProjectsThatThisProjectTransitivelyDependsOn(host.Id))
+            .Select(id => project.Solution.GetProject(id)!);
+        return references
+            .OrderBy(reference => reference.Name, StringComparer.Ordinal)
+            .Prepend(project)
+            .Concat(hosts)
+            .GroupBy(other => other.FilePath ?? other.Name, (_, targets) => targets.First());
     }
 
     private static bool IsLibrary(Project project) =>

@@ -2,86 +2,72 @@ using Microsoft.CodeAnalysis.CodeActions;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>
-/// The base class of code fixes for source code. Finds the syntax node of each diagnostic and registers its fixes.
-/// </summary>
+/// <summary>The base class of code fixes. A diagnostic has a safe edit, an unsafe edit with a reason, or none.</summary>
 /// <param name="rules">The IDs of the rules that the provider fixes.</param>
 public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
 {
     public sealed override ImmutableArray<string> FixableDiagnosticIds { get; } = ImmutableArray.Create(rules);
 
-    /// <summary>Returns true for an action that the user must complete or review, and that must not be applied in bulk.</summary>
-    public static bool NeedsReview(CodeAction action) => action.EquivalenceKey == SpofFixAllProvider.SingleUseEquivalenceKey;
-
-    /// <summary>
-    /// Returns the Fix All provider. Fixes that must not be applied in bulk override this method to return null.
-    /// </summary>
-    public override FixAllProvider? GetFixAllProvider() => SpofFixAllProvider.Instance;
+    /// <summary>Returns the provider that applies the safe edits in a scope.</summary>
+    public sealed override FixAllProvider GetFixAllProvider() => SpofFixAllProvider.Instance;
 
     public sealed override async Task RegisterCodeFixesAsync(CodeFixContext context)
     {
-        if (await context.Document.GetSyntaxRootAsync(context.CancellationToken).ConfigureAwait(false) is not { } root)
+        foreach (var diagnostic in context.Diagnostics.Where(diagnostic => diagnostic.Location.IsInSource))
         {
-            return;
-        }
-
-        foreach (var diagnostic in context.Diagnostics)
-        {
-            if (diagnostic.Location.IsInSource)
+            var fix = await FixContext.CreateAsync(context.Document, diagnostic, context.CancellationToken).ConfigureAwait(false);
+            if (await FindEditAsync(fix).ConfigureAwait(false) is not { } edit)
             {
-                var node = root.FindNode(diagnostic.Location.SourceSpan, getInnermostNodeForTie: true);
-                await RegisterFixesForDiagnosticAsync(context, diagnostic, root, node).ConfigureAwait(false);
+                continue;
             }
+
+            // An editor offers Fix All only for an action that has an equivalence key.
+            var key = edit.UnsafeReason is null ? SpofFixAllProvider.EquivalenceKey : null;
+            var title = edit.UnsafeReason is null ? edit.Title : $"{edit.Title}. Unsafe: {edit.UnsafeReason}";
+            var action = CodeAction.Create(title, _ => Task.FromResult(SourceChange.Apply(fix.Solution, edit.Changes)), key);
+            context.RegisterCodeFix(action, diagnostic);
         }
     }
 
-    /// <summary>Registers the fixes for one diagnostic. Registers none if the result would not compile.</summary>
-    /// <param name="context">The context in which to register the fixes.</param>
-    /// <param name="diagnostic">The diagnostic to fix.</param>
-    /// <param name="root">The syntax root of the document.</param>
-    /// <param name="node">The innermost node at the diagnostic's location.</param>
-    protected abstract Task RegisterFixesForDiagnosticAsync(
-        CodeFixContext context,
-        Diagnostic diagnostic,
-        SyntaxNode root,
-        SyntaxNode node
-    );
+    /// <summary>Returns the edit for a diagnostic; null if there is none, or if it would add a compiler error.</summary>
+    internal async Task<CodeEdit?> FindEditAsync(FixContext context)
+    {
+        if (await CreateEditAsync(context).ConfigureAwait(false) is not { Changes.Count: > 0 } edit)
+        {
+            return null;
+        }
 
-    /// <summary>Registers a code action that replaces the syntax root of the document.</summary>
-    /// <param name="context">The context in which to register the action.</param>
-    /// <param name="diagnostic">The diagnostic to fix.</param>
-    /// <param name="title">The title of the action, including anything that the user still has to do.</param>
-    /// <param name="createRoot">Creates the new root when the action is applied.</param>
-    /// <param name="supportsFixAll">False to exclude the action from Fix All, because the user must review each occurrence.</param>
-    protected static void RegisterFix(
-        CodeFixContext context,
-        Diagnostic diagnostic,
-        string title,
-        Func<SyntaxNode> createRoot,
-        bool supportsFixAll = true
-    ) =>
-        context.RegisterCodeFix(
-            CodeAction.Create(
-                title,
-                cancellationToken => LineEndings.ReplaceRootAsync(context.Document, createRoot(), cancellationToken),
-                supportsFixAll ? SpofFixAllProvider.RepeatableEquivalenceKey : SpofFixAllProvider.SingleUseEquivalenceKey
-            ),
-            diagnostic
-        );
+        if (
+            edit
+                .Changes.OfType<Replacement>()
+                .Any(change => context.Solution.GetDocument(change.Tree) is null or SourceGeneratedDocument)
+        )
+        {
+            return null;
+        }
 
-    /// <summary>Registers a code action that replaces one node.</summary>
-    /// <param name="context">The context in which to register the action.</param>
-    /// <param name="diagnostic">The diagnostic to fix.</param>
-    /// <param name="title">The title of the action, including anything that the user still has to do.</param>
-    /// <param name="root">The syntax root of the document.</param>
-    /// <param name="oldNode">The node to replace.</param>
-    /// <param name="createReplacement">Creates the new node when the action is applied.</param>
-    protected static void RegisterNodeReplacement(
-        CodeFixContext context,
-        Diagnostic diagnostic,
-        string title,
-        SyntaxNode root,
-        SyntaxNode oldNode,
-        Func<SyntaxNode> createReplacement
-    ) => RegisterFix(context, diagnostic, title, () => root.ReplaceNode(oldNode, createReplacement()));
+        var changed = SourceChange.Apply(context.Solution, edit.Changes);
+        var projects = changed.GetChanges(context.Solution).GetProjectChanges();
+        foreach (var id in projects.SelectMany(project => project.GetChangedDocuments().Concat(project.GetAddedDocuments())))
+        {
+            var before = await CountErrorsAsync(context.Solution.GetDocument(id), context.CancellationToken)
+                .ConfigureAwait(false);
+            if (await CountErrorsAsync(changed.GetDocument(id), context.CancellationToken).ConfigureAwait(false) > before)
+            {
+                return null;
+            }
+        }
+
+        return edit;
+    }
+
+    /// <summary>Creates the edit for a diagnostic, or returns null.</summary>
+    private protected abstract ValueTask<CodeEdit?> CreateEditAsync(FixContext context);
+
+    private static async Task<int> CountErrorsAsync(Document? document, CancellationToken cancellationToken)
+    {
+        var model = document is null ? null : await document.GetSemanticModelAsync(cancellationToken).ConfigureAwait(false);
+        return model?.GetDiagnostics(cancellationToken: cancellationToken).Count(d => d.Severity == DiagnosticSeverity.Error)
+            ?? 0;
+    }
 }

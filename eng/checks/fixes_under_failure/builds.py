@@ -10,6 +10,8 @@ from .pages import insert_examples
 from .processes import REPOSITORY, SetupError, run_command
 
 SOURCES = REPOSITORY / "eng" / "checks" / "fixes_under_failure"
+UNSAFE_RULES = ["SPOF4001", "SPOF4004"]
+HELPERS = ["HttpRetryHandler.cs", "NpgsqlFailover.cs", "NpgsqlFailoverInterceptor.cs"]
 PACKAGE_REFERENCE = """<Project>
   <PropertyGroup>
     <RestoreAdditionalProjectSources>{folder}/feed</RestoreAdditionalProjectSources>
@@ -71,15 +73,21 @@ def build_fixed_program(source, target):
     return build_program(source, target)._replace(errors=errors)
 
 
-def build_before_and_after(package, folder):
+def build_before_and_after(package, tool, folder):
     source = copy_program(package or pack_analyzers(folder / "packed"), folder)
     before = build_program(source, folder / "before")
+    fallback = source / "WithoutFallback.cs"
+    fallback.write_text(insert_examples(fallback.read_text().replace("// {{", "{{")))
     run_command(["dotnet", "format", "analyzers", "--no-restore"], source)
+    for rule in UNSAFE_RULES:
+        run_command([tool, "fix", rule, "--notes", "--unsafe", "--write"], source)
     return before, build_fixed_program(source, folder / "after")
 
 
 def build_examples(folder):
     source = shutil.copytree(SOURCES / "examples", folder / "examples", ignore=shutil.ignore_patterns("bin", "obj"))
+    for helper in HELPERS:
+        shutil.copy(REPOSITORY / "samples" / "ResilientShop" / "src" / "Orders" / helper, source)
     for template in source.glob("*.template"):
         template.with_suffix(".cs").write_text(insert_examples(template.read_text()))
     return build_program(source, folder / "good")

@@ -25,7 +25,8 @@ EXAMPLES = {
     "good-host-list": Claim("SPOF2001", "Postgres.ReadHostList", start_postgres_pair, outage=5, recovery=15, watch=45),
     "good-target-role": Claim("SPOF2002", "Postgres.TargetPrimary", start_postgres_pair, outage=5, recovery=15, watch=45),
     "good-data-source": Claim("SPOF2002", "Postgres.UseDataSource", start_postgres_pair, outage=5, recovery=15, watch=45),
-    "good-retry": Claim("SPOF2003", "Postgres.EnableRetries", start_postgres, outage=20),
+    # A query that is running when the server fails is not repeated.
+    "good-retry": Claim("SPOF2003", "Postgres.WaitForDatabase", start_postgres, outage=3, recovery=-2),
     "good-transaction": Claim("SPOF2004", "Postgres.RetryTransaction", start_postgres, outage=20),
     "good-replica-set": Claim("SPOF2007", "Mongo.ListMembers", start_replica_set, recovery=30, wait=40),
     "good-redis-late": Claim("SPOF2008", "Redis.ConnectLater", start_redis, outage=10, recovery=15, at_startup=True),
@@ -55,12 +56,7 @@ EXAMPLES = {
     "good-listener": Claim("SPOF7024", "Postgres.KeepListening", start_postgres_with_dns, outage=5, recovery=45),
 }
 FIXES = {
-    "fixed-host-list": Claim("SPOF2003", "PostgresHostList", start_postgres_pair, outage=5, watch=60),
-    "fixed-one-host": Claim("SPOF2003", "PostgresOneHost", start_postgres, outage=20),
     "fixed-redis-late": Claim("SPOF2008", "RedisInSettings", start_redis, outage=10, recovery=15, at_startup=True),
-    "fixed-cache": Claim("SPOF2018", "CacheAside", start_redis, outage=30, wait=15),
-    "fixed-cache-as-string": Claim("SPOF2018", "CacheAsideAsString", start_redis, outage=30, wait=15),
     "fixed-service": Claim("SPOF3001", "InternalService", start_http, outage=3, recovery=10),
-    "fixed-third-party": Claim("SPOF3001", "ThirdParty", start_http, outage=3, recovery=10),
 }
 ALL = {**EXAMPLES, **FIXES}

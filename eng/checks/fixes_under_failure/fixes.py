@@ -1,4 +1,4 @@
-"""Compares one request before and after each code fix."""
+"""Compares the responses and side effects of a program before and after each code fix."""
 import collections
 import contextlib
 import functools
@@ -8,47 +8,11 @@ import subprocess
 import threading
 import time
 
-from .processes import LOOPBACK, OK, REQUEST_SECONDS, Run, SetupError, find_free_ports, format_address
-from .servers import (
-    POSTGRES, RABBITMQ, REDIS, configure_broker, configure_sentinel, create_database, run_postgres_tool, start_broker,
-    start_port_mapper, start_postgres, start_redis, start_sentinels,
-)
+from .orders import MARIADB, promote_standby, restart_mariadb, restart_postgres
+from .processes import LOOPBACK, OK, Run, SetupError, find_free_ports, format_address
+from .servers import POSTGRES, REDIS, configure_sentinel, start_redis, start_sentinels
 
 Scenario = collections.namedtuple("Scenario", "rule file programs play failure")
-
-
-def kill_during_query(run, postgres):
-    """Returns the future response to the interrupted request, five seconds after the server died."""
-    run.require_ok()
-    response = run.background.submit(run.request)
-    postgres.wait_for("pg_sleep", count=2).kill()
-    time.sleep(5)
-    return response
-
-
-def promote_standby(run):
-    primary_port, standby_port = find_free_ports(2)
-    create_database(run)
-    run_postgres_tool(run, "cp", "-a", "primary", "standby")
-    (run.folder / "standby" / "standby.signal").touch()
-    primary = start_postgres(run, "primary", primary_port)
-    upstream = f"primary_conninfo=host={LOOPBACK} port={primary_port} user=postgres"
-    start_postgres(run, "standby", standby_port, "-c", upstream).wait_for("started streaming")
-    addresses = {"db-a.internal:5432": format_address(primary_port), "db-b.internal:5432": format_address(standby_port)}
-    run.start_program("ConnectionStrings:HostList", addresses)
-    response = kill_during_query(run, primary)
-    run_postgres_tool(run, "pg_ctl", "promote", "-D", "standby")
-    return response.result()
-
-
-def restart_postgres(run):
-    [port] = find_free_ports(1)
-    create_database(run)
-    postgres = start_postgres(run, "primary", port)
-    run.start_program("ConnectionStrings:OneHost", {"db-a.internal:5432": format_address(port)})
-    response = kill_during_query(run, postgres)
-    start_postgres(run, "primary", port)
-    return response.result()
 
 
 def start_redis_late(run, key, address):
@@ -80,15 +44,6 @@ def promote_replica(run):
     return run.request_until_ok()
 
 
-def kill_cache(run):
-    [port] = find_free_ports(1)
-    redis = start_redis(run, port)
-    run.start_program("ConnectionStrings:Cache", {"redis.internal:6379": format_address(port)})
-    run.require_ok()
-    redis.kill()
-    return run.request()
-
-
 def restart_program(run):
     [port] = find_free_ports(1)
     start_redis(run, port)
@@ -101,37 +56,36 @@ def restart_program(run):
     return run.request("/run?owner=ada")
 
 
-def restart_broker(run, persistent):
-    port, cluster_port, mapper_port = find_free_ports(3)
-    environment = configure_broker(run, port, cluster_port, mapper_port)
-    start_port_mapper(run, mapper_port)
-    broker = start_broker(run, environment)
-    run.start_program("ConnectionStrings:Broker", {"broker.internal:5672": format_address(port)})
-    publish = f"/publish?persistent={persistent}"
-    run.require_ok(publish)
-    run.require_ok()
-    # RabbitMQ 4.2.5 does not recover a quorum queue that was declared just before the kill.
-    time.sleep(6)
-    run.require_ok(publish)
-    broker.kill()
-    start_broker(run, environment)
-    return run.request()
+def replace_instance(run):
+    """Each instance has its own home folder, which holds the default keys."""
+    [port] = find_free_ports(1)
+    start_redis(run, port)
+    run.launch_program({"ConnectionStrings__Cache": format_address(port), "HOME": str(run.folder / "first")})
+    cookie = run.request("/sign-in")
+    run.program.kill()
+    run.launch_program({"ConnectionStrings__Cache": format_address(port), "HOME": str(run.folder / "second")})
+    return run.request(headers={"Cookie": cookie})
 
 
 @contextlib.contextmanager
-def serve_http(port, silent_request=None):
-    """Responds to every request, except the one with the given number, whose connection stays open."""
-    requests, stopped = [], threading.Event()
+def serve_http(port, text=OK, status=200, delay=0, keep_alive=False):
+    """Yields the targets of the requests. With keep_alive, open connections are still served after the listener closes."""
+    requests = []
 
     class Handler(http.server.BaseHTTPRequestHandler):
+        protocol_version = "HTTP/1.1" if keep_alive else "HTTP/1.0"
+
         def do_GET(self):
+            self.rfile.read(int(self.headers.get("Content-Length", 0)))
             requests.append(self.path)
-            if len(requests) == silent_request:
-                stopped.wait(REQUEST_SECONDS)
-                return
-            self.send_response(200)
-            self.end_headers()
-            self.wfile.write(OK.encode())
+            time.sleep(delay)
+            with contextlib.suppress(ConnectionError):
+                self.send_response(status)
+                self.send_header("Content-Length", len(text))
+                self.end_headers()
+                self.wfile.write(text.encode())
+
+        do_POST = do_GET
 
         def log_message(self, *_):
             pass
@@ -139,38 +93,62 @@ def serve_http(port, silent_request=None):
     with http.server.ThreadingHTTPServer((LOOPBACK, port), Handler) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         try:
-            yield
+            yield requests
         finally:
-            stopped.set()
             server.shutdown()
 
 
+def start_client(run, key, address):
+    """Starts the program, and returns the port that it calls."""
+    [port] = find_free_ports(1)
+    run.start_program(key, {address: f"http://{format_address(port)}"})
+    return port
+
+
 def refuse_connections(run, key, address):
-    [port] = find_free_ports(1)
-    with serve_http(port):
-        run.start_program(key, {address: f"http://{format_address(port)}"})
+    """The first response takes longer than the standard resilience handler would wait."""
+    port = start_client(run, key, address)
+    with serve_http(port, delay=11):
         run.require_ok()
-    response = run.background.submit(run.request)
+    pending = run.background.submit(run.request)
     time.sleep(3)
+    with serve_http(port) as requests:
+        response = pending.result()
+    return response if len(requests) == int(response == OK) else f"{len(requests)} requests arrived"
+
+
+def fail_requests(run, **fault):
+    with serve_http(start_client(run, **INVENTORY), text="not the fallback", **fault):
+        return run.request()
+
+
+def replace_server(run):
+    """New connections reach another server, as after a change in DNS."""
+    port = start_client(run, **INVENTORY)
+    with serve_http(port, text="the old server", keep_alive=True):
+        run.request()
     with serve_http(port):
-        return response.result()
+        return run.request_until_ok(seconds=130)
 
 
-def ignore_first_attempt(run, key, address):
-    """The standard handler cancels an attempt after 10 seconds. A plain client waits 100 seconds."""
+def move_server(run):
+    """Without its settings file, the program must still call the original address."""
     [port] = find_free_ports(1)
-    with serve_http(port, silent_request=2):
-        run.start_program(key, {address: f"http://{format_address(port)}"})
-        run.require_ok()
-        return run.request(timeout=20)
+    with serve_http(port) as requests:
+        for setting in ({"ASPNETCORE_CONTENTROOT": str(run.folder)}, {"EndpointOverrides__Remote": "http://standby.invalid"}):
+            run.launch_program({"http_proxy": f"http://{format_address(port)}", **setting})
+            run.require_ok()
+    return OK if requests == ["http://10.20.4.17/", "http://standby.invalid/"] else f"called {requests}"
 
 
 INVENTORY = {"key": "Inventory:Url", "address": "http://inventory.internal"}
 PAYMENTS = {"key": "Payments:Url", "address": "https://api.stripe.com"}
 SCENARIOS = {
-    "postgres-failover": Scenario("SPOF2003", "PostgresHostList", POSTGRES, promote_standby, "transient failure"),
-    "postgres-failover-with-retry": Scenario("SPOF2003", "PostgresHostListWithRetry", POSTGRES, promote_standby, "NpgsqlException"),
-    "postgres-restart": Scenario("SPOF2003", "PostgresOneHost", POSTGRES, restart_postgres, "transient failure"),
+    "server-moves": Scenario("SPOF1002", "FixedAddress", [], move_server, "called"),
+    "postgres-failover": Scenario("SPOF2003", "PostgresHostList", POSTGRES, promote_standby, r"^\d+ of"),
+    "postgres-restart": Scenario("SPOF2004", "PostgresWithRetries", POSTGRES, restart_postgres, "user-initiated transactions"),
+    "mariadb-context": Scenario("SPOF2003", "MariaContext", MARIADB, functools.partial(restart_mariadb, key="ConnectionStrings:Maria"), r"^\d+ of"),
+    "mariadb-dapper": Scenario("SPOF2003", "MariaDapper", MARIADB, functools.partial(restart_mariadb, key="ConnectionStrings:Dapper"), r"^\d+ of"),
     "redis-late-settings": Scenario(
         "SPOF2008", "RedisInSettings", REDIS,
         functools.partial(start_redis_late, key="ConnectionStrings:Redis", address="redis.internal:6379"),
@@ -182,15 +160,13 @@ SCENARIOS = {
         "exited: .*RedisConnectionException",
     ),
     "redis-sentinels": Scenario("SPOF2008", "RedisWithSentinels", REDIS, promote_replica, "exited: .*RedisConnectionException"),
-    "cache-down": Scenario("SPOF2018", "CacheAside", REDIS, kill_cache, "Redis(Connection|Timeout)Exception"),
-    "cache-down-as-string": Scenario("SPOF2018", "CacheAsideAsString", REDIS, kill_cache, "Redis(Connection|Timeout)Exception"),
     "program-restart": Scenario("SPOF4001", "CartsInMemory", REDIS, restart_program, "is lost"),
-    "queue-persistent": Scenario("SPOF2015", "WorkQueue", RABBITMQ, functools.partial(restart_broker, persistent=True), "is empty"),
-    "queue-transient": Scenario("SPOF2015", "WorkQueue", RABBITMQ, functools.partial(restart_broker, persistent=False), "is empty"),
+    "other-instance": Scenario("SPOF4004", "LocalKeys", REDIS, replace_instance, "signed out"),
+    "fallback-503": Scenario("SPOF3001", "WithoutFallback", [], functools.partial(fail_requests, status=503), "503"),
+    "fallback-timeout": Scenario("SPOF3001", "WithoutFallback", [], functools.partial(fail_requests, delay=8), "Timeout"),
+    "server-replaced": Scenario("SPOF3006", "StaticClient", [], replace_server, "old server"),
     "service-refuses": Scenario("SPOF3001", "InternalService", [], functools.partial(refuse_connections, **INVENTORY), "refused"),
-    "service-silent": Scenario("SPOF3001", "InternalService", [], functools.partial(ignore_first_attempt, **INVENTORY), "no response"),
     "third-party-refuses": Scenario("SPOF3001", "ThirdParty", [], functools.partial(refuse_connections, **PAYMENTS), "refused"),
-    "third-party-silent": Scenario("SPOF3001", "ThirdParty", [], functools.partial(ignore_first_attempt, **PAYMENTS), "no response"),
 }
 
 
@@ -213,7 +189,7 @@ def check_scenario(scenario, before, after):
         return False, f"could not run: {error}"
     if not re.search(scenario.failure, unfixed):
         return False, f"before: expected '{scenario.failure}', got: {unfixed}"
-    if fixed != OK:
+    if not fixed.startswith(OK):
         return False, f"after: {fixed}"
     return True, f"before: {shorten_failure(unfixed)}; after: {fixed}"
 

@@ -108,7 +108,7 @@ class Run(contextlib.ExitStack):
         return process
 
     def start_program(self, key, addresses):
-        """Replaces only the addresses in one setting of the binary, and keeps the options that a fix has added to it."""
+        """Replaces only the addresses in one setting of the binary."""
         section, name = key.split(":")
         value = json.loads((self.build.folder / "appsettings.json").read_text(encoding="utf-8-sig"))[section][name]
         for old, new in addresses.items():
@@ -118,27 +118,27 @@ class Run(contextlib.ExitStack):
     def launch_program(self, settings):
         [self.port] = find_free_ports(1)
         environment = {
-            **settings,
             "ASPNETCORE_URLS": f"http://{LOOPBACK}:{self.port}",
             "ASPNETCORE_CONTENTROOT": str(self.build.folder),
             "no_proxy": LOOPBACK,
+            **settings,
         }
         self.program = self.start_process(["dotnet", self.build.assembly, self.file], environment=environment)
         wait_until(lambda: "Application started" in self.program.read_log() or self.program.has_exited(), "the program")
 
-    def request(self, path="/run", timeout=REQUEST_SECONDS):
+    def request(self, path="/run", timeout=REQUEST_SECONDS, headers=None):
         """Returns the first line of the response, or the reason why there is none."""
         if self.program.has_exited():
             return "exited: " + self.program.read_log().split("Unhandled exception. ")[-1].partition("\n")[0]
         with contextlib.closing(http.client.HTTPConnection(LOOPBACK, self.port, timeout=timeout)) as connection:
             try:
-                connection.request("GET", path)
+                connection.request("GET", path, headers=headers or {})
                 return connection.getresponse().read().decode().partition("\n")[0]
             except TimeoutError:
                 return f"no response in {timeout} s"
 
-    def request_until_ok(self):
-        deadline = time.monotonic() + RECOVERY_SECONDS
+    def request_until_ok(self, seconds=RECOVERY_SECONDS):
+        deadline = time.monotonic() + seconds
         while (response := self.request()) != OK and not self.program.has_exited() and time.monotonic() < deadline:
             time.sleep(0.5)
         return response

@@ -19,7 +19,6 @@ internal static class FindingKeys
     public const string IsRegisteredByLibrary = "isRegisteredByLibrary";
     public const string HoldsConnections = "isLive";
     public const string UsesDefaultKeys = "defaultKeys";
-    public const string HasTransactions = "transactions";
     public const string OnlyReads = "readsOnly";
     public const string Tier = "tier";
 }

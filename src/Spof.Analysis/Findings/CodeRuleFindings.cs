@@ -8,12 +8,12 @@ namespace Spof.Analysis.Findings;
 /// evidence of the finding about that third party. A code finding about state, startup, a probe or a queue becomes evidence of
 /// the system finding for the same line, unless it is accepted in the code. All other code findings are reported separately.
 /// </summary>
-internal static class CodeRuleFindings
+public static class CodeRuleFindings
 {
     private const string RepeatedStateReason = "another finding reports that this program keeps state in memory";
     private const string MinorThirdPartyReason = "the primary function is not known to require this third party";
 
-    public static IEnumerable<Finding> Merge(SystemModel system, IReadOnlyList<Finding> systemFindings)
+    internal static IEnumerable<Finding> Merge(SystemModel system, IReadOnlyList<Finding> systemFindings)
     {
         var findings = systemFindings.ToArray();
         var byThirdParty = IndexThirdPartyFindings(system, findings);
@@ -75,6 +75,19 @@ internal static class CodeRuleFindings
 
             return byLine[first.At with { Column = 1 }].Where(i => ReportsSameProblem(findings[i], code));
         }
+    }
+
+    /// <summary>Returns the client findings that were merged into the finding of a third party, with its level.</summary>
+    public static IEnumerable<Finding> ListMergedClients(Assessment assessment)
+    {
+        var thirdParties = assessment
+            .UnacceptedFindings.Where(finding => finding.Properties.ContainsKey(Finding.NoRetriesProperty))
+            .ToList();
+        return from code in assessment.System.CodeFindings
+            where code.Stated is null && UnprotectedClientFindings.FindMergeTargets(code) is not null
+            let target = thirdParties.Find(finding => finding.Chain.Any(evidence => evidence.At == code.Evidence[0].At))
+            where target is not null
+            select CreateFinding(code, new(target.Level, target.LevelReasons), ordinal: 1);
     }
 
     /// <summary>Maps each line of code to the indexes of the findings that have it as evidence.</summary>

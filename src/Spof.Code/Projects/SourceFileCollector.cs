@@ -39,7 +39,7 @@ internal sealed class SourceFileCollector(
         {
             ShouldSkipFolder = f => outputFolders.Contains(f, ScanRoot.PathComparer) || isExcluded(f),
         };
-        foreach (var file in walker.EnumerateFiles(evaluation.Directory))
+        foreach (var file in walker.EnumerateFiles(evaluation.Directory).Concat(UnsavedFiles.ListNewFiles(evaluation.Directory)))
         {
             var extension = Path.GetExtension(file.AsSpan());
             if (extension.Equals(".cs", StringComparison.OrdinalIgnoreCase))

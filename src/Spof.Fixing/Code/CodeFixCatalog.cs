@@ -1,46 +1,27 @@
-using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CodeFixes;
 using SpofAnalyzers.CodeFixes;
 
 namespace Spof.Fixing.Code;
 
-/// <summary>Describes how the tool uses a code fix of the analyzer package.</summary>
-/// <param name="Provider">The code fix. The tool applies the first action that it registers.</param>
-internal sealed record CodeFixEntry(CodeFixProvider Provider)
-{
-    /// <summary>Gets the package that the fixed code needs; null for none.</summary>
-    public string? Package { get; init; }
+/// <summary>A code fix of the analyzer package, which also decides whether each edit is safe.</summary>
+/// <param name="Provider">The code fix.</param>
+/// <param name="Package">The package that the fixed code needs; null for none.</param>
+internal sealed record CodeFixEntry(SpofCodeFix Provider, string? Package = null);
 
-    /// <inheritdoc cref="ProposedEdit.Caution"/>
-    public string? Caution { get; init; }
-
-    /// <inheritdoc cref="ProposedEdit.UnsafeReason"/>
-    public string? UnsafeReason { get; init; }
-
-    /// <inheritdoc cref="ProposedEdit.RemainingWork"/>
-    public string? RemainingWork { get; init; }
-}
-
-/// <summary>Lists all code fixes of the analyzer package, with the conditions under which the tool may write them.</summary>
+/// <summary>Lists the code fixes of the analyzer package. It omits the fallback, which the user must complete in an editor.</summary>
 internal static class CodeFixCatalog
 {
     public static ImmutableArray<CodeFixEntry> Entries { get; } =
     [
         new(new HardCodedEndpointCodeFix()),
+        new(new DatabaseWithoutRetryCodeFix()),
+        new(new TransactionOutsideRetryCodeFix()),
         new(new RedisBlocksStartupCodeFix()),
-        new(new MissingFallbackCodeFix()) { RemainingWork = "Write the response of the fallback." },
+        new(new UnprotectedClientCodeFix()),
         new(new StaleDnsCodeFix()),
-        new(new CriticalStateCodeFix())
-        {
-            RemainingWork = "Register a distributed cache that keeps the entries, and check concurrent updates.",
-        },
-        new(new LocalDataProtectionKeysCodeFix())
-        {
-            Package = "Microsoft.AspNetCore.DataProtection.StackExchangeRedis",
-            Caution = "Users are signed out once. Redis then holds the keys unencrypted, and must persist them.",
-        },
+        new(new CriticalStateCodeFix()),
+        new(new LocalDataProtectionKeysCodeFix(), "Microsoft.AspNetCore.DataProtection.StackExchangeRedis"),
     ];
 
-    public static IEnumerable<CodeFixEntry> Find(string ruleId) =>
-        Entries.Where(entry => entry.Provider.FixableDiagnosticIds.Contains(ruleId));
+    public static CodeFixEntry? Find(string? ruleId) =>
+        Entries.FirstOrDefault(entry => entry.Provider.FixableDiagnosticIds.Contains(ruleId!));
 }

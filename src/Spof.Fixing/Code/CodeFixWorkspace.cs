@@ -1,128 +1,107 @@
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CodeActions;
-using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.Text;
 using Spof.Code;
+using Spof.Files;
 using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 
 namespace Spof.Fixing.Code;
 
-/// <summary>Presents one scanned project to a code fix provider, as an IDE would.</summary>
+/// <summary>Presents the scanned projects to a code fix, as an IDE would.</summary>
 internal sealed class CodeFixWorkspace : IDisposable
 {
     private readonly AdhocWorkspace _workspace = new(CodeFixHost.Services);
-    private readonly Dictionary<SyntaxTree, DocumentId> _documentIds;
-    private readonly Project _project;
+    private readonly Dictionary<Compilation, ProjectId> _projectIds;
+    private readonly ScanRoot _root;
 
-    /// <summary>Creates a workspace with the sources, settings files and references of a compiled project.</summary>
-    public CodeFixWorkspace(ProjectAnalysisState state)
+    /// <summary>Creates a workspace with the sources, settings files and references of the compiled projects.</summary>
+    public CodeFixWorkspace(IEnumerable<ProjectAnalysisState> projects, ScanRoot root)
     {
-        var (compilation, id) = (state.Compilation!, ProjectId.CreateNewId());
-        _documentIds = compilation.SyntaxTrees.ToDictionary(tree => tree, _ => DocumentId.CreateNewId(id));
-        _project = _workspace.AddProject(
-            ProjectInfo.Create(
-                id,
-                VersionStamp.Default,
-                state.File.AssemblyName,
-                state.File.AssemblyName,
-                LanguageNames.CSharp,
-                filePath: state.File.Path,
-                compilationOptions: compilation.Options,
-                parseOptions: compilation.SyntaxTrees[0].Options,
-                documents: _documentIds.Select(pair => CreateDocument(pair.Value, pair.Key.FilePath, pair.Key.GetText())),
-                metadataReferences: compilation.References,
-                additionalDocuments: state.Configuration.Texts.Select(file =>
-                    CreateDocument(DocumentId.CreateNewId(id), file.Path, file.Text)
-                )
-            )
+        var editable = projects
+            .Where(project => project is { CanAnalyze: true, File.IsDecompiled: false, Compilation.SyntaxTrees.IsEmpty: false })
+            .DistinctBy(project => project.Compilation)
+            .ToList();
+        _root = root;
+        _projectIds = editable.ToDictionary(Compilation (project) => project.Compilation!, _ => ProjectId.CreateNewId());
+        _workspace.AddSolution(
+            SolutionInfo.Create(SolutionId.CreateNewId(), VersionStamp.Default, projects: editable.Select(CreateProject))
         );
     }
 
-    /// <summary>Applies the first action that a provider registers for a finding.</summary>
-    /// <returns>The action and the changed texts. Null if there is no action, it changes nothing, or it adds a compiler error.</returns>
-    public async Task<(CodeAction Action, List<FileChange> Texts)?> ApplyFirstActionAsync(
-        CodeFixProvider provider,
+    /// <summary>Returns the edit for a finding of a project, and the texts that it changes; null if there is none.</summary>
+    public async Task<(CodeEdit Edit, List<FileChange> Texts)?> FindEditAsync(
+        SpofCodeFix provider,
+        ProjectAnalysisState state,
         RuleFinding finding,
         CancellationToken cancellationToken
     )
     {
-        var document = FindDocument(finding.Location);
-        var actions = new List<CodeAction>();
-        if (document is not null && (document is Document) == (provider is SpofCodeFix))
-        {
-            var diagnostic = await CreateDiagnosticAsync(finding, cancellationToken);
-            await provider.RegisterCodeFixesAsync(
-                new(document, diagnostic, (action, _) => actions.Add(action), cancellationToken)
-            );
-        }
-
-        if (
-            actions is not [var first, ..]
-            || await first.GetOperationsAsync(cancellationToken) is not [ApplyChangesOperation apply]
-        )
+        var solution = _workspace.CurrentSolution;
+        var project = solution.GetProject(_projectIds.GetValueOrDefault(state.Compilation!));
+        if (project?.Documents.FirstOrDefault(file => file.FilePath == finding.Location.SourceTree?.FilePath) is not { } document)
         {
             return null;
         }
 
-        var changedProject = apply.ChangedSolution.GetProject(_project.Id)!;
-        var changes = changedProject.GetChanges(_project);
-        var texts = new List<FileChange>();
-        foreach (var id in changes.GetChangedDocuments().Concat(changes.GetChangedAdditionalDocuments()))
+        // The workspace parses the text again, so the location must move to its tree.
+        var tree = await document.GetSyntaxTreeAsync(cancellationToken);
+        var diagnostic = Diagnostic.Create(finding.Rule, tree!.GetLocation(finding.Location.SourceSpan), finding.Properties);
+        if (await provider.FindEditAsync(await FixContext.CreateAsync(document, diagnostic, cancellationToken)) is not { } edit)
         {
-            var (before, after) = (GetDocument(_project, id), GetDocument(changedProject, id));
-            if (await CountErrorsAsync(after, cancellationToken) > await CountErrorsAsync(before, cancellationToken))
-            {
-                return null;
-            }
-
-            texts.Add(
-                new(
-                    before.FilePath!,
-                    $"{await before.GetTextAsync(cancellationToken)}",
-                    $"{await after.GetTextAsync(cancellationToken)}"
-                )
-            );
+            return null;
         }
 
-        return texts.Exists(text => text.Before != text.After) ? (first, texts) : null;
+        var changed = SourceChange.Apply(solution, edit.Changes);
+        var texts = new List<FileChange>();
+        foreach (var changes in changed.GetChanges(solution).GetProjectChanges())
+        {
+            foreach (var id in changes.GetChangedDocuments().Concat(changes.GetAddedDocuments()))
+            {
+                var before = solution.GetDocument(id) is { } original ? $"{await original.GetTextAsync(cancellationToken)}" : "";
+                var after = changed.GetDocument(id)!;
+                texts.Add(
+                    new(after.FilePath!.Replace('\\', '/'), before, $"{await after.GetTextAsync(cancellationToken)}")
+                    {
+                        IsNewFile = !solution.ContainsDocument(id),
+                    }
+                );
+            }
+        }
+
+        return (edit, texts);
     }
 
     public void Dispose() => _workspace.Dispose();
 
-    private static DocumentInfo CreateDocument(DocumentId id, string path, SourceText text) =>
-        DocumentInfo.Create(
+    private ProjectInfo CreateProject(ProjectAnalysisState state)
+    {
+        var compilation = state.Compilation!;
+        var id = _projectIds[compilation];
+        var libraries = compilation
+            .References.OfType<CompilationReference>()
+            .Where(reference => _projectIds.ContainsKey(reference.Compilation))
+            .ToList();
+        return ProjectInfo.Create(
             id,
+            VersionStamp.Default,
+            state.File.AssemblyName,
+            state.File.AssemblyName,
+            LanguageNames.CSharp,
+            filePath: _root.GetRelativePath(state.File.Path),
+            compilationOptions: compilation.Options,
+            parseOptions: compilation.SyntaxTrees[0].Options,
+            documents: compilation.SyntaxTrees.Select(tree => CreateDocument(id, tree.FilePath, tree.GetText())),
+            projectReferences: libraries.Select(library => new ProjectReference(_projectIds[library.Compilation])),
+            metadataReferences: compilation.References.Except(libraries),
+            additionalDocuments: state.Configuration.Texts.Select(file => CreateDocument(id, file.Path, file.Text))
+        );
+    }
+
+    private static DocumentInfo CreateDocument(ProjectId project, string path, SourceText text) =>
+        DocumentInfo.Create(
+            DocumentId.CreateNewId(project),
             Path.GetFileName(path),
             loader: TextLoader.From(TextAndVersion.Create(text, VersionStamp.Default)),
             filePath: path
         );
-
-    private static TextDocument GetDocument(Project project, DocumentId id) =>
-        project.GetDocument(id) ?? project.GetAdditionalDocument(id)!;
-
-    private static async Task<int> CountErrorsAsync(TextDocument document, CancellationToken cancellationToken) =>
-        document is Document source && await source.GetSemanticModelAsync(cancellationToken) is { } model
-            ? model.GetDiagnostics(cancellationToken: cancellationToken).Count(d => d.Severity == DiagnosticSeverity.Error)
-            : 0;
-
-    private TextDocument? FindDocument(Location location) =>
-        location.SourceTree is { } tree
-            ? _project.GetDocument(_documentIds[tree])
-            : _project.AdditionalDocuments.FirstOrDefault(file => file.FilePath == location.GetLineSpan().Path);
-
-    /// <summary>Creates the diagnostic with locations in the syntax trees of the workspace, which parses the text again.</summary>
-    private async Task<Diagnostic> CreateDiagnosticAsync(RuleFinding finding, CancellationToken cancellationToken)
-    {
-        var locations = new List<Location>();
-        foreach (var location in finding.AdditionalLocations.Prepend(finding.Location))
-        {
-            var id = location.SourceTree is { } tree ? _documentIds.GetValueOrDefault(tree) : null;
-            var ownTree = id is null ? null : await _project.GetDocument(id)!.GetSyntaxTreeAsync(cancellationToken);
-            locations.Add(ownTree?.GetLocation(location.SourceSpan) ?? location);
-        }
-
-        var relocated = finding with { Location = locations[0], AdditionalLocations = [.. locations.Skip(1)] };
-        return relocated.ToDiagnostic((await _project.GetCompilationAsync(cancellationToken))!);
-    }
 }

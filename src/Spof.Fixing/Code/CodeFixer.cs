@@ -1,153 +1,92 @@
-using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Spof.Code;
 using Spof.Code.Projects;
 using Spof.Files;
 using SpofAnalyzers.CodeFixes;
-using SpofAnalyzers.Rules;
 
 namespace Spof.Fixing.Code;
 
 /// <summary>Runs the code fixes of the analyzer package on scanned projects. It writes no files.</summary>
 /// <param name="options">The options of the scan. Its <see cref="CodeReaderOptions.Compilations"/> avoids repeated work.</param>
 /// <param name="readText">Returns the text of a file by its path relative to the scanned folder, or null.</param>
-internal sealed partial class CodeFixer(CodeReaderOptions options, Func<string, string?> readText)
+internal sealed class CodeFixer(CodeReaderOptions options, Func<string, string?> readText)
 {
     private readonly ScanRoot _root = new(options.RootPath, options.FolderPath);
 
-    /// <summary>Returns true if a rule has a code fix that can be written without further work.</summary>
-    public static bool HasCompleteFix(string? ruleId) =>
-        ruleId is not null && CodeFixCatalog.Find(ruleId).Any(entry => entry.RemainingWork is null);
+    /// <summary>Returns true if a rule has a code fix.</summary>
+    public static bool HasFix(string? ruleId) => CodeFixCatalog.Find(ruleId) is not null;
 
     /// <summary>Returns the edit that fixes a finding, with the package reference that it needs; null if there is none.</summary>
     /// <param name="ruleId">The code rule.</param>
     /// <param name="at">The location of the finding.</param>
     /// <param name="cancellationToken">Cancels the work.</param>
-    public async Task<ProposedEdit?> ProposeAsync(string ruleId, SourcePosition at, CancellationToken cancellationToken)
-    {
-        foreach (var entry in CodeFixCatalog.Find(ruleId))
-        {
-            if (await LoadFindingAsync(ruleId, at, cancellationToken) is not var (project, finding))
-            {
-                return null;
-            }
+    public async Task<ProposedEdit?> ProposeAsync(string ruleId, SourcePosition at, CancellationToken cancellationToken) =>
+        CodeFixCatalog.Find(ruleId) is { } entry ? await ProposeAsync(entry, ruleId, at, cancellationToken) : null;
 
-            var edit = await CreateEditAsync(entry, project, finding, cancellationToken)
-                ?? await ProposeWithPackageAsync(entry, project.File, ruleId, at, cancellationToken);
-            if (edit is not null)
-            {
-                return edit;
-            }
-        }
-
-        return null;
-    }
-
-    [GeneratedRegex("""GetConnectionString\("(?<name>\w+)"\)""")]
-    private static partial Regex GetConnectionStringReadRegex();
-
-    /// <summary>Returns a connection string that the fixed code reads, but that the project has not used so far; or null.</summary>
-    private static string? FindNewConnectionString(ImmutableArray<FileChange> changes, ProjectAnalysisState project)
-    {
-        var configuredKeys = project.Configuration.Files.SelectMany(file => file.Settings).Select(setting => setting.Key);
-        var names =
-            from change in changes
-            from read in GetConnectionStringReadRegex().Matches(change.After)
-            let name = read.Groups["name"].Value
-            where !change.Before.Contains($"\"{name}\"", StringComparison.Ordinal)
-            select name;
-        return names.FirstOrDefault(name =>
-            !configuredKeys.Contains($"ConnectionStrings:{name}", StringComparer.OrdinalIgnoreCase)
-        );
-    }
-
-    private Task<(ProjectAnalysisState Project, RuleFinding Finding)?> LoadFindingAsync(
-        string ruleId,
-        SourcePosition at,
-        CancellationToken cancellationToken
-    ) => new CodeAnalysisRun(_root, options, progress: null, cancellationToken).LoadFindingAsync(ruleId, at);
-
-    private async Task<ProposedEdit?> ProposeWithPackageAsync(
+    private async Task<ProposedEdit?> ProposeAsync(
         CodeFixEntry entry,
-        ProjectFile project,
         string ruleId,
         SourcePosition at,
         CancellationToken cancellationToken
     )
     {
-        if (entry.Package is not { } id || new PackageReferenceEditor(_root, project, readText).Add(id) is not [_, ..] changes)
+        var run = new CodeAnalysisRun(_root, options, progress: null, cancellationToken);
+        if (await run.LoadFindingAsync(ruleId, at) is not var (project, finding))
         {
             return null;
         }
 
-        var texts = changes.Select(change => KeyValuePair.Create(Path.GetFullPath(change.Path, _root.Folder), change.After));
+        using var workspace = new CodeFixWorkspace(run.Projects, _root);
+        if (await workspace.FindEditAsync(entry.Provider, project, finding, cancellationToken) is var (edit, texts))
+        {
+            return Convert(edit, texts, run.Projects);
+        }
+
         if (
-            await UnsavedFiles.Extend(texts).RunAsync(() => LoadFindingAsync(ruleId, at, cancellationToken))
-            is not var (reloaded, finding)
+            entry.Package is not { } id
+            || new PackageReferenceEditor(_root, project.File, readText).Add(id) is not [_, ..] changes
         )
         {
             return null;
         }
 
-        return await CreateEditAsync(entry, reloaded, finding, cancellationToken) is { } edit
-            ? edit with
-            {
-                Changes = edit.Changes.AddRange(changes),
-            }
-            : null;
+        var files = UnsavedFiles.Extend(
+            changes.Select(change => KeyValuePair.Create(Path.GetFullPath(change.Path, _root.Folder), change.After))
+        );
+        var withPackage = await files.RunAsync(() => ProposeAsync(entry with { Package = null }, ruleId, at, cancellationToken));
+        return withPackage is null ? null : withPackage with { Changes = withPackage.Changes.AddRange(changes) };
     }
 
-    private async Task<ProposedEdit?> CreateEditAsync(
-        CodeFixEntry entry,
-        ProjectAnalysisState project,
-        RuleFinding finding,
-        CancellationToken cancellationToken
-    )
+    private ProposedEdit? Convert(CodeEdit edit, List<FileChange> texts, IEnumerable<ProjectAnalysisState> projects)
     {
-        using var workspace = new CodeFixWorkspace(project);
-        if (await workspace.ApplyFirstActionAsync(entry.Provider, finding, cancellationToken) is not var (action, texts))
+        var changes = texts.ConvertAll(text => text.IsNewFile ? text : ReadChange(text));
+        if (changes.Contains(null))
         {
             return null;
         }
 
-        var changes = new List<FileChange>();
-        foreach (var (path, before, after) in texts)
+        var multiTargeted = projects
+            .Select(project => project.File)
+            .FirstOrDefault(project =>
+                !project.UnselectedFrameworks.IsEmpty
+                && texts.Exists(text =>
+                    Path.GetFullPath(text.Path, _root.Folder)
+                        .StartsWith(project.Directory + Path.DirectorySeparatorChar, StringComparison.Ordinal)
+                )
+            );
+        var frameworkReason = multiTargeted is null
+            ? null
+            : $"The edit was compiled for only one target framework of {multiTargeted.AssemblyName}.";
+        return new(Phrases.Uncapitalize(edit.Title))
         {
-            // The text that was analyzed differs from the file if it was generated, as it is for a Razor file.
-            if (
-                FileChange.Create(path, readText(path), text => text == before ? KeepLineEndings(before, after) : null)
-                is not { } change
-            )
-            {
-                return null;
-            }
-
-            changes.Add(change);
-        }
-
-        var missingName = FindNewConnectionString([.. changes], project);
-        var review = SpofCodeFix.NeedsReview(action) ? action.Title + "." : null;
-        return new ProposedEdit(Phrases.Uncapitalize(action.Title))
-        {
-            Changes = [.. changes],
+            Changes = [.. changes!],
             ChangesCode = true,
-            Caution = entry.Caution,
-            UnsafeReason = entry.UnsafeReason,
-            RemainingWork = missingName is null
-                ? entry.RemainingWork ?? review
-                : $"Configure the connection string '{missingName}'.",
+            Caution = edit.Caution,
+            UnsafeReason = edit.UnsafeReason ?? frameworkReason,
         };
     }
 
-    /// <summary>The formatter uses the line ending of the platform. A file with mixed line endings is left as it is.</summary>
-    private static string KeepLineEndings(string before, string after)
-    {
-        var unixText = after.Replace("\r\n", "\n", StringComparison.Ordinal);
-        if (!before.Contains('\r'))
-        {
-            return unixText;
-        }
-
-        return before.Count('\r') == before.Count('\n') ? unixText.Replace("\n", "\r\n", StringComparison.Ordinal) : after;
-    }
+    /// <summary>Returns null if the analyzed text differs from the file because it was generated, as it is for a Razor file.</summary>
+    private FileChange? ReadChange(FileChange analyzed) =>
+        FileChange.Create(analyzed.Path, readText(analyzed.Path), text => text == analyzed.Before ? analyzed.After : null);
 }

@@ -76,9 +76,9 @@ internal sealed partial class PackageReferenceEditor(ScanRoot root, ProjectFile 
     private string? ChooseVersion(string id)
     {
         var tested = BundledLibraries.FindLatestVersion(id);
-        var isReleasedWithDotNet = id.EndsWith(".StackExchangeRedis", StringComparison.Ordinal);
+
         var major = project.Framework.Version.Major;
-        return isReleasedWithDotNet && tested?.Major != major ? $"{major}.0.0" : tested?.ToNormalizedString();
+        return tested?.Major != major ? $"{major}.0.0" : tested?.ToNormalizedString();
     }
 
     /// <summary>Returns the file that manages the package versions of the project; null if it states them itself.</summary>

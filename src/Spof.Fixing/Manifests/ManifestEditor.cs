@@ -42,12 +42,10 @@ internal sealed partial class ManifestEditor(ManifestSources sources)
     /// <summary>Returns the edit that sets an option in a connection string; none if the line holds no such string.</summary>
     /// <param name="setting">The position of the setting or environment variable.</param>
     /// <param name="option">The option, as <c>name=value</c>.</param>
-    /// <param name="separator">The character between two options.</param>
     /// <param name="readText">Returns the text of a file by its path relative to the scanned folder, or null.</param>
     public IEnumerable<ProposedEdit> ProposeConnectionOption(
         SourcePosition setting,
         string option,
-        char separator,
         Func<string, string?> readText
     )
     {
@@ -60,7 +58,7 @@ internal sealed partial class ManifestEditor(ManifestSources sources)
             new(
                 description,
                 [
-                    [new(at, text => SetOption(new(text), at.Line, option, separator))],
+                    [new(at, text => SetOption(new(text), at.Line, option))],
                 ]
             ),
             readText
@@ -81,7 +79,7 @@ internal sealed partial class ManifestEditor(ManifestSources sources)
             _ => throw new ArgumentOutOfRangeException(nameof(source)),
         };
 
-    private static string? SetOption(SourceLines lines, int line, string option, char separator)
+    private static string? SetOption(SourceLines lines, int line, string option)
     {
         if (lines[line + 1].TrimStart().StartsWith("value:", StringComparison.Ordinal))
         {
@@ -99,7 +97,7 @@ internal sealed partial class ManifestEditor(ManifestSources sources)
             return null;
         }
 
-        var added = value.Value.EndsWith(separator) ? option : separator + option;
+        var added = value.Value.EndsWith(';') ? option : ';' + option;
         return lines.Replace(line, value.Index + value.Length, 0, added).ToString();
     }
 

@@ -53,9 +53,6 @@ public static class FindingProperties
         /// <summary>True if Data Protection stores its keys in the default location.</summary>
         public bool UsesDefaultKeys => properties.ContainsKey(FindingKeys.UsesDefaultKeys);
 
-        /// <summary>True if the code begins transactions that retries would break.</summary>
-        public bool HasTransactions => properties.ContainsKey(FindingKeys.HasTransactions);
-
         /// <summary>True if all requests of an HTTP client are safe to repeat.</summary>
         public bool OnlyReads => properties.GetValueOrDefault(FindingKeys.OnlyReads) == "true";
 

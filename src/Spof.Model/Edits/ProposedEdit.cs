@@ -29,6 +29,9 @@ public sealed record FileChange(string Path, string Before, string After)
 {
     private const char ByteOrderMark = '\uFEFF';
 
+    /// <summary>True if the change creates the file.</summary>
+    public bool IsNewFile { get; init; }
+
     /// <summary>Edits the text of a file, and keeps its byte order mark.</summary>
     /// <param name="path">The path of the file.</param>
     /// <param name="text">The current text; null if the file cannot be read.</param>
@@ -48,7 +51,7 @@ public sealed record FileChange(string Path, string Before, string After)
     public static ImmutableArray<FileChange> Combine(IEnumerable<FileChange> changes) =>
         [
             .. changes
-                .GroupBy(change => change.Path, (path, steps) => new FileChange(path, steps.First().Before, steps.Last().After))
+                .GroupBy(change => change.Path, (_, steps) => steps.First() with { After = steps.Last().After })
                 .Where(change => change.Before != change.After)
                 .OrderBy(change => change.Path, StringComparer.Ordinal),
         ];
@@ -85,9 +88,6 @@ public sealed record ProposedEdit(string Summary)
 
     /// <summary>The reason why the edit needs the user's explicit consent, in sentences; null if it does not.</summary>
     public string? UnsafeReason { get; init; }
-
-    /// <summary>What the user must still fill in, in sentences; null if the edit is complete.</summary>
-    public string? RemainingWork { get; init; }
 
     /// <summary>The reason why the edit would do harm or is impossible; null if it can be tried.</summary>
     public Refusal? Refusal { get; init; }

@@ -37,6 +37,13 @@ namespace MySql.Data.MySqlClient
         public override ConnectionState State => throw null!;
     }
 
+    public sealed class MySqlException : DbException
+    {
+        internal MySqlException() { }
+
+        public int Number => throw null!;
+    }
+
     public sealed class MySqlConnectionStringBuilder : DbConnectionStringBuilder
     {
         public MySqlConnectionStringBuilder() { }

@@ -5,15 +5,11 @@ namespace Spof.Reporting;
 /// <summary>Describes a finding about a client or about state in the cells of the failure mode table.</summary>
 internal static class WeaknessText
 {
-    private const string RetryMethod = "EnableRetryOnFailure";
-
     public static (string Cause, string Fix) Describe(Finding finding) =>
         finding.RuleId switch
         {
             RuleIds.HardCodedEndpoint => ("hard-coded host", "configure the address"),
             RuleIds.FixedIpAddress => ("fixed IP address", "use a DNS name"),
-            RuleIds.DatabaseWithoutRetry when Recommends(finding, RetryMethod) => ("no retries", RetryMethod + "()"),
-            RuleIds.UnprotectedClient when Recommends(finding, "ResilienceHandler") => ("no retries", "add a resilience handler"),
             RuleIds.DatabaseWithoutRetry or RuleIds.UnprotectedClient => ("no retries", "add retries"),
             RuleIds.DatabaseWithoutFailover or RuleIds.SingleMongoServer or RuleIds.SingleEndpoint => (
                 "one address",
@@ -33,9 +29,6 @@ internal static class WeaknessText
             RuleIds.MissingBackplane => ("no backplane", "add a backplane"),
             _ => ("state in memory", "use a shared store"),
         };
-
-    private static bool Recommends(Finding finding, string method) =>
-        finding.Remedy.Change.Contains(method, StringComparison.Ordinal);
 
     private static string GetAction(Finding finding) => Phrases.Uncapitalize(finding.Remedy.GetShortAction().TrimEnd('.'));
 }

@@ -14,7 +14,15 @@ internal static class FixPreview
     /// <param name="fix">The fix.</param>
     /// <param name="pathPrefix">The folder to put before each path, with a trailing slash; empty for none.</param>
     public static IEnumerable<string> FormatLines(FindingFix fix, string pathPrefix = "") =>
-        fix.Changes.SelectMany(TextHunk.FromChange).SelectMany(hunk => FormatHunk(hunk, pathPrefix));
+        fix.Changes.OrderBy(change => change.IsNewFile).SelectMany(change => FormatChange(change, pathPrefix));
+
+    private static IEnumerable<string> FormatChange(FileChange change, string pathPrefix)
+    {
+        var lines = TextHunk.FromChange(change).SelectMany(hunk => FormatHunk(hunk, pathPrefix)).ToList();
+        return change.IsNewFile
+            ? [lines[0], $"+ (new file of {lines.Count - 1} lines; 'spof fix --format diff' shows it)"]
+            : lines;
+    }
 
     private static IEnumerable<string> FormatHunk(TextHunk hunk, string pathPrefix)
     {

@@ -130,13 +130,9 @@ public sealed class FixReport(FixPlan plan, bool isWritten)
         var reason = fix.Refusal?.Reason ?? fix.Finding.Fix;
         var location = (fix.Refusal?.At ?? fix.Finding.PrimaryEvidence?.At) is { } at ? $" ({at})" : "";
         output.WriteWithHangingIndent(label, $"{fix.Finding.NodeName}, {fix.Finding.RuleId}: {reason}{location}", screen.Width);
-        if (hasDetails || fix.Status == FixStatus.Manual)
-        {
-            WriteEdit(output, screen, fix);
-        }
-
         if (hasDetails)
         {
+            WriteEdit(output, screen, fix);
             foreach (var line in FindExample(fix)?.Split('\n') ?? [])
             {
                 output.WriteLine($"{Indent}{SafeText.MakeSafe(line, 300)}".TrimEnd());

@@ -29,7 +29,8 @@ public static class GitPatch
         foreach (var change in changes)
         {
             var path = new SourcePosition(change.Path, 1).ToRepositoryRelative(pathPrefix).Path;
-            patch.Append($"diff --git a/{path} b/{path}\n--- a/{path}\n+++ b/{path}\n");
+            var original = change.IsNewFile ? "new file mode 100644\n--- /dev/null" : $"--- a/{path}";
+            patch.Append($"diff --git a/{path} b/{path}\n{original}\n+++ b/{path}\n");
             AppendHunks(patch, change);
         }
 

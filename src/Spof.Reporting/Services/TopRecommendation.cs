@@ -26,17 +26,16 @@ internal sealed record TopRecommendation(FailureModeCells Row, Finding Finding)
         return text.Length <= MaxLength ? text : $"{Row.Name}. {Finding.Remedy.GetShortAction()}";
     }
 
-    /// <summary>Retries break explicit transactions, and help only the clients that get them.</summary>
+    /// <summary>Retries help only the clients that get them.</summary>
     private string DescribeClientFix()
     {
         var clients = Row.Risks.FindAll(finding => finding.RuleId == Finding.RuleId);
-        var withTransactions = clients.Find(finding => finding.Properties.HasTransactions);
         var subject = (Finding.CallPath, clients.Count) switch
         {
             (null, _) => Row.Name,
             (_, 1) => $"the client of {Row.Name}",
             _ => $"the {clients.Count} clients of {Row.Name}",
         };
-        return $"{subject}. {withTransactions?.Fix ?? Finding.Remedy.GetAction()}";
+        return $"{subject}. {Finding.Remedy.GetAction()}";
     }
 }

@@ -37,7 +37,10 @@ internal static class ReportFixes
         }
 
         var system = new EditedSystem(new Rescanner(request), scan);
-        var findings = system.Selector.ListFindings().Where(finding => finding.Level >= FindingLevel.Warning).Take(MaxFindings);
+        var findings = system
+            .Selector.ListFindings()
+            .Where(finding => assessment.Findings.Contains(finding) && finding.Level >= FindingLevel.Warning)
+            .Take(MaxFindings);
         var options = new FixOptions { AllowsCodeFixes = scope == ReportFixScope.All };
         var fixes = await new FixPlanner(system, options, cancellationToken).ListIndependentFixesAsync(findings);
         return assessment with { Findings = [.. assessment.Findings.Select(AddEdit)] };

@@ -170,7 +170,7 @@ internal static class HandlerReader
                 );
             }
 
-            if (protection.Outcome == CallOutcome.Substitutes)
+            if (protection is { Outcome: CallOutcome.Substitutes, IsRetried: false })
             {
                 combined = combined.CombineNested(
                     (ResilienceCombination.OtherStrategy with { HasFallback = true }).WithLocation(location)

@@ -21,7 +21,7 @@ internal sealed partial class AddressTracer
 
         if (choices.TrueForAll(choice => choice.Key is not null && choice.Key == choices[0].Key))
         {
-            return choices[0] with { IsEmbedded = true };
+            return choices[0];
         }
 
         if (!choices.TrueForAll(choice => choice.Literals.Any()))
@@ -77,7 +77,7 @@ internal sealed partial class AddressTracer
             { Source: AddressSource.Literal, Text: { } text } when !ContainsCompleteHost(text) && !EndsWithDomain(text) =>
                 CreateUnknownAddress("only the start of the string is constant", whole),
             { Source: AddressSource.Literal } => start with { IsPartial = true },
-            _ => start with { IsEmbedded = start.Key is not null },
+            _ => start,
         };
 
     private static bool EndsWithDomain(string text) =>

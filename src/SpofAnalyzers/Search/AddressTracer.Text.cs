@@ -108,11 +108,7 @@ internal sealed partial class AddressTracer
 
         return fact switch
         {
-            { Source: AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable } => fact with
-            {
-                Text = null,
-                IsEmbedded = true,
-            },
+            { Source: AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable } => fact with { Text = null },
             { Source: AddressSource.Literal, Text: { } text } => CreateLiteralAddress(constantPrefix + text, whole) with
             {
                 IsPartial = true,

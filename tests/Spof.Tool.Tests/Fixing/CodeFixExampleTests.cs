@@ -7,13 +7,13 @@ namespace Spof.Tool.Tests.Fixing;
 /// <summary>Runs each code fix in the tool, which has fewer Roslyn services than an IDE, on the example of its rule.</summary>
 public sealed class CodeFixExampleTests
 {
-    /// <summary>A scan merges this rule into a system finding. SPOF3001 has the same code fix.</summary>
-    private const string MergedRule = "SPOF3001";
+    /// <summary>The user must complete this fix in an editor.</summary>
+    private const string EditorOnlyRule = "SPOF3002";
 
     public static async Task<TheoryData<string>> ListRulesWithFixAsync()
     {
         var rules = JsonNode.Parse((await ShopFixture.RunAsync("rules", "--format", "json")).Out)!["rules"]!.AsArray();
-        return [.. rules.Where(rule => (bool)rule!["hasCodeFix"]!).Select(rule => $"{rule!["id"]}").Except([MergedRule])];
+        return [.. rules.Where(rule => (bool)rule!["hasCodeFix"]!).Select(rule => $"{rule!["id"]}").Except([EditorOnlyRule])];
     }
 
     [Theory]

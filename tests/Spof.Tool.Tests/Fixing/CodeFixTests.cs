@@ -93,7 +93,7 @@ public sealed class CodeFixTests
                     .Replace("80", "6379")
             );
 
-        var fix = (await folder.WriteAsync("web"))[0]!;
+        var fix = (await folder.WriteAsync("web", "--unsafe"))[0]!;
 
         Assert.Matches("^store the Data Protection keys in Redis .*, then run 2 replicas", $"{fix["summary"]}");
         Assert.Equal([ProgramPath, ProjectPath, "web.yaml"], folder.ChangedPaths);
@@ -105,7 +105,29 @@ public sealed class CodeFixTests
     }
 
     [Fact]
-    public async Task A_connection_string_gets_its_option_and_its_password_reaches_no_output()
+    public async Task A_package_version_goes_into_the_central_file()
+    {
+        const string Versions = """
+            <Project>
+              <PropertyGroup><ManagePackageVersionsCentrally>true</ManagePackageVersionsCentrally></PropertyGroup>
+              <ItemGroup>
+                <PackageVersion Include="Microsoft.Extensions.Caching.StackExchangeRedis" Version="10.0.0" />
+              </ItemGroup>
+            </Project>
+            """;
+        using var folder = Create($"{RedisCache}\n{Cookies}")
+            .Add(ProjectPath, Project.Replace(" Version=\"10.0.0\"", ""))
+            .Add("Directory.Packages.props", Versions)
+            .Add("Web/appsettings.json", """{ "ConnectionStrings": { "Cache": "a.redis.cache.windows.net" } }""");
+
+        await folder.WriteAsync("SPOF4004", "--unsafe");
+
+        Assert.Contains("DataProtection.StackExchangeRedis\" />", folder.Read(ProjectPath));
+        Assert.Contains("DataProtection.StackExchangeRedis\" Version=", folder.Read("Directory.Packages.props"));
+    }
+
+    [Fact]
+    public async Task A_connection_gets_its_option_and_its_password_reaches_no_output()
     {
         const string Password = "s3cr3t-Pa55word";
         const string Settings = $$"""
@@ -135,7 +157,7 @@ public sealed class CodeFixTests
             StringComparison.Ordinal
         );
         await folder.WriteAsync("--notes");
-        Assert.Equal(Settings.Replace(Password, Password + ",abortConnect=false"), folder.Read("Web/appsettings.json"));
+        Assert.Contains("AbortOnConnectFail = false", folder.Read(ProgramPath), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -380,7 +380,7 @@ public sealed class FailureModeTests
         var (_, output, _) = await Commands.ShopFixture.RunAsync("advise", "--path", folder.Root);
 
         Assert.StartsWith(
-            "Fix first: the client of PostgreSQL (Main). Call 'EnableRetryOnFailure",
+            "Fix first: the client of PostgreSQL (Main). Retry opening the connection",
             output,
             StringComparison.Ordinal
         );

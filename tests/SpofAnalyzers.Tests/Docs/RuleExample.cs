@@ -8,6 +8,7 @@ namespace SpofAnalyzers.Tests.Docs;
 /// A template is a text file that is named after its rule. Its lines have these meanings:
 /// <list type="bullet">
 /// <item><c>=== path</c> starts a file.</item>
+/// <item><c>&lt;&lt;&lt; path</c> adds a file of the repository.</item>
 /// <item><c>{{2}}</c> inserts the second code block of the section, with the indentation of the placeholder.</item>
 /// <item><c>{{bad 2}}</c> inserts that block of the "Bad" section into both examples.</item>
 /// <item>A line that starts with <c>[bad]</c> or <c>[good]</c> belongs only to that example.</item>
@@ -24,6 +25,7 @@ internal sealed partial record RuleExample(IReadOnlyDictionary<string, string> F
     public const string Good = "Good";
 
     private const string FileHeader = "=== ";
+    private const string FileReference = "<<< ";
 
     /// <summary>Reads one example. Fails the test if the template is missing or leaves out a code block of the section.</summary>
     /// <param name="pagePath">The full path of the rule page.</param>
@@ -48,6 +50,11 @@ internal sealed partial record RuleExample(IReadOnlyDictionary<string, string> F
             {
                 path = line[FileHeader.Length..];
                 files.Add(path, "");
+            }
+            else if (line.StartsWith(FileReference, StringComparison.Ordinal))
+            {
+                var file = Path.Join(Path.GetDirectoryName(pagePath), "../..", line[FileReference.Length..]);
+                files.Add(Path.GetFileName(file), File.ReadAllText(file));
             }
             else if (GetPlaceholderRegex().Match(line) is { Success: true } placeholder)
             {

@@ -137,7 +137,7 @@ public sealed class ConflictingFailoverSettingsRuleTests
     [InlineData("9.0.2", "Host=pg01,pg02;Target Session Attributes=primary", "Warning")]
     [InlineData("9.0.2", "Host=pg01,pg02", "Info")]
     [InlineData("10.0.3", "Host=pg01,pg02;Target Session Attributes=primary", "")]
-    [InlineData("10.0.3", "Host=pg01,pg02", "Info appendText")]
+    [InlineData("10.0.3", "Host=pg01,pg02", "Info")]
     public async Task The_Npgsql_version_determines_where_the_role_of_a_data_source_is_set(
         string version,
         string text,
@@ -158,10 +158,7 @@ public sealed class ConflictingFailoverSettingsRuleTests
             References = [.. ReferenceBag.All.Where(r => !r.Display!.EndsWith("Npgsql.dll", StringComparison.Ordinal)), npgsql],
         };
         var found = await rule.RunAsync(CreateConnectionProgram($"new Npgsql.NpgsqlDataSourceBuilder(\"{text}\")"));
-        Assert.Equal(
-            expected,
-            string.Join(" ", found.Select(d => d.Severity + (d.Properties.ContainsKey("appendText") ? " appendText" : "")))
-        );
+        Assert.Equal(expected, string.Join(" ", found.Select(d => d.Severity)));
     }
 
     [Fact]

@@ -1,5 +1,4 @@
 using Microsoft.CodeAnalysis;
-using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -132,42 +131,6 @@ public sealed class RedisBlocksStartupRuleTests
     }
 
     [Theory]
-    [InlineData("[|Connect|](\"redis:6379\")", "Connect(\"redis:6379,abortConnect=false\")")]
-    [InlineData("[|Connect|](\"redis:6379,abortConnect=true,ssl=true\")", "Connect(\"redis:6379,ssl=true,abortConnect=false\")")]
-    [InlineData("[|Connect|](@\"redis:6379,password='x\")", "Connect(@\"redis:6379,password='x,abortConnect=false\")")]
-    [InlineData(
-        "[|Connect|](ConfigurationOptions.Parse(\"redis:6379\"))",
-        "Connect(ConfigurationOptions.Parse(\"redis:6379,abortConnect=false\"))"
-    )]
-    [InlineData(
-        "[|Connect|](new ConfigurationOptions { EndPoints = { \"redis:6379\" } })",
-        "Connect(new ConfigurationOptions { EndPoints = { \"redis:6379\" }, AbortOnConnectFail = false })"
-    )]
-    [InlineData(
-        "[|Connect|](new ConfigurationOptions { EndPoints = { \"redis:6379\" }, AbortOnConnectFail = true })",
-        "[|Connect|](new ConfigurationOptions { EndPoints = { \"redis:6379\" }, AbortOnConnectFail = true })"
-    )]
-    [InlineData(
-        "[|Connect|](\"redis:\" + \"6379\")",
-        "Connect(\"redis:\" + \"6379\", options => options.AbortOnConnectFail = false)"
-    )]
-    public Task The_fix_lets_the_client_connect_after_startup(string before, string after) =>
-        VerifyFixAsync($"var redis = ConnectionMultiplexer.{before};", $"var redis = ConnectionMultiplexer.{after};");
-
-    [Fact]
-    public Task The_fix_updates_options_in_a_local_variable() =>
-        VerifyFixAsync(
-            "var options = new ConfigurationOptions(); options.EndPoints.Add(\"redis:6379\"); var redis = ConnectionMultiplexer.[|Connect|](options);",
-            "var options = new ConfigurationOptions() { AbortOnConnectFail = false }; options.EndPoints.Add(\"redis:6379\"); var redis = ConnectionMultiplexer.Connect(options);"
-        );
-
-    private static Task VerifyFixAsync(string before, string after) =>
-        new FixTest<DefaultRulesAnalyzer, RedisBlocksStartupCodeFix>("SPOF2008").VerifyAsync(
-            CreateProgram(before),
-            CreateProgram(after)
-        );
-
-    [Theory]
     [InlineData(true, "localhost:6379")]
     [InlineData(false, "localhost:6379,abortConnect=false")]
     public async Task The_options_in_a_local_setting_are_analyzed(bool isWarning, string value)
@@ -175,30 +138,5 @@ public sealed class RedisBlocksStartupRuleTests
         var found = await CreateRuleTest(("appsettings.json", $$"""{ "ConnectionStrings": { "Redis": "{{value}}" } }"""))
             .RunAsync(CreateProgram("ConnectionMultiplexer.Connect(builder.Configuration.GetConnectionString(\"Redis\")!);"));
         Assert.Equal(isWarning, found.Any(diagnostic => diagnostic.Severity == DiagnosticSeverity.Warning));
-    }
-
-    [Fact]
-    public Task The_fix_does_not_change_a_setting_that_contains_only_the_host()
-    {
-        const string Address = "$\"{builder.Configuration[\"Host\"]}:6379\"";
-        const string Settings = """{ "Host": "redis" }""";
-        return new FixTest<DefaultRulesAnalyzer, RedisBlocksStartupCodeFix>("SPOF2008")
-        {
-            Files = [("appsettings.json", Settings, Settings)],
-        }.VerifyAsync(
-            CreateProgram($"ConnectionMultiplexer.[|Connect|]({Address});"),
-            CreateProgram($"ConnectionMultiplexer.Connect({Address}, options => options.AbortOnConnectFail = false);")
-        );
-    }
-
-    [Fact]
-    public Task The_fix_edits_the_setting_that_the_code_reads()
-    {
-        const string Code = "ConnectionMultiplexer.[|Connect|](builder.Configuration.GetConnectionString(\"Redis\")!);";
-        const string Settings = """{ "ConnectionStrings": { /* shared */ "Redis": "redis:6379" } }""";
-        return new FixTest<DefaultRulesAnalyzer, RedisBlocksStartupCodeFix>("SPOF2008")
-        {
-            Files = [("appsettings.Production.json", Settings, Settings.Replace("6379", "6379,abortConnect=false"))],
-        }.VerifyAsync(CreateProgram(Code), CreateProgram(Code.Replace("[|Connect|]", "Connect")));
     }
 }

@@ -122,7 +122,14 @@ public sealed class StaleDnsRuleTests
         "[|new HttpClient { MaxResponseContentBufferSize = 1 }|]",
         "new HttpClient(new SocketsHttpHandler { PooledConnectionLifetime = TimeSpan.FromMinutes(2) }) { MaxResponseContentBufferSize = 1 }"
     )]
-    [InlineData("[|new HttpClient(new HttpClientHandler())|]", "[|new HttpClient(new HttpClientHandler())|]")]
+    [InlineData(
+        "[|new HttpClient(new HttpClientHandler())|]",
+        "new HttpClient(new SocketsHttpHandler { PooledConnectionLifetime = TimeSpan.FromMinutes(2) })"
+    )]
+    [InlineData(
+        "[|new HttpClient(new HttpClientHandler { UseCookies = false })|]",
+        "[|new HttpClient(new HttpClientHandler { UseCookies = false })|]"
+    )]
     public Task The_fix_sets_a_connection_lifetime(string before, string after) =>
         new FixTest<DefaultRulesAnalyzer, StaleDnsCodeFix>("SPOF3006").VerifyAsync(
             CreateProgram($"static readonly HttpClient Client = {before};"),

@@ -22,7 +22,7 @@ public sealed class TransactionOutsideRetryRuleTests
             class Billing(OrdersDb db)
             {
                 readonly OrdersDb _db = db;
-                public async Task Pay() { {{body}} await _db.SaveChangesAsync(); }
+                public async Task Pay() { {{body}} await _db.SaveChangesAsync(false); }
             }
             {{more}}
             """;
@@ -37,6 +37,8 @@ public sealed class TransactionOutsideRetryRuleTests
     [InlineData("try { using var t = _db.Database.[|BeginTransaction|](); } catch (DbUpdateException) { throw; }")]
     [InlineData("foreach (var i in new[] { 1 }) { using var t = _db.Database.[|BeginTransaction|](); }")]
     [InlineData("void Begin() { using var t = _db.Database.[|BeginTransaction|](); } Begin();")]
+    [InlineData("DbContext any = _db; using var t = any.Database.[|BeginTransaction|]();")]
+    [InlineData("using var t = [|new System.Transactions.TransactionScope()|];")]
     public Task A_transaction_of_a_retrying_context_is_reported(string body) =>
         CreateRuleTest().VerifyAsync(CreateProgram(Retrying, body));
 
@@ -86,10 +88,6 @@ public sealed class TransactionOutsideRetryRuleTests
     [InlineData(
         "await Task.Yield();",
         "class StockDb(DbContextOptions<StockDb> o) : DbContext(o) { public void Take() { using var t = Database.BeginTransaction(); } }"
-    )]
-    [InlineData(
-        "await Task.Yield();",
-        "class Any { public void Do(DbContext db) { using var t = db.Database.BeginTransaction(); } }"
     )]
     [InlineData(
         "await Task.Yield();",

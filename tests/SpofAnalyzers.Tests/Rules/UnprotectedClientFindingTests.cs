@@ -49,38 +49,14 @@ public sealed class UnprotectedClientFindingTests
     }
 
     [Theory]
-    [InlineData("", "Add AddStandardResilienceHandler", "Add 'AddStandardResilienceHandler'", null)]
-    [InlineData(Timeout, "Add retries to its policies.", "Add a retry strategy", "true")]
-    public void The_advice_depends_on_whether_the_client_has_a_pipeline(
-        string setup,
-        string action,
-        string fix,
-        string? hasPipeline
-    )
+    [InlineData("", "Add a retry handler", "Add a retry handler")]
+    [InlineData(Timeout, "Add retries to its policies.", "Add a retry strategy")]
+    public void The_advice_depends_on_whether_the_client_has_a_pipeline(string setup, string action, string fix)
     {
         var finding = Assert.Single(Rule.Analyze(CreateProgram(setup)));
 
         Assert.Contains(action, finding.FormatMessage(), StringComparison.Ordinal);
         Assert.StartsWith(fix, finding.Fix, StringComparison.Ordinal);
-        Assert.Equal(hasPipeline, finding.Properties["hasPipeline"]);
-    }
-
-    [Theory]
-    [InlineData("new HttpClient()", "Get the client from IHttpClientFactory, with AddStandardResilienceHandler.", null)]
-    [InlineData("factory.CreateClient()", "Add AddStandardResilienceHandler", "")]
-    public void Only_a_constructed_client_is_advised_to_use_the_factory(string client, string action, string? name)
-    {
-        var finding = Assert.Single(
-            Rule.Analyze(
-                $"""
-                var app = WebApplication.Create(args);
-                app.MapGet("/", (IHttpClientFactory factory) => {client}.GetStringAsync("http://berths"));
-                """
-            )
-        );
-
-        Assert.Contains(action, finding.FormatMessage(), StringComparison.Ordinal);
-        Assert.Equal(name, finding.Properties["unregisteredName"]);
     }
 
     [Fact]
@@ -159,18 +135,6 @@ public sealed class UnprotectedClientFindingTests
     [InlineData("""await http.PostAsync("taken", null);""", "false")]
     public void A_client_only_reads_if_all_its_requests_are_safe_to_repeat(string call, string expected) =>
         Assert.Equal(expected, Assert.Single(Rule.Analyze(CreateProgram(calls: Read + call))).Properties["readsOnly"]);
-
-    [Theory]
-    [InlineData("TimeSpan.FromSeconds(10)", "false")]
-    [InlineData("TimeSpan.FromSeconds(11)", "true")]
-    [InlineData("Timeout.InfiniteTimeSpan", "true")]
-    [InlineData("TimeSpan.Parse(args[0])", "true")]
-    public void A_timeout_is_long_if_it_may_exceed_that_of_the_standard_handler(string timeout, string expected)
-    {
-        var finding = Assert.Single(Rule.Analyze(CreateProgram($"client.ConfigureHttpClient(c => c.Timeout = {timeout});")));
-
-        Assert.Equal(expected, finding.Properties["hasLongTimeout"]);
-    }
 
     [Fact]
     public void A_client_that_the_program_registers_by_interface_also_names_its_class()

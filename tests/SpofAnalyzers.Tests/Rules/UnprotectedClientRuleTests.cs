@@ -359,7 +359,7 @@ public sealed class UnprotectedClientRuleTests
         Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
         Assert.Contains(
             "'StripeGateway' calls 'api.stripe.com' without retries or a fallback. An outage fails the call. "
-                + "Add AddStandardResilienceHandler (package Microsoft.Extensions.Http.Resilience)",
+                + "Add a retry handler",
             found.GetMessage(null),
             StringComparison.Ordinal
         );

@@ -2,18 +2,24 @@ using Microsoft.EntityFrameworkCore;
 
 namespace FixesUnderFailure;
 
-/// <summary>SPOF2003: a context with a host list and no execution strategy.</summary>
+/// <summary>SPOF2003: a context with a host list.</summary>
 public static class PostgresHostList
 {
     public static WebApplication CreateApp(WebApplicationBuilder builder)
     {
-        builder.Services.AddDbContext<OrdersDb>(options =>
-            options.UseNpgsql(builder.Configuration.GetConnectionString("HostList"))
-        );
+        var connectionString = builder.Configuration.GetConnectionString("HostList")!;
+        builder.Services.AddDbContextPool<PostgresHostListDb>(options => options.UseNpgsql(connectionString));
         var app = builder.Build();
-        app.MapGet("/run", (OrdersDb db) => SlowQuery.RunAsync(db));
+        app.MapGet("/create", async (PostgresHostListDb db) => await db.Database.EnsureCreatedAsync() ? "ok" : "it exists");
+        app.MapGet("/run", async (PostgresHostListDb db, int order) =>
+        {
+            await using var transaction = await db.Database.BeginTransactionAsync();
+            await db.AddLinesAsync(order);
+            await transaction.CommitAsync();
+            return "ok";
+        });
         return app;
     }
 }
 
-public class OrdersDb(DbContextOptions<OrdersDb> options) : DbContext(options);
+public class PostgresHostListDb(DbContextOptions<PostgresHostListDb> options) : OrdersDb(options);

@@ -5,17 +5,19 @@ var builder = WebApplication.CreateBuilder();
 var app = args[0] switch
 {
     nameof(PostgresHostList) => PostgresHostList.CreateApp(builder),
-    nameof(PostgresHostListWithRetry) => PostgresHostListWithRetry.CreateApp(builder),
-    nameof(PostgresOneHost) => PostgresOneHost.CreateApp(builder),
+    nameof(PostgresWithRetries) => PostgresWithRetries.CreateApp(builder),
+    nameof(MariaContext) => MariaContext.CreateApp(builder),
+    nameof(MariaDapper) => MariaDapper.CreateApp(builder),
     nameof(RedisInSettings) => RedisInSettings.CreateApp(builder),
     nameof(RedisFromDeployment) => RedisFromDeployment.CreateApp(builder),
     nameof(RedisWithSentinels) => RedisWithSentinels.CreateApp(builder),
-    nameof(CacheAside) => CacheAside.CreateApp(builder),
-    nameof(CacheAsideAsString) => CacheAsideAsString.CreateApp(builder),
     nameof(CartsInMemory) => CartsInMemory.CreateApp(builder),
-    nameof(WorkQueue) => WorkQueue.CreateApp(builder),
+    nameof(LocalKeys) => LocalKeys.CreateApp(builder),
     nameof(InternalService) => InternalService.CreateApp(builder),
     nameof(ThirdParty) => ThirdParty.CreateApp(builder),
+    nameof(WithoutFallback) => WithoutFallback.CreateApp(builder),
+    nameof(StaticClient) => StaticClient.CreateApp(builder),
+    nameof(FixedAddress) => FixedAddress.CreateApp(builder),
     _ => throw new ArgumentException($"Unknown scenario '{args[0]}'."),
 };
 

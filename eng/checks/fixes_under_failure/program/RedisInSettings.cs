@@ -2,7 +2,7 @@ using StackExchange.Redis;
 
 namespace FixesUnderFailure;
 
-/// <summary>SPOF2008: connects at startup to the address in appsettings.json, so the fix changes that file.</summary>
+/// <summary>SPOF2008: connects at startup to the address in appsettings.json.</summary>
 public static class RedisInSettings
 {
     public static WebApplication CreateApp(WebApplicationBuilder builder)

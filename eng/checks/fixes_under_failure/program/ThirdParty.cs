@@ -9,12 +9,16 @@ public static class ThirdParty
             http.BaseAddress = new Uri(builder.Configuration["Payments:Url"]!)
         );
         var app = builder.Build();
-        app.MapGet("/run", (PaymentsClient client) => client.GetStatusAsync());
+        app.MapGet("/run", (PaymentsClient client) => client.ChargeAsync());
         return app;
     }
 }
 
 public class PaymentsClient(HttpClient http)
 {
-    public Task<string> GetStatusAsync() => http.GetStringAsync("status");
+    public async Task<string> ChargeAsync()
+    {
+        using var response = await http.PostAsync("charges", new StringContent("5"));
+        return await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync();
+    }
 }

@@ -7,20 +7,16 @@ using Orders;
 var builder = WebApplication.CreateBuilder(args);
 
 builder.Services.AddDbContext<OrdersContext>(options =>
-    options.UseNpgsql(builder.Configuration.GetConnectionString("Orders"), postgres =>
-        postgres.EnableRetryOnFailure(maxRetryCount: 3, maxRetryDelay: TimeSpan.FromMilliseconds(500), errorCodesToAdd: null)
-    )
+    options.UseNpgsql(builder.Configuration.GetConnectionString("Orders")).AddInterceptors(new NpgsqlFailoverInterceptor())
 );
 
 builder
-    .Services.AddHttpClient<InventoryClient>(client => client.BaseAddress = new Uri(builder.Configuration["Services:Inventory"]!))
-    .AddStandardResilienceHandler(options =>
+    .Services.AddHttpClient<InventoryClient>(client =>
     {
-        options.Retry.MaxRetryAttempts = 2;
-        options.Retry.Delay = TimeSpan.FromMilliseconds(200);
-        options.AttemptTimeout.Timeout = TimeSpan.FromSeconds(2);
-        options.TotalRequestTimeout.Timeout = TimeSpan.FromSeconds(6);
-    });
+        client.BaseAddress = new Uri(builder.Configuration["Services:Inventory"]!);
+        client.Timeout = TimeSpan.FromSeconds(6);
+    })
+    .AddHttpMessageHandler(() => new HttpRetryHandler { MaxDuration = TimeSpan.FromSeconds(4.5) });
 
 builder.Services.Configure<PaymentOptions>(builder.Configuration.GetSection("Payments"));
 builder

@@ -27,11 +27,6 @@ internal sealed record ConnectionStringIssue(string Fix, string? Caveat, params 
 {
     /// <summary>The affected host, or null if the issue does not concern a specific host.</summary>
     public string? Host { get; init; }
-
-    /// <summary>
-    /// The edit to the connection string that fixes the issue, or null if the fix needs a decision by the user.
-    /// </summary>
-    public (string Kind, string Value)? Edit { get; init; }
 }
 
 /// <summary>
@@ -98,9 +93,6 @@ internal sealed record ConnectionUse(
         }
 
         var caveat = conflict.IsCertain ? null : "the conflict depends on how the connection or its host is used";
-        return new(conflict.Fix, caveat, Name + locationSuffix, conflict.Reason)
-        {
-            Edit = conflict.Edit is { } edit ? (edit, conflict.EditValue!) : null,
-        };
+        return new(conflict.Fix, caveat, Name + locationSuffix, conflict.Reason);
     }
 }

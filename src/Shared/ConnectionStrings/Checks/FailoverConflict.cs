@@ -7,28 +7,8 @@ namespace Spof.Shared;
 /// True if the conflict is serious enough for a warning: the driver throws, already balances load across standbys, or may send
 /// writes to a standby.
 /// </param>
-/// <param name="Edit">The kind of edit that fixes the conflict, or null if the fix needs a decision by the user.</param>
-/// <param name="EditValue">The text to remove, respell (as <c>old=new</c>) or append.</param>
-internal sealed record FailoverConflict(
-    string Reason,
-    string Fix,
-    bool IsCertain = true,
-    string? Edit = null,
-    string? EditValue = null
-)
+internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertain = true)
 {
-    /// <summary>
-    /// The name of the diagnostic property that asks the code fix to remove a keyword. The next three constants name the properties
-    /// for the other edits. An edit applies to the string or initializer at the diagnostic's first additional location.
-    /// </summary>
-    public const string RemoveKeywordProperty = "removeKeyword";
-
-    public const string RespellKeywordProperty = "respellKeyword";
-
-    public const string AppendTextProperty = "appendText";
-
-    public const string RemoveSettingProperty = "removeSetting";
-
     /// <summary>Maps keyword spellings that System.Data.SqlClient rejects to the spellings that it accepts.</summary>
     private static readonly Dictionary<string, string> LegacySqlClientSpellings = new(StringComparer.OrdinalIgnoreCase)
     {
@@ -57,10 +37,10 @@ internal sealed record FailoverConflict(
             return FindRedisSentinelConflict(connectionString, use);
         }
 
-        // A host list assigned to a connection string builder has no keyword, and the fix cannot append to it.
+        // A host list assigned to a connection string builder has no keyword.
         if (use.Driver == ConnectionDriver.Npgsql && connectionString.IndexOf('=') < 0)
         {
-            return Find("Host=" + connectionString, use) is { } conflict ? conflict with { Edit = null } : null;
+            return Find("Host=" + connectionString, use);
         }
 
         if (ConnectionKeywords.Parse(connectionString) is not { } keywords)
@@ -75,9 +55,7 @@ internal sealed record FailoverConflict(
             ConnectionDriver.Npgsql => FindNpgsqlMultiHostConflict(keywords, use),
             ConnectionDriver.MySqlData when keywords.Has("loadbalance") => new(
                 "MySql.Data does not support 'Load Balance'. Parsing the connection string throws. Remove the keyword; a host list alone enables failover",
-                "Remove 'Load Balance'.",
-                Edit: RemoveKeywordProperty,
-                EditValue: "Load Balance"
+                "Remove 'Load Balance'."
             ),
             _ => null,
         };
@@ -129,9 +107,7 @@ internal sealed record FailoverConflict(
         {
             return new(
                 "'Failover Partner' conflicts with 'MultiSubnetFailover=true'. Creating the connection throws. Remove one of them",
-                "Remove one of the two keywords. Keep 'Failover Partner' for a mirrored database, or 'MultiSubnetFailover' for an availability group listener.",
-                Edit: RemoveKeywordProperty,
-                EditValue: "MultiSubnetFailover"
+                "Remove one of the two keywords. Keep 'Failover Partner' for a mirrored database, or 'MultiSubnetFailover' for an availability group listener."
             );
         }
 
@@ -139,9 +115,7 @@ internal sealed record FailoverConflict(
         {
             return new(
                 "'Failover Partner' conflicts with 'ApplicationIntent=ReadOnly'. Creating the connection throws. Remove 'ApplicationIntent'",
-                "Remove 'ApplicationIntent'. A mirrored database has no readable secondary.",
-                Edit: RemoveKeywordProperty,
-                EditValue: "ApplicationIntent"
+                "Remove 'ApplicationIntent'. A mirrored database has no readable secondary."
             );
         }
 
@@ -177,9 +151,7 @@ internal sealed record FailoverConflict(
         return new(
             "the listener is used without 'MultiSubnetFailover'. If it spans subnets, connecting can time out after a failover. Add 'MultiSubnetFailover=True'",
             "Add 'MultiSubnetFailover=True'.",
-            IsCertain: false,
-            Edit: AppendTextProperty,
-            EditValue: ";MultiSubnetFailover=True"
+            IsCertain: false
         );
     }
 
@@ -198,9 +170,7 @@ internal sealed record FailoverConflict(
                         + "'. Creating the connection throws. Spell it '"
                         + acceptedSpelling
                         + "'",
-                    "Spell the keyword '" + acceptedSpelling + "'.",
-                    Edit: RespellKeywordProperty,
-                    EditValue: key + "=" + acceptedSpelling
+                    "Spell the keyword '" + acceptedSpelling + "'."
                 );
             }
         }
@@ -237,9 +207,7 @@ internal sealed record FailoverConflict(
 
             return new(
                 "'Target Session Attributes' requires more than one 'Host'. Building the data source throws. Add the standby host or remove the keyword",
-                "Add the standby as a second host, or remove 'Target Session Attributes'.",
-                Edit: RemoveKeywordProperty,
-                EditValue: "Target Session Attributes"
+                "Add the standby as a second host, or remove 'Target Session Attributes'."
             );
         }
 
@@ -287,9 +255,7 @@ internal sealed record FailoverConflict(
             : new(
                 Reason + "Add 'Target Session Attributes=primary'",
                 "Add 'Target Session Attributes=primary'.",
-                IsCertain: false,
-                Edit: AppendTextProperty,
-                EditValue: ";Target Session Attributes=primary"
+                IsCertain: false
             );
     }
 }

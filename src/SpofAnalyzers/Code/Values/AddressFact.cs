@@ -31,11 +31,6 @@ internal sealed record AddressFact
     public bool IsPartial { get; init; }
 
     /// <summary>
-    /// Whether the value of <see cref="Key"/> is only part of the address, such as the host before a constant port.
-    /// </summary>
-    public bool IsEmbedded { get; init; }
-
-    /// <summary>
     /// Whether the value passes through a connection string builder, which may change settings other than the server.
     /// </summary>
     public bool IsPassedThroughBuilder { get; init; }

@@ -108,6 +108,12 @@ internal sealed class Library
     /// <summary>The names of the members with which code enables the retries of a database driver.</summary>
     public string[] RetryMembers { get; init; } = [];
 
+    /// <summary>The generic methods that register an EF Core context whose transactions a framework begins.</summary>
+    public string[] UnitOfWorkMethods { get; init; } = [];
+
+    /// <summary>The identifiers with which code can disable those transactions.</summary>
+    public string[] UnitOfWorkOptions { get; init; } = [];
+
     /// <summary>True if the library connects while the host starts, so the host cannot start without the server.</summary>
     public bool IsRequiredAtStartup { get; init; }
 

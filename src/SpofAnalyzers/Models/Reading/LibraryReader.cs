@@ -126,6 +126,8 @@ internal static class LibraryReader
             Messages = fields.GetObjects("messages", ReadMessageCall),
             ReplicationNames = fields.GetStrings("replicationNames"),
             RetryMembers = fields.GetStrings("retryMembers"),
+            UnitOfWorkMethods = fields.GetStrings("unitOfWorkMethods"),
+            UnitOfWorkOptions = fields.GetStrings("unitOfWorkOptions"),
             StartupWaitSeconds = fields.GetNonNegativeInteger("startupWaitSeconds"),
             IsRequiredAtStartup = fields.GetBoolean("requiredAtStartup"),
             IsCachedAfterFirstUse = fields.GetBoolean("cachedAfterFirstUse"),

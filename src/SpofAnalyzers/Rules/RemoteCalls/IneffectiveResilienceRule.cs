@@ -10,9 +10,9 @@ namespace SpofAnalyzers.Rules;
 internal sealed class IneffectiveResilienceRule() : OperationRule(Rule)
 {
     private const string FixText =
-        "Add 'AddStandardResilienceHandler' (package Microsoft.Extensions.Http.Resilience) or the missing strategy. Delete policies that are not used.";
+        "Add the missing strategy, and retry only the requests that are safe to repeat. Delete policies that are not used.";
 
-    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
+    public static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         RuleIds.IneffectiveResilience,
         DiagnosticSeverity.Warning,
         "Resilience configuration has no effect",

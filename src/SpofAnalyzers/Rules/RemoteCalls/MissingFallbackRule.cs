@@ -51,17 +51,14 @@ internal sealed class MissingFallbackRule() : OperationRule(Rule)
                     && !HasSecondProvider(client, call, context, cancellationToken)
                 )
                 {
-                    // A fallback that is added to this client runs inside the handlers of ConfigureHttpClientDefaults. It would hide
-                    // failures from their retries, so it is offered only if there are no such handlers.
                     return CreateFallbackFinding(
-                            client,
-                            call,
-                            destination,
-                            client.Location,
-                            AddFallbackFixText,
-                            uncaughtExceptionsText: ""
-                        )
-                        .WithProperty("canAddFallback", client.Defaults.Resilience.IsPresentOrUnknown ? "false" : "true");
+                        client,
+                        call,
+                        destination,
+                        client.Location,
+                        AddFallbackFixText,
+                        uncaughtExceptionsText: ""
+                    );
                 }
 
                 if (

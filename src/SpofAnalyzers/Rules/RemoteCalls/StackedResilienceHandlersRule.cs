@@ -10,7 +10,7 @@ namespace SpofAnalyzers.Rules;
 internal sealed class StackedResilienceHandlersRule() : OperationRule(Rule)
 {
     private const string FixText =
-        "Keep only one handler that retries. Remove the inner handler, or call 'RemoveAllResilienceHandlers' first to remove the default.";
+        "Keep only one handler that retries. If the inner handler has its own limits, keep it, and call 'RemoveAllResilienceHandlers' first to remove the default.";
 
     private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         RuleIds.StackedResilienceHandlers,

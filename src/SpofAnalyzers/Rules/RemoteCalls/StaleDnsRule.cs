@@ -185,6 +185,8 @@ internal sealed class StaleDnsRule() : OperationRule(Rule)
             IObjectCreationOperation creation when context.IsType(creation.Type, "System.Net.Http.HttpClientHandler") => true,
             IObjectCreationOperation creation when context.IsType(creation.Type, "System.Net.Http.SocketsHttpHandler") =>
                 ObjectPropertyValues.FromExpression(creation)["PooledConnectionLifetime"] is null,
+            IObjectCreationOperation creation when ObjectPropertyValues.FromExpression(creation)["InnerHandler"] is { } inner =>
+                HasUnlimitedConnectionLifetime(inner, context),
             _ => false,
         };
 }

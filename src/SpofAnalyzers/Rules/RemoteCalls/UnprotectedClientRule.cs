@@ -12,15 +12,13 @@ namespace SpofAnalyzers.Rules;
 /// </remarks>
 internal sealed class UnprotectedClientRule() : FactRule(Rule)
 {
-    private const int StandardAttemptTimeoutSeconds = 10;
-
     private const string UnknownService = "a remote service";
 
     private const string ThirdPartyFixText =
-        "Add a resilience handler and a fallback. Use 'AddStandardResilienceHandler' (package Microsoft.Extensions.Http.Resilience) with retries disabled for unsafe methods. The fallback can be a second provider, a queue or a degraded response.";
+        "Add a retry handler and a fallback. Retry a POST only if it was not sent. The fallback can be a second provider, a queue or a degraded response.";
 
     private const string HttpFixText =
-        "Add 'AddStandardResilienceHandler' (package Microsoft.Extensions.Http.Resilience) and call 'Retry.DisableForUnsafeHttpMethods()' in its options.";
+        "Add a retry handler that keeps the timeout of the client. Retry a POST only if it was not sent.";
 
     private const string PolicyFixText =
         "Add a retry strategy to the client's policies, for the requests that are safe to repeat.";
@@ -291,9 +289,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         {
             { IsGrpc: true } => "Add a RetryPolicy to the channel's ServiceConfig",
             { Resilience.IsPresentOrUnknown: true } => "Add retries to its policies",
-            { Kind: ClientKind.AdHoc, IsUsingFactoryDefaults: false } =>
-                "Get the client from IHttpClientFactory, with AddStandardResilienceHandler",
-            _ => "Add AddStandardResilienceHandler (package Microsoft.Extensions.Http.Resilience)",
+            _ => "Add a retry handler",
         };
 
     /// <summary>
@@ -316,7 +312,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         var scopeQualifier = mayBeProtected ? " in this project" : "";
         var dependencyKind = client.IsGrpc ? "grpc" : "http";
         var readsOnly = client.Calls.All(c => !c.IsUnsafeHttpMethod) ? "true" : "false";
-        var hasLongTimeout = HasLongTimeout(client) ? "true" : "false";
+
         var finding = CreateFinding(client.Location, fix, client.Name, destination, consequence, scopeQualifier, action)
             .WithAdditionalLocations(
                 client.ExternalRegistration is { } registration ? [registration, call.Location] : [call.Location]
@@ -325,17 +321,10 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
             .WithProperty(FindingKeys.ClientName, client.Name)
             .WithProperty(FindingKeys.ClientClass, GetImplementationName(client))
             .WithProperty(FindingKeys.ConfigurationKey, call.GetEffectiveAddress(client).Key)
-            .WithProperty("unregisteredName", client.UnregisteredName)
             .WithProperty(FindingKeys.IsRegisteredByLibrary, client.ExternalRegistration is null ? null : "true")
-            .WithProperty(FindingKeys.OnlyReads, readsOnly)
-            .WithProperty("hasPipeline", client.Resilience.IsPresentOrUnknown ? "true" : null)
-            .WithProperty("hasLongTimeout", hasLongTimeout);
+            .WithProperty(FindingKeys.OnlyReads, readsOnly);
         return finding.WithCaveat("the program that uses this library may add resilience", mayBeProtected);
     }
-
-    /// <summary>Returns true if the code may allow a call more time than the standard handler does.</summary>
-    private static bool HasLongTimeout(ClientFact client) =>
-        client.TimeoutAssignments.Count > 0 && client.TimeoutSeconds is not (> 0 and <= StandardAttemptTimeoutSeconds);
 
     private static string? GetImplementationName(ClientFact client) =>
         client.TypeNames.ToArray() is [var contract, var implementation] && contract == client.Name ? implementation : null;

@@ -221,8 +221,7 @@ internal sealed class ConflictingFailoverSettingsRule() : OperationRule(Rule)
                     + settingToRemove
                     + "'"
             )
-            .WithProperty(FindingKeys.DependencyKind, "database")
-            .WithProperty(FailoverConflict.RemoveSettingProperty, settingToRemove);
+            .WithProperty(FindingKeys.DependencyKind, "database");
     }
 
     private static bool IsConstantTrue(IObjectCreationOperation creation, string property) =>

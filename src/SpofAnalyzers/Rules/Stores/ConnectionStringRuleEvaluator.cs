@@ -69,19 +69,12 @@ internal static class ConnectionStringRuleEvaluator
         }
 
         var valueLocations = affectedValues.Select(v => v.Location).DefaultIfEmpty(address.Location);
-        finding = finding.WithProperty(FindingKeys.Host, issue.Host).WithAdditionalLocations([.. valueLocations]) with
+        return finding.WithProperty(FindingKeys.Host, issue.Host).WithAdditionalLocations([.. valueLocations]) with
         {
             Fix = issue.Fix,
             Caveat = issue.Caveat,
             Arguments = issue.Arguments.ToImmutableArray(),
         };
-        if (issue.Edit is not var (editPropertyKey, editValue))
-        {
-            return finding;
-        }
-
-        var isEditable = affectedValues.Length > 0 || address.Location.SourceTree == location.SourceTree;
-        return isEditable ? finding.WithProperty(editPropertyKey, editValue) : finding;
     }
 
     /// <summary>Creates a finding that identifies the connection, but has no message arguments or fix yet.</summary>
@@ -103,9 +96,8 @@ internal static class ConnectionStringRuleEvaluator
         {
             Connection = address.Key is null ? null : (use, address),
         };
-        finding = finding
+        return finding
             .WithProperty(FindingKeys.DependencyKind, "database")
             .WithProperty(FindingKeys.ConfigurationKey, address.Key);
-        return address.IsEmbedded ? finding.WithProperty("isEmbedded", "true") : finding;
     }
 }

@@ -6,8 +6,10 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Reports SPOF2003 for ADO.NET connections and data sources, which Dapper uses too, once for each database.</summary>
 internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWithoutRetryRule.Rule)
 {
-    private const string FixText =
-        "Open the connection and run its commands in a retry pipeline (package Polly.Core). Decide which writes are safe to repeat.";
+    /// <summary>The diagnostic property that distinguishes these findings from those of EF Core.</summary>
+    public const string AdoNetPropertyKey = "isAdoNet";
+
+    private const string FixText = "Retry opening the connection. Do not retry a write, because it may have succeeded.";
 
     private static readonly string[] RetryWords = ["Polly", "ResiliencePipeline", "IsTransient"];
 
@@ -38,6 +40,7 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
         // Retries do not help until there is a second host.
         if (
             sameDatabase[0] != current
+            || ConnectionOpenings.AreAllRetried(fact.Server, context, cancellationToken)
             || DatabaseWithoutFailoverRule.AnalyzeConnection(fact, context)
                 is { DependsOnDeployment: false, Severity: DiagnosticSeverity.Warning }
         )
@@ -52,8 +55,9 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
                 subject,
                 "does not retry transient faults",
                 fact.Server.Product!,
-                "Retry the commands that are safe to repeat"
+                DatabaseWithoutRetryRule.Action
             )
+            .WithProperty(AdoNetPropertyKey, "true")
             .WithProperty(FindingKeys.DependencyKind, "database")
             .WithProperty(FindingKeys.ClientName, fact.Name)
             .WithProperty(FindingKeys.ConfigurationKey, fact.Address.Key);
@@ -166,7 +170,9 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
             return false;
         }
 
-        var retries = ExecutionStrategyFinder.FindStrategyCalls(provider, context, cancellationToken).Any();
+        var retries =
+            ExecutionStrategyFinder.FindStrategyCalls(provider, context, cancellationToken).Any()
+            || ConnectionOpenings.HasRetryingInterceptor(provider, context, cancellationToken);
         if (ConnectionExtractor.TryCreateFact(provider, context, cancellationToken) is { } fact)
         {
             return !retries && !fact.Options.Contains(ClientOptions.RetryOnFailure) && MayShareDatabase(fact, connection.Fact);
@@ -220,7 +226,11 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
         var commands = FindUses(connection)
             .Select(use => use.GetAncestors().FirstOrDefault(a => a.Syntax is InvocationExpressionSyntax))
             .OfType<IOperation>();
-        return commands.Any(IsRetried)
+        var isOnlyForWaiting =
+            connection.Creation.GetParentSkippingConversions()?.Parent is IInvocationOperation receiver
+            && ConnectionOpenings.RetriesOpen(receiver.TargetMethod, context, cancellationToken);
+        return isOnlyForWaiting
+            || commands.Any(IsRetried)
             || CallerChain.FindAll(connection.Creation, context, cancellationToken).All(chain => chain.Calls.Any(IsRetried));
 
         bool IsRetried(IOperation call) =>

@@ -9,19 +9,13 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
 {
-    /// <summary>
-    /// The diagnostic property with the error number to add to the strategy. It is not set if the strategy already retries a lost
-    /// connection.
-    /// </summary>
-    public const string ErrorNumberPropertyKey = "errorNumber";
+    /// <summary>The diagnostic property that is set if the connection string is known, and names one host.</summary>
+    public const string SingleHostPropertyKey = "singleHost";
 
-    /// <summary>
-    /// The diagnostic property that is set if the connection string lists several hosts. <c>EnableRetryOnFailure</c> does not retry
-    /// such a connection, so it needs a custom strategy.
-    /// </summary>
-    public const string HostListPropertyKey = "hostList";
+    public const string Action = "Retry opening the connection";
 
-    private const string TransactionAdvice = "Do this only if the context has no transactions.";
+    private const string FixText =
+        "Retry opening the connection in a 'DbConnectionInterceptor'. This repeats no command, so transactions keep working.";
 
     public static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         RuleIds.DatabaseWithoutRetry,
@@ -30,15 +24,6 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
         "{0} {1}. Queries fail during a {2} failover. {3}.",
         "ADO.NET drivers and EF Core's relational providers do not retry by default, except for the Azure SQL provider."
     );
-
-    private static readonly string[] ExplicitTransactionNames =
-    [
-        "BeginTransaction",
-        "BeginTransactionAsync",
-        "UseTransaction",
-        "UseTransactionAsync",
-        "TransactionScope",
-    ];
 
     private static readonly string[] GlobalRetryConfigurationNames =
     [
@@ -76,6 +61,7 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
             DevelopmentOnlyCode.IsDevelopmentOnly(operation)
             || MigrationPrograms.IsMigrationProgram(context, cancellationToken)
             || MayEnableRetriesGlobally(context, cancellationToken)
+            || ConnectionOpenings.HasRetryingInterceptor(operation, context, cancellationToken)
         )
         {
             return null;
@@ -85,10 +71,7 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
         var finding = operation is IInvocationOperation call
             ? AnalyzeCall(call, contextName, context, cancellationToken)
             : AnalyzeUnboundCall(operation, contextName, context, cancellationToken);
-        finding = finding?.WithProperty(FindingKeys.DependencyKind, "database").WithProperty(FindingKeys.ClientName, contextName);
-        return finding is not null && CompilationIdentifiers.Get(context).ContainsAny(ExplicitTransactionNames, cancellationToken)
-            ? finding.WithProperty(FindingKeys.HasTransactions, "true")
-            : finding;
+        return finding?.WithProperty(FindingKeys.DependencyKind, "database").WithProperty(FindingKeys.ClientName, contextName);
     }
 
     private static bool MayEnableRetriesGlobally(FactContext context, CancellationToken cancellationToken)
@@ -188,6 +171,11 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
         }
 
         finding = finding?.WithAdditionalLocations([.. retries.Select(retry => retry.GetLocation())]);
+        if (connectionStrings.Count > 0 && !hasHostList)
+        {
+            finding = finding?.WithProperty(SingleHostPropertyKey, "true");
+        }
+
         var isMinor =
             DefaultAddressGuards.RunsOnlyIfUnset(call)
             || (connectionStrings is [var only] && IsTemplateOrLocalDatabase(only, address!, server));
@@ -212,15 +200,13 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
     /// </summary>
     private RuleFinding CreateHostListFinding(IInvocationOperation call, string? contextName, Server server) =>
         CreateFinding(
-                call.GetNameLocation(),
-                "Set an execution strategy that derives from 'NpgsqlRetryingExecutionStrategy' and also retries an 'NpgsqlException' that is not a 'PostgresException'. "
-                    + "'EnableRetryOnFailure' does not retry a connection to a list of hosts.",
-                contextName ?? "The DbContext",
-                "does not retry connections to its host list",
-                server.Product!,
-                "Use an execution strategy that retries NpgsqlException"
-            )
-            .WithProperty(HostListPropertyKey, "true");
+            call.GetNameLocation(),
+            FixText,
+            contextName ?? "The DbContext",
+            "does not retry connections to its host list",
+            server.Product!,
+            Action
+        );
 
     /// <summary>
     /// Reports a context that does not retry. If its strategy omits only the error for a lost connection, the finding is
@@ -236,9 +222,7 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
     )
     {
         var errorNumber = server.Driver?.UnretriedConnectionErrorNumber?.ToString(CultureInfo.InvariantCulture);
-        var remedy = errorNumber is null
-            ? "EnableRetryOnFailure()"
-            : $"EnableRetryOnFailure(errorNumbersToAdd: new[] {{ {errorNumber} }})";
+
         if (retries.Count == 0)
         {
             return Report("does not retry transient faults");
@@ -253,15 +237,7 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
             : null;
 
         RuleFinding Report(string problem) =>
-            CreateFinding(
-                    call.GetNameLocation(),
-                    $"Call '{remedy}' in the provider options. {TransactionAdvice}",
-                    contextName ?? "The DbContext",
-                    problem,
-                    server.Product!,
-                    "Call " + remedy
-                )
-                .WithProperty(ErrorNumberPropertyKey, errorNumber);
+            CreateFinding(call.GetNameLocation(), FixText, contextName ?? "The DbContext", problem, server.Product!, Action);
     }
 
     /// <summary>

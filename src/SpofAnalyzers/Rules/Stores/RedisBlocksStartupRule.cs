@@ -74,17 +74,7 @@ internal sealed class RedisBlocksStartupRule() : OperationRule(Rule)
             };
         }
 
-        if (finding is null || fact.Address.Key is not null)
-        {
-            return finding;
-        }
-
-        return finding with
-        {
-            AdditionalLocations = FindEditableLocation(call, fact) is { } fixLocation
-                ? ImmutableArray.Create(fixLocation)
-                : ImmutableArray<Location>.Empty,
-        };
+        return finding;
     }
 
     /// <summary>
@@ -101,24 +91,5 @@ internal sealed class RedisBlocksStartupRule() : OperationRule(Rule)
         }
 
         return use.Analyze(Rule.Id, values[0], location: null);
-    }
-
-    /// <summary>Returns the location of the connection string or options object that a code fix can edit, or null.</summary>
-    private static Location? FindEditableLocation(IInvocationOperation call, ConnectionFact fact)
-    {
-        if (call.Arguments.FirstOrDefault(a => a.Value.Type?.Name == "ConfigurationOptions") is not { } options)
-        {
-            return fact.Address.Location;
-        }
-
-        var settings = ObjectPropertyValues.FromExpression(options.Value);
-        return settings["AbortOnConnectFail"] is not null
-            ? null
-            : settings.Origin switch
-            {
-                IObjectCreationOperation creation => creation.Syntax.GetLocation(),
-                IInvocationOperation => fact.Address.Location,
-                _ => null,
-            };
     }
 }

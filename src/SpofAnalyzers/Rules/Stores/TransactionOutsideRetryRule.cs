@@ -3,65 +3,123 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2004: Reports an explicit transaction outside the execution strategy of a context that retries. The strategy cannot retry
-/// such a transaction and rejects it, so every call throws.
+/// SPOF2004: Reports a transaction outside the execution strategy of a context that retries. The strategy cannot retry such a
+/// transaction and rejects it, so every call throws.
 /// </summary>
 internal sealed class TransactionOutsideRetryRule() : OperationRule(Rule)
 {
+    /// <summary>The diagnostic property that is set for a rejected transaction, but not for a retried block.</summary>
+    public const string RejectedPropertyKey = "isRejected";
+
     private const string FixText =
         "Use an execution strategy that does not retry inside transactions. Repeating a transaction on the same context can lose or repeat its writes.";
 
-    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
+    public static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         RuleIds.TransactionOutsideRetry,
         DiagnosticSeverity.Warning,
-        "Transaction runs outside the retrying execution strategy",
-        "{0} uses retries, but this transaction starts outside the execution strategy. Its first query or save throws. Retry only outside transactions.",
-        "With EnableRetryOnFailure, a transaction must run inside the execution strategy."
+        "Retries break a transaction",
+        "{0} uses retries, but {1}. {2}. {3}.",
+        "A retrying execution strategy rejects a transaction outside it, and does not reset the change tracker for one inside it."
     );
 
     public override IReadOnlyList<string> TriggerAssemblies => ["Microsoft.EntityFrameworkCore"];
 
-    public override IReadOnlyList<string> CalledMethodNames => ["BeginTransaction", "BeginTransactionAsync"];
+    public override IReadOnlyList<string> CalledMethodNames =>
+        ["BeginTransaction", "BeginTransactionAsync", "EnableRetryOnFailure"];
+
+    public override IReadOnlyList<string> CreatedTypeNames => ["TransactionScope"];
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation call)
+        if (operation is IInvocationOperation { TargetMethod.Name: "EnableRetryOnFailure" })
+        {
+            return AnalyzeFramework(operation, context, cancellationToken);
+        }
+
+        var retrying = RetryingDbContexts.GetOrCreate(context, cancellationToken);
+        if (retrying.Registrations.Count == 0 || DevelopmentOnlyCode.IsDevelopmentOnly(operation))
         {
             return null;
         }
 
-        var receiver = call.GetReceiver()?.UnwrapConversions();
-        if (receiver is not IPropertyReferenceOperation { Property.Name: "Database", Instance.Type: INamedTypeSymbol type })
+        var registrations = FindContextTypes(operation, context, cancellationToken)
+            .Select(type => retrying.Find(type).FindAll(registration => registration.RejectsTransactions))
+            .FirstOrDefault(found => found.Count > 0);
+        return registrations is null || ExecutionStrategyScopes.GetOrCreate(context, cancellationToken).MayContain(operation)
+            ? null
+            : Report(operation, "this transaction starts outside the execution strategy", registrations);
+    }
+
+    /// <summary>Returns the context that begins a transaction, or the contexts that save within a <c>TransactionScope</c>.</summary>
+    private static IEnumerable<ITypeSymbol?> FindContextTypes(
+        IOperation transaction,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (transaction is IInvocationOperation call)
         {
-            return null;
+            return
+                call.GetReceiver()?.UnwrapConversions()
+                    is IPropertyReferenceOperation { Property.Name: "Database", Instance.Type: var type }
+                ? [type]
+                : [];
         }
 
         if (
-            !context.IsOrInherits(type, "Microsoft.EntityFrameworkCore.DbContext")
-            || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
+            !context.IsType(transaction.Type, "System.Transactions.TransactionScope")
+            || transaction.Descendants().Any(value => value is IFieldReferenceOperation { Field.Name: "Suppress" })
         )
         {
-            return null;
+            return [];
         }
 
-        var retryingContexts = RetryingDbContexts.GetOrCreate(context, cancellationToken);
-        if (retryingContexts.IsRetryCertain(type) is not { } isRetryCertain)
-        {
-            return null;
-        }
+        var scope = transaction.GetAncestors().FirstOrDefault(ancestor => ancestor is IUsingOperation or IBlockOperation);
+        var statements = scope?.ChildOperations.Where(statement => statement.Syntax.SpanStart > transaction.Syntax.SpanStart)
+            ?? [];
+        return Callees
+            .Get(context)
+            .Search(statements, Callees.GetCalls, cancellationToken)
+            .GetNodes()
+            .SelectMany(Callees.GetCalls)
+            .Where(RetriedWritesRule.IsSave)
+            .Select(save => save.Instance?.Type);
+    }
 
-        if (ExecutionStrategyScopes.GetOrCreate(context, cancellationToken).MayContain(operation))
-        {
-            return null;
-        }
+    /// <summary>Reports retries for a context whose transactions a framework begins.</summary>
+    private RuleFinding? AnalyzeFramework(IOperation retries, FactContext context, CancellationToken cancellationToken)
+    {
+        var findings =
+            from library in context.Options.Models.Libraries
+            from method in library.UnitOfWorkMethods
+            from name in CallSearch.FindMentions(method, context, cancellationToken).OfType<GenericNameSyntax>()
+            from registration in RetryingDbContexts.GetOrCreate(context, cancellationToken).Registrations
+            where
+                registration.Call.Syntax == retries.Syntax
+                && registration.ContextType?.Name == SyntaxNameIndex.GetSimpleName(name.TypeArgumentList.Arguments[0])
+            select Report(retries, $"the unit of work of {method} begins a transaction", [registration])
+                .WithCaveat(
+                    "the code may disable these transactions",
+                    CallSearch.ContainsAnyIdentifier(context, cancellationToken, library.UnitOfWorkOptions)
+                );
+        return findings.FirstOrDefault();
+    }
 
-        return CreateFinding(operation.GetNameLocation(), FixText, type.Name) with
-        {
-            Caveat = isRetryCertain ? null : "the context is not known to retry",
-            AdditionalLocations = retryingContexts.GetRetryLocations(type),
-            Properties = ImmutableDictionary<string, string?>
-                .Empty.Add(FindingKeys.DependencyKind, "database")
-                .Add(FindingKeys.ClientName, type.Name),
-        };
+    private RuleFinding Report(IOperation operation, string problem, List<RetryRegistration> registrations)
+    {
+        var name = registrations[0].ContextType!.Name;
+        return CreateFinding(
+                operation.GetNameLocation(),
+                FixText,
+                name,
+                problem,
+                "Its first query or save throws",
+                "Retry only outside transactions"
+            )
+            .WithCaveat("the context is not known to retry", !registrations.TrueForAll(registration => registration.IsCertain))
+            .WithAdditionalLocations([.. registrations.Select(registration => registration.Call.Syntax.GetLocation())])
+            .WithProperty(FindingKeys.DependencyKind, "database")
+            .WithProperty(FindingKeys.ClientName, name)
+            .WithProperty(RejectedPropertyKey, "true");
     }
 }

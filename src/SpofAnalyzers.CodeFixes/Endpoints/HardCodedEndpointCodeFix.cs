@@ -1,0 +1,75 @@
+using Spof.Shared;
+using SpofAnalyzers.Code;
+
+namespace SpofAnalyzers.CodeFixes;
+
+/// <summary>
+/// Fixes SPOF1001 and SPOF1002 by reading the address from a new configuration key. The address stays as the default, because a
+/// program can start without its settings file.
+/// </summary>
+[ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(HardCodedEndpointCodeFix))]
+public sealed class HardCodedEndpointCodeFix() : SpofCodeFix(RuleIds.HardCodedEndpoint, RuleIds.FixedIpAddress)
+{
+    private protected override async ValueTask<CodeEdit?> CreateEditAsync(FixContext context)
+    {
+        if (context.GetProperty(FindingKeys.Host) is not { } host || FindAddress(host, context) is not { } address)
+        {
+            return null;
+        }
+
+        var key = await AddressKeys.FindUnusedAsync(host, context).ConfigureAwait(false);
+        var changes = new List<SourceChange>();
+        foreach (var use in FindUses(address, context))
+        {
+            if (ConfigurationAccessGenerator.FindConfigurationExpression(use, context.GetModel(use)) is not { } configuration)
+            {
+                return null;
+            }
+
+            var read = $"{configuration}[\"{key}\"] ?? {use}";
+            var needsParentheses = use.Parent is InterpolationSyntax or (ExpressionSyntax and not AssignmentExpressionSyntax);
+            changes.Add(TextEdits.Replace(use, needsParentheses ? $"({read})" : read));
+        }
+
+        return new($"Read the address from '{key}', with the current value as the default", changes) { UnsafeReason = null };
+    }
+
+    /// <summary>Returns the literal or constant that contains the host. The diagnostic can span a concatenation.</summary>
+    private static ExpressionSyntax? FindAddress(string host, FixContext context) =>
+        context
+            .Node.DescendantNodesAndSelf()
+            .OfType<ExpressionSyntax>()
+            .Where(node => node is LiteralExpressionSyntax or IdentifierNameSyntax or MemberAccessExpressionSyntax)
+            .FirstOrDefault(node =>
+                context.Model.GetConstantValue(node).Value is string text
+                && text.IndexOf(host, StringComparison.OrdinalIgnoreCase) >= 0
+            );
+
+    /// <summary>Returns a literal itself, or all references to the constant that holds the address.</summary>
+    private static IEnumerable<ExpressionSyntax> FindUses(ExpressionSyntax address, FixContext context)
+    {
+        var constant = address.Parent?.Parent is VariableDeclaratorSyntax variable
+            ? context.Model.GetDeclaredSymbol(variable)
+            : context.Model.GetSymbolInfo(address).Symbol;
+        if (
+            constant
+            is not (
+                ILocalSymbol { IsConst: true }
+                or IFieldSymbol { IsConst: true }
+                or IFieldSymbol { IsStatic: true, IsReadOnly: true }
+            )
+        )
+        {
+            return [address];
+        }
+
+        return from SimpleNameSyntax name in CallSearch.FindMentions(
+                constant.Name,
+                context.Application,
+                context.CancellationToken
+            )
+            where !SyntaxNameIndex.IsInNameOf(name)
+            where CrossCompilationSymbolComparer.Instance.Equals(context.GetModel(name).GetSymbolInfo(name).Symbol, constant)
+            select SyntaxNameIndex.GetMemberAccessOrSelf(name);
+    }
+}

@@ -1,0 +1,29 @@
+namespace SpofAnalyzers.CodeFixes;
+
+/// <summary>Describes a class that a fix adds to the user's code.</summary>
+/// <param name="Name">The preferred name of the class.</param>
+/// <param name="Template">The name of its file in <c>Templates</c>, without the extension.</param>
+internal sealed record HelperClass(string Name, string Template)
+{
+    /// <summary>The namespaces of the types in the template.</summary>
+    public required string[] Usings { get; init; }
+
+    /// <summary>The full names of the types that its project must reference.</summary>
+    public required string[] RequiredTypes { get; init; }
+
+    /// <summary>Identifiers, one of which a referenced project must use to receive the class.</summary>
+    public required string[] RelatedNames { get; init; }
+
+    /// <summary>The text for each placeholder, which the template writes as <c>$Key$</c>.</summary>
+    public (string Key, string Text)[] Values { get; init; } = [];
+
+    /// <summary>A class that this one calls, or null. Its placeholder is the name of its template.</summary>
+    public HelperClass? Dependency { get; init; }
+
+    /// <summary>Returns the declaration, with <see cref="Values"/> and further values in place of the placeholders.</summary>
+    public string Format(IEnumerable<(string Key, string Text)> values)
+    {
+        using var reader = new StreamReader(typeof(HelperClass).Assembly.GetManifestResourceStream(Template)!);
+        return Values.Concat(values).Aggregate(reader.ReadToEnd(), (text, value) => text.Replace($"${value.Key}$", value.Text));
+    }
+}

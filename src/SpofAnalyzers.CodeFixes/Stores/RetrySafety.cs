@@ -1,0 +1,102 @@
+using Microsoft.CodeAnalysis.Operations;
+using SpofAnalyzers.Code;
+
+namespace SpofAnalyzers.CodeFixes;
+
+/// <summary>Decides whether <c>EnableRetryOnFailure</c> is safe for a program.</summary>
+/// <remarks>
+/// That option rejects transactions, buffers results, repeats raw SQL and bulk updates, and changes exception types. So all code
+/// that can reach the context must be in one project, and must use only members that are known to be unaffected.
+/// </remarks>
+internal static class RetrySafety
+{
+    private const string EntityFramework = "Microsoft.EntityFrameworkCore";
+
+    /// <summary>The unaffected members, without the suffix <c>Async</c>.</summary>
+    private static readonly HashSet<string> SafeMembers =
+    [
+        "UseNpgsql",
+        "UseSqlServer",
+        "Set",
+        "Add",
+        "Remove",
+        "Update",
+        "Find",
+        "SaveChanges",
+        "AsNoTracking",
+        "Include",
+        "ThenInclude",
+        "ToList",
+        "ToArray",
+        "First",
+        "FirstOrDefault",
+        "Single",
+        "SingleOrDefault",
+        "Any",
+        "Count",
+        "Sum",
+    ];
+
+    public static bool IsProven(DatabaseDriver driver, FixContext context)
+    {
+        var program = context.Model.Compilation;
+        string[] dataNamespaces = [EntityFramework, "System.Data", "System.Transactions", driver.Namespace];
+        var thirdParties = program.SourceModule.ReferencedAssemblySymbols.Where(assembly =>
+            !IsInAny(assembly.Name, ["System", "Microsoft", "netstandard", "mscorlib", driver.Namespace])
+        );
+        if (
+            context.Application.Sources is not { HasAllCallers: true, AnalyzedCompilations.Count: 1 }
+            || thirdParties.Any(MayUseData)
+        )
+        {
+            return false;
+        }
+
+        return program.SyntaxTrees.SelectMany(tree => tree.GetRoot(context.CancellationToken).DescendantNodes()).All(IsSafe);
+
+        bool MayUseData(IAssemblySymbol assembly) =>
+            assembly
+                .Modules.SelectMany(module => module.ReferencedAssemblies)
+                .Any(reference => IsInAny(reference.Name, [EntityFramework, "System.Transactions"]));
+
+        bool IsSafe(SyntaxNode node)
+        {
+            if (node is not ExpressionSyntax || context.GetOperation(node) is not { } operation)
+            {
+                return node is not CatchClauseSyntax;
+            }
+
+            var member = operation switch
+            {
+                IInvocationOperation call => call.TargetMethod,
+                IObjectCreationOperation creation => creation.Type,
+                IMemberReferenceOperation reference => reference.Member,
+                _ => null,
+            };
+            return operation is not (IInvalidOperation or { Type.TypeKind: TypeKind.Dynamic or TypeKind.Error })
+                && member?.Name is not ("UseExceptionHandler" or "AddExceptionHandler")
+                && (member is null || !IsInAny($"{member.ContainingNamespace}", dataNamespaces) || IsSafeMember(member))
+                && (
+                    !context.Application.IsOrInherits(operation.Type, "System.Linq.IQueryable") || IsBufferedOrComposed(operation)
+                );
+        }
+    }
+
+    /// <summary>Returns false if a query may be enumerated row by row.</summary>
+    private static bool IsBufferedOrComposed(IOperation query)
+    {
+        var parent = query.GetParentSkippingConversions();
+        if ((parent is IArgumentOperation ? parent.Parent : parent) is IInvocationOperation { TargetMethod: var method })
+        {
+            return method.ContainingType.Name == nameof(Queryable)
+                || (method.DeclaringSyntaxReferences.IsEmpty && IsSafeMember(method));
+        }
+
+        return query.GetEnclosingSymbol() is IMethodSymbol { AssociatedSymbol: IPropertySymbol { Type.Name: "DbSet" } };
+    }
+
+    private static bool IsSafeMember(ISymbol member) => SafeMembers.Contains(member.Name.Replace("Async", ""));
+
+    private static bool IsInAny(string name, string[] prefixes) =>
+        prefixes.Any(prefix => (name + ".").StartsWith(prefix + ".", StringComparison.Ordinal));
+}

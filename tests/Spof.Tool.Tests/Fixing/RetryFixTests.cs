@@ -1,0 +1,165 @@
+namespace Spof.Tool.Tests.Fixing;
+
+/// <summary>Tests the fixes for databases and HTTP clients in projects that are not restored.</summary>
+public sealed class RetryFixTests
+{
+    private const string ProgramPath = "Web/Program.cs";
+    private const string SqlServer = "Microsoft.EntityFrameworkCore.SqlServer";
+    private const string Context =
+        "public class Db(DbContextOptions<Db> o) : DbContext(o) { public DbSet<Row> Rows => Set<Row>(); } public record Row(int Id);";
+    private const string Registration =
+        """builder.Services.AddDbContext<Db>(o => o.UseSqlServer(builder.Configuration["Db"]));""";
+    private const string Client =
+        """builder.Services.AddHttpClient("a", c => c.BaseAddress = new Uri("https://api.stripe.com"));""";
+    private const string Call = """(IHttpClientFactory f) => f.CreateClient("a").GetStringAsync("/")""";
+
+    [Theory]
+    [InlineData("db.Rows.Take(20).ToListAsync()", "EnableRetryOnFailure")]
+    [InlineData("db.Rows.AsAsyncEnumerable()", "AddInterceptors")]
+    [InlineData("{ foreach (var row in db.Rows) { } }", "AddInterceptors")]
+    [InlineData("db.Rows.ExecuteDelete()", "AddInterceptors")]
+    [InlineData("db.Database.BeginTransaction()", "AddInterceptors")]
+    [InlineData("{ db.SaveChanges(); Unrestored.Run(db); }", "AddInterceptors")]
+    [InlineData("{ try { db.SaveChanges(); } catch (InvalidOperationException) { throw; } }", "AddInterceptors")]
+    public async Task The_retries_of_EF_Core_are_used_only_if_all_code_allows_them(string body, string expected)
+    {
+        using var folder = Create(Registration, "(Db db) => " + body, Context);
+
+        await folder.WriteAsync("SPOF2003");
+
+        Assert.Contains(expected, folder.Read(ProgramPath));
+    }
+
+    [Theory]
+    [InlineData(
+        "Pomelo.EntityFrameworkCore.MySql",
+        "UseMySql(text, ServerVersion.AutoDetect(text))",
+        "MySqlFailover.Wait(new MySqlConnector.MySqlConnection(text));"
+    )]
+    [InlineData("MySql.EntityFrameworkCore", "UseMySQL(text)", "MySqlFailoverInterceptor")]
+    [InlineData(SqlServer, "UseSqlServer(text, sql => sql.UseUnrestored())", "SqlFailoverInterceptor")]
+    public async Task Other_providers_wait_for_their_server(string package, string call, string expected)
+    {
+        using var folder = Create(
+            $"var text = builder.Configuration[\"Db\"];\nbuilder.Services.AddDbContext<Db>(o => o.{call});",
+            "(Db db) => db.SaveChanges()",
+            Context,
+            package
+        );
+
+        await folder.WriteAsync("SPOF2003");
+
+        Assert.Contains(expected, folder.Read(ProgramPath));
+    }
+
+    [Fact]
+    public async Task A_transaction_in_a_library_is_fixed_in_its_host()
+    {
+        using var folder = Create(
+                Registration.Replace("]))", "], sql => sql.EnableRetryOnFailure()))"),
+                "(Db db) => Orders.Save(db)"
+            )
+            .Add("Web/Web.csproj", CreateProject("<ProjectReference Include='../Data/Data.csproj' />"))
+            .Add(
+                "Data/Data.csproj",
+                CreateProject($"<PackageReference Include='{SqlServer}' Version='10.0.0' />").Replace("Sdk.Web", "Sdk")
+            )
+            .Add(
+                "Data/Db.cs",
+                Context + "public static class Orders { public static void Save(Db db) => db.Database.BeginTransaction(); }"
+            );
+
+        await folder.WriteAsync("SPOF2004");
+
+        Assert.Equal([ProgramPath], folder.ChangedPaths);
+        Assert.Contains("public sealed class", folder.Read("Data/TransactionAwareStrategy.cs"));
+    }
+
+    [Fact]
+    public async Task Retries_are_reported_if_a_framework_begins_the_transactions()
+    {
+        var retrying = Registration.Replace("]))", "], sql => sql.EnableRetryOnFailure()))");
+        using var plain = Create(retrying, "(Db db) => db.SaveChanges()", Context);
+        using var framework = Create(
+            retrying + "builder.Services.AddAbpDbContext<Db>();",
+            "(Db db) => db.SaveChanges()",
+            Context
+        );
+
+        Assert.DoesNotContain("SPOF2004", await plain.RunAsync("scan", "--format", "json"));
+        Assert.Contains("SPOF2004", await framework.RunAsync("scan", "--format", "json"));
+    }
+
+    [Theory]
+    [InlineData("SPOF3001", Client, Call)]
+    [InlineData("SPOF2003", Registration, "(Db db) => db.Rows.ExecuteDelete()")]
+    [InlineData(
+        "SPOF2003",
+        "",
+        """async () => { using var c = new Microsoft.Data.SqlClient.SqlConnection(builder.Configuration["Db"]); await c.OpenAsync(); }"""
+    )]
+    public async Task A_route_still_requires_its_server_after_the_fix(string rule, string setup, string handler)
+    {
+        using var folder = Create(setup, handler, Context);
+        var before = await folder.RunAsync("routes");
+
+        await folder.WriteAsync(rule);
+
+        Assert.Equal([ProgramPath], folder.ChangedPaths);
+        Assert.Equal(before, await folder.RunAsync("routes"));
+    }
+
+    [Fact]
+    public async Task An_unsafe_edit_needs_consent()
+    {
+        using var folder = Create(
+            Client.Replace("));", ")).ConfigureHttpClient(c => c.Timeout = TimeSpan.Parse(args[0]));"),
+            Call
+        );
+
+        await folder.AssertBlockedAsync("not a constant", "SPOF3001");
+        await folder.WriteAsync("SPOF3001", "--unsafe");
+
+        Assert.Equal([ProgramPath], folder.ChangedPaths);
+    }
+
+    [Fact]
+    public async Task A_file_outside_the_project_is_not_overwritten()
+    {
+        using var folder = Create(Client, Call)
+            .Add("Web/HttpRetryHandler.cs", "// Mine")
+            .Add("Web/Web.csproj", CreateProject("<Compile Remove='HttpRetryHandler.cs' />"));
+
+        await folder.AssertBlockedAsync("exists", "SPOF3001");
+    }
+
+    [Fact]
+    public async Task A_patch_creates_the_helper()
+    {
+        using var folder = Create(Client, Call);
+
+        folder.Add("fix.patch", await folder.RunAsync("fix", "SPOF3001", "--format", "diff"));
+        await folder.RunProgramAsync("git", "apply", "fix.patch");
+
+        Assert.Empty(await folder.WriteAsync("SPOF3001"));
+    }
+
+    private static FixFolder Create(string setup, string handler, string types = "", string package = SqlServer) =>
+        new(
+            ("Web/Web.csproj", CreateProject($"<PackageReference Include='{package}' Version='9.0.0' />")),
+            (
+                ProgramPath,
+                $"var builder = WebApplication.CreateBuilder(args);\n{setup}\nvar app = builder.Build();\napp.MapPost(\"/\", {handler});\napp.Run();\n{types}"
+            ),
+            ("web.yaml", FixFolder.Deployment),
+            ("service.yaml", FixFolder.Service)
+        );
+
+    private static string CreateProject(string item) =>
+        $"""
+            <Project Sdk="Microsoft.NET.Sdk.Web">
+              <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+              <ItemGroup><Using Include="Microsoft.EntityFrameworkCore" />{item}</ItemGroup>
+            </Project>
+            """;
+}

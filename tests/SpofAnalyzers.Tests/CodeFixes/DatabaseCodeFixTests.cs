@@ -1,0 +1,141 @@
+using Microsoft.CodeAnalysis;
+using SpofAnalyzers.CodeFixes;
+using SpofAnalyzers.Tests.Harness;
+
+namespace SpofAnalyzers.Tests.CodeFixes;
+
+public sealed class DatabaseCodeFixTests
+{
+    private const string Context = "public class Db(DbContextOptions<Db> options) : DbContext(options);";
+    private const string Text = "builder.Configuration[\"Db\"]";
+    private const string Registration = $"services.AddDbContext<Db>(o => o.UseNpgsql({Text}));";
+
+    private readonly FixSolution _solution = new(new DatabaseWithoutRetryCodeFix());
+
+    [Theory]
+    [InlineData(Registration)]
+    [InlineData($"services.AddDbContextPool<Db>(o => o.UseNpgsql({Text}, n => n.CommandTimeout(9)).EnableDetailedErrors());")]
+    [InlineData(
+        $"services.AddDbContextFactory<Db>(o => {{ if (args.Length > 0) o.UseSqlServer({Text}); else o.UseNpgsql({Text}); }});"
+    )]
+    [InlineData($"services.AddScoped(_ => new Db(new DbContextOptionsBuilder<Db>().UseSqlServer({Text}).Options));")]
+    [InlineData($"services.AddNpgsql<Db>({Text});")]
+    [InlineData($"services.AddSqlServer<Db>({Text}, null, o => o.EnableDetailedErrors());")]
+    public async Task A_context_gets_an_interceptor(string registration) =>
+        Assert.Contains("FailoverInterceptor())", await _solution.AddHost(registration, Context).FixAllAsync());
+
+    [Fact]
+    public async Task A_connection_that_is_taken_from_the_context_waits_too() =>
+        Assert.Contains(
+            "NpgsqlFailover.Wait(c);",
+            await _solution
+                .AddHost(
+                    Registration
+                        + """builder.Build().MapGet("/", (Db db) => { var c = db.Database.GetDbConnection(); c.Open(); });""",
+                    Context
+                )
+                .FixAllAsync()
+        );
+
+    [Fact]
+    public async Task Hosts_share_the_helpers_in_the_library_of_their_context()
+    {
+        await _solution
+            .AddLibrary("namespace Shop.Data;" + Context)
+            .AddHost(Registration.Replace("<Db>", "<Shop.Data.Db>"))
+            .AddHost(Registration.Replace("<Db>", "<Shop.Data.Db>"))
+            .FixAllAsync();
+        await _solution.AddHost(Registration.Replace("<Db>", "<Shop.Data.Db>")).FixAllAsync();
+
+        Assert.Equal([4, 2, 2, 2], _solution.Solution.Projects.Select(project => project.DocumentIds.Count));
+    }
+
+    [Theory]
+    [InlineData(WorkspaceKind.MSBuild, 2)]
+    [InlineData(WorkspaceKind.Host, 4)]
+    public async Task The_helpers_compile_beside_types_of_the_same_names(string workspace, int fileCount)
+    {
+        var solution = new FixSolution(new DatabaseWithoutRetryCodeFix(), workspace).AddHost(
+            Registration,
+            Context + "class Transaction; class Task; class NpgsqlFailover;"
+        );
+
+        await solution.FixAllAsync();
+
+        Assert.Equal(fileCount, solution.Solution.Projects.Single().DocumentIds.Count);
+    }
+
+    [Fact]
+    public Task Another_interceptor_of_the_opening_makes_the_edit_unsafe() =>
+        _solution
+            .AddLibrary(
+                """
+                using Microsoft.EntityFrameworkCore.Diagnostics;
+                public class Tenants : DbConnectionInterceptor
+                {
+                    public override InterceptionResult ConnectionOpening(System.Data.Common.DbConnection c, ConnectionEventData e, InterceptionResult r) => r;
+                }
+                """
+            )
+            .AddHost(Registration.Replace("o.Use", "o.AddInterceptors(new Tenants()).Use"), Context)
+            .AssertUnsafeAsync("'Tenants'");
+
+    [Theory]
+    [InlineData(
+        "async Task Run() { using var c = new NpgsqlConnection(text); await c.OpenAsync(); }",
+        "await NpgsqlFailover.WaitAsync(c);"
+    )]
+    [InlineData(
+        "void Run(bool open) { using var c = new NpgsqlConnection(text); if (open) c.Open(); }",
+        "{\n    NpgsqlFailover.Wait(c);\n    c.Open();\n}"
+    )]
+    [InlineData(
+        "System.Data.IDbConnection Create() => new NpgsqlConnection(text); public void Run() { using var c = Create(); c.Execute(); }",
+        "NpgsqlFailover.Wait(c);"
+    )]
+    [InlineData(
+        "NpgsqlDataSource s = NpgsqlDataSource.Create(text); public async Task<object> Run(CancellationToken t) => await s.OpenConnectionAsync(t);",
+        "WaitAsync(s.CreateConnection(), t);\n    return await"
+    )]
+    public async Task A_connection_waits_before_its_first_use(string members, string expected)
+    {
+        _solution.AddLibrary(
+            $"using Npgsql;\npublic class Store(string text) {{ public {members} }} static class Mapper {{ public static void Execute(this System.Data.IDbConnection c) {{ }} }}"
+        );
+
+        Assert.Contains(expected, await _solution.FixAllAsync());
+    }
+
+    [Fact]
+    public async Task A_connection_that_does_not_wait_is_reported_beside_the_helper()
+    {
+        const string Store =
+            "public class Store { public void Run(string text) { using var c = new Npgsql.NpgsqlConnection(text); c.Open(); } }";
+        await _solution.AddLibrary(Store).FixAllAsync();
+        var project = _solution.Solution.Projects.Single().AddDocument("Other.cs", Store.Replace("Store", "Other")).Project;
+
+        Assert.NotEmpty(await _solution.GetAllDiagnosticsAsync(project, TestContext.Current.CancellationToken));
+    }
+
+    [Theory]
+    [InlineData("UseNpgsql", "", "db.Database.BeginTransaction()")]
+    [InlineData("UseNpgsql", "3, TimeSpan.Zero, null", "new System.Transactions.TransactionScope()")]
+    [InlineData("UseSqlServer", "errorNumbersToAdd: new[] { 0 }", "db.Database.BeginTransaction()")]
+    public async Task A_rejected_transaction_stays_and_the_strategy_keeps_its_limits(
+        string provider,
+        string limits,
+        string transaction
+    )
+    {
+        var code = $"class Orders {{ void Save(Db db) {{ using var t = {transaction}; db.SaveChanges(); }} }}";
+        var solution = new FixSolution(new TransactionOutsideRetryCodeFix()).AddHost(
+            $"services.AddDbContext<Db>(o => o.{provider}({Text}, p => p.EnableRetryOnFailure({limits})));",
+            Context + code
+        );
+
+        var text = await solution.FixAllAsync();
+
+        Assert.Contains(code, text);
+        Assert.Contains($"RetryingExecutionStrategy(dependencies, {limits})".Replace(", )", ")"), text);
+    }
+}
