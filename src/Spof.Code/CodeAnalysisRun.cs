@@ -166,7 +166,11 @@ internal sealed class CodeAnalysisRun
     }
 
     /// <summary>Runs the rules only on the projects that contain a file, and returns one of their findings; or null.</summary>
-    public async Task<(ProjectAnalysisState Project, RuleFinding Finding)?> LoadFindingAsync(string ruleId, SourcePosition at)
+    public async Task<(ProjectAnalysisState Project, RuleFinding Finding)?> LoadFindingAsync(
+        string ruleId,
+        SourcePosition at,
+        string? clientName
+    )
     {
         var order = await LoadAsync();
         MarkServerProjects(order);
@@ -177,7 +181,11 @@ internal sealed class CodeAnalysisRun
             ImmutableArray<RuleFinding> findings = [];
             RunProjectPhase(project.File, "running the rules on a project", token => findings = analyzer.GetRuleFindings(token));
             if (
-                findings.FirstOrDefault(f => f.Rule.Id == ruleId && EvidenceMapper.ToEvidence(f.Location)?.At == at) is
+                findings.FirstOrDefault(f =>
+                    f.Rule.Id == ruleId
+                    && EvidenceMapper.ToEvidence(f.Location)?.At == at
+                    && (clientName is null || f.Properties.Contains(Shared.FindingKeys.ClientName, clientName))
+                ) is
                 { } finding
             )
             {

@@ -48,6 +48,7 @@ internal sealed class EditSelector(Assessment assessment)
     public IEnumerable<CodeFinding> GetCodeFindings(Finding finding) =>
         assessment.System.CodeFindings.Where(code =>
             (code.RuleId == finding.RuleId || (finding.TargetId is not null && MergedCodeRuleIds.Contains(code.RuleId)))
+            && (finding.TargetId is not null || code.Message == finding.Message)
             && code.Evidence is [var first, ..]
             && finding.Chain.Any(evidence => evidence.At == first.At)
             && (finding.Class is null || finding.Modes is [OperationMode.Start])

@@ -39,7 +39,9 @@ internal sealed partial class EditableFiles(ScanRoot root)
     }
 
     /// <summary>Returns why a file must not be changed; null if it can be.</summary>
-    public Refusal? FindRefusal(FileChange change)
+    /// <param name="change">The change.</param>
+    /// <param name="isForPatch">True if the change is only printed, so that it can be applied to another copy.</param>
+    public Refusal? FindRefusal(FileChange change, bool isForPatch)
     {
         var problem = root.Resolve(GetFullPath(change.Path)) switch
         {
@@ -49,7 +51,7 @@ internal sealed partial class EditableFiles(ScanRoot root)
             _ when GetGeneratedMarkerRegex().IsMatch(change.Before.AsSpan(0, Math.Min(HeaderLength, change.Before.Length))) =>
                 "is generated",
             _ when change.IsNewFile => IsAsRead(change) ? null : "exists, but is not part of its project",
-            var real when IsReadOnly(real) => "is read-only",
+            var real when !isForPatch && IsReadOnly(real) => "is read-only",
             _ => null,
         };
         return problem is null ? null : new($"The file to change {problem}.", new(change.Path, 1));

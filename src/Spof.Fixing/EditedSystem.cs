@@ -50,10 +50,10 @@ internal sealed class EditedSystem
             : [];
 
     /// <summary>Returns the code fix for a finding of a code rule; null if there is none.</summary>
-    public Task<ProposedEdit?> ProposeCodeFixAsync(string ruleId, SourcePosition at, CancellationToken cancellationToken)
+    public Task<ProposedEdit?> ProposeCodeFixAsync(CodeFindingKey key, CancellationToken cancellationToken)
     {
         var fixer = new CodeFixer(_scanner.CreateCodeReaderOptions(), ReadText);
-        return CreateUnsavedFiles(_textsByPath).RunAsync(() => fixer.ProposeAsync(ruleId, at, cancellationToken));
+        return CreateUnsavedFiles(_textsByPath).RunAsync(() => fixer.ProposeAsync(key, cancellationToken));
     }
 
     /// <summary>Scans the system with one more edit. The code is analyzed again only if the edit changes it.</summary>

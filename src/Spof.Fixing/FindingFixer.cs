@@ -53,7 +53,10 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
                 break;
             }
 
-            if (await ApplyCodeFixAsync(progress, code.RuleId, code.Evidence[0].At) is not { } next)
+            if (
+                await ApplyCodeFixAsync(progress, new(code.RuleId, code.Evidence[0].At, code.Properties.ClientName))
+                is not { } next
+            )
             {
                 return null;
             }
@@ -114,7 +117,7 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
             var obstacle = obstacles.Find(other => !CodeFixer.HasFix(other.RuleId)) ?? obstacles[0];
             var next =
                 CodeFixer.HasFix(obstacle.RuleId) && obstacle.Refusal.At is { } at
-                    ? await ApplyCodeFixAsync(progress, obstacle.RuleId!, at)
+                    ? await ApplyCodeFixAsync(progress, new(obstacle.RuleId!, at))
                     : null;
             var remaining = next is null ? obstacles : FindObstacles(next.System);
             if (remaining.Count >= obstacles.Count)
@@ -137,8 +140,8 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
             ];
     }
 
-    private async Task<Progress?> ApplyCodeFixAsync(Progress progress, string ruleId, SourcePosition at) =>
-        options.AllowsCodeFixes && await progress.System.ProposeCodeFixAsync(ruleId, at, cancellationToken) is { } edit
+    private async Task<Progress?> ApplyCodeFixAsync(Progress progress, CodeFindingKey key) =>
+        options.AllowsCodeFixes && await progress.System.ProposeCodeFixAsync(key, cancellationToken) is { } edit
             ? await ApplyAsync(progress, edit)
             : null;
 
@@ -159,7 +162,11 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
     private async Task<Progress?> ApplyAsync(Progress progress, ProposedEdit edit)
     {
         if (
-            (edit.Refusal ?? edit.Changes.Select(start.Files.FindRefusal).FirstOrDefault(found => found is not null)) is
+            (
+                edit.Refusal
+                ?? edit.Changes.Select(change => start.Files.FindRefusal(change, options.IsForPatch))
+                    .FirstOrDefault(found => found is not null)
+            ) is
             { } refusal
         )
         {

@@ -5,6 +5,7 @@ import functools
 import http.server
 import re
 import subprocess
+import tempfile
 import threading
 import time
 
@@ -60,10 +61,10 @@ def replace_instance(run):
     """Each instance has its own home folder, which holds the default keys."""
     [port] = find_free_ports(1)
     start_redis(run, port)
-    run.launch_program({"ConnectionStrings__Cache": format_address(port), "HOME": str(run.folder / "first")})
+    run.launch_program({"ConnectionStrings__Cache": format_address(port), "HOME": tempfile.mkdtemp(dir=run.folder)})
     cookie = run.request("/sign-in")
     run.program.kill()
-    run.launch_program({"ConnectionStrings__Cache": format_address(port), "HOME": str(run.folder / "second")})
+    run.launch_program({"ConnectionStrings__Cache": format_address(port), "HOME": tempfile.mkdtemp(dir=run.folder)})
     return run.request(headers={"Cookie": cookie})
 
 

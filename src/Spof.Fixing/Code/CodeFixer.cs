@@ -17,21 +17,13 @@ internal sealed class CodeFixer(CodeReaderOptions options, Func<string, string?>
     public static bool HasFix(string? ruleId) => CodeFixCatalog.Find(ruleId) is not null;
 
     /// <summary>Returns the edit that fixes a finding, with the package reference that it needs; null if there is none.</summary>
-    /// <param name="ruleId">The code rule.</param>
-    /// <param name="at">The location of the finding.</param>
-    /// <param name="cancellationToken">Cancels the work.</param>
-    public async Task<ProposedEdit?> ProposeAsync(string ruleId, SourcePosition at, CancellationToken cancellationToken) =>
-        CodeFixCatalog.Find(ruleId) is { } entry ? await ProposeAsync(entry, ruleId, at, cancellationToken) : null;
+    public async Task<ProposedEdit?> ProposeAsync(CodeFindingKey key, CancellationToken cancellationToken) =>
+        CodeFixCatalog.Find(key.RuleId) is { } entry ? await ProposeAsync(entry, key, cancellationToken) : null;
 
-    private async Task<ProposedEdit?> ProposeAsync(
-        CodeFixEntry entry,
-        string ruleId,
-        SourcePosition at,
-        CancellationToken cancellationToken
-    )
+    private async Task<ProposedEdit?> ProposeAsync(CodeFixEntry entry, CodeFindingKey key, CancellationToken cancellationToken)
     {
         var run = new CodeAnalysisRun(_root, options, progress: null, cancellationToken);
-        if (await run.LoadFindingAsync(ruleId, at) is not var (project, finding))
+        if (await run.LoadFindingAsync(key.RuleId, key.At, key.ClientName) is not var (project, finding))
         {
             return null;
         }
@@ -53,7 +45,7 @@ internal sealed class CodeFixer(CodeReaderOptions options, Func<string, string?>
         var files = UnsavedFiles.Extend(
             changes.Select(change => KeyValuePair.Create(Path.GetFullPath(change.Path, _root.Folder), change.After))
         );
-        var withPackage = await files.RunAsync(() => ProposeAsync(entry with { Package = null }, ruleId, at, cancellationToken));
+        var withPackage = await files.RunAsync(() => ProposeAsync(entry with { Package = null }, key, cancellationToken));
         return withPackage is null ? null : withPackage with { Changes = withPackage.Changes.AddRange(changes) };
     }
 

@@ -31,8 +31,27 @@ public sealed class HardCodedEndpointCodeFix() : SpofCodeFix(RuleIds.HardCodedEn
             changes.Add(TextEdits.Replace(use, needsParentheses ? $"({read})" : read));
         }
 
-        return new($"Read the address from '{key}', with the current value as the default", changes) { UnsafeReason = null };
+        return new($"Read the address from '{key}', with the current value as the default", changes)
+        {
+            UnsafeReason = PassesNullConfiguration(context) ? "Some code passes null as a configuration." : null,
+        };
     }
+
+    private static bool PassesNullConfiguration(FixContext context) =>
+        context
+            .Application.Trees.SelectMany(tree => tree.GetRoot(context.CancellationToken).DescendantNodes())
+            .Where(node => node.Kind() is SyntaxKind.NullLiteralExpression or SyntaxKind.DefaultLiteralExpression)
+            .Where(node =>
+                (node.Parent is PostfixUnaryExpressionSyntax ? node.Parent.Parent : node.Parent)
+                    is ArgumentSyntax
+                        or AssignmentExpressionSyntax
+            )
+            .Any(node =>
+                context.Application.IsOrInherits(
+                    context.GetModel(node).GetTypeInfo(node).ConvertedType,
+                    "Microsoft.Extensions.Configuration.IConfiguration"
+                )
+            );
 
     /// <summary>Returns the literal or constant that contains the host. The diagnostic can span a concatenation.</summary>
     private static ExpressionSyntax? FindAddress(string host, FixContext context) =>

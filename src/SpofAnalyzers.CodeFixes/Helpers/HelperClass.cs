@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>Describes a class that a fix adds to the user's code.</summary>
@@ -17,6 +19,9 @@ internal sealed record HelperClass(string Name, string Template)
     /// <summary>The text for each placeholder, which the template writes as <c>$Key$</c>.</summary>
     public (string Key, string Text)[] Values { get; init; } = [];
 
+    /// <summary>The name of the <c>#if</c> sections of the template to keep.</summary>
+    public string? Variant { get; init; }
+
     /// <summary>A class that this one calls, or null. Its placeholder is the name of its template.</summary>
     public HelperClass? Dependency { get; init; }
 
@@ -24,6 +29,12 @@ internal sealed record HelperClass(string Name, string Template)
     public string Format(IEnumerable<(string Key, string Text)> values)
     {
         using var reader = new StreamReader(typeof(HelperClass).Assembly.GetManifestResourceStream(Template)!);
-        return Values.Concat(values).Aggregate(reader.ReadToEnd(), (text, value) => text.Replace($"${value.Key}$", value.Text));
+        var template = Regex.Replace(
+            reader.ReadToEnd(),
+            @"#if (?<name>\w+)\r?\n(?<code>.*?)#endif\r?\n",
+            section => section.Groups["name"].Value == Variant ? section.Groups["code"].Value : "",
+            RegexOptions.Singleline
+        );
+        return Values.Concat(values).Aggregate(template, (text, value) => text.Replace($"${value.Key}$", value.Text));
     }
 }

@@ -39,7 +39,7 @@ internal sealed class RetryHandlerEditor(FixContext context)
     {
         var all = HttpFacts.GetAllClients(context.Application, context.CancellationToken).All;
         var clients = all.Where(client => client.Registrations.Append(client.Location).Any(IsAtDiagnostic)).ToList();
-        if (clients is not [var reported, ..])
+        if (clients is not [var reported, ..] || (reported.Calls.Count > 0 && reported.Calls.All(IsNeverRetried)))
         {
             return null;
         }
@@ -66,6 +66,11 @@ internal sealed class RetryHandlerEditor(FixContext context)
             ? (client.Kind, client.Name, client.Location.SourceTree) == (other.Kind, other.Name, other.Location.SourceTree)
                 && !other.Resilience.IsPresentOrUnknown
             : client.UnregisteredName == other.UnregisteredName;
+
+    private bool IsNeverRetried(ClientCallSite site) =>
+        site.Method is "PostAsync" or "PatchAsync"
+        && CallTimeouts.GetInvocation(site, context.Application, context.CancellationToken)?.Arguments.FindArgument("content")
+            is { ConstantValue: { HasValue: true, Value: null } };
 
     private bool IsAtDiagnostic(Location location) =>
         location.SourceTree == context.Model.SyntaxTree && location.SourceSpan == context.Diagnostic.Location.SourceSpan;
@@ -176,7 +181,8 @@ internal sealed class RetryHandlerEditor(FixContext context)
 
         var edited = new List<SyntaxNode>();
         var candidates = calls
-            .OrderBy(call => call.Type?.Name != "IServiceCollection")
+            .OrderByDescending(call => UnconditionalCode.AlwaysRuns(call, context.Application, context.CancellationToken))
+            .ThenBy(call => call.Type?.Name != "IServiceCollection")
             .ThenBy(call => call.Syntax.SyntaxTree.FilePath, StringComparer.Ordinal);
         foreach (var call in candidates.Select(call => call.Syntax).OfType<InvocationExpressionSyntax>())
         {

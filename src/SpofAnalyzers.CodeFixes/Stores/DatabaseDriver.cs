@@ -3,45 +3,24 @@ using SpofAnalyzers.Code;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Describes how an ADO.NET driver reports an unavailable server.</summary>
+/// <summary>Describes an ADO.NET driver and its helper classes.</summary>
 /// <param name="Server">The server.</param>
 /// <param name="Namespace">The namespace of the driver.</param>
 /// <param name="Prefix">The start of its type names.</param>
-/// <param name="UnavailableTest">A C# condition on <c>error</c>.</param>
-internal sealed record DatabaseDriver(Server Server, string Namespace, string Prefix, string UnavailableTest)
+internal sealed record DatabaseDriver(Server Server, string Namespace, string Prefix)
 {
-    /// <summary>Npgsql 8.0.11 to 10.0.3 do not call a host list without a primary transient.</summary>
-    private const string NpgsqlTest = """
-        error is PostgresException { SqlState: PostgresErrorCodes.AdminShutdown or PostgresErrorCodes.CrashShutdown or PostgresErrorCodes.CannotConnectNow }
-                    or (NpgsqlException { InnerException: not TimeoutException } and not PostgresException)
-                    or System.Net.Sockets.SocketException
-        """;
-
-    /// <summary>Class 20 is a failed connection. The numbers are those of availability groups and Azure SQL during a failover.</summary>
-    private const string SqlClientTest =
-        "error is SqlException { Class: >= 20 } or SqlException { Number: 976 or 983 or 40197 or 40613 }";
-
-    /// <summary>The host is unreachable, or the server is shutting down.</summary>
-    private const string MySqlTest = "error is MySqlException { Number: 1042 or 1053 }";
-
-    private const string SqlClientCondition = """
-
-                // Without pooling, a second connection would make an ambient transaction distributed.
-                && (Transaction.Current is null || new SqlConnectionStringBuilder(connection.ConnectionString).Pooling)
-        """;
-
     private static readonly DatabaseDriver[] All =
     [
-        new(Server.PostgreSql, "Npgsql", "Npgsql", NpgsqlTest),
-        new(Server.SqlServer, "Microsoft.Data.SqlClient", "Sql", SqlClientTest),
-        new(Server.SqlServer, "System.Data.SqlClient", "Sql", SqlClientTest),
-        new(Server.MySql, "MySqlConnector", "MySql", MySqlTest),
-        new(Server.MySql, "MySql.Data.MySqlClient", "MySql", MySqlTest),
+        new(Server.PostgreSql, "Npgsql", "Npgsql"),
+        new(Server.SqlServer, "Microsoft.Data.SqlClient", "Sql"),
+        new(Server.SqlServer, "System.Data.SqlClient", "Sql"),
+        new(Server.MySql, "MySqlConnector", "MySql"),
+        new(Server.MySql, "MySql.Data.MySqlClient", "MySql"),
     ];
 
-    public string ConnectionType => $"{Namespace}.{Prefix}Connection";
+    private string ConnectionType => $"{Namespace}.{Prefix}Connection";
 
-    /// <summary>The class that waits for the server.</summary>
+    /// <summary>The class that retries opening a connection.</summary>
     public HelperClass Failover =>
         new(Prefix + "Failover", "Failover")
         {
@@ -61,12 +40,17 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
             // DbBatch stands for .NET 6 or later.
             RequiredTypes = [ConnectionType, "System.Data.Common.DbBatch"],
             RelatedNames = ["DbContextOptions", "DbContext", Prefix + "Connection", Prefix + "DataSource"],
-            Values =
-            [
-                ("Connection", Prefix + "Connection"),
-                ("Condition", Server == Server.SqlServer ? SqlClientCondition : ""),
-                ("IsUnavailable", UnavailableTest),
-            ],
+            Variant = Prefix,
+        };
+
+    /// <summary>The class that calls <see cref="Failover"/> before a Dapper command.</summary>
+    public HelperClass Command =>
+        Failover with
+        {
+            Name = Prefix + "FailoverCommand",
+            Template = "FailoverCommand",
+            Usings = ["System", "System.Data", "System.Data.Common", "System.Threading", "System.Threading.Tasks"],
+            Dependency = Failover,
         };
 
     /// <summary>The EF Core interceptor that calls <see cref="Failover"/>.</summary>
@@ -81,6 +65,7 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
                 "System.Threading",
                 "System.Threading.Tasks",
                 "Microsoft.EntityFrameworkCore.Diagnostics",
+                "Microsoft.EntityFrameworkCore.Storage",
             ],
             RequiredTypes = [.. Failover.RequiredTypes, "Microsoft.EntityFrameworkCore.Diagnostics.DbConnectionInterceptor"],
             RelatedNames = Failover.RelatedNames,

@@ -5,7 +5,7 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
-/// Fixes SPOF2003 by waiting for the database before a connection is opened. This repeats no command, so it is safe wherever the
+/// Fixes SPOF2003 by retrying only the opening of connections. This repeats no command, so it is safe wherever the
 /// transactions are. A program that <see cref="RetrySafety"/> accepts gets the retries of EF Core instead.
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(DatabaseWithoutRetryCodeFix))]
@@ -29,7 +29,7 @@ public sealed class DatabaseWithoutRetryCodeFix() : SpofCodeFix(RuleIds.Database
         if (context.GetProperty(ConnectionWithoutRetryRule.AdoNetPropertyKey) is not null)
         {
             var openings = ConnectionOpenings.FindUnretried(driver.Server, context.Application, context.CancellationToken);
-            return editor.CreateEdit(Title, openings.SelectMany(editor.WaitBefore));
+            return editor.CreateEdit(Title, openings.SelectMany(editor.Retry));
         }
 
         var provider = (InvocationExpressionSyntax)node;

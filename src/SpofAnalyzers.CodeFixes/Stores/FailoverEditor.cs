@@ -7,15 +7,23 @@ namespace SpofAnalyzers.CodeFixes;
 /// <summary>Builds one edit that makes contexts or connections wait for their database.</summary>
 internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
 {
-    private const string Caution = "During an outage, calls wait up to 30 s. Opening a connection can cost another round trip.";
+    private const string Caution =
+        "During an outage, calls wait up to 30 s. A command that is running when the server fails is not repeated.";
     private const string InterceptorType = "Microsoft.EntityFrameworkCore.Diagnostics.IDbConnectionInterceptor";
+
+    /// <summary>The methods and the parameter with which Dapper returns before it has read all rows.</summary>
+    private static readonly string[] ReaderNames = ["QueryMultiple", "ExecuteReader", "buffered"];
 
     private string? _unsafeReason;
 
     public HelperWriter Helpers { get; } = new(context);
 
     public CodeEdit CreateEdit(string title, IEnumerable<SourceChange> changes) =>
-        new(title, Helpers.AddDeclarations(changes)) { UnsafeReason = _unsafeReason, Caution = Caution };
+        new(title, Helpers.AddDeclarations(changes))
+        {
+            UnsafeReason = _unsafeReason ?? FindFallbackWithDeadline(),
+            Caution = Caution,
+        };
 
     /// <summary>Adds the interceptor to the options that a call such as <c>UseNpgsql</c> or <c>AddNpgsql</c> configures.</summary>
     public IEnumerable<SourceChange> AddInterceptor(InvocationExpressionSyntax provider)
@@ -28,12 +36,7 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
         var call = $"AddInterceptors(new {Helpers.Use(driver.Interceptor, provider)}())";
         if (context.GetOperation(provider) is not IInvocationOperation { Type.Name: "IServiceCollection" } registration)
         {
-            return
-            [
-                TextEdits.AppendCall(provider, call),
-                .. WaitBeforeBorrowedConnections(),
-                .. WaitBeforeVersionDetection(provider),
-            ];
+            return [TextEdits.AppendCall(provider, call), .. RetryBorrowedConnections(), .. RetryVersionDetection(provider)];
         }
 
         var callback = registration.Arguments.First(argument => argument.Parameter?.Name == "optionsAction");
@@ -50,93 +53,94 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
             : [];
     }
 
-    /// <summary>Inserts a wait before an ADO.NET or Dapper call.</summary>
-    public IEnumerable<SourceChange> WaitBefore(ConnectionOpening opening)
+    /// <summary>Makes an ADO.NET or Dapper call open its connection with retries.</summary>
+    public IEnumerable<SourceChange> Retry(ConnectionOpening opening)
     {
-        if (!CanEvaluateEarly(opening.Receiver))
+        var (call, receiver, isDataSource) = opening;
+        var name = SyntaxNameIndex.GetSimpleName(call)!;
+        var suffix = name.EndsWith("Async", StringComparison.Ordinal) ? "Async" : "";
+        if (!name.StartsWith("Open", StringComparison.Ordinal))
+        {
+            // The command of a data source opens a connection that no code can reach.
+            return isDataSource ? [] : WrapCommand(call, receiver, suffix);
+        }
+
+        var connection = isDataSource ? $"{receiver}.CreateConnection()" : $"{receiver}";
+        var arguments = string.Join(
+            ", ",
+            call.ArgumentList.Arguments.Select(argument => $"{argument.Expression}").Prepend(connection)
+        );
+        var open = $"{Helpers.Use(driver.Failover, call)}.Open{suffix}({arguments})";
+        if (call.Parent is not AwaitExpressionSyntax && context.GetTypeOf(call) is { Name: nameof(ValueTask) } task)
+        {
+            open = $"new {task.ToMinimalDisplayString(context.GetModel(call), call.SpanStart)}({open})";
+        }
+
+        return [TextEdits.Replace(call, open)];
+    }
+
+    private IEnumerable<SourceChange> WrapCommand(InvocationExpressionSyntax call, ExpressionSyntax connection, string suffix)
+    {
+        if (!CanEvaluateTwice(connection))
         {
             return [];
         }
 
-        var helper = Helpers.Use(driver.Failover, opening.Call);
-        var connection = opening.IsDataSource ? $"{opening.Receiver}.CreateConnection()" : $"{opening.Receiver}";
-        var function = context.GetModel(opening.Call).GetEnclosingSymbol(opening.Call.SpanStart, context.CancellationToken);
-        var isAsyncCall = SyntaxNameIndex.GetSimpleName(opening.Call)!.EndsWith("Async", StringComparison.Ordinal);
-
-        if (
-            opening.CreatesCommand
-            && opening.Call.FirstAncestorOrSelf<BlockSyntax>()?.DescendantNodes().Any(node => node is CatchClauseSyntax) == true
-        )
+        var operation = context.GetOperation(call);
+        var isReader = call.DescendantTokens().Any(token => ReaderNames.Contains(token.Text.Replace("Async", "")));
+        if (isReader && context.GetOperation(connection) is not ILocalReferenceOperation { Local.IsUsing: true })
         {
-            _unsafeReason =
-                $"A connection timeout would be thrown before the try block that follows '{opening.Call.Expression}'.";
+            _unsafeReason = $"The connection would stay open after '{call.Expression}'.";
+        }
+        else if (operation is IInvocationOperation { TargetMethod.DeclaringSyntaxReferences.IsEmpty: false })
+        {
+            _unsafeReason = $"'{call.Expression}' may expect a closed connection.";
         }
 
-        // A new await would move synchronous code to another thread, which a lock or a TransactionScope may not allow.
-        if (function is IMethodSymbol { IsAsync: true } && (isAsyncCall || opening.CreatesCommand))
-        {
-            var token = opening
-                .Call.ArgumentList.Arguments.Select(argument => argument.Expression)
-                .Where(value => context.GetTypeOf(value)?.Name == nameof(CancellationToken) && CanEvaluateEarly(value));
-            var arguments = string.Join(", ", token.Select(value => $"{value}").Prepend(connection));
-            var suffix = opening.Call.Parent
-                is MemberAccessExpressionSyntax
-                {
-                    Name.Identifier.ValueText: "ConfigureAwait",
-                    Parent: InvocationExpressionSyntax configure
-                }
-                ? $".ConfigureAwait{configure.ArgumentList}"
-                : "";
-            return InsertBefore(opening.Call, $"await {helper}.WaitAsync({arguments}){suffix};");
-        }
-
-        if (isAsyncCall)
-        {
-            _unsafeReason = $"The caller of '{opening.Call.Expression}' is not async, so its wait would block a thread.";
-        }
-
-        return InsertBefore(opening.Call, $"{helper}.Wait({connection});");
+        // Dapper takes its token from a CommandDefinition.
+        var values = operation
+            .Descendants()
+            .SelectMany(value =>
+                value is ILocalReferenceOperation { Type.Name: "CommandDefinition" } local
+                    ? LocalWrites.GetSingleValue(local).Descendants()
+                    : [value]
+            );
+        var token = values.FirstOrDefault(value =>
+            value is { IsImplicit: false, Type.Name: nameof(CancellationToken) } && CanEvaluateTwice(value.Syntax)
+        );
+        return
+        [
+            TextEdits.Prepend(call, $"{Helpers.Use(driver.Command, call)}.Run{suffix}({connection}, () => "),
+            TextEdits.Append(call, token is null || suffix == "" ? ")" : $", {token.Syntax})"),
+        ];
     }
 
+    /// <summary>Pomelo's <c>ServerVersion.AutoDetect</c> connects while the options are built, before any interceptor runs.</summary>
+    private IEnumerable<SourceChange> RetryVersionDetection(InvocationExpressionSyntax provider) =>
+        from detection in ConnectionOpenings.FindVersionDetections(context.GetOperation(provider))
+        let call = (InvocationExpressionSyntax)detection.Syntax
+        select TextEdits.Replace(
+            call,
+            $"{Helpers.Use(driver.Failover, call)}.Read({call.ArgumentList.Arguments}, {call.Expression})"
+        );
+
     /// <summary>Code that takes the connection of a context opens it without the interceptor.</summary>
-    private IEnumerable<SourceChange> WaitBeforeBorrowedConnections() =>
+    private IEnumerable<SourceChange> RetryBorrowedConnections() =>
         from opening in ConnectionOpenings.FindUnretried(driver.Server, context.Application, context.CancellationToken)
         let receiver = context.GetOperation(opening.Receiver)
         let origin = receiver is ILocalReferenceOperation local ? LocalWrites.GetSingleValue(local) : receiver
         where origin?.UnwrapConversions() is IInvocationOperation { TargetMethod.Name: "GetDbConnection" }
         let editor = new FailoverEditor(driver, context)
-        let changes = editor.Helpers.AddDeclarations(editor.WaitBefore(opening))
+        let changes = editor.Helpers.AddDeclarations(editor.Retry(opening))
         where editor._unsafeReason is null
         from change in changes
-        select change;
-
-    /// <summary>Pomelo's <c>ServerVersion.AutoDetect</c> connects while the options are built, before any interceptor runs.</summary>
-    private IEnumerable<SourceChange> WaitBeforeVersionDetection(InvocationExpressionSyntax provider) =>
-        from detection in ConnectionOpenings.FindVersionDetections(context.GetOperation(provider))
-        let text = detection.Arguments[0].Value
-        where text.Type?.SpecialType == SpecialType.System_String && CanEvaluateEarly(text.Syntax)
-        let connection = $"new {context.FormatType(driver.ConnectionType, provider)}({text.Syntax})"
-        from change in InsertBefore(detection.Syntax, $"{Helpers.Use(driver.Failover, provider)}.Wait({connection});")
         select change;
 
     private IEnumerable<SourceChange> InsertBefore(SyntaxNode node, string statement) =>
         TextEdits.InsertStatementBefore(node, statement, context.GetModel(node));
 
-    /// <summary>Returns true if an expression has no side effect, and no condition in its statement guards it against null.</summary>
-    private bool CanEvaluateEarly(SyntaxNode expression)
-    {
-        var isConditional = expression
-            .Ancestors()
-            .TakeWhile(node => node is not (StatementSyntax or LambdaExpressionSyntax))
-            .Any(node =>
-                node is ConditionalExpressionSyntax or SwitchExpressionSyntax
-                || (node is BinaryExpressionSyntax binary && binary.Right.Contains(expression))
-            );
-        var value = context.GetOperation(
-            expression is PostfixUnaryExpressionSyntax suppression ? suppression.Operand : expression
-        );
-        return !isConditional && value is not null && value.DescendantsAndSelf().All(HasNoSideEffect);
-    }
+    private bool CanEvaluateTwice(SyntaxNode expression) =>
+        context.GetOperation(expression) is { } value && value.DescendantsAndSelf().All(HasNoSideEffect);
 
     private static bool HasNoSideEffect(IOperation operation) =>
         operation switch
@@ -147,17 +151,35 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
                     .ContainingType.GetMembers()
                     .OfType<IFieldSymbol>()
                     .Any(field => field.AssociatedSymbol?.Name == property.Name),
-            IInvocationOperation { TargetMethod: { Name: "GetConnectionString" or "GetDbConnection" } method } =>
-                method.ContainingType.IsInNamespace("Microsoft"),
+            IInvocationOperation { TargetMethod: { Name: "GetDbConnection" } method } => method.ContainingType.IsInNamespace(
+                "Microsoft"
+            ),
             _ => operation
                 is ILocalReferenceOperation
                     or IParameterReferenceOperation
                     or IFieldReferenceOperation
                     or IInstanceReferenceOperation
-                    or ILiteralOperation
                     or IArgumentOperation
                     or IConversionOperation,
         };
+
+    /// <summary>Returns a reason if a handler of database errors continues with a token, which the retries may have used up.</summary>
+    private string? FindFallbackWithDeadline()
+    {
+        var fallbacks =
+            from mention in CallSearch.FindMentions(
+                nameof(CancellationTokenSource),
+                context.Application,
+                context.CancellationToken
+            )
+            from clause in mention.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.DescendantNodes().OfType<CatchClauseSyntax>()
+                ?? []
+            let handler = context.GetOperation(clause) as ICatchClauseOperation
+            where context.Application.IsOrInherits(handler?.ExceptionType, "System.Data.Common.DbException")
+            where handler.Descendants().Any(value => value is { IsImplicit: false, Type.Name: nameof(CancellationToken) })
+            select $"The retries may use up the deadline of the fallback in {Path.GetFileName(clause.SyntaxTree.FilePath)}.";
+        return fallbacks.FirstOrDefault();
+    }
 
     /// <summary>Returns an interceptor that may set the address or the credentials of a connection, or null.</summary>
     private ITypeSymbol? FindOpeningInterceptor()

@@ -9,6 +9,9 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(RedisBlocksStartupCodeFix))]
 public sealed class RedisBlocksStartupCodeFix() : SpofCodeFix(RuleIds.RedisBlocksStartup)
 {
+    /// <summary>The members with which code does nothing, and reports no error, while the client is not connected.</summary>
+    private static readonly string[] SilentFailureNames = ["FireAndForget", "IsConnected"];
+
     private protected override ValueTask<CodeEdit?> CreateEditAsync(FixContext context) => new(CreateEdit(context));
 
     private static CodeEdit? CreateEdit(FixContext context)
@@ -25,9 +28,11 @@ public sealed class RedisBlocksStartupCodeFix() : SpofCodeFix(RuleIds.RedisBlock
         return new("Keep reconnecting until Redis is available (abortConnect=false)", changes)
         {
             UnsafeReason =
-                IsOnlyRegistered(context.GetOperation(call)!) && AreAllUsesInRequests(context)
+                IsOnlyRegistered(context.GetOperation(call)!)
+                && AreAllUsesInRequests(context)
+                && !CallSearch.ContainsAnyIdentifier(context.Application, context.CancellationToken, SilentFailureNames)
                     ? null
-                    : "Code outside requests may expect a connected client. Its commands would fail instead of the connection.",
+                    : "Code outside requests, or code that ignores failed commands, may expect a connected client.",
         };
     }
 

@@ -6,11 +6,7 @@ namespace SpofAnalyzers.Connections;
 /// <param name="Call">The call.</param>
 /// <param name="Receiver">The connection or data source.</param>
 /// <param name="IsDataSource">True if the receiver is a data source.</param>
-internal sealed record ConnectionOpening(InvocationExpressionSyntax Call, ExpressionSyntax Receiver, bool IsDataSource)
-{
-    /// <summary>True if the call returns a command that opens its own connection.</summary>
-    public bool CreatesCommand => SyntaxNameIndex.GetSimpleName(Call) is "CreateCommand" or "CreateBatch";
-}
+internal sealed record ConnectionOpening(InvocationExpressionSyntax Call, ExpressionSyntax Receiver, bool IsDataSource);
 
 /// <summary>Finds the code that opens database connections, and the code that retries this until the server is available.</summary>
 internal static class ConnectionOpenings
@@ -39,8 +35,7 @@ internal static class ConnectionOpenings
                 ?? []
             select method;
         return interceptors.Any(method => RetriesOpen(method, context, cancellationToken))
-            && FindVersionDetections(provider)
-                .All(detection => FollowsWait(detection.Syntax, detection.Arguments[0].Value.Syntax, context, cancellationToken));
+            && !FindVersionDetections(provider).Any();
     }
 
     /// <summary>Returns the calls of <c>ServerVersion.AutoDetect</c> that connect each time the options of a context are built.</summary>
@@ -54,16 +49,16 @@ internal static class ConnectionOpenings
             )
         ?? [];
 
-    /// <summary>Returns true if the program opens connections to a server, and always waits for the server first.</summary>
+    /// <summary>Returns true if the program opens connections to a server, and always retries that.</summary>
     public static bool AreAllRetried(Server server, FactContext context, CancellationToken cancellationToken)
     {
-        var hasRetryLoop = OpenNames
-            .SelectMany(name => CallSearch.FindCallsInProgram(name, context, cancellationToken))
-            .Any(call => IsRetriedOpen(call, context, cancellationToken));
-        return hasRetryLoop
-            && FindAll(server, context, cancellationToken)
-                .Any(opening => FollowsWait(opening.Call, opening.Receiver, context, cancellationToken))
-            && !FindUnretried(server, context, cancellationToken).Any();
+        var uses =
+            from loop in OpenNames.SelectMany(name => CallSearch.FindCallsInProgram(name, context, cancellationToken))
+            where IsRetriedOpen(loop, context, cancellationToken) && loop.GetEnclosingMember() is IMethodSymbol
+            from caller in Callers.Get(context).FindKnownCalls((IMethodSymbol)loop.GetEnclosingMember()!, cancellationToken)
+            where caller.GetEnclosingMember()?.Name is not ("ConnectionOpening" or "ConnectionOpeningAsync")
+            select caller;
+        return uses.Any() && !FindUnretried(server, context, cancellationToken).Any();
     }
 
     /// <summary>Returns the openings that fail their caller at the first attempt, except in health checks and at startup.</summary>
@@ -73,7 +68,7 @@ internal static class ConnectionOpenings
         CancellationToken cancellationToken
     ) =>
         from opening in FindAll(server, context, cancellationToken)
-        where !FollowsWait(opening.Call, opening.Receiver, context, cancellationToken)
+        where !IsPassedToRetryingMethod(opening.Call, context, cancellationToken)
         let call = SourceOperations.Get(context).GetOperation(opening.Call, cancellationToken)
         where call is not null && !IsRetriedOpen(call, context, cancellationToken)
         where CallProtection.GetOutcomeOfServerCall(call, context, cancellationToken) != CallOutcome.Substitutes
@@ -89,20 +84,15 @@ internal static class ConnectionOpenings
             var tree in context.Sources.AllCompilations.SelectMany(project => project.SyntaxTrees).Where(context.IsNonGenerated)
         )
         {
-            var openings = SyntaxNameIndex
-                .Get(tree, cancellationToken)
-                .AllCalls.Select(call => Read(call, server, context, cancellationToken))
-                .OfType<ConnectionOpening>()
-                .ToList();
+            var calls = SyntaxNameIndex.Get(tree, cancellationToken).AllCalls.ToList();
             foreach (
-                var opening in openings.Where(opening =>
-                    !openings.Exists(earlier =>
-                        $"{earlier.Receiver}" == $"{opening.Receiver}" && Precedes(earlier.Call, opening.Call)
-                    )
-                )
+                var opening in calls.Select(call => Read(call, server, context, cancellationToken)).OfType<ConnectionOpening>()
             )
             {
-                yield return opening;
+                if (opening.IsDataSource || IsOpenCall(opening.Call) || !calls.Exists(earlier => OpensBefore(earlier, opening)))
+                {
+                    yield return opening;
+                }
             }
         }
     }
@@ -155,26 +145,30 @@ internal static class ConnectionOpenings
                 && OpenNames.Contains(call.TargetMethod.Name.Replace("Connection", ""))
             );
 
-    /// <summary>Returns true if an earlier statement passes the same expression to a method that retries opening a connection.</summary>
-    private static bool FollowsWait(
-        SyntaxNode use,
-        SyntaxNode target,
+    private static bool IsPassedToRetryingMethod(SyntaxNode command, FactContext context, CancellationToken cancellationToken) =>
+        command.Parent is LambdaExpressionSyntax { Parent.Parent.Parent: InvocationExpressionSyntax wrapper }
+        && CallsRetryingMethod(wrapper, context, cancellationToken);
+
+    /// <summary>A call whose lambda uses a package that is not restored has only a candidate.</summary>
+    private static bool CallsRetryingMethod(
+        InvocationExpressionSyntax call,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        SyntaxNameIndex
-            .Get(use.SyntaxTree, cancellationToken)
-            .AllCalls.Where(call =>
-                Precedes(call, use) && call.DescendantNodes().Any(node => node.IsEquivalentTo(target, topLevel: false))
-            )
-            .Any(call =>
-                context.GetSemanticModel(use.SyntaxTree).GetSymbolInfo(call, cancellationToken).Symbol is IMethodSymbol method
-                && RetriesOpen(method, context, cancellationToken)
-            );
+    )
+    {
+        var binding = context.GetSemanticModel(call.SyntaxTree).GetSymbolInfo(call, cancellationToken);
+        return (binding.Symbol ?? binding.CandidateSymbols.FirstOrDefault()) is IMethodSymbol method
+            && RetriesOpen(method, context, cancellationToken);
+    }
 
-    /// <summary>Returns true if the first node is in an earlier statement of a block that contains the second.</summary>
-    private static bool Precedes(SyntaxNode first, SyntaxNode second) =>
-        first.Span.End <= second.SpanStart && IsInBlockAround(first, second);
+    private static bool IsOpenCall(InvocationExpressionSyntax call) => OpenNames.Contains(SyntaxNameIndex.GetSimpleName(call));
+
+    /// <summary>Returns true if a call in an earlier statement opens the connection of a command.</summary>
+    private static bool OpensBefore(InvocationExpressionSyntax call, ConnectionOpening command) =>
+        IsOpenCall(call)
+        && call.Span.End <= command.Call.SpanStart
+        && IsInBlockAround(call, command.Call)
+        && call.DescendantNodes().Any(node => node.IsEquivalentTo(command.Receiver, topLevel: false));
 
     private static bool IsInBlockAround(SyntaxNode node, SyntaxNode other)
     {
@@ -192,7 +186,7 @@ internal static class ConnectionOpenings
         );
 
     /// <summary>Returns true if a method, or one that it calls, retries opening a connection.</summary>
-    public static bool RetriesOpen(IMethodSymbol method, FactContext context, CancellationToken cancellationToken) =>
+    private static bool RetriesOpen(IMethodSymbol method, FactContext context, CancellationToken cancellationToken) =>
         Callees.Get(context).FindBody(method, cancellationToken) is { } body
         && SearchCalls(body, context, cancellationToken).Any(call => IsRetriedOpen(call, context, cancellationToken));
 
@@ -205,7 +199,7 @@ internal static class ConnectionOpenings
     private static bool IsRetriedOpen(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         operation is IInvocationOperation call
         && OpenNames.Contains(call.TargetMethod.Name)
-        && context.IsOrInherits(call.Instance?.Type, ConnectionType)
+        && context.IsOrInherits(call.TargetMethod.ContainingType, ConnectionType)
         && (IsInRetryLoop(call) || CallProtection.Analyze(call, context, cancellationToken).HasRetryOrPipeline);
 
     /// <summary>Returns true if a <c>catch</c> can continue a loop that waits. The error numbers that it accepts are not evaluated.</summary>

@@ -59,7 +59,7 @@ internal sealed class RetryingDbContexts
             .. Registrations.Where(registration =>
                 registration
                     .ContextType.GetSelfAndBaseTypes()
-                    .Any(self => CrossCompilationSymbolComparer.Instance.Equals(self, type))
+                    .Any(self => self.ToDisplayString() == type?.ToDisplayString(NullableFlowState.NotNull))
             ),
         ];
 

@@ -34,7 +34,7 @@ public sealed class RetryFixTests
     [InlineData(
         "Pomelo.EntityFrameworkCore.MySql",
         "UseMySql(text, ServerVersion.AutoDetect(text))",
-        "MySqlFailover.Wait(new MySqlConnector.MySqlConnection(text));"
+        "MySqlFailover.Read(text, ServerVersion.AutoDetect)"
     )]
     [InlineData("MySql.EntityFrameworkCore", "UseMySQL(text)", "MySqlFailoverInterceptor")]
     [InlineData(SqlServer, "UseSqlServer(text, sql => sql.UseUnrestored())", "SqlFailoverInterceptor")]
@@ -45,6 +45,24 @@ public sealed class RetryFixTests
             "(Db db) => db.SaveChanges()",
             Context,
             package
+        );
+
+        await folder.WriteAsync("SPOF2003");
+
+        Assert.Contains(expected, folder.Read(ProgramPath));
+    }
+
+    [Theory]
+    [InlineData("return await c.QueryAsync(1);", "await SqlFailoverCommand.RunAsync(c, () => c.QueryAsync(1));")]
+    [InlineData(
+        "await c.OpenAsync(); return await c.QueryAsync(1);",
+        "await SqlFailover.OpenAsync(c); return await c.QueryAsync(1);"
+    )]
+    public async Task A_Dapper_command_is_wrapped_unless_its_connection_is_open(string code, string expected)
+    {
+        using var folder = Create(
+            "",
+            $"async () => {{ using var c = new Microsoft.Data.SqlClient.SqlConnection(args[0]); {code} }}"
         );
 
         await folder.WriteAsync("SPOF2003");

@@ -27,7 +27,7 @@ public sealed class DatabaseCodeFixTests
     [Fact]
     public async Task A_connection_that_is_taken_from_the_context_waits_too() =>
         Assert.Contains(
-            "NpgsqlFailover.Wait(c);",
+            "NpgsqlFailover.Open(c);",
             await _solution
                 .AddHost(
                     Registration
@@ -83,25 +83,23 @@ public sealed class DatabaseCodeFixTests
     [Theory]
     [InlineData(
         "async Task Run() { using var c = new NpgsqlConnection(text); await c.OpenAsync(); }",
-        "await NpgsqlFailover.WaitAsync(c);"
+        "await NpgsqlFailover.OpenAsync(c);"
     )]
     [InlineData(
         "void Run(bool open) { using var c = new NpgsqlConnection(text); if (open) c.Open(); }",
-        "{\n    NpgsqlFailover.Wait(c);\n    c.Open();\n}"
+        "if (open) NpgsqlFailover.Open(c);"
     )]
     [InlineData(
-        "System.Data.IDbConnection Create() => new NpgsqlConnection(text); public void Run() { using var c = Create(); c.Execute(); }",
-        "NpgsqlFailover.Wait(c);"
+        "System.Data.IDbConnection Create() => new NpgsqlConnection(text); public void Run() { using var c = Create(); c.Open(); }",
+        "NpgsqlFailover.Open(c);"
     )]
     [InlineData(
         "NpgsqlDataSource s = NpgsqlDataSource.Create(text); public async Task<object> Run(CancellationToken t) => await s.OpenConnectionAsync(t);",
-        "WaitAsync(s.CreateConnection(), t);\n    return await"
+        "await NpgsqlFailover.OpenAsync(s.CreateConnection(), t)"
     )]
-    public async Task A_connection_waits_before_its_first_use(string members, string expected)
+    public async Task A_connection_is_opened_once_with_retries(string members, string expected)
     {
-        _solution.AddLibrary(
-            $"using Npgsql;\npublic class Store(string text) {{ public {members} }} static class Mapper {{ public static void Execute(this System.Data.IDbConnection c) {{ }} }}"
-        );
+        _solution.AddLibrary($"using Npgsql;\npublic class Store(string text) {{ public {members} }} ");
 
         Assert.Contains(expected, await _solution.FixAllAsync());
     }

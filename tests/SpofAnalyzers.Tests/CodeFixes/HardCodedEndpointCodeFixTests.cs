@@ -25,6 +25,14 @@ public sealed class HardCodedEndpointCodeFixTests
         );
 
     [Fact]
+    public Task A_caller_that_passes_null_makes_the_edit_unsafe() =>
+        _solution
+            .AddLibrary(
+                $"class Orders(IConfiguration c) {{ Orders() : this(null!) {{ }} Task Get(HttpClient http) => http.GetAsync({Address}); }}"
+            )
+            .AssertUnsafeAsync("null");
+
+    [Fact]
     public async Task Fix_All_gives_each_address_its_own_key() =>
         Assert.Contains(
             "Orders2\"] ?? \"https://orders.shop.net",

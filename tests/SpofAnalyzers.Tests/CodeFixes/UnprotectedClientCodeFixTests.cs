@@ -48,6 +48,12 @@ public sealed class UnprotectedClientCodeFixTests
         Create(setup, client).AssertUnsafeAsync(reason);
 
     [Fact]
+    public Task A_client_whose_requests_cannot_be_retried_keeps_its_warning() =>
+        new FixSolution(new UnprotectedClientCodeFix())
+            .AddHost("await new HttpClient().PostAsync(args[0], null);")
+            .AssertNoFixAsync();
+
+    [Fact]
     public async Task Fix_All_skips_an_unsafe_edit_and_applies_the_next()
     {
         var solution = Create("", "new HttpClient(new Token())").AddHost("await new HttpClient().GetStringAsync(args[0]);");

@@ -13,112 +13,93 @@ using Npgsql;
 
 namespace Orders;
 
-/// <summary>Waits for the database during a failover or restart. It repeats no command, so no write runs twice.</summary>
+/// <summary>Retries opening a connection during a failover or restart. It repeats no command, so no write runs twice.</summary>
 [System.CodeDom.Compiler.GeneratedCode("SpofAnalyzers", "1")]
 internal static class NpgsqlFailover
 {
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(500);
+    private static readonly ConcurrentDictionary<string, Stopwatch> LastPings = new();
 
-    // A busy program checks each database at most once in this interval.
-    private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(10);
-    private static readonly ConcurrentDictionary<string, Stopwatch> LastChecks = new();
-
-    /// <summary>Waits until a closed connection can be opened. It stays closed, and its next use reports any error but a timeout.</summary>
-    public static async Task WaitAsync(IDbConnection? target, CancellationToken cancellationToken = default)
+    /// <summary>Opens a connection. If the server stays unavailable, throws the last error of the driver.</summary>
+    public static async Task<T> OpenAsync<T>(T connection, CancellationToken cancellationToken = default)
+        where T : DbConnection
     {
-        var clock = Stopwatch.StartNew();
-        while (target is DbConnection connection && NeedsCheck(connection) && clock.Elapsed < MaxWait)
+        var total = Stopwatch.StartNew();
+        while (true)
         {
-            var key = connection.ConnectionString;
-            var opening = Stopwatch.StartNew();
+            var attempt = Stopwatch.StartNew();
             try
             {
                 await connection.OpenAsync(cancellationToken).ConfigureAwait(false);
-                opening.Stop();
-                using var ping = CreatePing(connection);
-                if (ping is not null)
+                try
                 {
-                    await ping.ExecuteNonQueryAsync(cancellationToken).ConfigureAwait(false);
+                    using var ping = CreatePing(connection);
+                    await (ping?.ExecuteNonQueryAsync(cancellationToken) ?? Task.CompletedTask).ConfigureAwait(false);
                 }
+                catch (Exception) when (connection.State == ConnectionState.Open) { }
 
-                LastChecks[key] = Stopwatch.StartNew();
-                return;
+                return connection;
             }
-            catch (Exception error) when (!HasTimedOut(connection, opening))
-            {
-                if (!IsUnavailable(error))
-                {
-                    return;
-                }
-            }
-            finally
+            catch (Exception error) when (CanRetry(error, total, attempt, connection.ConnectionTimeout))
             {
                 await connection.CloseAsync().ConfigureAwait(false);
+                await Task.WhenAny(Task.Delay(RetryDelay, cancellationToken)).ConfigureAwait(false);
+                if (cancellationToken.IsCancellationRequested)
+                {
+                    throw;
+                }
             }
-
-            await Task.Delay(RetryDelay, cancellationToken).ConfigureAwait(false);
         }
     }
 
-    /// <inheritdoc cref="WaitAsync"/>
-    public static void Wait(IDbConnection? target)
+    /// <inheritdoc cref="OpenAsync"/>
+    public static T Open<T>(T connection)
+        where T : IDbConnection
     {
-        var clock = Stopwatch.StartNew();
-        while (target is DbConnection connection && NeedsCheck(connection) && clock.Elapsed < MaxWait)
+        var total = Stopwatch.StartNew();
+        while (true)
         {
-            var key = connection.ConnectionString;
-            var opening = Stopwatch.StartNew();
+            var attempt = Stopwatch.StartNew();
             try
             {
                 connection.Open();
-                opening.Stop();
-                using var ping = CreatePing(connection);
-                ping?.ExecuteNonQuery();
-                LastChecks[key] = Stopwatch.StartNew();
-                return;
-            }
-            catch (Exception error) when (!HasTimedOut(connection, opening))
-            {
-                if (!IsUnavailable(error))
+                try
                 {
-                    return;
+                    using var ping = CreatePing(connection);
+                    ping?.ExecuteNonQuery();
                 }
+                catch (Exception) when (connection.State == ConnectionState.Open) { }
+
+                return connection;
             }
-            finally
+            catch (Exception error) when (CanRetry(error, total, attempt, connection.ConnectionTimeout))
             {
                 connection.Close();
+                Thread.Sleep(RetryDelay);
             }
-
-            Thread.Sleep(RetryDelay);
         }
     }
 
-    /// <summary>Returns true for a closed connection whose database has not just been checked.</summary>
-    public static bool NeedsCheck(DbConnection connection) =>
-        connection is NpgsqlConnection { State: ConnectionState.Closed }
-        && !(LastChecks.TryGetValue(connection.ConnectionString, out var last) && last.Elapsed < CheckInterval);
+    // A rejected login is not retried, nor is an attempt that has used up the connection timeout.
+    private static bool CanRetry(Exception error, Stopwatch total, Stopwatch attempt, int timeoutSeconds) =>
+        total.Elapsed < MaxWait
+        && (timeoutSeconds == 0 || attempt.Elapsed.TotalSeconds < timeoutSeconds * 0.9)
+        && error is PostgresException { SqlState: PostgresErrorCodes.AdminShutdown or PostgresErrorCodes.CannotConnectNow }
+            or (NpgsqlException and not PostgresException)
+            or System.Net.Sockets.SocketException;
 
-    // Such an error is thrown at once, so that the caller does not wait for the connection timeout twice.
-    private static bool HasTimedOut(DbConnection connection, Stopwatch opening) =>
-        opening.IsRunning && connection.ConnectionTimeout > 0 && opening.Elapsed.TotalSeconds > connection.ConnectionTimeout * 0.9;
-
-    // Finds a pooled connection whose server is gone. In an ambient transaction, it would become part of that transaction.
-    private static DbCommand? CreatePing(DbConnection connection)
+    // Npgsql does not check that a pooled connection is alive. One failure clears the pool, so a busy program needs few pings.
+    private static NpgsqlCommand? CreatePing(IDbConnection connection)
     {
-        if (Transaction.Current is not null)
+        var key = connection.ConnectionString;
+        var isDue = !LastPings.TryGetValue(key, out var last) || last.ElapsedMilliseconds >= 10;
+        if (!isDue || connection is not NpgsqlConnection npgsql || Transaction.Current is not null)
         {
             return null;
         }
 
-        var command = connection.CreateCommand();
-        command.CommandText = "SELECT 1";
-        return command;
+        LastPings[key] = Stopwatch.StartNew();
+        return new NpgsqlConnectionStringBuilder(key).Pooling ? new NpgsqlCommand("SELECT 1", npgsql) : null;
     }
-
-    // A timeout or a rejected login is not retried.
-    private static bool IsUnavailable(Exception error) =>
-        error is PostgresException { SqlState: PostgresErrorCodes.AdminShutdown or PostgresErrorCodes.CrashShutdown or PostgresErrorCodes.CannotConnectNow }
-            or (NpgsqlException { InnerException: not TimeoutException } and not PostgresException)
-            or System.Net.Sockets.SocketException;
 }

@@ -7,10 +7,11 @@ using System.Diagnostics;
 using System.Threading;
 using System.Threading.Tasks;
 using Microsoft.EntityFrameworkCore.Diagnostics;
+using Microsoft.EntityFrameworkCore.Storage;
 
 namespace Orders;
 
-/// <summary>Makes a context wait for its database before it opens a connection, also for a transaction.</summary>
+/// <summary>Makes a context retry opening its connection, also for a transaction.</summary>
 [System.CodeDom.Compiler.GeneratedCode("SpofAnalyzers", "1")]
 internal sealed class NpgsqlFailoverInterceptor : DbConnectionInterceptor
 {
@@ -18,28 +19,31 @@ internal sealed class NpgsqlFailoverInterceptor : DbConnectionInterceptor
     public override InterceptionResult ConnectionOpening(
         DbConnection connection, ConnectionEventData eventData, InterceptionResult result)
     {
-        if (ShouldWait(connection))
+        if (result.IsSuppressed || IsExistenceCheck())
         {
-            NpgsqlFailover.Wait(connection);
+            return result;
         }
 
-        return result;
+        NpgsqlFailover.Open(connection);
+        return InterceptionResult.Suppress();
     }
 
     /// <inheritdoc/>
     public override async ValueTask<InterceptionResult> ConnectionOpeningAsync(
         DbConnection connection, ConnectionEventData eventData, InterceptionResult result, CancellationToken cancellationToken = default)
     {
-        if (ShouldWait(connection))
+        if (result.IsSuppressed || IsExistenceCheck())
         {
-            await NpgsqlFailover.WaitAsync(connection, cancellationToken).ConfigureAwait(false);
+            return result;
         }
 
-        return result;
+        await NpgsqlFailover.OpenAsync(connection, cancellationToken).ConfigureAwait(false);
+        return InterceptionResult.Suppress();
     }
 
-    // CanConnect, which health checks use, must not wait. Only the call stack distinguishes it from a query.
-    private static bool ShouldWait(DbConnection connection) =>
-        NpgsqlFailover.NeedsCheck(connection)
-        && !Array.Exists(new StackTrace().GetFrames(), frame => frame.GetMethod()?.DeclaringType?.FullName?.Contains("DatabaseCreator") == true);
+    // Health checks must not wait, and migrations expect a missing database. Only the call stack distinguishes them from a query.
+    private static bool IsExistenceCheck() =>
+        Array.Exists(new StackTrace().GetFrames(), frame => typeof(IDatabaseCreator).IsAssignableFrom(GetOwner(frame.GetMethod()?.DeclaringType)));
+
+    private static Type? GetOwner(Type? type) => type?.DeclaringType ?? type;
 }

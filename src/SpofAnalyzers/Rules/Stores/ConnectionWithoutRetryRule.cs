@@ -226,11 +226,7 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
         var commands = FindUses(connection)
             .Select(use => use.GetAncestors().FirstOrDefault(a => a.Syntax is InvocationExpressionSyntax))
             .OfType<IOperation>();
-        var isOnlyForWaiting =
-            connection.Creation.GetParentSkippingConversions()?.Parent is IInvocationOperation receiver
-            && ConnectionOpenings.RetriesOpen(receiver.TargetMethod, context, cancellationToken);
-        return isOnlyForWaiting
-            || commands.Any(IsRetried)
+        return commands.Any(IsRetried)
             || CallerChain.FindAll(connection.Creation, context, cancellationToken).All(chain => chain.Calls.Any(IsRetried));
 
         bool IsRetried(IOperation call) =>

@@ -6,9 +6,18 @@ namespace SpofAnalyzers.Rules;
 internal sealed record RetryHarm(string Description, IOperation Write);
 
 /// <summary>The code that one call of an execution strategy repeats, including the methods that it calls.</summary>
-internal sealed class RetriedBlock(IInvocationOperation execution, List<IOperation> operations, FactContext context)
+internal sealed class RetriedBlock(
+    IInvocationOperation execution,
+    List<IOperation> operations,
+    bool runsUnknownCode,
+    FactContext context
+)
 {
     private IEnumerable<IInvocationOperation> Calls => operations.OfType<IInvocationOperation>();
+
+    /// <summary>The type of the context that saves first, or null.</summary>
+    public ITypeSymbol? ContextType =>
+        Calls.Where(RetriedWritesRule.IsSave).Select(call => call.Instance?.Type).FirstOrDefault(IsContext);
 
     /// <summary>Returns the block of a call. If the enclosing method receives a delegate, returns a block for each caller.</summary>
     public static IEnumerable<RetriedBlock> FindAll(
@@ -35,7 +44,15 @@ internal sealed class RetriedBlock(IInvocationOperation execution, List<IOperati
                 .Select(code => SourceOperations.Get(context).GetDelegateBody(code, cancellationToken))
                 .OfType<IOperation>();
             var search = Callees.Get(context).Search(bodies, Callees.GetCalls, cancellationToken);
-            yield return new(execution, [.. search.GetNodes().SelectMany(body => body.Descendants())], context);
+            yield return new(
+                execution,
+                [.. search.GetNodes().SelectMany(body => body.Descendants())],
+                passed == operation
+                    && operation
+                        .Descendants()
+                        .Any(value => value is IInvocationOperation { TargetMethod.MethodKind: MethodKind.DelegateInvoke }),
+                context
+            );
         }
     }
 
@@ -68,11 +85,21 @@ internal sealed class RetriedBlock(IInvocationOperation execution, List<IOperati
         var accepting = saves.Find(save =>
             save.Arguments.FindArgument("acceptAllChangesOnSuccess") is null or { ConstantValue.Value: true }
         );
-        var savesEarlierChanges =
-            accepting is not null && !attachments.Exists(call => operations.IndexOf(call) < operations.IndexOf(accepting));
-        return savesEarlierChanges && HasTransaction()
-            ? new("A retry loses the changes that the first attempt saved", accepting!)
-            : null;
+        if (
+            accepting is null
+            || !HasTransaction()
+            || attachments.Exists(call => operations.IndexOf(call) < operations.IndexOf(accepting))
+        )
+        {
+            return null;
+        }
+
+        return new(
+            runsUnknownCode
+                ? "A retry loses or repeats the writes of its delegate"
+                : "A retry loses the changes that the first attempt saved",
+            accepting
+        );
     }
 
     private bool HasTransaction() =>

@@ -21,7 +21,7 @@ internal sealed class RetriedWritesRule() : OperationRule(TransactionOutsideRetr
     {
         if (
             operation is not IInvocationOperation { Instance: IPropertyReferenceOperation { Instance.Type: var type } }
-            || RetryingDbContexts.GetOrCreate(context, cancellationToken).Find(type) is not [var registration, ..]
+            || RetryingDbContexts.GetOrCreate(context, cancellationToken).Find(type) is []
             || DevelopmentOnlyCode.IsDevelopmentOnly(operation)
         )
         {
@@ -33,6 +33,7 @@ internal sealed class RetriedWritesRule() : OperationRule(TransactionOutsideRetr
             let execution = strategy.GetAncestors().OfType<IInvocationOperation>().FirstOrDefault()
             where execution is not null && ExecutionStrategyScopes.IsExecutionStrategyCall(execution)
             from block in RetriedBlock.FindAll(execution, context, cancellationToken)
+            from registration in RetryingDbContexts.GetOrCreate(context, cancellationToken).Find(block.ContextType)
             let harm = block.FindHarm()
             where harm is not null
             select CreateFinding(

@@ -45,10 +45,19 @@ internal sealed class TransactionOutsideRetryRule() : OperationRule(Rule)
         var registrations = FindContextTypes(operation, context, cancellationToken)
             .Select(type => retrying.Find(type).FindAll(registration => registration.RejectsTransactions))
             .FirstOrDefault(found => found.Count > 0);
-        return registrations is null || ExecutionStrategyScopes.GetOrCreate(context, cancellationToken).MayContain(operation)
+        return
+            registrations is null
+            || ExecutionStrategyScopes.GetOrCreate(context, cancellationToken).MayContain(operation)
+            || HasStrategyInOtherProject(context, cancellationToken)
             ? null
             : Report(operation, "this transaction starts outside the execution strategy", registrations);
     }
+
+    /// <summary>Returns true if a project whose code is not analyzed with this one may run the transaction in its strategy.</summary>
+    private static bool HasStrategyInOtherProject(FactContext context, CancellationToken cancellationToken) =>
+        CallSearch
+            .FindMentions("CreateExecutionStrategy", context, cancellationToken)
+            .Any(name => !context.Sources.IsAnalyzed(name.SyntaxTree));
 
     /// <summary>Returns the context that begins a transaction, or the contexts that save within a <c>TransactionScope</c>.</summary>
     private static IEnumerable<ITypeSymbol?> FindContextTypes(
@@ -97,7 +106,11 @@ internal sealed class TransactionOutsideRetryRule() : OperationRule(Rule)
             where
                 registration.Call.Syntax == retries.Syntax
                 && registration.ContextType?.Name == SyntaxNameIndex.GetSimpleName(name.TypeArgumentList.Arguments[0])
-            select Report(retries, $"the unit of work of {method} begins a transaction", [registration])
+            select Report(
+                    retries,
+                    $"the unit of work of {method} begins a transaction",
+                    [registration with { IsCertain = !UnconditionalCode.IsConditional(retries) }]
+                )
                 .WithCaveat(
                     "the code may disable these transactions",
                     CallSearch.ContainsAnyIdentifier(context, cancellationToken, library.UnitOfWorkOptions)
