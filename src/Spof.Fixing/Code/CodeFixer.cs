@@ -1,6 +1,5 @@
 using Microsoft.CodeAnalysis;
 using Spof.Code;
-using Spof.Code.Projects;
 using Spof.Files;
 using SpofAnalyzers.CodeFixes;
 

@@ -13,6 +13,9 @@ internal sealed class HelperWriter(FixContext context)
     private readonly List<SourceChange> _declarations = [];
     private bool _isUnsupported;
 
+    /// <summary>For a new file, <c>dotnet format</c> adds a Compile item, which fails the build with NETSDK1022.</summary>
+    private bool CanAddFile => context.Solution.Workspace.Kind != WorkspaceKind.MSBuild;
+
     /// <summary>Returns true for a class that a fix has declared.</summary>
     public static bool IsHelper(ISymbol type) =>
         type.GetAttributes()
@@ -68,6 +71,7 @@ internal sealed class HelperWriter(FixContext context)
 
         var name = CodeSnippets
             .NumberNames(helper.Name)
+            .Skip(CountEarlierSiblings(helper, owner))
             .First(candidate =>
                 !namesakes.Exists(type => type.Name == candidate)
                 && !ListFiles(owner).Any(file => Path.GetFileName(file.FilePath) == candidate + ".cs")
@@ -83,11 +87,7 @@ internal sealed class HelperWriter(FixContext context)
     {
         var neighbor = FindRelatedFiles(helper, owner).Concat(ListFiles(owner)).First();
 
-        // For a new file, dotnet format adds a Compile item, which fails the build with NETSDK1022 (SDK 10.0.401).
-        var canAddFile = context.Solution.Workspace.Kind != WorkspaceKind.MSBuild;
-        var namespaceName = canAddFile
-            ? GetRootNamespace(neighbor, owner)
-            : GetNamespace<FileScopedNamespaceDeclarationSyntax>(neighbor);
+        var namespaceName = ChooseNamespace(neighbor, owner);
         var accessibility = IsShared(owner) ? "public" : "internal";
         List<(string, string)> values =
         [
@@ -102,7 +102,7 @@ internal sealed class HelperWriter(FixContext context)
 
         var usings = string.Concat(helper.Usings.Select(import => $"using {import};\n"));
         var template = Parse($"namespace SpofTemplate;\n{usings}{helper.Format(values)}");
-        if (canAddFile)
+        if (CanAddFile)
         {
             var header = FileHeader + usings + (namespaceName == "" ? "\n" : $"\nnamespace {namespaceName};\n\n");
             var text = header + QualifyTypes(template, Parse(header + "class SpofTemplate { }"), owner);
@@ -151,8 +151,29 @@ internal sealed class HelperWriter(FixContext context)
         }
     }
 
-    private static string GetRootNamespace(SyntaxTree neighbor, Compilation project)
+    /// <summary>Counts the libraries that may declare the class in the same namespace, which would be ambiguous in their host.</summary>
+    private int CountEarlierSiblings(HelperClass helper, Compilation owner)
     {
+        return context.Application.Sources.AnalyzedCompilations.Count(other =>
+            IsShared(owner)
+            && IsShared(other)
+            && string.CompareOrdinal(other.AssemblyName, owner.AssemblyName) < 0
+            && !GetSelfAndReferences(other).Contains(owner)
+            && FindNamespace(other) is { } name
+            && name == FindNamespace(owner)
+        );
+
+        string? FindNamespace(Compilation project) =>
+            FindRelatedFiles(helper, project).Select(file => ChooseNamespace(file, project)).FirstOrDefault();
+    }
+
+    private string ChooseNamespace(SyntaxTree neighbor, Compilation project)
+    {
+        if (!CanAddFile)
+        {
+            return GetNamespace<FileScopedNamespaceDeclarationSyntax>(neighbor);
+        }
+
         var name = GetNamespace<BaseNamespaceDeclarationSyntax>(neighbor);
         return name.StartsWith(project.AssemblyName + ".", StringComparison.Ordinal) ? project.AssemblyName! : name;
     }

@@ -54,6 +54,10 @@ internal static class ClientTimeouts
             IInvocationOperation { TargetMethod.Name: "CancelAfter" or "WithRequestTimeout" } call => call.Arguments,
             IInvocationOperation { TargetMethod: { Name: "Wait" or "WaitAsync", ContainingType.Name: nameof(Task) } } call =>
                 call.Arguments,
+            IInvocationOperation { TargetMethod.Name: nameof(Task.WhenAny) } race => Callees
+                .GetCalls(race.GetEnclosingFunction())
+                .Where(call => call.TargetMethod.Name == nameof(Task.Delay))
+                .SelectMany(call => call.Arguments),
             _ => Enumerable.Empty<IArgumentOperation>(),
         };
 

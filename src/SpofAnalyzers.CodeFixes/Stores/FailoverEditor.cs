@@ -11,9 +11,6 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
         "During an outage, calls wait up to 30 s. A command that is running when the server fails is not repeated.";
     private const string InterceptorType = "Microsoft.EntityFrameworkCore.Diagnostics.IDbConnectionInterceptor";
 
-    /// <summary>The methods and the parameter with which Dapper returns before it has read all rows.</summary>
-    private static readonly string[] ReaderNames = ["QueryMultiple", "ExecuteReader", "buffered"];
-
     private string? _unsafeReason;
 
     public HelperWriter Helpers { get; } = new(context);
@@ -21,7 +18,7 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
     public CodeEdit CreateEdit(string title, IEnumerable<SourceChange> changes) =>
         new(title, Helpers.AddDeclarations(changes))
         {
-            UnsafeReason = _unsafeReason ?? FindFallbackWithDeadline(),
+            UnsafeReason = _unsafeReason ?? FailoverHazards.FindDeadline(context),
             Caution = Caution,
         };
 
@@ -87,15 +84,7 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
         }
 
         var operation = context.GetOperation(call);
-        var isReader = call.DescendantTokens().Any(token => ReaderNames.Contains(token.Text.Replace("Async", "")));
-        if (isReader && context.GetOperation(connection) is not ILocalReferenceOperation { Local.IsUsing: true })
-        {
-            _unsafeReason = $"The connection would stay open after '{call.Expression}'.";
-        }
-        else if (operation is IInvocationOperation { TargetMethod.DeclaringSyntaxReferences.IsEmpty: false })
-        {
-            _unsafeReason = $"'{call.Expression}' may expect a closed connection.";
-        }
+        _unsafeReason ??= FailoverHazards.FindInCommand(call, connection, context);
 
         // Dapper takes its token from a CommandDefinition.
         var values = operation
@@ -162,24 +151,6 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
                     or IArgumentOperation
                     or IConversionOperation,
         };
-
-    /// <summary>Returns a reason if a handler of database errors continues with a token, which the retries may have used up.</summary>
-    private string? FindFallbackWithDeadline()
-    {
-        var fallbacks =
-            from mention in CallSearch.FindMentions(
-                nameof(CancellationTokenSource),
-                context.Application,
-                context.CancellationToken
-            )
-            from clause in mention.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.DescendantNodes().OfType<CatchClauseSyntax>()
-                ?? []
-            let handler = context.GetOperation(clause) as ICatchClauseOperation
-            where context.Application.IsOrInherits(handler?.ExceptionType, "System.Data.Common.DbException")
-            where handler.Descendants().Any(value => value is { IsImplicit: false, Type.Name: nameof(CancellationToken) })
-            select $"The retries may use up the deadline of the fallback in {Path.GetFileName(clause.SyntaxTree.FilePath)}.";
-        return fallbacks.FirstOrDefault();
-    }
 
     /// <summary>Returns an interceptor that may set the address or the credentials of a connection, or null.</summary>
     private ITypeSymbol? FindOpeningInterceptor()

@@ -30,9 +30,10 @@ public sealed class RedisBlocksStartupCodeFix() : SpofCodeFix(RuleIds.RedisBlock
             UnsafeReason =
                 IsOnlyRegistered(context.GetOperation(call)!)
                 && AreAllUsesInRequests(context)
+                && !MayHandleFailedResolution(context)
                 && !CallSearch.ContainsAnyIdentifier(context.Application, context.CancellationToken, SilentFailureNames)
                     ? null
-                    : "Code outside requests, or code that ignores failed commands, may expect a connected client.",
+                    : "Code outside requests, or code that ignores or handles a failure, may expect a connected client.",
         };
     }
 
@@ -47,6 +48,11 @@ public sealed class RedisBlocksStartupCodeFix() : SpofCodeFix(RuleIds.RedisBlock
                     )
                     : ServiceRegistrations.IsSingleton(use.Parent?.Parent)
             );
+
+    private static bool MayHandleFailedResolution(FixContext context) =>
+        new[] { "GetService", "GetRequiredService" }
+            .SelectMany(name => CallSearch.FindMentions(name, context.Application, context.CancellationToken))
+            .Any(name => name.Ancestors().Any(node => node is TryStatementSyntax { Catches.Count: > 0 }));
 
     private static bool AreAllUsesInRequests(FixContext context)
     {

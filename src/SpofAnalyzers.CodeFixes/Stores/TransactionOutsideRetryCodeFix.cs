@@ -59,6 +59,8 @@ public sealed class TransactionOutsideRetryCodeFix() : SpofCodeFix(RuleIds.Trans
         return edits[0]! with
         {
             Changes = [.. edits.SelectMany(edit => edit!.Changes)],
+            UnsafeReason = edits[0]!.UnsafeReason ?? FailoverHazards.FindRepeatedCommand(context),
+            Caution = "Outside transactions, your retries still repeat a save or bulk update whose commit was not answered.",
         };
     }
 

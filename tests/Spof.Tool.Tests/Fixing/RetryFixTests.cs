@@ -70,6 +70,19 @@ public sealed class RetryFixTests
         Assert.Contains(expected, folder.Read(ProgramPath));
     }
 
+    [Theory]
+    [InlineData("for (var i = 0; i < 2; i++) _ = c.QueryAsync(new { i });", "after the connection is opened")]
+    [InlineData("await c.QueryMultipleAsync(1); await c.OpenAsync();", "stay open")]
+    public async Task A_Dapper_command_that_the_wrapper_would_change_needs_consent(string code, string reason)
+    {
+        using var folder = Create(
+            "",
+            $"async () => {{ using var c = new Microsoft.Data.SqlClient.SqlConnection(args[0]); {code} }}"
+        );
+
+        await folder.AssertBlockedAsync(reason, "SPOF2003");
+    }
+
     [Fact]
     public async Task A_transaction_in_a_library_is_fixed_in_its_host()
     {

@@ -37,6 +37,32 @@ public sealed class DatabaseCodeFixTests
                 .FixAllAsync()
         );
 
+    [Theory]
+    [InlineData("await db.SaveChangesAsync().WaitAsync(TimeSpan.FromSeconds(2));", "stops waiting")]
+    [InlineData("var save = db.SaveChangesAsync(); await Task.WhenAny(save, Task.Delay(9));", "stops waiting")]
+    [InlineData(
+        "var t = new CancellationTokenSource(9); try { db.SaveChanges(); } catch (Npgsql.NpgsqlException) { await Task.Delay(1, t.Token); }",
+        "deadline"
+    )]
+    public Task A_deadline_of_the_caller_makes_the_edit_unsafe(string code, string reason) =>
+        _solution
+            .AddHost(Registration, $"{Context} class Orders {{ async Task Save(Db db) {{ {code} }} }}")
+            .AssertUnsafeAsync(reason);
+
+    [Fact]
+    public Task A_deadline_of_other_work_does_not() =>
+        _solution.AddHost(Registration + "await Task.Delay(1).WaitAsync(TimeSpan.FromSeconds(2));", Context).FixAllAsync();
+
+    [Fact]
+    public Task A_bulk_update_after_a_rejected_transaction_makes_the_edit_unsafe() =>
+        new FixSolution(new TransactionOutsideRetryCodeFix())
+            .AddHost(
+                Registration.Replace(Text, Text + ", n => n.EnableRetryOnFailure()"),
+                Context
+                    + "class Orders { void Save(Db db) { db.Database.BeginTransaction().Commit(); db.Set<Orders>().ExecuteDelete(); } }"
+            )
+            .AssertUnsafeAsync("safe to repeat");
+
     [Fact]
     public async Task Hosts_share_the_helpers_in_the_library_of_their_context()
     {

@@ -48,6 +48,17 @@ public sealed class UnprotectedClientCodeFixTests
         Create(setup, client).AssertUnsafeAsync(reason);
 
     [Fact]
+    public Task The_helpers_of_unrelated_libraries_are_not_ambiguous_in_their_host()
+    {
+        const string Library = "public class Rates { public Task Get(string url) => new HttpClient().GetStringAsync(url); }";
+        return new FixSolution(new UnprotectedClientCodeFix())
+            .AddLibrary(Library)
+            .AddLibrary(Library.Replace("Rates", "Prices"))
+            .AddHost("await new HttpClient().GetStringAsync(args[0]);")
+            .FixAllAsync();
+    }
+
+    [Fact]
     public Task A_client_whose_requests_cannot_be_retried_keeps_its_warning() =>
         new FixSolution(new UnprotectedClientCodeFix())
             .AddHost("await new HttpClient().PostAsync(args[0], null);")

@@ -24,7 +24,7 @@ internal sealed class FixSolution(CodeFixProvider fix, string workspaceKind = "H
             settings
         );
 
-    /// <summary>Adds a library, which all later projects reference.</summary>
+    /// <summary>Adds a library, which all later hosts reference.</summary>
     public FixSolution AddLibrary(string code) => Add("Library", code, OutputKind.DynamicallyLinkedLibrary, "{}");
 
     /// <summary>Runs Fix All, and checks that the result compiles and has no diagnostic. Returns the text of all <c>Code.cs</c> files.</summary>
@@ -127,7 +127,7 @@ internal sealed class FixSolution(CodeFixProvider fix, string workspaceKind = "H
         var name = role + Solution.ProjectIds.Count;
         var folder = Path.GetFullPath(name);
         var libraries = Solution.Projects.Where(other =>
-            other.CompilationOptions!.OutputKind == OutputKind.DynamicallyLinkedLibrary
+            kind == OutputKind.ConsoleApplication && other.CompilationOptions!.OutputKind == OutputKind.DynamicallyLinkedLibrary
         );
         var project = Solution
             .AddProject(name, name, LanguageNames.CSharp)

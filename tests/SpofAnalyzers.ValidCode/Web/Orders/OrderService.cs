@@ -40,6 +40,7 @@ public sealed class OrderService(OrderContext context, TimeProvider clock)
             .Database.CreateExecutionStrategy()
             .ExecuteAsync(async () =>
             {
+                context.ChangeTracker.Clear();
                 await using var transaction = await context.Database.BeginTransactionAsync(cancellationToken);
                 var lines = await context.Orders.Where(o => o.Id == from).SelectMany(o => o.Lines).ToListAsync(cancellationToken);
                 var target = await context.Orders.SingleAsync(o => o.Id == to, cancellationToken);
