@@ -39,7 +39,7 @@ internal static class Consumers
         {
             public static class Accounts
             {
-                public static readonly HttpClient Client = new HttpClient(new HttpClientHandler());
+                public static readonly HttpClient Client = new HttpClient(new HttpClientHandler { UseCookies = false });
             }
         }
         """;

@@ -72,7 +72,8 @@ public sealed class ContentTests(PackedPackage package)
     }
 
     /// <summary>
-    /// Roslyn 4.8 itself requires this version of System.Memory. The code fixes load the analyzers from the same folder.
+    /// Roslyn 4.8 itself requires these versions of System.Memory and System.Threading.Tasks.Extensions.
+    /// The code fixes load the analyzers from the same folder.
     /// </summary>
     [Theory]
     [InlineData(
@@ -81,7 +82,7 @@ public sealed class ContentTests(PackedPackage package)
     )]
     [InlineData(
         "SpofAnalyzers.CodeFixes.dll",
-        "Microsoft.CodeAnalysis 4.8.0.0, Microsoft.CodeAnalysis.CSharp 4.8.0.0, Microsoft.CodeAnalysis.Workspaces 4.8.0.0, System.Collections.Immutable 7.0.0.0, System.Memory 4.0.1.2, netstandard 2.0.0.0"
+        "Microsoft.CodeAnalysis 4.8.0.0, Microsoft.CodeAnalysis.CSharp 4.8.0.0, Microsoft.CodeAnalysis.Workspaces 4.8.0.0, System.Threading.Tasks.Extensions 4.2.0.1, System.Collections.Immutable 7.0.0.0, System.Memory 4.0.1.2, netstandard 2.0.0.0"
     )]
     public void An_assembly_needs_nothing_that_the_oldest_host_lacks(string name, string allowed)
     {

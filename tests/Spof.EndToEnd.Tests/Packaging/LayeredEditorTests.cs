@@ -4,7 +4,7 @@ namespace Spof.EndToEnd.Tests.Packaging;
 public sealed class LayeredEditorTests(PackedPackage package)
 {
     private const string Setup = "Infrastructure/Code.cs";
-    private const string Settings = "Web/appsettings.json";
+    private const string Core = "Core/Code.cs";
 
     [Fact]
     public async Task A_library_has_the_squiggle_until_its_fix_is_typed()
@@ -13,7 +13,7 @@ public sealed class LayeredEditorTests(PackedPackage package)
         solution.WriteSolutionFile();
         await solution.GetWarningsAsync();
         await using var editor = await Editor.OpenAsync(solution.Root, solution.Packages);
-        Assert.Single(await editor.GetSquigglesAsync(solution["Core/Code.cs"], "SPOF4001"));
+        Assert.Single(await editor.GetSquigglesAsync(solution[Core], "SPOF4001"));
         Assert.Empty(await editor.GetSquigglesAsync(solution["Web/Code.cs"], "SPOF3001"));
 
         var text = "// An unrelated edit\n" + solution.Read(Setup);
@@ -24,14 +24,15 @@ public sealed class LayeredEditorTests(PackedPackage package)
 
         var addHandler = (await editor.GetFixesAsync(solution[Setup], client))[0];
         text = Editor.Apply(text, Editor.GetEdits(addHandler, solution[Setup]));
+        solution.Write(Core, Editor.Apply(solution.Read(Core), Editor.GetEdits(addHandler, solution[Core])));
+        await editor.TypeAsync(solution[Core], solution.Read(Core));
         await editor.TypeAsync(solution[Setup], text);
         Assert.Empty(await editor.GetSquigglesAsync(solution[Setup], "SPOF3001"));
 
         var address = Assert.Single(await editor.GetSquigglesAsync(solution[Setup], "SPOF1001"));
         var move = Assert.Single(await editor.GetFixesAsync(solution[Setup], address));
         solution.Write(Setup, Editor.Apply(text, Editor.GetEdits(move, solution[Setup])));
-        solution.Write(Settings, Editor.Apply(solution.Read(Settings), Editor.GetEdits(move, solution[Settings])));
-        Assert.Contains("https://rates.harborbank.net/", solution.Read(Settings), StringComparison.Ordinal);
+        Assert.Contains("EndpointOverrides:Rates", solution.Read(Setup), StringComparison.Ordinal);
         Assert.Equal([LayeredSolution.StateWarning], await solution.GetWarningsAsync());
     }
 
@@ -45,7 +46,7 @@ public sealed class LayeredEditorTests(PackedPackage package)
         var format = await solution.RunAsync("format", "analyzers", "--no-restore", "--diagnostics", "SPOF1001", "SPOF3001");
 
         Assert.True(format.ExitCode == 0, format.Output);
-        Assert.Contains("https://rates.harborbank.net/", solution.Read(Settings), StringComparison.Ordinal);
+        Assert.Contains("EndpointOverrides:Rates", solution.Read(Setup), StringComparison.Ordinal);
         Assert.Equal([LayeredSolution.StateWarning], await solution.GetWarningsAsync());
     }
 }

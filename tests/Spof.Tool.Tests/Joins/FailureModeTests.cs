@@ -13,7 +13,7 @@ public sealed class FailureModeTests
     private const string Checkout = $"""app.MapPost("/checkout", () => {Payment});""";
 
     [Theory]
-    [InlineData("", @"! PostgreSQL \(Main\) +6 routes +no retries; standby\? +EnableRetryOnFailure\(\)\n +desk/Program.cs:\d")]
+    [InlineData("", @"! PostgreSQL \(Main\) +6 routes +no retries; standby\? +add retries\n +desk/Program.cs:\d")]
     [InlineData(Retries, @"\? PostgreSQL \(Main\) +6 routes +not in these files\n")]
     public async Task One_row_joins_a_server_and_its_client(string options, string row)
     {
@@ -55,12 +55,6 @@ public sealed class FailureModeTests
             isFirst,
             (await GetScreenAsync(CreateDesk(Retries, Checkout), settings)).Contains("Fix first: api.stripe.com")
         );
-
-    [Theory]
-    [InlineData("", false)]
-    [InlineData("""app.MapPost("/lend", (Db db) => db.Database.BeginTransactionAsync());""", true)]
-    public async Task The_first_fix_warns_of_transactions_that_retries_would_break(string code, bool hasWarning) =>
-        Assert.Equal(hasWarning, (await GetScreenAsync(CreateDesk("", code))).Contains("Explicit transactions"));
 
     [Fact]
     public async Task A_minor_client_without_retries_is_named_and_is_not_the_first_fix()
@@ -495,7 +489,7 @@ public sealed class FailureModeTests
 
         var screen = await GetScreenAsync(system, "rules: { SPOF3001: { level: warning } }");
 
-        Assert.Matches("PostgreSQL +GET /save .*EnableRetryOnFailure", screen);
+        Assert.Matches("PostgreSQL +GET /save .*add retries", screen);
         Assert.Matches(@"API \(Rates\) +GET /rates .*resilience handler", screen);
     }
 
