@@ -490,7 +490,7 @@ public sealed class FailureModeTests
         var screen = await GetScreenAsync(system, "rules: { SPOF3001: { level: warning } }");
 
         Assert.Matches("PostgreSQL +GET /save .*add retries", screen);
-        Assert.Matches(@"API \(Rates\) +GET /rates .*resilience handler", screen);
+        Assert.Matches(@"API \(Rates\) +GET /rates .*add retries", screen);
     }
 
     [Fact]
