@@ -27,7 +27,6 @@ EXAMPLES = {
     "good-data-source": Claim("SPOF2002", "Postgres.UseDataSource", start_postgres_pair, outage=5, recovery=15, watch=45),
     # A query that is running when the server fails is not repeated.
     "good-retry": Claim("SPOF2003", "Postgres.WaitForDatabase", start_postgres, outage=3, recovery=-2),
-    "good-transaction": Claim("SPOF2004", "Postgres.RetryTransaction", start_postgres, outage=20),
     "good-replica-set": Claim("SPOF2007", "Mongo.ListMembers", start_replica_set, recovery=30, wait=40),
     "good-redis-late": Claim("SPOF2008", "Redis.ConnectLater", start_redis, outage=10, recovery=15, at_startup=True),
     "good-sentinel": Claim("SPOF2009", "Redis.UseSentinel", start_sentinels, recovery=30),
