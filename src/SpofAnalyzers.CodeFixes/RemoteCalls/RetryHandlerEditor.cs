@@ -45,7 +45,7 @@ internal sealed class RetryHandlerEditor(FixContext context)
         }
 
         clients.AddRange(all.Where(other => SharesEdit(reported, other)).Except(clients).ToList());
-        if (clients.Exists(client => client.Resilience.IsPresentOrUnknown))
+        if (clients.Exists(MayHavePolicy))
         {
             _unsafeReason = "The client may have a policy whose timeout or circuit breaker would count all attempts as one.";
         }
@@ -66,6 +66,19 @@ internal sealed class RetryHandlerEditor(FixContext context)
             ? (client.Kind, client.Name, client.Location.SourceTree) == (other.Kind, other.Name, other.Location.SourceTree)
                 && !other.Resilience.IsPresentOrUnknown
             : client.UnregisteredName == other.UnregisteredName;
+
+    /// <summary>The diagnostic shows that its host does not call defaults that retry, but another host may.</summary>
+    private bool MayHavePolicy(ClientFact client)
+    {
+        var hostCount = context.Application.Sources.AnalyzedCompilations.Count(project =>
+            project.Options.OutputKind != OutputKind.DynamicallyLinkedLibrary
+        );
+        return hostCount == 1 && client.Defaults.Resilience.HasRetry == true
+            ? client
+                .Handlers.Concat(client.Defaults.Handlers.Where(handler => !handler.ResendsRequests))
+                .Any(handler => handler.AddedResilience.IsPresentOrUnknown)
+            : client.Resilience.IsPresentOrUnknown;
+    }
 
     private bool IsNeverRetried(ClientCallSite site) =>
         site.Method is "PostAsync" or "PatchAsync"
