@@ -57,6 +57,7 @@ internal static class ConnectionOpenings
             where IsRetriedOpen(loop, context, cancellationToken) && loop.GetEnclosingMember() is IMethodSymbol
             from caller in Callers.Get(context).FindKnownCalls((IMethodSymbol)loop.GetEnclosingMember()!, cancellationToken)
             where caller.GetEnclosingMember()?.Name is not ("ConnectionOpening" or "ConnectionOpeningAsync")
+            where RunsWhileServing(caller, context, cancellationToken)
             select caller;
         return uses.Any() && !FindUnretried(server, context, cancellationToken).Any();
     }
@@ -72,11 +73,13 @@ internal static class ConnectionOpenings
         let call = SourceOperations.Get(context).GetOperation(opening.Call, cancellationToken)
         where call is not null && !IsRetriedOpen(call, context, cancellationToken)
         where CallProtection.GetOutcomeOfServerCall(call, context, cancellationToken) != CallOutcome.Substitutes
-        where
-            CodeTriggers
-                .FindAll(call, context, cancellationToken)
-                .Any(trigger => trigger is not (CodeTrigger.Initialization or CodeTrigger.Monitoring))
+        where RunsWhileServing(call, context, cancellationToken)
         select opening;
+
+    private static bool RunsWhileServing(IOperation call, FactContext context, CancellationToken cancellationToken) =>
+        CodeTriggers
+            .FindAll(call, context, cancellationToken)
+            .Any(trigger => trigger is not (CodeTrigger.Initialization or CodeTrigger.Monitoring));
 
     private static IEnumerable<ConnectionOpening> FindAll(Server server, FactContext context, CancellationToken cancellationToken)
     {

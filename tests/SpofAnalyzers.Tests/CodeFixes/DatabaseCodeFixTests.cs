@@ -64,6 +64,20 @@ public sealed class DatabaseCodeFixTests
             .AssertUnsafeAsync("safe to repeat");
 
     [Fact]
+    public async Task A_loop_at_startup_does_not_protect_the_connections_of_requests()
+    {
+        _solution.AddHost(
+            """
+            Database.Wait(null);
+            builder.Build().MapGet("/", () => new Npgsql.NpgsqlDataAdapter("q", new Npgsql.NpgsqlConnection(args[0])).Fill(new System.Data.DataSet()));
+            """,
+            "class Database { public static void Wait(System.Data.IDbConnection c) { while (true) try { c.Open(); return; } catch { Thread.Sleep(1); } } }"
+        );
+
+        Assert.NotEmpty(await _solution.GetDiagnosticsAsync());
+    }
+
+    [Fact]
     public async Task Hosts_share_the_helpers_in_the_library_of_their_context()
     {
         await _solution
