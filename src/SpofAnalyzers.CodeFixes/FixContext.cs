@@ -53,6 +53,10 @@ internal sealed record FixContext(
         return new(document, diagnostic, application.GetSemanticModel(tree!), application, cancellationToken);
     }
 
+    /// <summary>Returns the file name and line of a node, for a message.</summary>
+    public static string FormatLocation(SyntaxNode node) =>
+        $"{Path.GetFileName(node.SyntaxTree.FilePath)}:{node.GetLocation().GetLineSpan().StartLinePosition.Line + 1}";
+
     /// <summary>Returns a property of the diagnostic, or null.</summary>
     public string? GetProperty(string key) => Diagnostic.Properties.TryGetValue(key, out var value) ? value : null;
 

@@ -8,6 +8,12 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
 {
     public sealed override ImmutableArray<string> FixableDiagnosticIds { get; } = ImmutableArray.Create(rules);
 
+    /// <summary>
+    /// Another fix that an editor also offers, or null. If it were registered for the same rule, <c>dotnet format</c> would report
+    /// that it cannot fix the rule.
+    /// </summary>
+    private protected virtual SpofCodeFix? Alternative => null;
+
     /// <summary>Returns the provider that applies the safe edits in a scope.</summary>
     public sealed override FixAllProvider GetFixAllProvider() => SpofFixAllProvider.Instance;
 
@@ -26,6 +32,11 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
             var title = edit.UnsafeReason is null ? edit.Title : $"{edit.Title}. Unsafe: {edit.UnsafeReason}";
             var action = CodeAction.Create(title, _ => Task.FromResult(SourceChange.Apply(fix.Solution, edit.Changes)), key);
             context.RegisterCodeFix(action, diagnostic);
+        }
+
+        if (Alternative is not null)
+        {
+            await Alternative.RegisterCodeFixesAsync(context).ConfigureAwait(false);
         }
     }
 

@@ -104,13 +104,13 @@ internal static class ConfigurationAccessGenerator
     }
 
     /// <summary>
-    /// Returns true if the symbol is a variable that can be read at the node. A local must be declared before it, and a
-    /// constructor may not have set a field yet.
+    /// Returns true if the symbol is a variable that can be read at the node. A local must be declared before it and never
+    /// disposed, and a constructor may not have set a field yet.
     /// </summary>
     private static bool IsReadableAt(ISymbol symbol, SyntaxNode node) =>
         symbol switch
         {
-            ILocalSymbol local => local.DeclaringSyntaxReferences.All(r => r.Span.End <= node.SpanStart),
+            ILocalSymbol local => !local.IsUsing && local.DeclaringSyntaxReferences.All(r => r.Span.End <= node.SpanStart),
             IFieldSymbol or IPropertySymbol when node.FirstAncestorOrSelf<ConstructorDeclarationSyntax>() is not null => false,
             IParameterSymbol or IFieldSymbol or IPropertySymbol { IsIndexer: false } => !symbol.IsImplicitlyDeclared
                 && symbol.CanBeReferencedByName,

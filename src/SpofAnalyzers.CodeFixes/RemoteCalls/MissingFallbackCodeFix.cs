@@ -9,7 +9,7 @@ namespace SpofAnalyzers.CodeFixes;
 /// until the user supplies a response, so the diagnostic remains.
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(MissingFallbackCodeFix))]
-public sealed class MissingFallbackCodeFix() : SpofCodeFix(RuleIds.UnprotectedClient, RuleIds.MissingFallback)
+public sealed class MissingFallbackCodeFix() : SpofCodeFix(RuleIds.MissingFallback)
 {
     private const double ShareOfTimeout = 0.9;
 

@@ -11,6 +11,9 @@ namespace SpofAnalyzers.CodeFixes;
 /// <remarks>The edit is safe if no other handler runs inside the retries, and if they end before any timeout.</remarks>
 internal sealed class RetryHandlerEditor(FixContext context)
 {
+    /// <summary>The longest first delay of the handler. In less time, it cannot retry.</summary>
+    private const double MinRetrySeconds = 0.3;
+
     private const int MaxRetrySeconds = 5;
     private const double ShareOfTimeout = 0.75;
     private const string InnerHandlerReason = "Another handler may run inside the retries, and may not be safe to repeat.";
@@ -51,10 +54,15 @@ internal sealed class RetryHandlerEditor(FixContext context)
         }
 
         FitIntoTimeout(ClientTimeouts.FindShortestSeconds(clients, context));
+        if (_retrySeconds < MinRetrySeconds)
+        {
+            return null;
+        }
+
         var changes = _helpers.AddDeclarations(clients.SelectMany(AddHandler));
         return new("Retry the requests that are safe to repeat", changes)
         {
-            UnsafeReason = _unsafeReason,
+            UnsafeReason = _unsafeReason ?? RequestHazards.Find(clients, context),
             Caution =
                 "A GET may be sent again, so it must have no side effect. An outage of more than a few seconds still needs a fallback.",
         };

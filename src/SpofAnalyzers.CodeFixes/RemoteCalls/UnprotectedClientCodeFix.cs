@@ -6,6 +6,8 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(UnprotectedClientCodeFix))]
 public sealed class UnprotectedClientCodeFix() : SpofCodeFix(RuleIds.UnprotectedClient)
 {
+    private protected override SpofCodeFix Alternative { get; } = new MissingFallbackCodeFix();
+
     private protected override ValueTask<CodeEdit?> CreateEditAsync(FixContext context) =>
         new(context.GetProperty(FindingKeys.DependencyKind) == "grpc" ? null : new RetryHandlerEditor(context).CreateEdit());
 }

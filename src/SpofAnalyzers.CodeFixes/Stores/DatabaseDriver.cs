@@ -31,6 +31,8 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
                 "System.Data",
                 "System.Data.Common",
                 "System.Diagnostics",
+                "System.IO",
+                "System.Net.Sockets",
                 "System.Threading",
                 "System.Threading.Tasks",
                 "System.Transactions",
@@ -43,12 +45,12 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
             Variant = Prefix,
         };
 
-    /// <summary>The class that calls <see cref="Failover"/> before a Dapper command.</summary>
-    public HelperClass Command =>
+    /// <summary>The connection wrapper through which Dapper calls <see cref="Failover"/>.</summary>
+    public HelperClass Connection =>
         Failover with
         {
-            Name = Prefix + "FailoverCommand",
-            Template = "FailoverCommand",
+            Name = Prefix + "FailoverConnection",
+            Template = "FailoverConnection",
             Usings = ["System", "System.Data", "System.Data.Common", "System.Threading", "System.Threading.Tasks"],
             Dependency = Failover,
         };

@@ -8,7 +8,7 @@ namespace SpofAnalyzers.CodeFixes;
 internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
 {
     private const string Caution =
-        "During an outage, calls wait up to 30 s. A command that is running when the server fails is not repeated.";
+        "Calls wait during the first 30 s of an outage, also those that have a fallback. A command that is running when the server fails is not repeated.";
     private const string InterceptorType = "Microsoft.EntityFrameworkCore.Diagnostics.IDbConnectionInterceptor";
 
     private string? _unsafeReason;
@@ -18,7 +18,7 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
     public CodeEdit CreateEdit(string title, IEnumerable<SourceChange> changes) =>
         new(title, Helpers.AddDeclarations(changes))
         {
-            UnsafeReason = _unsafeReason ?? FailoverHazards.FindDeadline(context),
+            UnsafeReason = _unsafeReason ?? FailoverHazards.FindOptionalContext(context) ?? FailoverHazards.FindDeadline(context),
             Caution = Caution,
         };
 
@@ -59,7 +59,7 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
         if (!name.StartsWith("Open", StringComparison.Ordinal))
         {
             // The command of a data source opens a connection that no code can reach.
-            return isDataSource ? [] : WrapCommand(call, receiver, suffix);
+            return isDataSource ? [] : WrapConnection(call, receiver);
         }
 
         var connection = isDataSource ? $"{receiver}.CreateConnection()" : $"{receiver}";
@@ -76,32 +76,29 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
         return [TextEdits.Replace(call, open)];
     }
 
-    private IEnumerable<SourceChange> WrapCommand(InvocationExpressionSyntax call, ExpressionSyntax connection, string suffix)
+    /// <summary>Other libraries, such as Dapper.Contrib, choose their SQL dialect by the type of the connection.</summary>
+    private IEnumerable<SourceChange> WrapConnection(InvocationExpressionSyntax call, ExpressionSyntax connection) =>
+        IsDapperCommand(call)
+            ? [TextEdits.Prepend(connection, $"{Helpers.Use(driver.Connection, call)}.Wrap("), TextEdits.Append(connection, ")")]
+            : [];
+
+    private bool IsDapperCommand(InvocationExpressionSyntax call)
     {
-        if (!CanEvaluateTwice(connection))
+        if (context.GetOperation(call) is IInvocationOperation bound)
         {
-            return [];
+            return context.Application.IsType(bound.TargetMethod.ContainingType, "Dapper.SqlMapper");
         }
 
-        var operation = context.GetOperation(call);
-        _unsafeReason ??= FailoverHazards.FindInCommand(call, connection, context);
-
-        // Dapper takes its token from a CommandDefinition.
-        var values = operation
-            .Descendants()
-            .SelectMany(value =>
-                value is ILocalReferenceOperation { Type.Name: "CommandDefinition" } local
-                    ? LocalWrites.GetSingleValue(local).Descendants()
-                    : [value]
-            );
-        var token = values.FirstOrDefault(value =>
-            value is { IsImplicit: false, Type.Name: nameof(CancellationToken) } && CanEvaluateTwice(value.Syntax)
-        );
-        return
-        [
-            TextEdits.Prepend(call, $"{Helpers.Use(driver.Command, call)}.Run{suffix}({connection}, () => "),
-            TextEdits.Append(call, token is null || suffix == "" ? ")" : $", {token.Syntax})"),
-        ];
+        var name = SyntaxNameIndex.GetSimpleName(call)!;
+        var imports = context
+            .GetModel(call)
+            .Compilation.SyntaxTrees.SelectMany(tree =>
+                tree.GetRoot(context.CancellationToken).DescendantNodes(node => node is not TypeDeclarationSyntax)
+            )
+            .OfType<UsingDirectiveSyntax>()
+            .Where(import => import.SyntaxTree == call.SyntaxTree || import.GlobalKeyword != default);
+        return (name.StartsWith("Query", StringComparison.Ordinal) || name.StartsWith("Execute", StringComparison.Ordinal))
+            && imports.Any(import => $"{import.Name}" is "Dapper" or "global::Dapper");
     }
 
     /// <summary>Pomelo's <c>ServerVersion.AutoDetect</c> connects while the options are built, before any interceptor runs.</summary>
@@ -120,37 +117,11 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
         let origin = receiver is ILocalReferenceOperation local ? LocalWrites.GetSingleValue(local) : receiver
         where origin?.UnwrapConversions() is IInvocationOperation { TargetMethod.Name: "GetDbConnection" }
         let editor = new FailoverEditor(driver, context)
-        let changes = editor.Helpers.AddDeclarations(editor.Retry(opening))
-        where editor._unsafeReason is null
-        from change in changes
+        from change in editor.Helpers.AddDeclarations(editor.Retry(opening))
         select change;
 
     private IEnumerable<SourceChange> InsertBefore(SyntaxNode node, string statement) =>
         TextEdits.InsertStatementBefore(node, statement, context.GetModel(node));
-
-    private bool CanEvaluateTwice(SyntaxNode expression) =>
-        context.GetOperation(expression) is { } value && value.DescendantsAndSelf().All(HasNoSideEffect);
-
-    private static bool HasNoSideEffect(IOperation operation) =>
-        operation switch
-        {
-            IPropertyReferenceOperation { Property: var property } => property.ContainingType.IsInNamespace("Microsoft")
-                || property.ContainingType.IsInNamespace("System")
-                || property
-                    .ContainingType.GetMembers()
-                    .OfType<IFieldSymbol>()
-                    .Any(field => field.AssociatedSymbol?.Name == property.Name),
-            IInvocationOperation { TargetMethod: { Name: "GetDbConnection" } method } => method.ContainingType.IsInNamespace(
-                "Microsoft"
-            ),
-            _ => operation
-                is ILocalReferenceOperation
-                    or IParameterReferenceOperation
-                    or IFieldReferenceOperation
-                    or IInstanceReferenceOperation
-                    or IArgumentOperation
-                    or IConversionOperation,
-        };
 
     /// <summary>Returns an interceptor that may set the address or the credentials of a connection, or null.</summary>
     private ITypeSymbol? FindOpeningInterceptor()

@@ -1,6 +1,9 @@
 using Microsoft.CodeAnalysis.Operations;
+using Spof.Shared;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Connections;
+using SpofAnalyzers.Interpreter;
+using SpofAnalyzers.Resilience;
 using SpofAnalyzers.Search;
 
 namespace SpofAnalyzers.CodeFixes;
@@ -9,11 +12,6 @@ namespace SpofAnalyzers.CodeFixes;
 internal static class FailoverHazards
 {
     private const string ConnectionType = "System.Data.IDbConnection";
-
-    /// <summary>The methods and the parameter with which Dapper returns before it has read all rows.</summary>
-    private static readonly string[] ReaderNames = ["QueryMultiple", "ExecuteReader", "buffered"];
-
-    private static readonly string[] WaitNames = [nameof(Task.WhenAny), nameof(Task.Wait), "WaitAsync"];
 
     private static readonly string[] CommitNames =
     [
@@ -34,46 +32,56 @@ internal static class FailoverHazards
         "OpenConnection",
     ];
 
-    /// <summary>Checks a Dapper command that would move into a lambda, which runs after its connection is opened.</summary>
-    public static string? FindInCommand(InvocationExpressionSyntax call, ExpressionSyntax connection, FixContext context)
-    {
-        var isReader = call.DescendantTokens().Any(token => ReaderNames.Contains(token.Text.Replace("Async", "")));
-        var isOnlyUse =
-            context.GetOperation(connection) is ILocalReferenceOperation { Local.IsUsing: true } use
-            && !use.IsInLoop()
-            && ValueFlow.FindReads(use.Local, use).Count() == 1;
-        if (isReader && !isOnlyUse)
-        {
-            return $"The connection would stay open after '{call.Expression}'.";
-        }
-
-        var isStable = context
-            .GetOperation(call)
-            .DescendantsAndSelf()
-            .Where(value => !connection.Contains(value.Syntax))
-            .All(value => CanRunLater(value, call, context));
-        return isStable ? null : $"'{call.Expression}' and its arguments would be evaluated after the connection is opened.";
-    }
-
     /// <summary>Finds a caller whose own deadline can end while the opening is retried.</summary>
     public static string? FindDeadline(FixContext context)
     {
+        var deadline = Deadline
+            .FindAll(context.Application, context.CancellationToken)
+            .FirstOrDefault(limit =>
+                (limit.Abandons || IsSharedWithFallback(limit)) && limit.Covers(UsesDatabase, context) != false
+            );
+        if (deadline is null)
+        {
+            return null;
+        }
+
+        var location = FixContext.FormatLocation(deadline.Operation.Syntax);
+        return deadline.Abandons
+            ? $"A call that {location} stops waiting for could still write after the outage."
+            : $"The retries may use up the deadline at {location} before its fallback runs.";
+
+        bool UsesDatabase(IOperation value) =>
+            context.Application.IsOrInherits(value.Type, RetryingDbContexts.DbContextType)
+            || context.Application.IsOrInherits(value.Type, ConnectionType);
+
+        bool IsSharedWithFallback(Deadline limit) =>
+            Callees
+                .Get(context.Application)
+                .Search([limit.Operation.GetEnclosingFunction()], Callees.GetCalls, context.CancellationToken)
+                .GetNodes()
+                .SelectMany(body => body.Descendants().OfType<ICatchClauseOperation>())
+                .Any(clause => ContinuesWithToken(clause, context));
+    }
+
+    /// <summary>Checks whether the program continues without a context wherever that fails, so that waiting would only delay it.</summary>
+    public static string? FindOptionalContext(FixContext context)
+    {
         var (application, token) = (context.Application, context.CancellationToken);
-        var fallbacks =
-            from mention in CallSearch.FindMentions(nameof(CancellationTokenSource), application, token)
-            from clause in mention.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.DescendantNodes().OfType<CatchClauseSyntax>()
-                ?? []
-            let handler = context.GetOperation(clause) as ICatchClauseOperation
-            where application.IsOrInherits(handler?.ExceptionType, "System.Data.Common.DbException")
-            where handler.Descendants().Any(value => value is { IsImplicit: false, Type.Name: nameof(CancellationToken) })
-            select $"The retries may use up the deadline of the fallback at {Describe(clause)}.";
-        var abandoned =
-            from wait in WaitNames.SelectMany(name => CallSearch.FindCallsByName(name, application, token))
-            where
-                wait is { TargetMethod.ContainingType.Name: nameof(Task), Arguments.IsEmpty: false }
-                && MayWaitForDatabase(wait, context)
-            select $"A call that {Describe(wait.Syntax)} stops waiting for could still write after the outage.";
-        return fallbacks.Concat(abandoned).FirstOrDefault();
+        if (context.GetProperty(FindingKeys.ClientName) is not { } name)
+        {
+            return null;
+        }
+
+        var outcomes =
+            from tree in CallSearch.FindAnalyzedFiles(name, application, token)
+            from call in SyntaxNameIndex.Get(tree, token).AllCalls.Select(context.GetOperation).OfType<IInvocationOperation>()
+            where call.Type?.Name is nameof(Task) or nameof(ValueTask) || call.TargetMethod.Name == "SaveChanges"
+            where call.GetReceiver().DescendantsAndSelf().Any(value => value.Type?.Name == name)
+            where ConnectionOpenings.RunsWhileServing(call, application, token)
+            select CallProtection.GetOutcomeOfServerCall(call, application, token);
+        return outcomes.DefaultIfEmpty(CallOutcome.Unknown).All(outcome => outcome == CallOutcome.Substitutes)
+            ? $"The code that uses {name} has fallbacks, which would have to wait."
+            : null;
     }
 
     /// <summary>Finds a command after a commit. It never ran while the transaction threw, and the strategy would repeat it.</summary>
@@ -97,56 +105,24 @@ internal static class FailoverHazards
             );
         return repeated is null
             ? null
-            : $"Your retries would then reach the command at {Describe(repeated.Syntax)}, which may not be safe to repeat.";
+            : $"Your retries would then reach the command at {FixContext.FormatLocation(repeated.Syntax)}, which may not be safe to repeat.";
     }
 
-    private static bool CanRunLater(IOperation value, InvocationExpressionSyntax command, FixContext context) =>
-        !context.Application.IsOrInherits(value.Type, ConnectionType)
-        && value switch
-        {
-            IInvocationOperation call => call.TargetMethod
-                is { DeclaringSyntaxReferences.IsEmpty: true, MethodKind: not MethodKind.DelegateInvoke },
-            IFieldReferenceOperation { Field: var field } => field.IsReadOnly || field.IsConst,
-            ILocalReferenceOperation { Local: var local } => !MayChange(local, value, command),
-            IParameterReferenceOperation { Parameter: var parameter } => !MayChange(parameter, value, command),
-            _ => true,
-        };
-
-    /// <summary>Returns true if other code can assign a variable while the command waits for its connection.</summary>
-    private static bool MayChange(ISymbol variable, IOperation read, InvocationExpressionSyntax command)
+    /// <summary>Returns true if a clause catches database errors, and the code in or after it passes a token.</summary>
+    private static bool ContinuesWithToken(ICatchClauseOperation clause, FixContext context)
     {
         if (
-            command.Parent is AwaitExpressionSyntax
-            && SymbolEqualityComparer.Default.Equals(variable.ContainingSymbol, read.GetEnclosingSymbol())
+            !context.Application.IsOrInherits(clause.ExceptionType, "System.Data.Common.DbException")
+            && clause.ExceptionType.Name is not (nameof(Object) or nameof(Exception) or nameof(InvalidOperationException))
         )
         {
             return false;
         }
 
-        var targets = read.GetRootOperation()
+        var continues = clause.SemanticModel!.AnalyzeControlFlow(clause.Handler.Syntax).EndPointIsReachable;
+        return (continues ? clause.GetEnclosingFunction() : clause.Handler)
             .Descendants()
-            .Select(write => (write as IAssignmentOperation)?.Target ?? (write as IIncrementOrDecrementOperation)?.Target);
-        return targets.Any(target =>
-            target is ILocalReferenceOperation or IParameterReferenceOperation && $"{target.Syntax}" == variable.Name
-        );
+            .Where(value => value.Syntax.SpanStart > clause.Syntax.SpanStart || clause.IsInLoop())
+            .Any(value => value is IArgumentOperation { IsImplicit: false, Value.Type.Name: nameof(CancellationToken) });
     }
-
-    private static bool MayWaitForDatabase(IInvocationOperation wait, FixContext context)
-    {
-        var tasks = wait.Descendants()
-            .OfType<ILocalReferenceOperation>()
-            .Where(local => local.Type?.Name == nameof(Task))
-            .SelectMany(LocalWrites.GetAllValues)
-            .Append(wait);
-        var code = Callees.Get(context.Application).Search(tasks, Callees.GetCalls, context.CancellationToken);
-        return code.Any(body => body.DescendantsAndSelf().Any(MayUseDatabase)) != false;
-
-        bool MayUseDatabase(IOperation value) =>
-            value is IInvocationOperation { TargetMethod.MethodKind: MethodKind.DelegateInvoke }
-            || context.Application.IsOrInherits(value.Type, RetryingDbContexts.DbContextType)
-            || context.Application.IsOrInherits(value.Type, ConnectionType);
-    }
-
-    private static string Describe(SyntaxNode node) =>
-        $"{Path.GetFileName(node.SyntaxTree.FilePath)}:{node.GetLocation().GetLineSpan().StartLinePosition.Line + 1}";
 }

@@ -1,3 +1,4 @@
+using Microsoft.CodeAnalysis.Operations;
 using Microsoft.CodeAnalysis.Text;
 using Spof.Shared;
 using SpofAnalyzers.Code;
@@ -69,7 +70,11 @@ public sealed class TransactionOutsideRetryCodeFix() : SpofCodeFix(RuleIds.Trans
         if (
             registration
             is not {
-                Call: { TargetMethod.Name: "EnableRetryOnFailure", Syntax: InvocationExpressionSyntax call } retries,
+                Call: IInvocationOperation
+                {
+                    TargetMethod.Name: "EnableRetryOnFailure",
+                    Syntax: InvocationExpressionSyntax call
+                } retries,
                 Provider.Syntax: InvocationExpressionSyntax provider
             }
         )

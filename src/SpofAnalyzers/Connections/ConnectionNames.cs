@@ -61,7 +61,7 @@ internal static class ConnectionNames
             return configured;
         }
 
-        foreach (var call in operation.Syntax.Ancestors().OfType<InvocationExpressionSyntax>())
+        foreach (var call in operation.Syntax.AncestorsAndSelf().OfType<InvocationExpressionSyntax>())
         {
             if (
                 call.Expression is not MemberAccessExpressionSyntax { Name: GenericNameSyntax name }

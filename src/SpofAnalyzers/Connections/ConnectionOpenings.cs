@@ -52,14 +52,19 @@ internal static class ConnectionOpenings
     /// <summary>Returns true if the program opens connections to a server, and always retries that.</summary>
     public static bool AreAllRetried(Server server, FactContext context, CancellationToken cancellationToken)
     {
+        var loops = OpenNames
+            .SelectMany(name => CallSearch.FindCallsInProgram(name, context, cancellationToken))
+            .Where(call => IsRetriedOpen(call, context, cancellationToken) && call.GetEnclosingMember() is IMethodSymbol)
+            .ToList();
         var uses =
-            from loop in OpenNames.SelectMany(name => CallSearch.FindCallsInProgram(name, context, cancellationToken))
-            where IsRetriedOpen(loop, context, cancellationToken) && loop.GetEnclosingMember() is IMethodSymbol
+            from loop in loops
             from caller in Callers.Get(context).FindKnownCalls((IMethodSymbol)loop.GetEnclosingMember()!, cancellationToken)
             where caller.GetEnclosingMember()?.Name is not ("ConnectionOpening" or "ConnectionOpeningAsync")
             where RunsWhileServing(caller, context, cancellationToken)
             select caller;
-        return uses.Any() && !FindUnretried(server, context, cancellationToken).Any();
+        var wrapped = FindAll(server, context, cancellationToken)
+            .Where(opening => IsRetryingConnection(opening.Receiver, context, cancellationToken));
+        return loops.Count > 0 && (uses.Any() || wrapped.Any()) && !FindUnretried(server, context, cancellationToken).Any();
     }
 
     /// <summary>Returns the openings that fail their caller at the first attempt, except in health checks and at startup.</summary>
@@ -69,14 +74,15 @@ internal static class ConnectionOpenings
         CancellationToken cancellationToken
     ) =>
         from opening in FindAll(server, context, cancellationToken)
-        where !IsPassedToRetryingMethod(opening.Call, context, cancellationToken)
+        where !IsRetryingConnection(opening.Receiver, context, cancellationToken)
         let call = SourceOperations.Get(context).GetOperation(opening.Call, cancellationToken)
         where call is not null && !IsRetriedOpen(call, context, cancellationToken)
         where CallProtection.GetOutcomeOfServerCall(call, context, cancellationToken) != CallOutcome.Substitutes
         where RunsWhileServing(call, context, cancellationToken)
         select opening;
 
-    private static bool RunsWhileServing(IOperation call, FactContext context, CancellationToken cancellationToken) =>
+    /// <summary>Returns false for code that runs only at startup or in health checks.</summary>
+    public static bool RunsWhileServing(IOperation call, FactContext context, CancellationToken cancellationToken) =>
         CodeTriggers
             .FindAll(call, context, cancellationToken)
             .Any(trigger => trigger is not (CodeTrigger.Initialization or CodeTrigger.Monitoring));
@@ -121,7 +127,10 @@ internal static class ConnectionOpenings
 
         var model = context.GetSemanticModel(call.SyntaxTree);
         var type = model.GetTypeInfo(receiver, cancellationToken).Type;
-        if (!context.IsOrInherits(type, isDataSource ? "System.Data.Common.DbDataSource" : ConnectionType))
+        if (
+            receiver is BaseExpressionSyntax
+            || !context.IsOrInherits(type, isDataSource ? "System.Data.Common.DbDataSource" : ConnectionType)
+        )
         {
             return null;
         }
@@ -148,21 +157,21 @@ internal static class ConnectionOpenings
                 && OpenNames.Contains(call.TargetMethod.Name.Replace("Connection", ""))
             );
 
-    private static bool IsPassedToRetryingMethod(SyntaxNode command, FactContext context, CancellationToken cancellationToken) =>
-        command.Parent is LambdaExpressionSyntax { Parent.Parent.Parent: InvocationExpressionSyntax wrapper }
-        && CallsRetryingMethod(wrapper, context, cancellationToken);
-
-    /// <summary>A call whose lambda uses a package that is not restored has only a candidate.</summary>
-    private static bool CallsRetryingMethod(
-        InvocationExpressionSyntax call,
+    /// <summary>Returns true for a new connection of a class that retries its opening.</summary>
+    private static bool IsRetryingConnection(
+        ExpressionSyntax connection,
         FactContext context,
         CancellationToken cancellationToken
-    )
-    {
-        var binding = context.GetSemanticModel(call.SyntaxTree).GetSymbolInfo(call, cancellationToken);
-        return (binding.Symbol ?? binding.CandidateSymbols.FirstOrDefault()) is IMethodSymbol method
-            && RetriesOpen(method, context, cancellationToken);
-    }
+    ) =>
+        SourceOperations.Get(context).GetOperation(connection, cancellationToken) is { } value
+        && Callees
+            .Get(context)
+            .Search([value], Callees.GetCalls, cancellationToken)
+            .GetNodes()
+            .SelectMany(body => body.DescendantsAndSelf().OfType<IObjectCreationOperation>())
+            .Where(creation => context.IsOrInherits(creation.Type, ConnectionType))
+            .SelectMany(creation => creation.Type!.GetMembers("Open").OfType<IMethodSymbol>())
+            .Any(open => RetriesOpen(open, context, cancellationToken));
 
     private static bool IsOpenCall(InvocationExpressionSyntax call) => OpenNames.Contains(SyntaxNameIndex.GetSimpleName(call));
 

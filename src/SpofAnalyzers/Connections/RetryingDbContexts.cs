@@ -1,19 +1,14 @@
 namespace SpofAnalyzers.Connections;
 
 /// <summary>A call that gives an EF Core context a retrying execution strategy.</summary>
-/// <param name="Call">The call.</param>
+/// <param name="Call">The call. It is unbound if it uses a package that is not restored.</param>
 /// <param name="Provider">The enclosing provider call, or the call itself if it retries by default.</param>
 /// <param name="ContextType">The context, or null if it is unknown.</param>
 /// <param name="IsCertain">True if the call always runs, and the program declares no other context.</param>
-internal sealed record RetryRegistration(
-    IInvocationOperation Call,
-    IInvocationOperation Provider,
-    INamedTypeSymbol? ContextType,
-    bool IsCertain
-)
+internal sealed record RetryRegistration(IOperation Call, IOperation Provider, INamedTypeSymbol? ContextType, bool IsCertain)
 {
     /// <summary>True for the strategy of a provider, which throws in a transaction that it did not start.</summary>
-    public bool RejectsTransactions => Call.TargetMethod.Name != "ExecutionStrategy";
+    public bool RejectsTransactions => RetryingDbContexts.GetName(Call) != "ExecutionStrategy";
 }
 
 /// <summary>Finds the EF Core contexts whose registration enables retries, in all related projects.</summary>
@@ -34,7 +29,7 @@ internal sealed class RetryingDbContexts
                 .Concat(models.IntegrationsByEnrichMethod.Keys)
                 .Union(["EnableRetryOnFailure", "ExecutionStrategy", "AddAzureSql"])
                 .OrderBy(name => name, StringComparer.Ordinal)
-            from call in CallSearch.FindCallsInProgram(name, context, cancellationToken).OfType<IInvocationOperation>()
+            from call in CallSearch.FindCallsInProgram(name, context, cancellationToken)
             where EnablesRetries(call, context)
             let provider = FindProviderCall(call, models)
             where provider is not null
@@ -63,26 +58,33 @@ internal sealed class RetryingDbContexts
             ),
         ];
 
-    private static bool EnablesRetries(IInvocationOperation call, FactContext context) =>
-        call.TargetMethod.DeclaringSyntaxReferences.IsEmpty
+    /// <summary>Returns the method name of a bound or unbound call, or an empty string for another operation.</summary>
+    public static string GetName(IOperation call) =>
+        call is { IsImplicit: false, Syntax: InvocationExpressionSyntax syntax }
+            ? SyntaxNameIndex.GetSimpleName(syntax) ?? ""
+            : "";
+
+    private static bool EnablesRetries(IOperation call, FactContext context) =>
+        call is IInvalidOperation or IInvocationOperation { TargetMethod.DeclaringSyntaxReferences.IsEmpty: true }
         && !DevelopmentOnlyCode.IsDevelopmentOnly(call)
         && !SyntacticAssignments.IsSetToTrue(call.Syntax, "DisableRetry")
-        && call.Arguments.FindArgument("maxRetryCount")?.ConstantValue.Value is not 0
+        && (call as IInvocationOperation)?.Arguments.FindArgument("maxRetryCount")?.ConstantValue.Value is not 0
         && (
-            call.TargetMethod.Name != "ExecutionStrategy"
+            GetName(call) != "ExecutionStrategy"
             || call.Descendants()
                 .Any(value => context.IsOrInherits(value.Type, "Microsoft.EntityFrameworkCore.Storage.ExecutionStrategy"))
         );
 
-    private static IInvocationOperation? FindProviderCall(IInvocationOperation operation, LibraryModels models) =>
+    private static IOperation? FindProviderCall(IOperation operation, LibraryModels models) =>
         operation
             .GetAncestors()
             .Prepend(operation)
-            .OfType<IInvocationOperation>()
-            .FirstOrDefault(call =>
-                models.FindConnectionApi(call.TargetMethod) is not null
-                || models.IntegrationsByEnrichMethod.ContainsKey(call.TargetMethod.Name)
-            );
+            .FirstOrDefault(call => IsProvider(call, models) || models.IntegrationsByEnrichMethod.ContainsKey(GetName(call)));
+
+    private static bool IsProvider(IOperation call, LibraryModels models) =>
+        call is IInvocationOperation bound
+            ? models.FindConnectionApi(bound.TargetMethod) is not null
+            : models.GetMethodModels(GetName(call)).Any();
 
     private static List<INamedTypeSymbol> FindDeclaredContexts(FactContext context, CancellationToken cancellationToken)
     {

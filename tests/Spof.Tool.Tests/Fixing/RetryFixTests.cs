@@ -53,34 +53,48 @@ public sealed class RetryFixTests
     }
 
     [Theory]
-    [InlineData("return await c.QueryAsync(1);", "await SqlFailoverCommand.RunAsync(c, () => c.QueryAsync(1));")]
+    [InlineData("return await c.QueryAsync(1);", "await SqlFailoverConnection.Wrap(c).QueryAsync(1);")]
     [InlineData(
         "await c.OpenAsync(); return await c.QueryAsync(1);",
         "await SqlFailover.OpenAsync(c); return await c.QueryAsync(1);"
     )]
-    public async Task A_Dapper_command_is_wrapped_unless_its_connection_is_open(string code, string expected)
+    public async Task The_connection_of_a_Dapper_command_is_wrapped_unless_it_is_open(string code, string expected)
     {
         using var folder = Create(
-            "",
-            $"async () => {{ using var c = new Microsoft.Data.SqlClient.SqlConnection(args[0]); {code} }}"
-        );
+                "",
+                $"async () => {{ using var c = new Microsoft.Data.SqlClient.SqlConnection(args[0]); {code} }}"
+            )
+            .Add("Web/Usings.cs", "global using Dapper;");
 
         await folder.WriteAsync("SPOF2003");
 
         Assert.Contains(expected, folder.Read(ProgramPath));
     }
 
+    [Fact]
+    public async Task The_connection_of_another_library_keeps_its_type()
+    {
+        using var folder = Create("", "() => { using var c = new Microsoft.Data.SqlClient.SqlConnection(args[0]); c.Insert(1); }")
+            .Add("Web/Usings.cs", "global using Dapper;");
+
+        await folder.WriteAsync("SPOF2003");
+
+        Assert.Empty(folder.ChangedPaths);
+    }
+
     [Theory]
-    [InlineData("for (var i = 0; i < 2; i++) _ = c.QueryAsync(new { i });", "after the connection is opened")]
-    [InlineData("await c.QueryMultipleAsync(1); await c.OpenAsync();", "stay open")]
-    public async Task A_Dapper_command_that_the_wrapper_would_change_needs_consent(string code, string reason)
+    [InlineData("null", true)]
+    [InlineData("s => s.DisableRetry = true", false)]
+    public async Task A_registration_retries_although_its_options_use_a_missing_package(string settings, bool isReported)
     {
         using var folder = Create(
-            "",
-            $"async () => {{ using var c = new Microsoft.Data.SqlClient.SqlConnection(args[0]); {code} }}"
+            $"builder.AddNpgsqlDbContext<Db>(\"db\", {settings}, o => o.UseNpgsql(n => n.UseVector()));",
+            "(Db db) => db.Database.CreateExecutionStrategy().Execute(() => { db.Add(new Row(0)); db.SaveChanges(); })",
+            Context,
+            "Aspire.Npgsql.EntityFrameworkCore.PostgreSQL"
         );
 
-        await folder.AssertBlockedAsync(reason, "SPOF2003");
+        Assert.Equal(isReported, (await folder.RunAsync("scan", "--format", "json")).Contains("new rows twice"));
     }
 
     [Fact]
@@ -129,9 +143,14 @@ public sealed class RetryFixTests
         "",
         """async () => { using var c = new Microsoft.Data.SqlClient.SqlConnection(builder.Configuration["Db"]); await c.OpenAsync(); }"""
     )]
+    [InlineData(
+        "SPOF2003",
+        "",
+        """async () => { using var c = new Microsoft.Data.SqlClient.SqlConnection(builder.Configuration["Db"]); await c.ExecuteAsync("q"); }"""
+    )]
     public async Task A_route_still_requires_its_server_after_the_fix(string rule, string setup, string handler)
     {
-        using var folder = Create(setup, handler, Context);
+        using var folder = Create(setup, handler, Context).Add("Web/Usings.cs", "global using Dapper;");
         var before = await folder.RunAsync("routes");
 
         await folder.WriteAsync(rule);

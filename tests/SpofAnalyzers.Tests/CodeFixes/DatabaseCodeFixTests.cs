@@ -49,9 +49,25 @@ public sealed class DatabaseCodeFixTests
             .AddHost(Registration, $"{Context} class Orders {{ async Task Save(Db db) {{ {code} }} }}")
             .AssertUnsafeAsync(reason);
 
-    [Fact]
-    public Task A_deadline_of_other_work_does_not() =>
-        _solution.AddHost(Registration + "await Task.Delay(1).WaitAsync(TimeSpan.FromSeconds(2));", Context).FixAllAsync();
+    [Theory]
+    [InlineData("await Task.Delay(1).WaitAsync(TimeSpan.FromSeconds(2));")]
+    [InlineData("Task Stop(Task work, CancellationToken token) => work.WaitAsync(token);")]
+    [InlineData("Task Save(Db db) => db.SaveChangesAsync(new CancellationTokenSource(9).Token);")]
+    public Task A_limit_that_abandons_no_write_does_not(string code) =>
+        _solution.AddHost(Registration + code, Context).FixAllAsync();
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("await db.SaveChangesAsync();", false)]
+    public Task A_context_whose_calls_all_have_a_fallback_makes_the_edit_unsafe(string required, bool isUnsafe)
+    {
+        _solution.AddHost(
+            Registration
+                + $$"""builder.Build().MapGet("/", async (Db db) => { try { await db.SaveChangesAsync(); } catch { } {{required}} return "ok"; });""",
+            Context
+        );
+        return isUnsafe ? _solution.AssertUnsafeAsync("fallbacks") : _solution.FixAllAsync();
+    }
 
     [Fact]
     public Task A_bulk_update_after_a_rejected_transaction_makes_the_edit_unsafe() =>
@@ -75,6 +91,16 @@ public sealed class DatabaseCodeFixTests
         );
 
         Assert.NotEmpty(await _solution.GetDiagnosticsAsync());
+    }
+
+    [Theory]
+    [InlineData("NpgsqlFailover.cs")]
+    [InlineData("NpgsqlFailoverInterceptor.cs")]
+    public async Task The_sample_has_the_helpers_that_the_fix_writes(string file)
+    {
+        await _solution.AddHost(Registration, Context).FixAllAsync();
+
+        await _solution.AssertSampleHasHelperAsync(file);
     }
 
     [Fact]
@@ -144,13 +170,18 @@ public sealed class DatabaseCodeFixTests
         Assert.Contains(expected, await _solution.FixAllAsync());
     }
 
-    [Fact]
-    public async Task A_connection_that_does_not_wait_is_reported_beside_the_helper()
+    [Theory]
+    [InlineData("c.Open()")]
+    [InlineData("new Npgsql.NpgsqlDataAdapter(text, c).Fill(new System.Data.DataSet())")]
+    public async Task A_connection_that_does_not_wait_is_reported_beside_the_helper(string use)
     {
         const string Store =
             "public class Store { public void Run(string text) { using var c = new Npgsql.NpgsqlConnection(text); c.Open(); } }";
         await _solution.AddLibrary(Store).FixAllAsync();
-        var project = _solution.Solution.Projects.Single().AddDocument("Other.cs", Store.Replace("Store", "Other")).Project;
+        var project = _solution
+            .Solution.Projects.Single()
+            .AddDocument("Other.cs", Store.Replace("Store", "Other").Replace("c.Open()", use))
+            .Project;
 
         Assert.NotEmpty(await _solution.GetAllDiagnosticsAsync(project, TestContext.Current.CancellationToken));
     }

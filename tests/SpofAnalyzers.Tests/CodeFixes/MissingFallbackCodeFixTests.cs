@@ -21,12 +21,12 @@ public sealed class MissingFallbackCodeFixTests
     [InlineData("", "}).AddTimeout(TimeSpan.FromSeconds(90)));")]
     public async Task The_fallback_is_outside_a_timeout_and_the_diagnostic_remains(string handler, string expected)
     {
-        var solution = new FixSolution(new MissingFallbackCodeFix()).AddHost(
+        var solution = new FixSolution(handler == "" ? new UnprotectedClientCodeFix() : new MissingFallbackCodeFix()).AddHost(
             $"services.AddHttpClient<Stripe>{Address}{handler};",
             """class Stripe(HttpClient http) { public Task Call() => http.GetStringAsync("v1"); } class Checkout(Stripe stripe);"""
         );
 
-        Assert.Contains(expected, await solution.AssertUnsafeAsync("write its response"));
+        Assert.Contains(expected, await solution.ApplyUnsafeAsync("write its response"));
         Assert.NotEmpty(await solution.GetDiagnosticsAsync());
     }
 

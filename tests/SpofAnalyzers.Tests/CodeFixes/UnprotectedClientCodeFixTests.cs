@@ -47,6 +47,61 @@ public sealed class UnprotectedClientCodeFixTests
     public Task An_inner_handler_or_an_unknown_timeout_makes_the_edit_unsafe(string setup, string client, string reason) =>
         Create(setup, client).AssertUnsafeAsync(reason);
 
+    [Theory]
+    [InlineData("using var s = new CancellationTokenSource(2000); await Get(s.Token);", true)]
+    [InlineData("await Task.WhenAny(Get(default), Task.Delay(2000));", true)]
+    [InlineData(
+        "void Run(Func<CancellationToken, Task> work) { using CancellationTokenSource s = new(2000); work(s.Token); }",
+        true
+    )]
+    [InlineData(
+        "void Limit(HttpContext c) { var s = new CancellationTokenSource(); s.CancelAfter(9); c.RequestAborted = s.Token; }",
+        true
+    )]
+    [InlineData("services.AddRequestTimeouts();", true)]
+    [InlineData("var end = DateTime.UtcNow.AddSeconds(3); while (DateTime.UtcNow < end) await Get(default);", true)]
+    [InlineData("using var s = new CancellationTokenSource(TimeSpan.FromMinutes(2)); await Get(s.Token);", false)]
+    [InlineData("async Task Pause() { using var s = new CancellationTokenSource(2000); await Task.Delay(1, s.Token); }", false)]
+    public Task A_short_deadline_that_may_reach_the_request_makes_the_edit_unsafe(string code, bool isUnsafe)
+    {
+        var solution = new FixSolution(new UnprotectedClientCodeFix()).AddHost(
+            """Task Get(CancellationToken t) => new HttpClient().GetStringAsync(args[0], t); builder.Build().MapGet("/", Get);"""
+                + code
+        );
+        return isUnsafe ? solution.AssertUnsafeAsync("deadline") : solution.FixAllAsync();
+    }
+
+    [Fact]
+    public Task A_GET_whose_response_is_ignored_makes_the_edit_unsafe() =>
+        new FixSolution(new UnprotectedClientCodeFix())
+            .AddHost("using var r = await new HttpClient().GetAsync(args[0]); r.EnsureSuccessStatusCode();")
+            .AssertUnsafeAsync("side effect");
+
+    [Theory]
+    [InlineData("GetStringAsync(url)", true)]
+    [InlineData("PostAsync(url, new StringContent(url))", false)]
+    public Task A_nonce_makes_the_edit_unsafe_if_its_request_may_be_sent_again(string call, bool isUnsafe)
+    {
+        var solution = new FixSolution(new UnprotectedClientCodeFix()).AddHost(
+            $"var url = args[0] + Guid.NewGuid(); Console.Write(await new HttpClient().{call});"
+        );
+        return isUnsafe ? solution.AssertUnsafeAsync("nonce") : solution.FixAllAsync();
+    }
+
+    [Fact]
+    public Task A_timeout_that_leaves_no_time_for_a_retry_keeps_the_warning() =>
+        Create("", "new HttpClient { Timeout = TimeSpan.FromMilliseconds(200) }").AssertNoFixAsync();
+
+    [Fact]
+    public async Task The_sample_has_the_handler_that_the_fix_writes()
+    {
+        var solution = Create(Typed, "http");
+
+        await solution.FixAllAsync();
+
+        await solution.AssertSampleHasHelperAsync("HttpRetryHandler.cs");
+    }
+
     [Fact]
     public Task The_helpers_of_unrelated_libraries_are_not_ambiguous_in_their_host()
     {
@@ -54,7 +109,7 @@ public sealed class UnprotectedClientCodeFixTests
         return new FixSolution(new UnprotectedClientCodeFix())
             .AddLibrary(Library)
             .AddLibrary(Library.Replace("Rates", "Prices"))
-            .AddHost("await new HttpClient().GetStringAsync(args[0]);")
+            .AddHost("Console.Write(await new HttpClient().GetStringAsync(args[0]));")
             .FixAllAsync();
     }
 
@@ -67,7 +122,8 @@ public sealed class UnprotectedClientCodeFixTests
     [Fact]
     public async Task Fix_All_skips_an_unsafe_edit_and_applies_the_next()
     {
-        var solution = Create("", "new HttpClient(new Token())").AddHost("await new HttpClient().GetStringAsync(args[0]);");
+        var solution = Create("", "new HttpClient(new Token())")
+            .AddHost("Console.Write(await new HttpClient().GetStringAsync(args[0]));");
 
         var text = await solution.ApplyAsync((await solution.GetFixAllActionAsync())!);
 

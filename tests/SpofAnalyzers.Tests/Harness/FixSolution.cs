@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.CodeFixes;
@@ -41,9 +42,27 @@ internal sealed class FixSolution(CodeFixProvider fix, string workspaceKind = "H
     public async Task<string> AssertUnsafeAsync(string reason)
     {
         Assert.Null(await GetFixAllActionAsync());
-        var action = Assert.Single(await GetActionsAsync());
+        return await ApplyUnsafeAsync(reason);
+    }
+
+    /// <summary>Applies the editor's action that is unsafe for a reason, and returns the text after it.</summary>
+    public async Task<string> ApplyUnsafeAsync(string reason)
+    {
+        var action = Assert.Single(await GetActionsAsync(), offered => offered.Title.Contains(reason, StringComparison.Ordinal));
         Assert.Matches("Unsafe: .*" + reason, action.Title);
         return await ApplyAsync(action);
+    }
+
+    /// <summary>The rule pages link to the helpers of ResilientShop, which differ only in their time limits.</summary>
+    public async Task AssertSampleHasHelperAsync(string file)
+    {
+        var written = await Solution.Projects.Single().Documents.Single(document => document.Name == file).GetTextAsync();
+        var sample = await File.ReadAllTextAsync(
+            Path.Join(Checkout.GetFolder("samples", "ResilientShop", "src", "Orders"), file)
+        );
+        Assert.Equal(Normalize($"{written}"), Normalize(sample));
+
+        static string Normalize(string code) => Regex.Replace(code, @"namespace \w+;|FromSeconds\(\d+\)|\s", "");
     }
 
     public async Task AssertNoFixAsync() => Assert.Empty(await GetActionsAsync());

@@ -36,7 +36,10 @@ internal sealed class HttpRetryHandler : DelegatingHandler
 
                 response.Dispose();
             }
-            catch (HttpRequestException error) when (retry.TrySchedule(error)) { }
+            catch (HttpRequestException error) when (retry.TrySchedule(error))
+            {
+                // Try again after the delay.
+            }
 
             await Task.Delay(retry.Delay, cancellationToken).ConfigureAwait(false);
         }
@@ -58,7 +61,10 @@ internal sealed class HttpRetryHandler : DelegatingHandler
 
                 response.Dispose();
             }
-            catch (HttpRequestException error) when (retry.TrySchedule(error)) { }
+            catch (HttpRequestException error) when (retry.TrySchedule(error))
+            {
+                // Try again after the delay.
+            }
 
             Task.Delay(retry.Delay, cancellationToken).GetAwaiter().GetResult();
         }

@@ -6,6 +6,8 @@ using System.Collections.Concurrent;
 using System.Data;
 using System.Data.Common;
 using System.Diagnostics;
+using System.IO;
+using System.Net.Sockets;
 using System.Threading;
 using System.Threading.Tasks;
 using System.Transactions;
@@ -17,31 +19,34 @@ namespace Orders;
 [System.CodeDom.Compiler.GeneratedCode("SpofAnalyzers", "1")]
 internal static class NpgsqlFailover
 {
+    // After an outage has lasted this long, calls fail at once until the server is back.
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(500);
+    private static readonly ConcurrentDictionary<string, Stopwatch> Outages = new();
     private static readonly ConcurrentDictionary<string, Stopwatch> LastPings = new();
+
+    // A synchronous call stops waiting before it starves the requests that need no database.
+    private static bool CanBlock => ThreadPool.PendingWorkItemCount < 4 * Environment.ProcessorCount;
 
     /// <summary>Opens a connection. If the server stays unavailable, throws the last error of the driver.</summary>
     public static async Task<T> OpenAsync<T>(T connection, CancellationToken cancellationToken = default)
         where T : DbConnection
     {
-        var total = Stopwatch.StartNew();
-        while (true)
+        for (var attempt = new Attempt(connection); ; attempt.Clock.Restart())
         {
-            var attempt = Stopwatch.StartNew();
             try
             {
                 await connection.OpenAsync(cancellationToken).ConfigureAwait(false);
-                try
-                {
-                    using var ping = CreatePing(connection);
-                    await (ping?.ExecuteNonQueryAsync(cancellationToken) ?? Task.CompletedTask).ConfigureAwait(false);
-                }
-                catch (Exception) when (connection.State == ConnectionState.Open) { }
-
-                return connection;
+                using var ping = attempt.CreatePing();
+                await (ping?.ExecuteNonQueryAsync(cancellationToken) ?? Task.CompletedTask).ConfigureAwait(false);
+                return attempt.Complete(connection);
             }
-            catch (Exception error) when (CanRetry(error, total, attempt, connection.ConnectionTimeout))
+            catch (PostgresException) when (connection.State == ConnectionState.Open)
+            {
+                // A server that rejects the ping is alive.
+                return attempt.Complete(connection);
+            }
+            catch (Exception error) when (attempt.CanRetry(error))
             {
                 await connection.CloseAsync().ConfigureAwait(false);
                 await Task.WhenAny(Task.Delay(RetryDelay, cancellationToken)).ConfigureAwait(false);
@@ -57,49 +62,71 @@ internal static class NpgsqlFailover
     public static T Open<T>(T connection)
         where T : IDbConnection
     {
-        var total = Stopwatch.StartNew();
-        while (true)
+        for (var attempt = new Attempt(connection); ; attempt.Clock.Restart())
         {
-            var attempt = Stopwatch.StartNew();
             try
             {
                 connection.Open();
-                try
-                {
-                    using var ping = CreatePing(connection);
-                    ping?.ExecuteNonQuery();
-                }
-                catch (Exception) when (connection.State == ConnectionState.Open) { }
-
-                return connection;
+                using var ping = attempt.CreatePing();
+                ping?.ExecuteNonQuery();
+                return attempt.Complete(connection);
             }
-            catch (Exception error) when (CanRetry(error, total, attempt, connection.ConnectionTimeout))
+            catch (PostgresException) when (connection.State == ConnectionState.Open)
+            {
+                return attempt.Complete(connection);
+            }
+            catch (Exception error) when (attempt.CanRetry(error) && CanBlock)
             {
                 connection.Close();
-                Thread.Sleep(RetryDelay);
+                Task.Delay(RetryDelay).Wait(RetryDelay);
             }
         }
     }
 
-    // A rejected login is not retried, nor is an attempt that has used up the connection timeout.
-    private static bool CanRetry(Exception error, Stopwatch total, Stopwatch attempt, int timeoutSeconds) =>
-        total.Elapsed < MaxWait
-        && (timeoutSeconds == 0 || attempt.Elapsed.TotalSeconds < timeoutSeconds * 0.9)
-        && error is PostgresException { SqlState: PostgresErrorCodes.AdminShutdown or PostgresErrorCodes.CannotConnectNow }
-            or (NpgsqlException and not PostgresException)
-            or System.Net.Sockets.SocketException;
+    private static bool IsUnavailable(Exception error) =>
+        error is PostgresException { SqlState: PostgresErrorCodes.AdminShutdown or PostgresErrorCodes.CannotConnectNow }
+            or NpgsqlException { InnerException: IOException or SocketException or AggregateException }
+            or NpgsqlException { Message: "No suitable host was found." }
+            or SocketException;
 
-    // Npgsql does not check that a pooled connection is alive. One failure clears the pool, so a busy program needs few pings.
-    private static NpgsqlCommand? CreatePing(IDbConnection connection)
+    private sealed record Attempt(IDbConnection Connection)
     {
-        var key = connection.ConnectionString;
-        var isDue = !LastPings.TryGetValue(key, out var last) || last.ElapsedMilliseconds >= 10;
-        if (!isDue || connection is not NpgsqlConnection npgsql || Transaction.Current is not null)
+        private readonly string _key = Connection.ConnectionString ?? "";
+        private Stopwatch? _outage;
+
+        public Stopwatch Clock { get; } = Stopwatch.StartNew();
+
+        public T Complete<T>(T result)
         {
-            return null;
+            Outages.TryRemove(_key, out _);
+            return result;
         }
 
-        LastPings[key] = Stopwatch.StartNew();
-        return new NpgsqlConnectionStringBuilder(key).Pooling ? new NpgsqlCommand("SELECT 1", npgsql) : null;
+        public bool CanRetry(Exception error)
+        {
+            var timeout = Connection.ConnectionTimeout;
+            if (!IsUnavailable(error) || (timeout > 0 && Clock.Elapsed.TotalSeconds > timeout * 0.9))
+            {
+                return false;
+            }
+
+            _outage ??= Outages.GetOrAdd(_key, _ => Stopwatch.StartNew());
+            return _outage.Elapsed < MaxWait;
+        }
+
+        // Npgsql does not check that a pooled connection is alive. An opening that took time has reached the server,
+        // and one failure clears the pool, so a busy program needs few pings.
+        public NpgsqlCommand? CreatePing()
+        {
+            var isChecked = Clock.ElapsedMilliseconds >= 100 || (LastPings.TryGetValue(_key, out var last) && last.ElapsedMilliseconds < 10);
+            if (isChecked || Connection is not NpgsqlConnection npgsql || Transaction.Current is not null)
+            {
+                return null;
+            }
+
+            LastPings[_key] = Stopwatch.StartNew();
+            var settings = new NpgsqlConnectionStringBuilder(_key);
+            return settings.Pooling ? new("SELECT 1", npgsql) { CommandTimeout = Math.Max(settings.Timeout, settings.CommandTimeout) } : null;
+        }
     }
 }

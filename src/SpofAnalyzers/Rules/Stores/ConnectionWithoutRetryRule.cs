@@ -40,7 +40,10 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
         // Retries do not help until there is a second host.
         if (
             sameDatabase[0] != current
-            || ConnectionOpenings.AreAllRetried(fact.Server, context, cancellationToken)
+            || (
+                !sameDatabase.Exists(IsOpenedByLibrary)
+                && ConnectionOpenings.AreAllRetried(fact.Server, context, cancellationToken)
+            )
             || DatabaseWithoutFailoverRule.AnalyzeConnection(fact, context)
                 is { DependsOnDeployment: false, Severity: DiagnosticSeverity.Warning }
         )
@@ -146,7 +149,9 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
             where !providers.Exists(provider => IsCoveredBy(provider, connection, context, cancellationToken))
             where
                 !MayBeRetried(connection, context, cancellationToken) && RunsWhileServing(connection, context, cancellationToken)
-            orderby context.Sources.IsAnalyzed(tree), fact.Address.Key is null, !connection.IsDataSource
+            orderby context.Sources.IsAnalyzed(tree), fact.Address.Key is null, !IsOpenedByLibrary(
+                connection
+            ), !connection.IsDataSource
             select connection;
         return [.. connections];
     }
@@ -239,6 +244,22 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
         IEnumerable<SyntaxTree> FindFiles(string word) =>
             context.Sources.AllCompilations.SelectMany(c => FileWordFilter.FindFiles(c, word, cancellationToken));
     }
+
+    /// <summary>Returns true if a connection is only passed to code outside the program, such as a data adapter.</summary>
+    private static bool IsOpenedByLibrary(Connection connection) =>
+        !connection.IsDataSource
+        && new FlowSearch<IOperation>([connection.Creation], ForwardFlow.GetLocalCopies)
+            .GetLeaves()
+            .All(use =>
+                use.Parent
+                    is IArgumentOperation
+                    {
+                        Syntax: ArgumentSyntax,
+                        Parameter.DeclaringSyntaxReferences.IsEmpty: true,
+                        Parent: var user
+                    }
+                && !ServiceRegistrations.IsSingleton(user)
+            );
 
     private static IEnumerable<IOperation> FindUses(Connection connection) =>
         new FlowSearch<IOperation>([connection.Creation], ForwardFlow.GetLocalCopies).GetNodes();

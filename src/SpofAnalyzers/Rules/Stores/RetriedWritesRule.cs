@@ -9,7 +9,7 @@ namespace SpofAnalyzers.Rules;
 internal sealed class RetriedWritesRule() : OperationRule(TransactionOutsideRetryRule.Rule)
 {
     private const string FixText =
-        "Create the context inside the block, and make all changes there. If the changes are made before the block, save with 'acceptAllChangesOnSuccess: false', and accept them after it.";
+        "Create the context inside the block, and make all changes there. The block also runs again if only the answer to its commit is lost, so first check for a unique key that it inserts.";
 
     public override IReadOnlyList<string> TriggerAssemblies => ["Microsoft.EntityFrameworkCore"];
 
