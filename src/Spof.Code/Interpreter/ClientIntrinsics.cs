@@ -69,13 +69,20 @@ internal sealed class ClientIntrinsics : IIntrinsic
             || call.Name is "Host" or "Connection"
         );
 
-    /// <summary>Makes a new object a client if its class derives from a client of a library.</summary>
+    /// <summary>Makes a new object a client if its class derives from a client of a library, or wraps one connection.</summary>
     public static void AttachConnection(Instance instance, EvaluatedCall call, CallScope scope)
     {
         if (instance.Type is { BaseType.Symbol.SpecialType: not SpecialType.System_Object } type && HasLibraryBaseClass(type))
         {
             var channel = type.FindLibraryType("ClientBase") is null ? null : FindClient(call.ArgumentValues)?.Connection;
             instance.Connection = channel ?? scope.Graph.Dependencies.FindByType(type);
+        }
+        else if (
+            instance.Type?.BaseType?.Name == "DbConnection"
+            && call.ArgumentValues.Count(value => FindClient([value]) is not null) == 1
+        )
+        {
+            instance.Connection = FindClient(call.ArgumentValues)!.Connection;
         }
     }
 

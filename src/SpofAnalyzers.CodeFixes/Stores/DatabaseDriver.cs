@@ -51,7 +51,7 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
         {
             Name = Prefix + "FailoverConnection",
             Template = "FailoverConnection",
-            Usings = ["System", "System.Data", "System.Data.Common", "System.Threading", "System.Threading.Tasks"],
+            Usings = ["System.Data", "System.Data.Common", "System.Threading", "System.Threading.Tasks"],
             Dependency = Failover,
         };
 

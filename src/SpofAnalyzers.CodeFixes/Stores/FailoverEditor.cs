@@ -18,7 +18,7 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
     public CodeEdit CreateEdit(string title, IEnumerable<SourceChange> changes) =>
         new(title, Helpers.AddDeclarations(changes))
         {
-            UnsafeReason = _unsafeReason ?? FailoverHazards.FindOptionalContext(context) ?? FailoverHazards.FindDeadline(context),
+            UnsafeReason = _unsafeReason ?? FailoverHazards.FindDeadline(context) ?? FailoverHazards.FindOptionalContext(context),
             Caution = Caution,
         };
 

@@ -4,6 +4,7 @@ namespace Spof.Tool.Tests.Fixing;
 public sealed class RetryFixTests
 {
     private const string ProgramPath = "Web/Program.cs";
+    private const string Npgsql = "Npgsql.EntityFrameworkCore.PostgreSQL";
     private const string SqlServer = "Microsoft.EntityFrameworkCore.SqlServer";
     private const string Context =
         "public class Db(DbContextOptions<Db> o) : DbContext(o) { public DbSet<Row> Rows => Set<Row>(); } public record Row(int Id);";
@@ -148,15 +149,38 @@ public sealed class RetryFixTests
         "",
         """async () => { using var c = new Microsoft.Data.SqlClient.SqlConnection(builder.Configuration["Db"]); await c.ExecuteAsync("q"); }"""
     )]
-    public async Task A_route_still_requires_its_server_after_the_fix(string rule, string setup, string handler)
+    [InlineData(
+        "SPOF2003",
+        "",
+        """async () => { using var c = new Npgsql.NpgsqlConnection(builder.Configuration["Db"]); await c.OpenAsync(); }""",
+        Npgsql
+    )]
+    [InlineData(
+        "SPOF2003",
+        "",
+        """async () => { using var c = new Npgsql.NpgsqlConnection(builder.Configuration["Db"]); return await c.QueryAsync("q"); }""",
+        Npgsql
+    )]
+    [InlineData(
+        "SPOF2003",
+        """builder.Services.AddDbContext<Db>(o => o.UseNpgsql(builder.Configuration["Db"]));""",
+        "(Db db) => db.Rows.ExecuteDelete()",
+        Npgsql
+    )]
+    public async Task A_route_still_requires_its_server_after_the_fix(
+        string rule,
+        string setup,
+        string handler,
+        string package = SqlServer
+    )
     {
-        using var folder = Create(setup, handler, Context).Add("Web/Usings.cs", "global using Dapper;");
-        var before = await folder.RunAsync("routes");
+        using var folder = Create(setup, handler, Context, package).Add("Web/Usings.cs", "global using Dapper;");
+        var before = await folder.RunAsync("routes", "-v", "detailed");
 
         await folder.WriteAsync(rule);
 
         Assert.Equal([ProgramPath], folder.ChangedPaths);
-        Assert.Equal(before, await folder.RunAsync("routes"));
+        Assert.Equal(before, await folder.RunAsync("routes", "-v", "detailed"));
     }
 
     [Fact]
