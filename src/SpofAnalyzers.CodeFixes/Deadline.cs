@@ -96,7 +96,11 @@ internal sealed record Deadline(IOperation Operation, double? Seconds, bool Aban
 
     private static Deadline? Read(IOperation? operation, FactContext application, CancellationToken cancellationToken)
     {
-        if (operation is null || Callees.GetTargets(operation).FirstOrDefault() is not { } method)
+        if (
+            operation?.GetEnclosingSymbol()?.ContainingType is not { } owner
+            || HelperWriter.IsHelper(owner)
+            || Callees.GetTargets(operation).FirstOrDefault() is not { } method
+        )
         {
             return null;
         }

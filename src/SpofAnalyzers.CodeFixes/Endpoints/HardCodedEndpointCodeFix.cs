@@ -26,7 +26,10 @@ public sealed class HardCodedEndpointCodeFix() : SpofCodeFix(RuleIds.HardCodedEn
                 return null;
             }
 
-            var read = $"{configuration}[\"{key}\"] ?? {use}";
+            // Without annotations, the compiler has not checked that a variable is set.
+            var mayBeNull =
+                !configuration.Contains('.') && !context.GetModel(use).GetNullableContext(use.SpanStart).AnnotationsEnabled();
+            var read = $"{configuration}{(mayBeNull ? "?" : "")}[\"{key}\"] ?? {use}";
             var needsParentheses = use.Parent is InterpolationSyntax or (ExpressionSyntax and not AssignmentExpressionSyntax);
             changes.Add(TextEdits.Replace(use, needsParentheses ? $"({read})" : read));
         }

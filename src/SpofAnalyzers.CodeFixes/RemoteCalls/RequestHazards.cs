@@ -40,6 +40,26 @@ internal static class RequestHazards
             ];
     }
 
+    /// <summary>Returns true for a POST or PATCH without content, which the handler never retries.</summary>
+    public static bool IsPostWithoutBody(IInvocationOperation call) =>
+        call.TargetMethod.Name switch
+        {
+            "PostAsync" or "PatchAsync" => call.Arguments.FindArgument("content")
+                is { ConstantValue: { HasValue: true, Value: null } },
+            "Send" or "SendAsync" => GetHttpMethods(call).All(name => name is "Post" or "Patch")
+                && !call.GetEnclosingFunction()
+                    .Descendants()
+                    .Any(value =>
+                        value
+                            is IPropertyReferenceOperation
+                                {
+                                    Property: { Name: "Content", ContainingType.Name: "HttpRequestMessage" }
+                                }
+                                or IInvocationOperation { Type.Name: "HttpRequestMessage" }
+                    ),
+            _ => false,
+        };
+
     /// <summary>Finds a random or signed value in the code that builds a request, including the handlers of its client.</summary>
     private static IOperation? FindSingleUseValue(List<IInvocationOperation> calls, List<ClientFact> clients, FixContext context)
     {
@@ -92,14 +112,16 @@ internal static class RequestHazards
 
     /// <summary>Returns false for a request message whose function names only methods that write.</summary>
     private static bool MayRead(IInvocationOperation call) =>
-        call.TargetMethod.Name is not ("Send" or "SendAsync")
-        || call.GetEnclosingFunction()
+        call.TargetMethod.Name is not ("Send" or "SendAsync") || GetHttpMethods(call).Any(name => name is "Get" or "Head");
+
+    /// <summary>Returns the HTTP methods that the function of a call names, or else the default of a request message.</summary>
+    private static IEnumerable<string> GetHttpMethods(IInvocationOperation call) =>
+        call.GetEnclosingFunction()
             .Descendants()
             .OfType<IPropertyReferenceOperation>()
             .Where(method => method.Property is { IsStatic: true, ContainingType.Name: "HttpMethod" })
             .Select(method => method.Property.Name)
-            .DefaultIfEmpty("Get")
-            .Any(name => name is "Get" or "Head");
+            .DefaultIfEmpty("Get");
 
     private static bool TakesToken(IInvocationOperation call) =>
         call.Arguments.Any(argument => argument is { IsImplicit: false, Value.Type.Name: nameof(CancellationToken) });

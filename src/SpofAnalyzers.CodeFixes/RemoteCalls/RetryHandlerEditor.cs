@@ -89,9 +89,8 @@ internal sealed class RetryHandlerEditor(FixContext context)
     }
 
     private bool IsNeverRetried(ClientCallSite site) =>
-        site.Method is "PostAsync" or "PatchAsync"
-        && CallTimeouts.GetInvocation(site, context.Application, context.CancellationToken)?.Arguments.FindArgument("content")
-            is { ConstantValue: { HasValue: true, Value: null } };
+        CallTimeouts.GetInvocation(site, context.Application, context.CancellationToken) is { } call
+        && RequestHazards.IsPostWithoutBody(call);
 
     private bool IsAtDiagnostic(Location location) =>
         location.SourceTree == context.Model.SyntaxTree && location.SourceSpan == context.Diagnostic.Location.SourceSpan;

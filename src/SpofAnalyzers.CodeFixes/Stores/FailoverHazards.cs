@@ -2,8 +2,6 @@ using Microsoft.CodeAnalysis.Operations;
 using Spof.Shared;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Connections;
-using SpofAnalyzers.Interpreter;
-using SpofAnalyzers.Resilience;
 using SpofAnalyzers.Search;
 
 namespace SpofAnalyzers.CodeFixes;
@@ -72,14 +70,14 @@ internal static class FailoverHazards
             return null;
         }
 
-        var outcomes =
+        var fallbacks =
             from tree in CallSearch.FindAnalyzedFiles(name, application, token)
             from call in SyntaxNameIndex.Get(tree, token).AllCalls.Select(context.GetOperation).OfType<IInvocationOperation>()
             where call.Type?.Name is nameof(Task) or nameof(ValueTask) || call.TargetMethod.Name == "SaveChanges"
             where call.GetReceiver().DescendantsAndSelf().Any(value => value.Type?.Name == name)
             where ConnectionOpenings.RunsWhileServing(call, application, token)
-            select CallProtection.GetOutcomeOfServerCall(call, application, token);
-        return outcomes.DefaultIfEmpty(CallOutcome.Unknown).All(outcome => outcome == CallOutcome.Substitutes)
+            select ConnectionOpenings.HasFallback(call, application, token);
+        return fallbacks.DefaultIfEmpty(false).All(hasFallback => hasFallback)
             ? $"The code that uses {name} has fallbacks, which would have to wait."
             : null;
     }

@@ -77,9 +77,26 @@ internal static class ConnectionOpenings
         where !IsRetryingConnection(opening.Receiver, context, cancellationToken)
         let call = SourceOperations.Get(context).GetOperation(opening.Call, cancellationToken)
         where call is not null && !IsRetriedOpen(call, context, cancellationToken)
-        where CallProtection.GetOutcomeOfServerCall(call, context, cancellationToken) != CallOutcome.Substitutes
+        where !HasFallback(call, context, cancellationToken)
         where RunsWhileServing(call, context, cancellationToken)
         select opening;
+
+    /// <summary>Returns true if every chain of callers continues after a database call has failed.</summary>
+    public static bool HasFallback(IOperation call, FactContext context, CancellationToken cancellationToken)
+    {
+        var exceptions = CallFailureMode.GetForServerCall(call, context).Exceptions;
+        return CallerChain.FindAll(call, context, cancellationToken).All(chain => chain.Calls.Any(Continues));
+
+        bool Continues(IOperation site) =>
+            LocalExceptionFlow.GetTryStatements(site).Any()
+                ? LocalExceptionFlow.Get(context).AnalyzeException(site, exceptions, cancellationToken).Outcome
+                    == CallOutcome.Substitutes
+                : site.GetAncestors()
+                    .OfType<IAwaitOperation>()
+                    .FirstOrDefault()
+                    .Descendants()
+                    .Any(option => option is IFieldReferenceOperation { Field.Name: "SuppressThrowing" });
+    }
 
     /// <summary>Returns false for code that runs only at startup or in health checks.</summary>
     public static bool RunsWhileServing(IOperation call, FactContext context, CancellationToken cancellationToken) =>

@@ -145,8 +145,15 @@ internal static class HandlerReader
             return ResilienceCombination.CreateUnknown(send.Locations[0]);
         }
 
+        var ownCode = Callees
+            .Get(context)
+            .Search(
+                [body],
+                code => Callees.GetCalls(code).Where(call => call.TargetMethod.DeclaredAccessibility == Accessibility.Private),
+                cancellationToken
+            );
         var combined = ResilienceFact.None;
-        foreach (var call in body.Descendants().OfType<IInvocationOperation>())
+        foreach (var call in ownCode.GetNodes().SelectMany(Callees.GetCalls).Distinct())
         {
             if (
                 call.TargetMethod.Name != send.Name

@@ -70,6 +70,18 @@ public sealed class DatabaseCodeFixTests
     }
 
     [Fact]
+    public async Task A_connection_whose_callers_have_a_fallback_does_not_wait()
+    {
+        const string Open = "{ using var c = new Npgsql.NpgsqlConnection(text); c.Open(); }";
+        _solution.AddHost(
+            """builder.Build().MapGet("/", (Store s) => { s.Buy(); try { s.Audit(); } catch (Npgsql.NpgsqlException) { } return "ok"; });""",
+            $"class Store(string text) {{ public void Buy() {Open} public void Audit() {Open} }}"
+        );
+
+        Assert.Contains("Audit() " + Open, await _solution.FixAllAsync());
+    }
+
+    [Fact]
     public Task A_bulk_update_after_a_rejected_transaction_makes_the_edit_unsafe() =>
         new FixSolution(new TransactionOutsideRetryCodeFix())
             .AddHost(

@@ -33,6 +33,17 @@ public sealed class HardCodedEndpointCodeFixTests
             .AssertUnsafeAsync("null");
 
     [Fact]
+    public async Task A_configuration_that_the_compiler_checks_needs_no_null_check() =>
+        Assert.Contains(
+            "(c[",
+            await _solution
+                .AddLibrary(
+                    $"#nullable enable\nclass Orders(IConfiguration c) {{ Task Get(HttpClient http) => http.GetAsync({Address}); }}"
+                )
+                .FixAllAsync()
+        );
+
+    [Fact]
     public async Task Fix_All_gives_each_address_its_own_key() =>
         Assert.Contains(
             "Orders2\"] ?? \"https://orders.shop.net",
@@ -47,8 +58,8 @@ public sealed class HardCodedEndpointCodeFixTests
         );
 
     [Theory]
-    [InlineData("Url + \"/a\"", "(c[\"EndpointOverrides:Orders\"] ?? Url) + \"/a\"")]
-    [InlineData("$\"{Url}/{nameof(Url)}\"", "{(c[\"EndpointOverrides:Orders\"] ?? Url)}/{nameof(Url)}")]
+    [InlineData("Url + \"/a\"", "(c?[\"EndpointOverrides:Orders\"] ?? Url) + \"/a\"")]
+    [InlineData("$\"{Url}/{nameof(Url)}\"", "{(c?[\"EndpointOverrides:Orders\"] ?? Url)}/{nameof(Url)}")]
     public async Task A_constant_stays_and_its_uses_read_the_key(string use, string expected) =>
         Assert.Contains(
             expected,

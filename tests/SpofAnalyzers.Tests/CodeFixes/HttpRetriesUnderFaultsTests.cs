@@ -44,6 +44,7 @@ public sealed class HttpRetriesUnderFaultsTests
     [InlineData("POST", null, "close refuse 200", "error 1", "error 1")]
     [InlineData("GET", null, "refuse 200", "error 0", "200 1")]
     [InlineData("GET", null, "503 200", "503 1", "200 2")]
+    [InlineData("GET", null, "503 refuse refuse refuse refuse", "503 1", "503 1")]
     [InlineData("GET", null, "500 200", "500 1", "500 1")]
     [InlineData("GET", null, "429 200", "429 1", "429 1")]
     public async Task A_write_is_handled_at_most_once(string method, string? body, string faults, string before, string after)

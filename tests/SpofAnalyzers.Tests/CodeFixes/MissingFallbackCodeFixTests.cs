@@ -31,6 +31,22 @@ public sealed class MissingFallbackCodeFixTests
     }
 
     [Fact]
+    public async Task The_retry_handler_does_not_count_as_a_fallback()
+    {
+        var handler = await File.ReadAllTextAsync(
+            Path.Join(Checkout.GetFolder("samples", "ResilientShop", "src", "Orders"), "HttpRetryHandler.cs"),
+            TestContext.Current.CancellationToken
+        );
+
+        await new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF3002" }.VerifyAsync(
+            CreateProgram(
+                $"builder.Services.[|AddHttpClient<Stripe>|]{Address}.AddHttpMessageHandler(() => new Orders.HttpRetryHandler());"
+            ),
+            handler
+        );
+    }
+
+    [Fact]
     public Task No_fallback_is_put_inside_the_default_handlers()
     {
         var program = CreateProgram(

@@ -113,11 +113,11 @@ public sealed class UnprotectedClientCodeFixTests
             .FixAllAsync();
     }
 
-    [Fact]
-    public Task A_client_whose_requests_cannot_be_retried_keeps_its_warning() =>
-        new FixSolution(new UnprotectedClientCodeFix())
-            .AddHost("await new HttpClient().PostAsync(args[0], null);")
-            .AssertNoFixAsync();
+    [Theory]
+    [InlineData("PostAsync(args[0], null)")]
+    [InlineData("SendAsync(new(HttpMethod.Post, args[0]))")]
+    public Task A_client_whose_requests_cannot_be_retried_keeps_its_warning(string call) =>
+        new FixSolution(new UnprotectedClientCodeFix()).AddHost($"await new HttpClient().{call};").AssertNoFixAsync();
 
     [Fact]
     public async Task Fix_All_skips_an_unsafe_edit_and_applies_the_next()

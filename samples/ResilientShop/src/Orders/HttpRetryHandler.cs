@@ -12,7 +12,7 @@ namespace Orders;
 
 /// <summary>
 /// Retries a GET or HEAD after a connection error, 502 or 503, and another request only if it was not sent.
-/// It adds no timeout, and returns the last response or exception unchanged. Keep it the innermost handler.
+/// It adds no timeout and no exception type. Keep it the innermost handler.
 /// </summary>
 [System.CodeDom.Compiler.GeneratedCode("SpofAnalyzers", "1")]
 internal sealed class HttpRetryHandler : DelegatingHandler
@@ -21,52 +21,46 @@ internal sealed class HttpRetryHandler : DelegatingHandler
     public TimeSpan MaxDuration { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <inheritdoc/>
-    protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+    protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken) =>
+        SendWithRetriesAsync(request, isAsync: true, cancellationToken);
+
+    /// <inheritdoc/>
+    protected override HttpResponseMessage Send(HttpRequestMessage request, CancellationToken cancellationToken) =>
+        SendWithRetriesAsync(request, isAsync: false, cancellationToken).GetAwaiter().GetResult();
+
+    private async Task<HttpResponseMessage> SendWithRetriesAsync(HttpRequestMessage request, bool isAsync, CancellationToken cancellationToken)
     {
         var retry = new RetryState(request, MaxDuration);
+        HttpResponseMessage? errorResponse = null;
         while (true)
         {
+            // A caller may handle an error status but no exception, so it gets that status if the retries fail or hang.
+            using var limit = errorResponse is null ? null : CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            limit?.CancelAfter(retry.TimeLeft);
+            var token = limit?.Token ?? cancellationToken;
             try
             {
-                var response = await base.SendAsync(request, cancellationToken).ConfigureAwait(false);
+                var response = isAsync ? await base.SendAsync(request, token).ConfigureAwait(false) : base.Send(request, token);
                 if (!retry.TrySchedule(response))
                 {
                     return response;
                 }
 
-                response.Dispose();
+                // Free the connection, and keep the status and the headers.
+                response.Content.Dispose();
+                response.Content = null;
+                errorResponse = response;
             }
             catch (HttpRequestException error) when (retry.TrySchedule(error))
             {
                 // Try again after the delay.
+            }
+            catch (Exception) when (errorResponse is not null && !cancellationToken.IsCancellationRequested)
+            {
+                return errorResponse;
             }
 
             await Task.Delay(retry.Delay, cancellationToken).ConfigureAwait(false);
-        }
-    }
-
-    /// <inheritdoc/>
-    protected override HttpResponseMessage Send(HttpRequestMessage request, CancellationToken cancellationToken)
-    {
-        var retry = new RetryState(request, MaxDuration);
-        while (true)
-        {
-            try
-            {
-                var response = base.Send(request, cancellationToken);
-                if (!retry.TrySchedule(response))
-                {
-                    return response;
-                }
-
-                response.Dispose();
-            }
-            catch (HttpRequestException error) when (retry.TrySchedule(error))
-            {
-                // Try again after the delay.
-            }
-
-            Task.Delay(retry.Delay, cancellationToken).GetAwaiter().GetResult();
         }
     }
 
@@ -78,6 +72,8 @@ internal sealed class HttpRetryHandler : DelegatingHandler
         private TimeSpan _attemptStart;
 
         public TimeSpan Delay { get; private set; } = TimeSpan.FromMilliseconds(Random.Shared.Next(125, 150));
+
+        public TimeSpan TimeLeft => maxDuration - _attemptStart;
 
         public bool TrySchedule(HttpResponseMessage response)
         {

@@ -132,7 +132,11 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
     {
         var handlers = client.Resilience.Locations.Except(client.Resilience.OneAttemptLocations).Select(FindCall).ToList();
         var registrations = client.Registrations.DefaultIfEmpty(client.Location).Select(FindCall).OfType<SyntaxNode>();
-        return handlers.Contains(null) ? null : OptionalProtection.Find(registrations, handlers!, context, cancellationToken);
+
+        // A branch around base.SendAsync runs for each request, not at startup.
+        return handlers.Exists(call => call is null || call.GetFirstToken().Parent is BaseExpressionSyntax)
+            ? null
+            : OptionalProtection.Find(registrations, handlers!, context, cancellationToken);
 
         SyntaxNode? FindCall(Location location) =>
             location
