@@ -30,6 +30,7 @@ public sealed record FileChange(string Path, string Before, string After)
     private const char ByteOrderMark = '\uFEFF';
 
     /// <summary>True if the change creates the file.</summary>
+    /// <remarks>Its text comes from a template, so it cannot hold a secret.</remarks>
     public bool IsNewFile { get; init; }
 
     /// <summary>Edits the text of a file, and keeps its byte order mark.</summary>

@@ -11,6 +11,7 @@ public static class GitPatch
     {
         var secrets =
             from change in changes
+            where !change.IsNewFile
             let lines = TextHunk.SplitLines(change.Before)
             from hunk in TextHunk.FromChange(change)
             where

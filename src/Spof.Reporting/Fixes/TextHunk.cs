@@ -44,10 +44,14 @@ public sealed record TextHunk(string Path, int Line, string[] Removed, string[] 
     /// <summary>Returns the replacements that make a change, or null if the new text would show a secret.</summary>
     public static List<TextReplacement>? ListReplacements(IEnumerable<FileChange> changes)
     {
-        var replacements = changes.SelectMany(FromChange).Select(hunk => hunk.ToReplacement()).ToList();
-        return replacements.Exists(item => SplitLines(item.Text).Any(line => MayHoldSecret(item.Start.Path, line)))
+        var replacements = changes
+            .SelectMany(FromChange, (change, hunk) => (change.IsNewFile, Edit: hunk.ToReplacement()))
+            .ToList();
+        return replacements.Exists(item =>
+            !item.IsNewFile && SplitLines(item.Edit.Text).Any(line => MayHoldSecret(item.Edit.Start.Path, line))
+        )
             ? null
-            : replacements;
+            : replacements.ConvertAll(item => item.Edit);
     }
 
     /// <summary>Returns the hunk without the characters that stay the same at its start and end.</summary>

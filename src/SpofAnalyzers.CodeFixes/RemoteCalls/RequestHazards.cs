@@ -57,8 +57,16 @@ internal static class RequestHazards
                                 }
                                 or IInvocationOperation { Type.Name: "HttpRequestMessage" }
                     ),
-            _ => false,
+            _ => IsRefitPostWithoutBody(call.TargetMethod),
         };
+
+    /// <summary>Refit sends a parameter as the body if it has the attribute, or if it is of a class other than string.</summary>
+    private static bool IsRefitPostWithoutBody(IMethodSymbol method) =>
+        method.GetAttributes() is [{ AttributeClass.Name: "PostAttribute" or "PatchAttribute" }]
+        && method.Parameters.All(parameter =>
+            parameter.GetAttributes().IsEmpty
+            && parameter.Type is { IsValueType: true } or { SpecialType: SpecialType.System_String }
+        );
 
     /// <summary>Finds a random or signed value in the code that builds a request, including the handlers of its client.</summary>
     private static IOperation? FindSingleUseValue(List<IInvocationOperation> calls, List<ClientFact> clients, FixContext context)

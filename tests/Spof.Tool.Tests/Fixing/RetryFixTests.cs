@@ -207,15 +207,22 @@ public sealed class RetryFixTests
         await folder.AssertBlockedAsync("exists", "SPOF3001");
     }
 
-    [Fact]
-    public async Task A_patch_creates_the_helper()
+    [Theory]
+    [InlineData("SPOF3001", Client, Call)]
+    [InlineData(
+        "SPOF2003",
+        """builder.Services.AddDbContext<Db>(o => o.UseNpgsql(args[0]));""",
+        "(Db db) => db.Rows.ExecuteDelete()"
+    )]
+    [InlineData("SPOF2003", "", """() => new Npgsql.NpgsqlConnection(args[0]).Execute("q")""")]
+    public async Task A_patch_creates_the_helper(string rule, string setup, string handler)
     {
-        using var folder = Create(Client, Call);
+        using var folder = Create(setup, handler, Context, Npgsql).Add("Web/Usings.cs", "global using Dapper;");
 
-        folder.Add("fix.patch", await folder.RunAsync("fix", "SPOF3001", "--format", "diff"));
+        folder.Add("fix.patch", await folder.RunAsync("fix", rule, "--format", "diff"));
         await folder.RunProgramAsync("git", "apply", "fix.patch");
 
-        Assert.Empty(await folder.WriteAsync("SPOF3001"));
+        Assert.Empty(await folder.WriteAsync(rule));
     }
 
     private static FixFolder Create(string setup, string handler, string types = "", string package = SqlServer) =>

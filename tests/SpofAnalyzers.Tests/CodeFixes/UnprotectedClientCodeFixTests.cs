@@ -142,6 +142,15 @@ public sealed class UnprotectedClientCodeFixTests
         Assert.Contains(Handler, await solution.FixAllAsync());
     }
 
+    [Fact]
+    public Task A_Refit_client_that_only_posts_without_a_body_keeps_its_warning() =>
+        new FixSolution(new UnprotectedClientCodeFix())
+            .AddHost(
+                """Refit.HttpClientFactoryExtensions.AddRefitClient<IJobs>(services); builder.Build().MapGet("/", (IJobs j) => j.Start(1));""",
+                """public interface IJobs { [Refit.Post("/{id}")] Task Start(int id); }"""
+            )
+            .AssertNoSafeFixAsync();
+
     private static FixSolution Create(string setup, string client) =>
         new FixSolution(new UnprotectedClientCodeFix()).AddHost(
             $"{setup};\nbuilder.Build().MapGet(\"/\", (Vendor vendor, string url) => vendor.Get(url));",

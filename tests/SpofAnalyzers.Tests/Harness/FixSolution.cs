@@ -65,6 +65,8 @@ internal sealed class FixSolution(CodeFixProvider fix, string workspaceKind = "H
         static string Normalize(string code) => Regex.Replace(code, @"namespace \w+;|FromSeconds\(\d+\)|\s", "");
     }
 
+    public async Task AssertNoSafeFixAsync() => Assert.All(await GetActionsAsync(), action => Assert.Null(action.EquivalenceKey));
+
     public async Task AssertNoFixAsync() => Assert.Empty(await GetActionsAsync());
 
     public async Task<List<Diagnostic>> GetDiagnosticsAsync()

@@ -37,10 +37,10 @@ internal sealed class HttpRetryHandler : DelegatingHandler
             // A caller may handle an error status but no exception, so it gets that status if the retries fail or hang.
             using var limit = errorResponse is null ? null : CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
             limit?.CancelAfter(retry.TimeLeft);
-            var token = limit?.Token ?? cancellationToken;
+            var cancellation = limit?.Token ?? cancellationToken;
             try
             {
-                var response = isAsync ? await base.SendAsync(request, token).ConfigureAwait(false) : base.Send(request, token);
+                var response = isAsync ? await base.SendAsync(request, cancellation).ConfigureAwait(false) : base.Send(request, cancellation);
                 if (!retry.TrySchedule(response))
                 {
                     return response;

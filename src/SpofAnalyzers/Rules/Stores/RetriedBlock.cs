@@ -50,7 +50,11 @@ internal sealed class RetriedBlock(
                 passed == operation
                     && operation
                         .Descendants()
-                        .Any(value => value is IInvocationOperation { TargetMethod.MethodKind: MethodKind.DelegateInvoke }),
+                        .Any(value =>
+                            value
+                                is IInvalidOperation
+                                    or IInvocationOperation { TargetMethod.MethodKind: MethodKind.DelegateInvoke }
+                        ),
                 context
             );
         }
