@@ -133,7 +133,7 @@ internal sealed class EditProof(Assessment before, Assessment after)
             ? new(
                 finding.RuleId,
                 finding.NodeId,
-                $"{finding.Properties.GetValueOrDefault(FindingKeys.ProjectId)} {finding.NodeName}"
+                $"{finding.Properties.GetValueOrDefault(FindingKeys.ProjectId)} {finding.NodeName} {finding.Properties.ContainsKey(FindingKeys.IsAdoNet)}"
             )
             : new(finding.RuleId, finding.NodeId, finding.TargetId);
 

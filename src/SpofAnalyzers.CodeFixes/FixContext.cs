@@ -53,6 +53,11 @@ internal sealed record FixContext(
         return new(document, diagnostic, application.GetSemanticModel(tree!), application, cancellationToken);
     }
 
+    /// <summary>Returns true if a project targets a major version of .NET, or a later one.</summary>
+    /// <remarks>Its references do not show this, because a scan compiles every project with the newest ones.</remarks>
+    public static bool TargetsDotNet(Project project, int version) =>
+        project.ParseOptions!.PreprocessorSymbolNames.Contains($"NET{version}_0_OR_GREATER");
+
     /// <summary>Returns the file name and line of a node, for a message.</summary>
     public static string FormatLocation(SyntaxNode node) =>
         $"{Path.GetFileName(node.SyntaxTree.FilePath)}:{node.GetLocation().GetLineSpan().StartLinePosition.Line + 1}";

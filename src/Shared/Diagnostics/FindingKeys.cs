@@ -4,6 +4,9 @@ namespace Spof.Shared;
 internal static class FindingKeys
 {
     public const string ClientName = "clientName";
+
+    /// <summary>Set for an ADO.NET connection, but not for an EF Core context.</summary>
+    public const string IsAdoNet = "isAdoNet";
     public const string ClientClass = "clientClass";
     public const string Host = "host";
     public const string ConfigurationKey = "configKey";

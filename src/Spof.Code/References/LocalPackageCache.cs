@@ -22,6 +22,7 @@ internal sealed class LocalPackageCache
     private readonly ConcurrentDictionary<string, ImmutableArray<LocalPackage>> _versions = new(StringComparer.OrdinalIgnoreCase);
     private readonly ConcurrentDictionary<(string, NuGetFramework), ImmutableArray<string>?> _assemblies = new();
     private readonly ConcurrentDictionary<(string, NuGetFramework), ImmutableArray<PackageDependency>> _dependencies = new();
+    private readonly ConcurrentDictionary<(string, NuGetFramework), bool> _aspNetCoreUsers = new();
 
     public LocalPackageCache(IReadOnlyList<string> paths) => Paths = paths;
 
@@ -57,6 +58,13 @@ internal sealed class LocalPackageCache
     /// <summary>Returns the dependencies that the package's <c>.nuspec</c> file declares for the framework.</summary>
     public ImmutableArray<PackageDependency> GetDependencies(LocalPackage package, NuGetFramework framework) =>
         _dependencies.GetOrAdd((package.Folder, framework), key => ReadDependencies(package, key.Item2));
+
+    /// <summary>Returns true if a package has a framework reference to ASP.NET Core, which flows to the projects that use it.</summary>
+    public bool ReferencesAspNetCore(PackageFolder package, NuGetFramework framework) =>
+        _aspNetCoreUsers.GetOrAdd((package.Path, framework), _ =>
+            ReadGroup(package.Id, package.Path, "frameworkReferences", framework)
+                .Any(reference => reference.GetAttributeValue("name") == FrameworkAssemblyLocator.AspNetCoreFrameworkName)
+        );
 
     /// <summary>Returns the ID of the package that contains an assembly, or null if it is outside the package folders.</summary>
     public string? FindContainingPackageId(string assemblyPath)
@@ -118,32 +126,24 @@ internal sealed class LocalPackageCache
         ];
     }
 
-    private static ImmutableArray<PackageDependency> ReadDependencies(LocalPackage package, NuGetFramework framework)
+    private static ImmutableArray<PackageDependency> ReadDependencies(LocalPackage package, NuGetFramework framework) =>
+        [
+            .. ReadGroup(package.Id, package.Folder, "dependencies", framework)
+                .Where(e => e.Name.LocalName == "dependency" && e.GetAttributeValue("id") is { Length: > 0 })
+                .Select(e => new PackageDependency(
+                    e.GetAttributeValue("id")!,
+                    PackageVersions.ParseRange(e.GetAttributeValue("version"))
+                )),
+        ];
+
+    /// <summary>Returns the items that a section of a <c>.nuspec</c> file lists for a framework.</summary>
+    private static IEnumerable<XElement> ReadGroup(string id, string folder, string sectionName, NuGetFramework framework)
     {
         try
         {
-            var nuspec = Path.Join(package.Folder, package.Id.ToLowerInvariant() + ".nuspec");
-            var dependencies = SafeXml.Load(nuspec).Descendants().FirstOrDefault(e => e.Name.LocalName == "dependencies");
-            if (dependencies is null)
-            {
-                return [];
-            }
-
-            if (SelectDependencyGroup(dependencies, framework) is not { } group)
-            {
-                return [];
-            }
-
-            return
-            [
-                .. group
-                    .Elements()
-                    .Where(e => e.Name.LocalName == "dependency" && e.GetAttributeValue("id") is { Length: > 0 })
-                    .Select(e => new PackageDependency(
-                        e.GetAttributeValue("id")!,
-                        PackageVersions.ParseRange(e.GetAttributeValue("version"))
-                    )),
-            ];
+            var nuspec = Path.Join(folder, Path.GetFileName(id).ToLowerInvariant() + ".nuspec");
+            var section = SafeXml.Load(nuspec).Descendants().FirstOrDefault(e => e.Name.LocalName == sectionName);
+            return section is null ? [] : SelectDependencyGroup(section, framework)?.Elements() ?? [];
         }
         catch (Exception e) when (e is XmlException or IOException or UnauthorizedAccessException)
         {

@@ -122,6 +122,11 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
             assemblies.AddRange(folders.GetCompileAssemblies(package, project.Framework));
         }
 
+        if (!project.UsesAspNetCore && packages.Exists(package => folders.ReferencesAspNetCore(package, project.Framework)))
+        {
+            assemblies.AddRange(aspNetCoreAssemblies);
+        }
+
         assemblies.AddRange(project.AssemblyReferences);
         var missing = closure
             .Missing.Concat(unrestoredByMissingVersion[true])

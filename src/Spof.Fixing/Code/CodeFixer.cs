@@ -22,7 +22,10 @@ internal sealed class CodeFixer(CodeReaderOptions options, Func<string, string?>
     private async Task<ProposedEdit?> ProposeAsync(CodeFixEntry entry, CodeFindingKey key, CancellationToken cancellationToken)
     {
         var run = new CodeAnalysisRun(_root, options, progress: null, cancellationToken);
-        if (await run.LoadFindingAsync(key.RuleId, key.At, key.ClientName) is not var (project, finding))
+        if (
+            await run.LoadFindingAsync(key.RuleId, key.At, key.ClientName) is not var (project, finding)
+            || project.File.Packages.Any(entry.IsTooOld)
+        )
         {
             return null;
         }

@@ -13,6 +13,9 @@ internal sealed record HelperClass(string Name, string Template)
     /// <summary>The full names of the types that its project must reference.</summary>
     public required string[] RequiredTypes { get; init; }
 
+    /// <summary>The lowest major version of .NET that its project may target.</summary>
+    public int MinDotNetVersion { get; init; } = 6;
+
     /// <summary>Identifiers, one of which a referenced project must use to receive the class.</summary>
     public required string[] RelatedNames { get; init; }
 
@@ -31,8 +34,8 @@ internal sealed record HelperClass(string Name, string Template)
         using var reader = new StreamReader(typeof(HelperClass).Assembly.GetManifestResourceStream(Template)!);
         var template = Regex.Replace(
             reader.ReadToEnd(),
-            @"#if (?<name>\w+)\r?\n(?<code>.*?)#endif\r?\n",
-            section => section.Groups["name"].Value == Variant ? section.Groups["code"].Value : "",
+            @"#if (?<names>[\w ]+)\r?\n(?<code>.*?)#endif\r?\n",
+            section => section.Groups["names"].Value.Split(' ').Contains(Variant) ? section.Groups["code"].Value : "",
             RegexOptions.Singleline
         );
         return Values.Concat(values).Aggregate(template, (text, value) => text.Replace($"${value.Key}$", value.Text));

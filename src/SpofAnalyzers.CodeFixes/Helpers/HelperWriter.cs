@@ -191,6 +191,7 @@ internal sealed class HelperWriter(FixContext context)
         {
             var references = CSharpCompilation.Create(null, references: target.MetadataReferences);
             return target.ParseOptions is CSharpParseOptions { LanguageVersion: >= LanguageVersion.CSharp10 }
+                && FixContext.TargetsDotNet(target, helper.MinDotNetVersion)
                 && helper.RequiredTypes.All(type => references.GetTypeByMetadataName(type) is not null);
         });
     }

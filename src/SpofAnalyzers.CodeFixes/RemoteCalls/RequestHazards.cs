@@ -16,8 +16,16 @@ internal static class RequestHazards
     public static string? Find(List<ClientFact> clients, FixContext context)
     {
         var sites = clients.SelectMany(client => client.Calls).ToList();
+        var unboundUsers = CallSearch
+            .FindCallsInProgram("CreateClient", context.Application, context.CancellationToken)
+            .OfType<IInvalidOperation>();
+        if (clients.Exists(client => client.UnregisteredName is not null) && unboundUsers.FirstOrDefault() is { } user)
+        {
+            return $"The call at {FixContext.FormatLocation(user.Syntax)} could not be resolved, and may share this client.";
+        }
+
         var reads = GetCalls(sites.Where(site => !site.IsUnsafeHttpMethod || site.Method is "Send" or "SendAsync"))
-            .FindAll(MayRead);
+            .FindAll(call => MayRead(call, context));
         if (reads.Find(IsGetWithSideEffect) is { } command)
         {
             return $"The GET at {FixContext.FormatLocation(command.Syntax)} ignores its response, so it may have a side effect.";
@@ -41,12 +49,12 @@ internal static class RequestHazards
     }
 
     /// <summary>Returns true for a POST or PATCH without content, which the handler never retries.</summary>
-    public static bool IsPostWithoutBody(IInvocationOperation call) =>
+    public static bool IsPostWithoutBody(IInvocationOperation call, FixContext context) =>
         call.TargetMethod.Name switch
         {
             "PostAsync" or "PatchAsync" => call.Arguments.FindArgument("content")
                 is { ConstantValue: { HasValue: true, Value: null } },
-            "Send" or "SendAsync" => GetHttpMethods(call).All(name => name is "Post" or "Patch")
+            "Send" or "SendAsync" => GetHttpMethods(call, context).All(name => name is "Post" or "Patch")
                 && !call.GetEnclosingFunction()
                     .Descendants()
                     .Any(value =>
@@ -119,13 +127,21 @@ internal static class RequestHazards
             );
 
     /// <summary>Returns false for a request message whose function names only methods that write.</summary>
-    private static bool MayRead(IInvocationOperation call) =>
-        call.TargetMethod.Name is not ("Send" or "SendAsync") || GetHttpMethods(call).Any(name => name is "Get" or "Head");
+    private static bool MayRead(IInvocationOperation call, FixContext context) =>
+        call.TargetMethod.Name is not ("Send" or "SendAsync")
+        || GetHttpMethods(call, context).Any(name => name is "Get" or "Head");
 
-    /// <summary>Returns the HTTP methods that the function of a call names, or else the default of a request message.</summary>
-    private static IEnumerable<string> GetHttpMethods(IInvocationOperation call) =>
-        call.GetEnclosingFunction()
-            .Descendants()
+    /// <summary>Returns the HTTP methods in the code that builds the request of a call, or else the default of a request message.</summary>
+    private static IEnumerable<string> GetHttpMethods(IInvocationOperation call, FixContext context) =>
+        Callees
+            .Get(context.Application)
+            .Search(
+                [call.GetEnclosingFunction()],
+                body => Callees.GetCalls(body).Where(factory => factory.Type?.Name == "HttpRequestMessage"),
+                context.CancellationToken
+            )
+            .GetNodes()
+            .SelectMany(body => body.Descendants())
             .OfType<IPropertyReferenceOperation>()
             .Where(method => method.Property is { IsStatic: true, ContainingType.Name: "HttpMethod" })
             .Select(method => method.Property.Name)

@@ -21,7 +21,8 @@ internal sealed class RetryHandlerEditor(FixContext context)
     private static readonly HelperClass Handler = new("HttpRetryHandler", "HttpRetryHandler")
     {
         Usings = ["System", "System.Diagnostics", "System.Net", "System.Net.Http", "System.Threading", "System.Threading.Tasks"],
-        RequiredTypes = ["System.Net.Http.HttpRequestError"],
+        RequiredTypes = [],
+        MinDotNetVersion = 8,
         RelatedNames = ["HttpClient", "AddHttpClient", "AddRefitClient"],
         Values = [("MaxSeconds", $"{MaxRetrySeconds}")],
     };
@@ -90,7 +91,7 @@ internal sealed class RetryHandlerEditor(FixContext context)
 
     private bool IsNeverRetried(ClientCallSite site) =>
         CallTimeouts.GetInvocation(site, context.Application, context.CancellationToken) is { } call
-        && RequestHazards.IsPostWithoutBody(call);
+        && RequestHazards.IsPostWithoutBody(call, context);
 
     private bool IsAtDiagnostic(Location location) =>
         location.SourceTree == context.Model.SyntaxTree && location.SourceSpan == context.Diagnostic.Location.SourceSpan;

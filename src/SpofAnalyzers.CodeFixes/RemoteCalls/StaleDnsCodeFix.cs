@@ -10,7 +10,10 @@ public sealed class StaleDnsCodeFix() : SpofCodeFix(RuleIds.StaleDns)
 
     private static CodeEdit? CreateEdit(FixContext context)
     {
-        if (context.Node is not BaseObjectCreationExpressionSyntax client)
+        if (
+            context.Node is not BaseObjectCreationExpressionSyntax client
+            || !FixContext.TargetsDotNet(context.Document.Project, 5)
+        )
         {
             return null;
         }

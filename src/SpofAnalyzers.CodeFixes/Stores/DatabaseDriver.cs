@@ -39,8 +39,7 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
                 Namespace,
             ],
 
-            // DbBatch stands for .NET 6 or later.
-            RequiredTypes = [ConnectionType, "System.Data.Common.DbBatch"],
+            RequiredTypes = [ConnectionType],
             RelatedNames = ["DbContextOptions", "DbContext", Prefix + "Connection", Prefix + "DataSource"],
             Variant = Prefix,
         };
@@ -66,11 +65,13 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
                 "System.Diagnostics",
                 "System.Threading",
                 "System.Threading.Tasks",
+                "Microsoft.EntityFrameworkCore",
                 "Microsoft.EntityFrameworkCore.Diagnostics",
                 "Microsoft.EntityFrameworkCore.Storage",
             ],
             RequiredTypes = [.. Failover.RequiredTypes, "Microsoft.EntityFrameworkCore.Diagnostics.DbConnectionInterceptor"],
             RelatedNames = Failover.RelatedNames,
+            Variant = Prefix,
             Dependency = Failover,
         };
 

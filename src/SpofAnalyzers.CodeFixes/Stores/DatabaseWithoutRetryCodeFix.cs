@@ -26,7 +26,7 @@ public sealed class DatabaseWithoutRetryCodeFix() : SpofCodeFix(RuleIds.Database
         }
 
         var editor = new FailoverEditor(driver, context);
-        if (context.GetProperty(ConnectionWithoutRetryRule.AdoNetPropertyKey) is not null)
+        if (context.GetProperty(FindingKeys.IsAdoNet) is not null)
         {
             var openings = ConnectionOpenings.FindUnretried(driver.Server, context.Application, context.CancellationToken);
             return editor.CreateEdit(Title, openings.SelectMany(editor.Retry));
@@ -47,6 +47,7 @@ public sealed class DatabaseWithoutRetryCodeFix() : SpofCodeFix(RuleIds.Database
             );
         if (
             !retriesFailover
+            || !FixContext.TargetsDotNet(context.Document.Project, 8)
             || provider.ArgumentList.Arguments is not [{ NameColon: null } connection]
             || !RetrySafety.IsProven(driver, context)
         )

@@ -54,6 +54,11 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
     public IEnumerable<SourceChange> Retry(ConnectionOpening opening)
     {
         var (call, receiver, isDataSource) = opening;
+        if (call.Expression is MemberBindingExpressionSyntax)
+        {
+            return [];
+        }
+
         var name = SyntaxNameIndex.GetSimpleName(call)!;
         var suffix = name.EndsWith("Async", StringComparison.Ordinal) ? "Async" : "";
         if (!name.StartsWith("Open", StringComparison.Ordinal))

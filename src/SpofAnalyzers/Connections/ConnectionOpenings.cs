@@ -130,7 +130,16 @@ internal static class ConnectionOpenings
         CancellationToken cancellationToken
     )
     {
-        if (call.Expression is not MemberAccessExpressionSyntax { Expression: var receiver, Name.Identifier.ValueText: var name })
+        var receiver = call.Expression switch
+        {
+            MemberAccessExpressionSyntax access => access.Expression,
+            MemberBindingExpressionSyntax => call.Ancestors()
+                .OfType<ConditionalAccessExpressionSyntax>()
+                .First(access => access.WhenNotNull.Contains(call))
+                .Expression,
+            _ => null,
+        };
+        if (receiver is null || SyntaxNameIndex.GetSimpleName(call) is not { } name)
         {
             return null;
         }
@@ -160,6 +169,9 @@ internal static class ConnectionOpenings
             && (
                 call.ArgumentList.Arguments.Any(argument =>
                     context.IsOrInherits(model.GetTypeInfo(argument.Expression).Type, "System.Data.IDbTransaction")
+                    && model.GetSymbolInfo(argument.Expression, cancellationToken).Symbol
+                        is ILocalSymbol
+                            or IParameterSymbol { IsOptional: false, NullableAnnotation: not NullableAnnotation.Annotated }
                 ) || IsOpenedByFactory(model.GetOperation(receiver, cancellationToken), context, cancellationToken)
             );
         return isOtherServer || isOpen ? null : new(call, receiver, isDataSource);
@@ -229,14 +241,26 @@ internal static class ConnectionOpenings
         operation is IInvocationOperation call
         && OpenNames.Contains(call.TargetMethod.Name)
         && context.IsOrInherits(call.TargetMethod.ContainingType, ConnectionType)
-        && (IsInRetryLoop(call) || CallProtection.Analyze(call, context, cancellationToken).HasRetryOrPipeline);
+        && (
+            IsInRetryLoop(call, context, cancellationToken)
+            || CallProtection.Analyze(call, context, cancellationToken).HasRetryOrPipeline
+        );
 
     /// <summary>Returns true if a <c>catch</c> can continue a loop that waits. The error numbers that it accepts are not evaluated.</summary>
-    private static bool IsInRetryLoop(IOperation call) =>
+    private static bool IsInRetryLoop(IOperation call, FactContext context, CancellationToken cancellationToken) =>
         LocalExceptionFlow
             .GetTryStatements(call)
             .Any(attempt =>
-                attempt.GetAncestors().OfType<ILoopOperation>().Any(loop => loop.HasDelay())
+                attempt
+                    .GetAncestors()
+                    .OfType<ILoopOperation>()
+                    .Any(loop =>
+                        Callees
+                            .Get(context)
+                            .Search([loop], Callees.GetCalls, cancellationToken)
+                            .GetNodes()
+                            .Any(code => code.HasDelay())
+                    )
                 && attempt.Catches.Any(clause =>
                     call.SemanticModel!.AnalyzeControlFlow(clause.Handler.Syntax).EndPointIsReachable
                 )

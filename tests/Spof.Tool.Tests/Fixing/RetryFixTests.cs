@@ -59,6 +59,7 @@ public sealed class RetryFixTests
         "await c.OpenAsync(); return await c.QueryAsync(1);",
         "await SqlFailover.OpenAsync(c); return await c.QueryAsync(1);"
     )]
+    [InlineData("await Get(); Task Get(System.Data.IDbTransaction t = null) => c.QueryAsync(1, t);", "Wrap(c).QueryAsync(1, t)")]
     public async Task The_connection_of_a_Dapper_command_is_wrapped_unless_it_is_open(string code, string expected)
     {
         using var folder = Create(
@@ -96,6 +97,21 @@ public sealed class RetryFixTests
         );
 
         Assert.Equal(isReported, (await folder.RunAsync("scan", "--format", "json")).Contains("new rows twice"));
+    }
+
+    [Fact]
+    public async Task A_context_and_a_connection_to_the_same_database_are_both_fixed()
+    {
+        using var folder = Create(
+            Registration,
+            """(Db db) => { db.SaveChanges(); using var c = new Microsoft.Data.SqlClient.SqlConnection(builder.Configuration["Db"]); c.Open(); }""",
+            Context
+        );
+
+        await folder.WriteAsync("SPOF2003");
+
+        Assert.Contains("AddInterceptors", folder.Read(ProgramPath));
+        Assert.Contains("SqlFailover.Open(c)", folder.Read(ProgramPath));
     }
 
     [Fact]
@@ -195,6 +211,24 @@ public sealed class RetryFixTests
         await folder.WriteAsync("SPOF3001", "--unsafe");
 
         Assert.Equal([ProgramPath], folder.ChangedPaths);
+    }
+
+    [Theory]
+    [InlineData("SPOF3001", "net7.0", false)]
+    [InlineData("SPOF3001", "net8.0", true)]
+    [InlineData("SPOF2003", "netcoreapp3.1", false)]
+    [InlineData("SPOF2003", "net6.0", true)]
+    public async Task A_helper_is_written_only_if_the_target_framework_can_compile_it(string rule, string framework, bool isFixed)
+    {
+        using var folder = Create(
+            Client + Registration,
+            """(Db db, IHttpClientFactory f) => f.CreateClient("a").GetStringAsync("/" + db.SaveChanges())""",
+            Context
+        );
+        folder.Add("Web/Web.csproj", folder.Read("Web/Web.csproj").Replace("net10.0", framework));
+
+        Assert.NotEmpty(await folder.WriteAsync(rule));
+        Assert.Equal(isFixed, folder.ChangedPaths.Length > 0);
     }
 
     [Fact]

@@ -184,6 +184,8 @@ public sealed class DatabaseCodeFixTests
 
     [Theory]
     [InlineData("c.Open()")]
+    [InlineData("c?.Open()")]
+    [InlineData("_ = c.State; new Npgsql.NpgsqlDataAdapter(text, text).Fill(new System.Data.DataSet())")]
     [InlineData("new Npgsql.NpgsqlDataAdapter(text, c).Fill(new System.Data.DataSet())")]
     public async Task A_connection_that_does_not_wait_is_reported_beside_the_helper(string use)
     {

@@ -153,6 +153,9 @@ internal sealed class FixSolution(CodeFixProvider fix, string workspaceKind = "H
         var project = Solution
             .AddProject(name, name, LanguageNames.CSharp)
             .WithCompilationOptions(new CSharpCompilationOptions(kind))
+            .WithParseOptions(
+                new CSharpParseOptions(preprocessorSymbols: ["NET5_0_OR_GREATER", "NET6_0_OR_GREATER", "NET8_0_OR_GREATER"])
+            )
             .WithMetadataReferences(ReferenceBag.All)
             .WithProjectReferences(libraries.Select(library => new ProjectReference(library.Id)));
         project = project.AddDocument("Code.cs", code, filePath: Path.Join(folder, "Code.cs")).Project;

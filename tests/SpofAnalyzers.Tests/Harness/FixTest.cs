@@ -37,7 +37,11 @@ internal sealed class FixTest<TAnalyzer, TFix>(string rule) : CSharpCodeFixTest<
             : Microsoft.CodeAnalysis.OutputKind.DynamicallyLinkedLibrary;
         TestState.AnalyzerConfigFiles.Add(("/.globalconfig", "is_global = true\nspof.application_kind = server\n"));
         SolutionTransforms.Add(
-            (solution, id) => solution.WithProjectParseOptions(id, new CSharpParseOptions(LanguageVersion.CSharp11))
+            (solution, id) =>
+                solution.WithProjectParseOptions(
+                    id,
+                    new CSharpParseOptions(LanguageVersion.CSharp11, preprocessorSymbols: ["NET5_0_OR_GREATER"])
+                )
         );
         await RunAsync(TestContext.Current.CancellationToken);
     }

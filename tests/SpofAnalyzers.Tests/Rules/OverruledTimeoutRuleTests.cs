@@ -18,6 +18,19 @@ public sealed class OverruledTimeoutRuleTests
     [InlineData(false, Standard, "TimeSpan.FromMinutes(10)", "RemoveAllResilienceHandlers()")]
     [InlineData(false, Standard, "TimeSpan.FromSeconds(30)", Neutral)]
     [InlineData(false, Standard, "Timeout.InfiniteTimeSpan", Neutral)]
+    [InlineData(
+        true,
+        Neutral,
+        "TimeSpan.FromMinutes(5)",
+        "AddStandardResilienceHandler(o => o.TotalRequestTimeout.Timeout = TimeSpan.FromMinutes(5))"
+    )]
+    [InlineData(true, Neutral, "TimeSpan.FromMinutes(5)", "AddStandardHedgingHandler()")]
+    [InlineData(
+        false,
+        Neutral,
+        "TimeSpan.FromMinutes(5)",
+        "AddStandardResilienceHandler(o => new ConfigurationManager().Bind(o))"
+    )]
     public Task A_timeout_above_the_limits_of_the_standard_handler_is_reported(
         bool isReported,
         string defaults,

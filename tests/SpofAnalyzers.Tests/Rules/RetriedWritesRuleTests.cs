@@ -16,6 +16,11 @@ public sealed class RetriedWritesRuleTests
     [InlineData(Begin + "db.Stocks.First().Take();" + Commit, "tracked entity twice")]
     [InlineData(Begin + "db.Add(new Stock());" + Commit, "new rows twice")]
     [InlineData("var s = new Stock(); db.Stocks.Add(s); db.SaveChanges();", "new rows twice")]
+    [InlineData("db.Add(Stock.Create()); db.SaveChanges();", "new rows twice")]
+    [InlineData("db.AddRange(new Stock(), new Stock()); db.SaveChanges();", "new rows twice")]
+    [InlineData(Begin + "db.Stocks.First().Count = 0; db.Add(stock);" + Commit, "loses the changes")]
+    [InlineData(Begin + "db.Add(new Stock());" + Commit + "db.ChangeTracker.Clear();", "new rows twice")]
+    [InlineData("using var other = new Db(null!);" + Begin + "db.Add(new Stock());" + Commit, "new rows twice")]
     public async Task The_message_says_what_a_retry_does(string block, string harm) =>
         Assert.Contains(harm, await RunAsync(Execute(block)));
 
@@ -26,6 +31,8 @@ public sealed class RetriedWritesRuleTests
     [InlineData(Begin + "db.Update(stock);" + Commit)]
     [InlineData("db.ChangeTracker.Clear();" + Begin + "db.Add(new Stock());" + Commit)]
     [InlineData("using var db = new Db(null!);" + Begin + "db.Add(new Stock());" + Commit)]
+    [InlineData(Begin + "stock.Count = 0; db.Entry(stock).State = EntityState.Modified;" + Commit)]
+    [InlineData("try { db.Add(new Stock()); db.SaveChanges(); } finally { db.ChangeTracker.Clear(); }")]
     public async Task A_block_that_starts_from_the_same_state_is_not_reported(string block) =>
         Assert.Empty(await RunAsync(Execute(block)));
 
@@ -48,7 +55,7 @@ public sealed class RetriedWritesRuleTests
             using Microsoft.EntityFrameworkCore;
             WebApplication.CreateBuilder(args).Services.AddDbContext<Db>(o => o.UseNpgsql(args[0], n => n.{{option}}));
             class Db(DbContextOptions<Db> options) : DbContext(options) { public DbSet<Stock> Stocks => Set<Stock>(); }
-            class Stock { public int Count { get; set; } public void Take() => Count--; }
+            class Stock { public int Count { get; set; } public void Take() => Count--; public static Stock Create() => new(); }
             class Orders
             {
                 void Buy(Db db, Stock stock) { {{code}} }

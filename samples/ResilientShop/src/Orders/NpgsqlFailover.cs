@@ -19,20 +19,20 @@ namespace Orders;
 [System.CodeDom.Compiler.GeneratedCode("SpofAnalyzers", "1")]
 internal static class NpgsqlFailover
 {
+    private const int MaxThreads = 500;
+
     // After an outage has lasted this long, calls fail at once until the server is back.
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(500);
-    private static readonly ConcurrentDictionary<string, Stopwatch> Outages = new();
-    private static readonly ConcurrentDictionary<string, Stopwatch> LastPings = new();
-
-    // A synchronous call stops waiting before it starves the requests that need no database.
-    private static bool CanBlock => ThreadPool.PendingWorkItemCount < 4 * Environment.ProcessorCount;
+    private static readonly Stopwatch Clock = Stopwatch.StartNew();
+    private static readonly ConcurrentDictionary<string, (TimeSpan Start, TimeSpan LastFailure)> Outages = new();
+    private static readonly ConcurrentDictionary<string, TimeSpan> NextPings = new();
 
     /// <summary>Opens a connection. If the server stays unavailable, throws the last error of the driver.</summary>
     public static async Task<T> OpenAsync<T>(T connection, CancellationToken cancellationToken = default)
         where T : DbConnection
     {
-        for (var attempt = new Attempt(connection); ; attempt.Clock.Restart())
+        for (var attempt = new Attempt(connection); ; attempt.Duration.Restart())
         {
             try
             {
@@ -62,7 +62,7 @@ internal static class NpgsqlFailover
     public static T Open<T>(T connection)
         where T : IDbConnection
     {
-        for (var attempt = new Attempt(connection); ; attempt.Clock.Restart())
+        for (var attempt = new Attempt(connection); ; attempt.Duration.Restart())
         {
             try
             {
@@ -75,10 +75,27 @@ internal static class NpgsqlFailover
             {
                 return attempt.Complete(connection);
             }
-            catch (Exception error) when (attempt.CanRetry(error) && CanBlock)
+            catch (Exception error) when (attempt.CanRetry(error) && ThreadPool.ThreadCount < MaxThreads)
             {
                 connection.Close();
-                Task.Delay(RetryDelay).Wait(RetryDelay);
+                Sleep();
+            }
+        }
+    }
+
+    // The thread pool gets a replacement for the blocked thread, so that requests without a database do not wait.
+    private static void Sleep()
+    {
+        AddMinThreads(1);
+        Thread.Sleep(RetryDelay);
+        AddMinThreads(-1);
+
+        static void AddMinThreads(int count)
+        {
+            lock (typeof(ThreadPool))
+            {
+                ThreadPool.GetMinThreads(out var workers, out var ports);
+                ThreadPool.SetMinThreads(workers + count, ports);
             }
         }
     }
@@ -92,12 +109,18 @@ internal static class NpgsqlFailover
     private sealed record Attempt(IDbConnection Connection)
     {
         private readonly string _key = Connection.ConnectionString ?? "";
-        private Stopwatch? _outage;
+        private TimeSpan? _outageStart;
+        private bool _hasPinged;
 
-        public Stopwatch Clock { get; } = Stopwatch.StartNew();
+        public Stopwatch Duration { get; } = Stopwatch.StartNew();
 
         public T Complete<T>(T result)
         {
+            if (_hasPinged)
+            {
+                NextPings[_key] = Clock.Elapsed + TimeSpan.FromMilliseconds(10);
+            }
+
             Outages.TryRemove(_key, out _);
             return result;
         }
@@ -105,26 +128,29 @@ internal static class NpgsqlFailover
         public bool CanRetry(Exception error)
         {
             var timeout = Connection.ConnectionTimeout;
-            if (!IsUnavailable(error) || (timeout > 0 && Clock.Elapsed.TotalSeconds > timeout * 0.9))
+            if (!IsUnavailable(error) || (timeout > 0 && Duration.Elapsed.TotalSeconds > timeout * 0.9))
             {
                 return false;
             }
 
-            _outage ??= Outages.GetOrAdd(_key, _ => Stopwatch.StartNew());
-            return _outage.Elapsed < MaxWait;
+            // Failures that are far apart may belong to different outages.
+            var now = Clock.Elapsed;
+            var outage = Outages.AddOrUpdate(_key, (now, now), (_, last) => (now - last.LastFailure < RetryDelay * 6 ? last.Start : now, now));
+            _outageStart ??= outage.Start;
+            return now - _outageStart < MaxWait;
         }
 
         // Npgsql does not check that a pooled connection is alive. An opening that took time has reached the server,
         // and one failure clears the pool, so a busy program needs few pings.
         public NpgsqlCommand? CreatePing()
         {
-            var isChecked = Clock.ElapsedMilliseconds >= 100 || (LastPings.TryGetValue(_key, out var last) && last.ElapsedMilliseconds < 10);
+            var isChecked = Duration.ElapsedMilliseconds >= 100 || (_outageStart is null && NextPings.TryGetValue(_key, out var next) && Clock.Elapsed < next);
             if (isChecked || Connection is not NpgsqlConnection npgsql || Transaction.Current is not null)
             {
                 return null;
             }
 
-            LastPings[_key] = Stopwatch.StartNew();
+            _hasPinged = true;
             var settings = new NpgsqlConnectionStringBuilder(_key);
             return settings.Pooling ? new("SELECT 1", npgsql) { CommandTimeout = Math.Max(settings.Timeout, settings.CommandTimeout) } : null;
         }

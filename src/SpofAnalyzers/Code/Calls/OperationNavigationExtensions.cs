@@ -84,10 +84,10 @@ internal static class OperationNavigationExtensions
             is IWhileLoopOperation { Condition.ConstantValue: { HasValue: true, Value: true } }
                 or IForLoopOperation { Condition: null };
 
-    /// <summary>Returns true if the body of a loop calls <c>Task.Delay</c> or <c>Thread.Sleep</c>.</summary>
-    public static bool HasDelay(this ILoopOperation loop) =>
-        loop
-            .Body.GetOperationsInSameFunction()
+    /// <summary>Returns true if the body of a loop or method calls <c>Task.Delay</c> or <c>Thread.Sleep</c>.</summary>
+    public static bool HasDelay(this IOperation code) =>
+        ((code as ILoopOperation)?.Body ?? code)
+            .GetOperationsInSameFunction()
             .OfType<IInvocationOperation>()
             .Any(call =>
                 call.TargetMethod

@@ -6,6 +6,8 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Reports SPOF3003 for an <c>HttpClient.Timeout</c> that is longer than a standard handler allows a whole call to take.</summary>
 internal sealed class OverruledTimeoutRule() : OperationRule(IneffectiveResilienceRule.Rule)
 {
+    private const double DefaultAttemptSeconds = 10;
+    private const double DefaultTotalSeconds = 30;
     private const string FixText =
         "Raise 'AttemptTimeout', 'TotalRequestTimeout' and 'CircuitBreaker.SamplingDuration' in the options of the handler. To replace a default handler, call 'RemoveAllResilienceHandlers' first.";
 
@@ -35,10 +37,14 @@ internal sealed class OverruledTimeoutRule() : OperationRule(IneffectiveResilien
             where !client.IsDevelopmentOnly && client.TimeoutAssignments.Contains(operation.Syntax)
             from handler in client.Defaults.Handlers.Concat(client.Handlers)
             let limits = handler.AddedResilience
-            where handler.MethodName == ResilienceCalls.StandardHandlerMethodName && limits.TotalTimeoutSeconds < seconds
-            where
-                !client.Handlers.Contains(handler)
-                || handler.Call.Arguments.FindArgument("configure")?.FindPropertyAssignments("Timeout").Any() != true
+            where handler.MethodName is ResilienceCalls.StandardHandlerMethodName or "AddStandardHedgingHandler"
+            let options = handler.Call.Arguments.FindArgument("configure")
+            let timeouts = options?.FindPropertyAssignments("Timeout").ToList() ?? []
+            let raisesOnlyTotal = timeouts.Count == 1
+                && limits is { TimeoutSeconds: DefaultAttemptSeconds, TotalTimeoutSeconds: > DefaultTotalSeconds }
+            where raisesOnlyTotal ? seconds > DefaultTotalSeconds : limits.TotalTimeoutSeconds < seconds
+            where raisesOnlyTotal || timeouts.Count == 0 || !client.Handlers.Contains(handler)
+            where limits.TimeoutSeconds is not null && !ReadsConfiguration(options)
             select CreateFinding(
                     operation.Syntax.GetLocation(),
                     FixText,
@@ -49,6 +55,10 @@ internal sealed class OverruledTimeoutRule() : OperationRule(IneffectiveResilien
                 .WithAdditionalLocations(handler.Call.GetNameLocation());
         return findings.FirstOrDefault();
     }
+
+    /// <summary>Returns true if the options come from configuration.</summary>
+    private static bool ReadsConfiguration(IOperation? options) =>
+        options.Descendants().Any(value => value is IInvocationOperation { TargetMethod.Name: "Bind" });
 
     private static string? Format(double? seconds) => seconds?.ToString(CultureInfo.InvariantCulture);
 }

@@ -6,9 +6,6 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Reports SPOF2003 for ADO.NET connections and data sources, which Dapper uses too, once for each database.</summary>
 internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWithoutRetryRule.Rule)
 {
-    /// <summary>The diagnostic property that distinguishes these findings from those of EF Core.</summary>
-    public const string AdoNetPropertyKey = "isAdoNet";
-
     private const string FixText = "Retry opening the connection. Do not retry a write, because it may have succeeded.";
 
     private static readonly string[] RetryWords = ["Polly", "ResiliencePipeline", "IsTransient"];
@@ -42,6 +39,7 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
             sameDatabase[0] != current
             || (
                 !sameDatabase.Exists(IsOpenedByLibrary)
+                && !HasConnectingAdapter(current, context, cancellationToken)
                 && ConnectionOpenings.AreAllRetried(fact.Server, context, cancellationToken)
             )
             || DatabaseWithoutFailoverRule.AnalyzeConnection(fact, context)
@@ -60,7 +58,7 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
                 fact.Server.Product!,
                 DatabaseWithoutRetryRule.Action
             )
-            .WithProperty(AdoNetPropertyKey, "true")
+            .WithProperty(FindingKeys.IsAdoNet, "true")
             .WithProperty(FindingKeys.DependencyKind, "database")
             .WithProperty(FindingKeys.ClientName, fact.Name)
             .WithProperty(FindingKeys.ConfigurationKey, fact.Address.Key);
@@ -244,6 +242,18 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
         IEnumerable<SyntaxTree> FindFiles(string word) =>
             context.Sources.AllCompilations.SelectMany(c => FileWordFilter.FindFiles(c, word, cancellationToken));
     }
+
+    /// <summary>Returns true if a data adapter of the same driver opens a connection of its own.</summary>
+    private static bool HasConnectingAdapter(Connection connection, FactContext context, CancellationToken cancellationToken) =>
+        !connection.IsDataSource
+        && CallSearch
+            .FindMentions(connection.Creation.Type!.Name.Replace("Connection", "DataAdapter"), context, cancellationToken)
+            .Select(name => name.FirstAncestorOrSelf<ObjectCreationExpressionSyntax>())
+            .OfType<SyntaxNode>()
+            .Any(adapter =>
+                SourceOperations.Get(context).GetOperation(adapter, cancellationToken)
+                    is IObjectCreationOperation { Arguments: [_, { Value.Type.SpecialType: SpecialType.System_String }] }
+            );
 
     /// <summary>Returns true if a connection is only passed to code outside the program, such as a data adapter.</summary>
     private static bool IsOpenedByLibrary(Connection connection) =>

@@ -64,7 +64,11 @@ internal sealed class RetriedBlock(
     public RetryHarm? FindHarm()
     {
         var saves = Calls.Where(call => RetriedWritesRule.IsSave(call) && IsContext(call.Instance?.Type)).ToList();
-        if (saves.Count == 0 || operations.Exists(ResetsTracker))
+        if (
+            saves.Count == 0
+            || operations.Exists(operation => ResetsTracker(operation) && !FollowsSaves(operation, saves))
+            || (operations.Exists(CreatesContext) && !saves.Exists(UsesOuterContext))
+        )
         {
             return null;
         }
@@ -89,11 +93,17 @@ internal sealed class RetriedBlock(
         var accepting = saves.Find(save =>
             save.Arguments.FindArgument("acceptAllChangesOnSuccess") is null or { ConstantValue.Value: true }
         );
-        if (
-            accepting is null
-            || !HasTransaction()
-            || attachments.Exists(call => operations.IndexOf(call) < operations.IndexOf(accepting))
-        )
+        if (accepting is null || !HasTransaction())
+        {
+            return null;
+        }
+
+        var attached = attachments
+            .Concat(Calls.Where(SetsEntryState))
+            .Where(call => operations.IndexOf(call) < operations.IndexOf(accepting))
+            .SelectMany(call => call.Arguments[0].Descendants())
+            .ToList();
+        if (attached.Count > 0 && FindChangedEntities().All(entity => attached.Exists(value => MayBeSame(value, entity))))
         {
             return null;
         }
@@ -110,22 +120,100 @@ internal sealed class RetriedBlock(
         execution.TargetMethod.Name.Contains("Transaction")
         || operations.Exists(operation => operation.Type?.Name is "IDbContextTransaction" or "TransactionScope");
 
-    private bool ResetsTracker(IOperation operation) =>
+    private static bool ResetsTracker(IOperation operation) =>
+        operation
+            is IInvocationOperation
+                {
+                    TargetMethod: { Name: "Clear", ContainingType.Name: "ChangeTracker" }
+                        or { Name: "Reload" or "ReloadAsync", ContainingType.Name: "EntityEntry" }
+                }
+                or IFieldReferenceOperation { Field: { Name: "Detached", ContainingType.Name: "EntityState" } };
+
+    /// <summary>Returns true for code that runs only after all saves have succeeded.</summary>
+    private static bool FollowsSaves(IOperation operation, List<IInvocationOperation> saves) =>
+        !operation.Syntax.Ancestors().Any(node => node is CatchClauseSyntax or FinallyClauseSyntax)
+        && saves.TrueForAll(save =>
+            save.GetEnclosingFunction() == operation.GetEnclosingFunction() && save.Syntax.SpanStart < operation.Syntax.SpanStart
+        );
+
+    private static bool SetsEntryState(IInvocationOperation call) =>
+        call
+            is {
+                Type.Name: "EntityEntry",
+                Arguments.IsEmpty: false,
+                Parent: IPropertyReferenceOperation { Property.Name: "State", Parent: IAssignmentOperation }
+            };
+
+    private bool CreatesContext(IOperation operation) =>
         operation switch
         {
             IObjectCreationOperation => IsContext(operation.Type),
-            IInvocationOperation { TargetMethod: var method } => method
-                is { Name: "Clear", ContainingType.Name: "ChangeTracker" }
-                    or { Name: "Reload" or "ReloadAsync", ContainingType.Name: "EntityEntry" }
-                    or { Name: "CreateDbContext" or "CreateDbContextAsync" or "CreateScope" or "CreateAsyncScope" }
+            IInvocationOperation { TargetMethod: var method } => method.Name
+                is "CreateDbContext"
+                    or "CreateDbContextAsync"
+                    or "CreateScope"
+                    or "CreateAsyncScope"
                 || (method.MethodKind == MethodKind.DelegateInvoke && IsContext(method.ReturnType)),
-            IFieldReferenceOperation { Field: { Name: "Detached", ContainingType.Name: "EntityState" } } => true,
             _ => false,
         };
 
-    private bool AddsNewEntity(IInvocationOperation call) =>
-        call.TargetMethod.Name.StartsWith("Add", StringComparison.Ordinal)
-        && FindValueInBlock(call.Arguments[0].Value) is IObjectCreationOperation;
+    /// <summary>Returns true if the lambda of the block saves through a variable that it neither declares nor assigns.</summary>
+    private bool UsesOuterContext(IInvocationOperation save)
+    {
+        var variable = save.SemanticModel!.GetSymbolInfo(save.Instance!.Syntax).Symbol;
+        return execution.Syntax.Contains(save.Syntax)
+            && variable is ILocalSymbol or IParameterSymbol or IFieldSymbol { IsReadOnly: true }
+            && !save.SemanticModel!.AnalyzeDataFlow(execution.Syntax)
+                .WrittenInside.Contains(variable, SymbolEqualityComparer.Default);
+    }
+
+    /// <summary>Returns true if each attempt creates the entities that a call adds.</summary>
+    private bool AddsNewEntity(IInvocationOperation call)
+    {
+        if (
+            !call.TargetMethod.Name.StartsWith("Add", StringComparison.Ordinal)
+            || FindValueInBlock(call.Arguments[0].Value) is not { } value
+        )
+        {
+            return false;
+        }
+
+        var isCaptured =
+            value is IParameterReferenceOperation or IMemberReferenceOperation && execution.Syntax.Contains(value.Syntax);
+        var created = operations.Where(creation => creation is IObjectCreationOperation && IsEntity(creation.Type));
+        return value is IObjectCreationOperation
+            || (!isCaptured && created.Any(entity => value.DescendantsAndSelf().Any(part => MayHaveSameType(part, entity))));
+    }
+
+    /// <summary>Returns the entities whose properties the function of the block assigns, before or in the block.</summary>
+    private IEnumerable<IOperation> FindChangedEntities() =>
+        execution
+            .GetEnclosingFunction()
+            .Descendants()
+            .Where(write => write.Syntax.SpanStart < execution.Syntax.Span.End)
+            .Select(write => (write as IAssignmentOperation)?.Target ?? (write as IIncrementOrDecrementOperation)?.Target)
+            .Select(target => (target as IPropertyReferenceOperation)?.Instance)
+            .OfType<IOperation>()
+            .Where(entity => entity is not IInstanceReferenceOperation && IsEntity(entity.Type));
+
+    /// <summary>Returns true if a value may be an entity. In a called method, only their types can be compared.</summary>
+    private bool MayBeSame(IOperation value, IOperation entity) =>
+        execution.Syntax.Contains(value.Syntax)
+            ? value.Syntax.GetFirstToken().Text == entity.Syntax.GetFirstToken().Text
+            : MayHaveSameType(value, entity);
+
+    private static bool MayHaveSameType(IOperation value, IOperation entity) =>
+        value.Type is ITypeParameterSymbol || value.Type?.Name == entity.Type!.Name;
+
+    private bool IsEntity(ITypeSymbol? type) =>
+        operations
+            .Select(use => use.Type)
+            .Where(IsContext)
+            .SelectMany(owner => owner!.GetMembers().OfType<IPropertySymbol>())
+            .Any(property =>
+                property.Type is INamedTypeSymbol { Name: "DbSet", TypeArguments: [var entity] }
+                && CrossCompilationSymbolComparer.Instance.Equals(entity, type)
+            );
 
     private bool IsRelativeUpdate(IOperation operation)
     {
@@ -143,15 +231,10 @@ internal sealed class RetriedBlock(
             return false;
         }
 
-        var entityTypes = operations
-            .Select(use => use.Type)
-            .Where(IsContext)
-            .SelectMany(type => type!.GetMembers().OfType<IPropertySymbol>())
-            .Select(property => property.Type is INamedTypeSymbol { Name: "DbSet", TypeArguments: [var type] } ? type : null);
         var isFresh = FindValueInBlock(entity)
             .DescendantsAndSelf()
             .Any(value => value is IObjectCreationOperation or IInvocationOperation { TargetMethod.Name: "AsNoTracking" });
-        return !isFresh && entityTypes.Any(type => CrossCompilationSymbolComparer.Instance.Equals(type, entity.Type));
+        return !isFresh && IsEntity(entity.Type);
     }
 
     /// <summary>Returns the expression that produces a value in each attempt; null if that runs before the block.</summary>
