@@ -29,7 +29,7 @@ public sealed class DatabaseWithoutRetryCodeFix() : SpofCodeFix(RuleIds.Database
         if (context.GetProperty(FindingKeys.IsAdoNet) is not null)
         {
             var openings = ConnectionOpenings.FindUnretried(driver.Server, context.Application, context.CancellationToken);
-            return editor.CreateEdit(Title, openings.SelectMany(editor.Retry));
+            return editor.CreateEdit(Title, editor.RetryAll(openings));
         }
 
         var provider = (InvocationExpressionSyntax)node;

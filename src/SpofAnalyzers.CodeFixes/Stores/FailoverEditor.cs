@@ -50,8 +50,26 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
             : [];
     }
 
-    /// <summary>Makes an ADO.NET or Dapper call open its connection with retries.</summary>
-    public IEnumerable<SourceChange> Retry(ConnectionOpening opening)
+    /// <summary>Makes ADO.NET and Dapper calls open their connections with retries.</summary>
+    public List<SourceChange> RetryAll(IEnumerable<ConnectionOpening> openings)
+    {
+        var changes = new List<SourceChange>();
+        foreach (var opening in openings)
+        {
+            var own = Retry(opening).ToList();
+            if (own.Count == 0)
+            {
+                _unsafeReason ??=
+                    $"The call at {FixContext.FormatLocation(opening.Call)} would not wait, so an outage could fail only some writes of a request.";
+            }
+
+            changes.AddRange(own);
+        }
+
+        return changes;
+    }
+
+    private IEnumerable<SourceChange> Retry(ConnectionOpening opening)
     {
         var (call, receiver, isDataSource) = opening;
         if (call.Expression is MemberBindingExpressionSyntax)

@@ -29,7 +29,7 @@ public sealed class RedisBlocksStartupCodeFix() : SpofCodeFix(RuleIds.RedisBlock
         {
             UnsafeReason =
                 IsOnlyRegistered(context.GetOperation(call)!)
-                && AreAllUsesInRequests(context)
+                && AreAllUsesAwaitedInRequests(context)
                 && !MayHandleFailedResolution(context)
                 && !CallSearch.ContainsAnyIdentifier(context.Application, context.CancellationToken, SilentFailureNames)
                     ? null
@@ -49,12 +49,19 @@ public sealed class RedisBlocksStartupCodeFix() : SpofCodeFix(RuleIds.RedisBlock
                     : ServiceRegistrations.IsSingleton(use.Parent?.Parent)
             );
 
+    /// <summary>Returns false for a task whose failure may go unnoticed.</summary>
+    private static bool IsObserved(IInvocationOperation command) =>
+        command.Type?.Name is not (nameof(Task) or nameof(ValueTask))
+        || new FlowSearch<IOperation>([command], ForwardFlow.GetLocalCopies)
+            .GetNodes()
+            .Any(value => value.Parent is IAwaitOperation or IReturnOperation);
+
     private static bool MayHandleFailedResolution(FixContext context) =>
         new[] { "GetService", "GetRequiredService" }
             .SelectMany(name => CallSearch.FindMentions(name, context.Application, context.CancellationToken))
             .Any(name => name.Ancestors().Any(node => node is TryStatementSyntax { Catches.Count: > 0 }));
 
-    private static bool AreAllUsesInRequests(FixContext context)
+    private static bool AreAllUsesAwaitedInRequests(FixContext context)
     {
         var (application, token) = (context.Application, context.CancellationToken);
         var commands =
@@ -71,7 +78,8 @@ public sealed class RedisBlocksStartupCodeFix() : SpofCodeFix(RuleIds.RedisBlock
                 && call.TargetMethod.ContainingType.IsInNamespace("StackExchange")
             select call;
         return commands.All(call =>
-            CodeTriggers
+            IsObserved(call)
+            && CodeTriggers
                 .FindAll(call, application, token)
                 .All(trigger => trigger is CodeTrigger.Request or CodeTrigger.Monitoring)
         );

@@ -82,6 +82,19 @@ public sealed class DatabaseCodeFixTests
     }
 
     [Fact]
+    public Task A_call_that_cannot_wait_makes_the_edit_of_the_others_unsafe() =>
+        _solution
+            .AddLibrary(
+                """
+                public class Store(string text, Npgsql.NpgsqlDataSource source)
+                {
+                    public void Run() { new Npgsql.NpgsqlConnection(text).Open(); source.CreateCommand().ExecuteNonQuery(); }
+                }
+                """
+            )
+            .AssertUnsafeAsync("would not wait");
+
+    [Fact]
     public Task A_bulk_update_after_a_rejected_transaction_makes_the_edit_unsafe() =>
         new FixSolution(new TransactionOutsideRetryCodeFix())
             .AddHost(

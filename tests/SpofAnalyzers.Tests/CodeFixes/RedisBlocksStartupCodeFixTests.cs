@@ -28,4 +28,13 @@ public sealed class RedisBlocksStartupCodeFixTests
     )]
     public Task A_command_at_startup_makes_the_edit_unsafe(string setup) =>
         _solution.AddHost(setup).AssertUnsafeAsync("outside requests");
+
+    [Fact]
+    public Task A_command_that_is_not_awaited_makes_the_edit_unsafe() =>
+        _solution
+            .AddHost(
+                $"services.AddSingleton({Connect}(\"redis\"));"
+                    + """builder.Build().MapGet("/", (StackExchange.Redis.ConnectionMultiplexer r) => { _ = r.GetDatabase().StringIncrementAsync("a"); });"""
+            )
+            .AssertUnsafeAsync("ignores");
 }
