@@ -36,14 +36,19 @@ public sealed class HardCodedEndpointCodeFix() : SpofCodeFix(RuleIds.HardCodedEn
 
         return new($"Read the address from '{key}', with the current value as the default", changes)
         {
-            UnsafeReason = PassesNullConfiguration(context) ? "Some code passes null as a configuration." : null,
+            UnsafeReason = PassesNullConfiguration(context) ? "Some code may pass null as a configuration." : null,
         };
     }
 
     private static bool PassesNullConfiguration(FixContext context) =>
         context
             .Application.Trees.SelectMany(tree => tree.GetRoot(context.CancellationToken).DescendantNodes())
-            .Where(node => node.Kind() is SyntaxKind.NullLiteralExpression or SyntaxKind.DefaultLiteralExpression)
+            .Where(node =>
+                node.Kind()
+                    is SyntaxKind.NullLiteralExpression
+                        or SyntaxKind.DefaultLiteralExpression
+                        or SyntaxKind.SuppressNullableWarningExpression
+            )
             .Where(node =>
                 (node.Parent is PostfixUnaryExpressionSyntax ? node.Parent.Parent : node.Parent)
                     is ArgumentSyntax

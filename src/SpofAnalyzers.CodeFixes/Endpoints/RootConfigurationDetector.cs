@@ -42,10 +42,13 @@ internal static class RootConfigurationDetector
             .Where(constructor => !constructor.Initializer.IsKind(SyntaxKind.ThisConstructorInitializer))
             .ToList();
         var isAlwaysSet =
-            declaration.ChildNodes().Any(child => child is EqualsValueClauseSyntax)
+            declaration
+                .ChildNodes()
+                .Any(child => child is EqualsValueClauseSyntax { Value: IdentifierNameSyntax or InvocationExpressionSyntax })
             || (
                 !variable.IsStatic
                 && constructors.Count > 0
+                && !HasBaseConstructorWithCalls(variable.ContainingType)
                 && constructors.TrueForAll(constructor =>
                     assignments.Exists(assignment => SetsRequiredValue(assignment, constructor))
                 )
@@ -62,6 +65,18 @@ internal static class RootConfigurationDetector
             .FindFiles(compilation, method, CancellationToken.None)
             .SelectMany(tree => SyntaxNameIndex.Get(tree, CancellationToken.None).GetCalls(method))
             .Any(call => ContainsGetSectionCall(call.ArgumentList));
+
+    /// <summary>A base constructor can call an override before the constructor of its class has run.</summary>
+    private static bool HasBaseConstructorWithCalls(INamedTypeSymbol type) =>
+        type
+            .BaseType.GetSelfAndBaseTypes()
+            .OfType<INamedTypeSymbol>()
+            .SelectMany(owner => owner.InstanceConstructors)
+            .SelectMany(constructor => constructor.DeclaringSyntaxReferences)
+            .Any(reference =>
+                reference.GetSyntax() is ConstructorDeclarationSyntax body
+                && body.DescendantNodes().OfType<InvocationExpressionSyntax>().Any()
+            );
 
     private static bool SetsRequiredValue(AssignmentExpressionSyntax assignment, ConstructorDeclarationSyntax constructor) =>
         constructor.Contains(assignment)
@@ -87,7 +102,10 @@ internal static class RootConfigurationDetector
             .DescendantNodes()
             .OfType<InvocationExpressionSyntax>()
             .Any(call =>
-                call.Span.End < assignment.SpanStart && call.Expression is IdentifierNameSyntax { Identifier.Text: not "nameof" }
+                call.Span.End < assignment.SpanStart
+                && call.Expression
+                    is IdentifierNameSyntax { Identifier.Text: not "nameof" }
+                        or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax }
             );
 
     private static string? GetName(ExpressionSyntax expression) =>

@@ -85,7 +85,15 @@ internal static class ConnectionOpenings
     public static bool HasFallback(IOperation call, FactContext context, CancellationToken cancellationToken)
     {
         var exceptions = CallFailureMode.GetForServerCall(call, context).Exceptions;
-        return CallerChain.FindAll(call, context, cancellationToken).All(chain => chain.Calls.Any(Continues));
+        return CallerChain
+            .FindAll(call, context, cancellationToken)
+            .All(chain => chain.Calls.Concat(FindDelegateCalls(chain.Calls.Last())).Any(Continues));
+
+        IEnumerable<IOperation> FindDelegateCalls(IOperation site) =>
+            (site.GetEnclosingFunction() as IAnonymousFunctionOperation)?.GetReceivingCall() is IInvocationOperation wrapper
+            && Callees.Get(context).FindBody(wrapper.TargetMethod, cancellationToken) is { } body
+                ? Callees.GetCalls(body).Where(inner => inner.TargetMethod.MethodKind == MethodKind.DelegateInvoke).Take(1)
+                : [];
 
         bool Continues(IOperation site) =>
             LocalExceptionFlow.GetTryStatements(site).Any()

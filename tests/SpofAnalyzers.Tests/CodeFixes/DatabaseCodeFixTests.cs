@@ -69,12 +69,14 @@ public sealed class DatabaseCodeFixTests
         return isUnsafe ? _solution.AssertUnsafeAsync("fallbacks") : _solution.FixAllAsync();
     }
 
-    [Fact]
-    public async Task A_connection_whose_callers_have_a_fallback_does_not_wait()
+    [Theory]
+    [InlineData("try { s.Audit(); } catch (Npgsql.NpgsqlException) { }")]
+    [InlineData("Try(() => s.Audit()); void Try(Action action) { try { action(); } catch { } }")]
+    public async Task A_connection_whose_callers_have_a_fallback_does_not_wait(string audit)
     {
         const string Open = "{ using var c = new Npgsql.NpgsqlConnection(text); c.Open(); }";
         _solution.AddHost(
-            """builder.Build().MapGet("/", (Store s) => { s.Buy(); try { s.Audit(); } catch (Npgsql.NpgsqlException) { } return "ok"; });""",
+            $$"""builder.Build().MapGet("/", (Store s) => { s.Buy(); {{audit}} return "ok"; });""",
             $"class Store(string text) {{ public void Buy() {Open} public void Audit() {Open} }}"
         );
 

@@ -76,6 +76,8 @@ public sealed class HardCodedEndpointCodeFixTests
     [InlineData("IConfiguration c; Orders(IConfiguration root) { c = root.GetSection(\"Mail\"); }", "")]
     [InlineData("IConfiguration c; Orders(IConfiguration root) { Get(null); c = root; }", "")]
     [InlineData("IConfiguration c; Orders() { } Orders(IConfiguration root) { c = root; }", "")]
+    [InlineData("IConfiguration c = null!; public void Set(IConfiguration root) => c = root;", "")]
+    [InlineData("IConfiguration c; Orders(IConfiguration root) { this.Get(null); c = root; }", "")]
     [InlineData("public IConfiguration C { get; set; }", "")]
     [InlineData("", ", IConfiguration c = null")]
     [InlineData("Task Run(IConfiguration root) => Get(null, root.GetSection(\"Mail\"));", ", IConfiguration c")]
