@@ -58,7 +58,13 @@ def promote_standby(run):
     run_command(["createdb", "-h", LOOPBACK, "-p", str(primary_port), "-U", "postgres", "shop"], run.folder)
     addresses = {"db-a.internal:5432": format_address(primary_port), "db-b.internal:5432": format_address(standby_port)}
     run.start_program("ConnectionStrings:HostList", addresses)
-    return place_orders(run, primary, lambda: run_postgres_tool(run, "pg_ctl", "promote", "-D", "standby"), format_psql(standby_port))
+
+    def promote():
+        # If the health check waited for the database, it would outlast the wait of the orders.
+        run.require_ok("/is-down")
+        run_postgres_tool(run, "pg_ctl", "promote", "-D", "standby")
+
+    return place_orders(run, primary, promote, format_psql(standby_port))
 
 
 def restart_postgres(run):

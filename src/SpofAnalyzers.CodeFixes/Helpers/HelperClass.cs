@@ -34,8 +34,8 @@ internal sealed record HelperClass(string Name, string Template)
         using var reader = new StreamReader(typeof(HelperClass).Assembly.GetManifestResourceStream(Template)!);
         var template = Regex.Replace(
             reader.ReadToEnd(),
-            @"#if (?<names>[\w ]+)\r?\n(?<code>.*?)#endif\r?\n",
-            section => section.Groups["names"].Value.Split(' ').Contains(Variant) ? section.Groups["code"].Value : "",
+            @"#if (?<name>\w+)\r?\n(?<code>.*?)#endif\r?\n",
+            section => section.Groups["name"].Value == Variant ? section.Groups["code"].Value : "",
             RegexOptions.Singleline
         );
         return Values.Concat(values).Aggregate(template, (text, value) => text.Replace($"${value.Key}$", value.Text));

@@ -65,13 +65,11 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
                 "System.Diagnostics",
                 "System.Threading",
                 "System.Threading.Tasks",
-                "Microsoft.EntityFrameworkCore",
                 "Microsoft.EntityFrameworkCore.Diagnostics",
                 "Microsoft.EntityFrameworkCore.Storage",
             ],
             RequiredTypes = [.. Failover.RequiredTypes, "Microsoft.EntityFrameworkCore.Diagnostics.DbConnectionInterceptor"],
             RelatedNames = Failover.RelatedNames,
-            Variant = Prefix,
             Dependency = Failover,
         };
 

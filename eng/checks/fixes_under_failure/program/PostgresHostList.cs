@@ -11,6 +11,7 @@ public static class PostgresHostList
         builder.Services.AddDbContextPool<PostgresHostListDb>(options => options.UseNpgsql(connectionString));
         var app = builder.Build();
         app.MapGet("/create", async (PostgresHostListDb db) => await db.Database.EnsureCreatedAsync() ? "ok" : "it exists");
+        app.MapGet("/is-down", async (PostgresHostListDb db) => await db.Database.CanConnectAsync() ? "it is up" : "ok");
         app.MapGet("/run", async (PostgresHostListDb db, int order) =>
         {
             await using var transaction = await db.Database.BeginTransactionAsync();

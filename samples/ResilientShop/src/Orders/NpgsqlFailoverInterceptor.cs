@@ -6,7 +6,6 @@ using System.Data.Common;
 using System.Diagnostics;
 using System.Threading;
 using System.Threading.Tasks;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.EntityFrameworkCore.Storage;
 
@@ -20,7 +19,7 @@ internal sealed class NpgsqlFailoverInterceptor : DbConnectionInterceptor
     public override InterceptionResult ConnectionOpening(
         DbConnection connection, ConnectionEventData eventData, InterceptionResult result)
     {
-        if (result.IsSuppressed || IsExistenceCheck(eventData))
+        if (result.IsSuppressed || IsExistenceCheck())
         {
             return result;
         }
@@ -33,7 +32,7 @@ internal sealed class NpgsqlFailoverInterceptor : DbConnectionInterceptor
     public override async ValueTask<InterceptionResult> ConnectionOpeningAsync(
         DbConnection connection, ConnectionEventData eventData, InterceptionResult result, CancellationToken cancellationToken = default)
     {
-        if (result.IsSuppressed || IsExistenceCheck(eventData))
+        if (result.IsSuppressed || IsExistenceCheck())
         {
             return result;
         }
@@ -42,7 +41,9 @@ internal sealed class NpgsqlFailoverInterceptor : DbConnectionInterceptor
         return InterceptionResult.Suppress();
     }
 
-    // Health checks must not wait, and migrations expect a missing database. Npgsql gives both a connection of their own.
-    private static bool IsExistenceCheck(ConnectionEventData opening) =>
-        opening.Context is { } context && opening.Connection != RelationalDatabaseFacadeExtensions.GetDbConnection(context.Database);
+    // Health checks must not wait, and migrations expect a missing database. Only the call stack distinguishes them from a query.
+    private static bool IsExistenceCheck() =>
+        Array.Exists(new StackTrace().GetFrames(), frame => typeof(IDatabaseCreator).IsAssignableFrom(GetOwner(frame.GetMethod()?.DeclaringType)));
+
+    private static Type? GetOwner(Type? type) => type?.DeclaringType ?? type;
 }
