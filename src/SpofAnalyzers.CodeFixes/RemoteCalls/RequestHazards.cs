@@ -1,7 +1,6 @@
 using Microsoft.CodeAnalysis.Operations;
 using SpofAnalyzers.Clients;
 using SpofAnalyzers.Code;
-using SpofAnalyzers.Resilience;
 using SpofAnalyzers.Search;
 
 namespace SpofAnalyzers.CodeFixes;
