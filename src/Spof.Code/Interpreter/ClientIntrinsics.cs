@@ -78,7 +78,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
             instance.Connection = channel ?? scope.Graph.Dependencies.FindByType(type);
         }
         else if (
-            instance.Type?.BaseType?.Name == "DbConnection"
+            instance.Type?.BaseType?.Name == nameof(System.Data.Common.DbConnection)
             && call.ArgumentValues.Count(value => FindClient([value]) is not null) == 1
         )
         {
