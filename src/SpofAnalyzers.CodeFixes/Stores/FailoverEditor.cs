@@ -30,6 +30,10 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
             _unsafeReason = $"'{other.Name}' may prepare each connection, so it must run before the new interceptor.";
         }
 
+        var connections = new FailoverEditor(driver, context);
+        connections.RetryAll(ConnectionOpenings.FindUnretried(driver.Server, context.Application, context.CancellationToken));
+        _unsafeReason ??= connections._unsafeReason;
+
         var call = $"AddInterceptors(new {Helpers.Use(driver.Interceptor, provider)}())";
         if (context.GetOperation(provider) is not IInvocationOperation { Type.Name: "IServiceCollection" } registration)
         {

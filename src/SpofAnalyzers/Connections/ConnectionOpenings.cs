@@ -92,7 +92,9 @@ internal static class ConnectionOpenings
         IEnumerable<IOperation> FindDelegateCalls(IOperation site) =>
             (site.GetEnclosingFunction() as IAnonymousFunctionOperation)?.GetReceivingCall() is IInvocationOperation wrapper
             && Callees.Get(context).FindBody(wrapper.TargetMethod, cancellationToken) is { } body
-                ? Callees.GetCalls(body).Where(inner => inner.TargetMethod.MethodKind == MethodKind.DelegateInvoke).Take(1)
+            && Callees.GetCalls(body).Where(inner => inner.TargetMethod.MethodKind == MethodKind.DelegateInvoke).ToList()
+                is [var only]
+                ? [only]
                 : [];
 
         bool Continues(IOperation site) =>

@@ -97,6 +97,34 @@ public sealed class DatabaseCodeFixTests
             .AssertUnsafeAsync("would not wait");
 
     [Fact]
+    public async Task A_connection_waits_if_a_helper_catches_only_another_delegate()
+    {
+        _solution.AddHost(
+            """builder.Build().MapGet("/", (Store s) => { s.Read(); Store.Run(() => { }, () => s.Buy()); });""",
+            """
+            class Store(string text)
+            {
+                public void Buy() { using var c = new Npgsql.NpgsqlConnection(text); c.Open(); }
+                public void Read() { using var c = new Npgsql.NpgsqlConnection(text); c.Open(); }
+                public static void Run(Action optional, Action required) { try { optional(); } catch { } required(); }
+            }
+            """
+        );
+
+        Assert.DoesNotContain("c.Open()", await _solution.FixAllAsync());
+    }
+
+    [Fact]
+    public Task A_call_that_cannot_wait_makes_the_edit_of_a_context_unsafe() =>
+        _solution
+            .AddHost(
+                Registration
+                    + """builder.Build().MapGet("/", (Npgsql.NpgsqlDataSource s) => s.CreateCommand().ExecuteNonQuery());""",
+                Context
+            )
+            .AssertUnsafeAsync("would not wait");
+
+    [Fact]
     public Task A_bulk_update_after_a_rejected_transaction_makes_the_edit_unsafe() =>
         new FixSolution(new TransactionOutsideRetryCodeFix())
             .AddHost(

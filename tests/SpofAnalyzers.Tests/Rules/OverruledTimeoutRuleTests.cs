@@ -24,7 +24,6 @@ public sealed class OverruledTimeoutRuleTests
         "TimeSpan.FromMinutes(5)",
         "AddStandardResilienceHandler(o => o.TotalRequestTimeout.Timeout = TimeSpan.FromMinutes(5))"
     )]
-    [InlineData(true, Neutral, "TimeSpan.FromMinutes(5)", "AddStandardHedgingHandler()")]
     [InlineData(
         false,
         Neutral,

@@ -37,7 +37,7 @@ internal sealed class OverruledTimeoutRule() : OperationRule(IneffectiveResilien
             where !client.IsDevelopmentOnly && client.TimeoutAssignments.Contains(operation.Syntax)
             from handler in client.Defaults.Handlers.Concat(client.Handlers)
             let limits = handler.AddedResilience
-            where handler.MethodName is ResilienceCalls.StandardHandlerMethodName or "AddStandardHedgingHandler"
+            where handler.MethodName == ResilienceCalls.StandardHandlerMethodName
             let options = handler.Call.Arguments.FindArgument("configure")
             let timeouts = options?.FindPropertyAssignments("Timeout").ToList() ?? []
             let raisesOnlyTotal = timeouts.Count == 1
