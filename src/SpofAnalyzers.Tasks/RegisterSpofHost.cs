@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using SpofAnalyzers.Projects;
 
 namespace SpofAnalyzers.Tasks;
 
@@ -21,8 +22,7 @@ public sealed class RegisterSpofHost : SpofTask
         {
             if (BuildFiles.Try(() => Regex.Unescape(match.Groups["path"].Value)) is { } folder && Directory.Exists(folder))
             {
-                var registry = new HostRegistry(Path.Combine(folder, "spof"));
-                GetOrCreateForBuild(ProjectPath + folder, () => registry.AddBuildingHost(ProjectPath));
+                new RunningBuild(BuildEngine4, Path.Combine(folder, "spof")).AddHost(ProjectPath);
             }
         }
     }

@@ -1,4 +1,5 @@
 using Microsoft.Build.Utilities;
+using SpofAnalyzers.Projects;
 
 namespace SpofAnalyzers.Tasks;
 
@@ -8,7 +9,7 @@ public abstract class SpofTask : Microsoft.Build.Utilities.Task
     public sealed override bool Execute()
     {
         Run();
-        return true;
+        return !Log.HasLoggedErrors;
     }
 
     protected abstract void Run();
@@ -16,22 +17,13 @@ public abstract class SpofTask : Microsoft.Build.Utilities.Task
     /// <summary>Creates an item for a path, which can contain characters that MSBuild escapes.</summary>
     protected static ITaskItem CreateItem(string path) => new TaskItem(path.Replace("%", "%25").Replace(";", "%3B"));
 
-    /// <summary>Creates a value once for each build and MSBuild process. MSBuild disposes it when the build ends.</summary>
-    protected T? GetOrCreateForBuild<T>(string key, Func<T?> create)
-        where T : class
-    {
-        var taskKey = (GetType(), key);
-        if (BuildEngine4.GetRegisteredTaskObject(taskKey, RegisteredTaskObjectLifetime.Build) is T existing)
+    /// <summary>Writes a file and creates its folder. A file that already has the text keeps its timestamp.</summary>
+    /// <returns>True if the file now has the text.</returns>
+    protected static bool WriteIfChanged(string path, string text) =>
+        BuildFiles.ReadText(path) == text
+        || BuildFiles.Try(() =>
         {
-            return existing;
-        }
-
-        var created = create();
-        if (created is not null)
-        {
-            BuildEngine4.RegisterTaskObject(taskKey, created, RegisteredTaskObjectLifetime.Build, allowEarlyCollection: false);
-        }
-
-        return created;
-    }
+            Directory.CreateDirectory(Path.GetDirectoryName(path));
+            File.WriteAllText(path, text);
+        });
 }

@@ -1,8 +1,9 @@
 using System.Text.RegularExpressions;
+using SpofAnalyzers.Projects;
 
 namespace SpofAnalyzers.Tasks;
 
-/// <summary>Writes the <see cref="ProjectManifest"/> of a project before it is compiled. The inputs are described there.</summary>
+/// <summary>Writes the <see cref="ProjectManifest"/> of a project after it is compiled. The inputs are described there.</summary>
 public sealed class WriteSpofManifest : SpofTask
 {
     [Required]
@@ -23,12 +24,20 @@ public sealed class WriteSpofManifest : SpofTask
 
     public string OutputPath { get; set; } = "";
 
+    public string PdbPath { get; set; } = "";
+
+    /// <summary>The folder to which the compiler writes generated files; empty if a portable PDB has them.</summary>
+    public string GeneratedFolder { get; set; } = "";
+
+    /// <summary>The time before the compiler ran or was skipped, in UTC ticks.</summary>
+    public long StartTime { get; set; }
+
     /// <summary>Compiler switches, each with a <c>Value</c> or a <c>List</c>. A switch is omitted if both are empty.</summary>
     public ITaskItem[] Switches { get; set; } = [];
 
     public ITaskItem[] Sources { get; set; } = [];
 
-    /// <summary>The analyzer assemblies that the compiler will load.</summary>
+    /// <summary>The analyzer assemblies that the compiler has loaded.</summary>
     public ITaskItem[] Analyzers { get; set; } = [];
 
     public ITaskItem[] AnalyzerConfigs { get; set; } = [];
@@ -36,14 +45,6 @@ public sealed class WriteSpofManifest : SpofTask
     public ITaskItem[] AdditionalFiles { get; set; } = [];
 
     public ITaskItem[] References { get; set; } = [];
-
-    /// <summary>For a host, the files that change whenever one of its libraries is compiled; otherwise empty.</summary>
-    [Output]
-    public ITaskItem[] LibraryOutputs { get; private set; } = [];
-
-    /// <summary>False if the manifest could not be written. The project is then analyzed alone.</summary>
-    [Output]
-    public bool IsWritten { get; private set; }
 
     protected override void Run()
     {
@@ -55,59 +56,44 @@ public sealed class WriteSpofManifest : SpofTask
             Role = (ProjectRole)Enum.Parse(typeof(ProjectRole), Role),
             RegistryFolder = RegistryFolder,
             OutputPath = OutputPath,
+            PdbPath = PdbPath,
+            GeneratedFiles = FindGeneratedFiles(),
             Switches = [.. Switches.Select(FormatSwitch).OfType<string>()],
             Sources = GetFullPaths(Sources),
             AnalyzerConfigs = GetFullPaths(AnalyzerConfigs),
             AdditionalFiles = GetFullPaths(AdditionalFiles),
             References = [.. References.Select(CreateReference)],
         };
-        IsWritten = manifest.Write();
-        if (manifest.Role == ProjectRole.Host)
+        if (!WriteIfChanged(ManifestPath, manifest.Format()))
         {
-            var libraries = manifest.ReadReferencedProjects(ProjectManifest.Read);
-            LibraryOutputs = [.. libraries.Select(library => library.OutputPath).Where(File.Exists).Select(CreateItem)];
-            LogUnanalyzedCode(manifest, libraries);
-        }
-        else if (manifest.Role == ProjectRole.Library)
-        {
-            var registry = new HostRegistry(RegistryFolder);
-            GetOrCreateForBuild(RegistryFolder, registry.StartClaims);
-            if (registry.IsReportPending && registry.CountBuildingHosts() == 0)
-            {
-                // The library must not be up to date, because no host will report its findings.
-                BuildFiles.Try(() => File.SetLastWriteTimeUtc(ManifestPath, DateTime.UtcNow));
-                registry.ClearPendingReport();
-            }
+            Log.LogWarning("SpofAnalyzers cannot check '{0}', because it cannot write '{1}'.", AssemblyName, ManifestPath);
         }
     }
 
-    /// <summary>Names the code that a host cannot analyze. A missing file is no warning, because it must not fail the build.</summary>
-    private void LogUnanalyzedCode(ProjectManifest host, List<ProjectManifest> libraries)
+    /// <summary>Returns the generated files of the last compilation. The compiler does not delete those of earlier ones.</summary>
+    private IReadOnlyList<string> FindGeneratedFiles()
     {
-        var hasAnalyzers = Array.Exists(Analyzers, analyzer => analyzer.GetMetadata("Filename") == nameof(SpofAnalyzers));
-        if (!hasAnalyzers && libraries.Exists(library => library.Role == ProjectRole.Library))
+        if (GeneratedFolder.Length == 0)
         {
-            Log.LogWarning(
-                "SpofAnalyzers does not check the libraries of '{0}', because that project removes the analyzers. Set SpofIsHost to false there.",
-                AssemblyName
-            );
+            return [];
         }
 
-        var unreadable =
-            from reference in host.References
-            where
-                reference.ManifestPath.Length > 0 && !libraries.Exists(library => library.ManifestPath == reference.ManifestPath)
-            select reference.ManifestPath;
-        var missing = libraries.SelectMany(library => library.Sources.Where(path => !File.Exists(path)).Take(1));
-        foreach (var path in IsWritten ? unreadable.Concat(missing) : [ManifestPath])
+        // Some file systems round timestamps down to seconds.
+        var start = new DateTime(StartTime, DateTimeKind.Utc).AddSeconds(-1);
+        var isCompiled = File.GetLastWriteTimeUtc(OutputPath) >= start;
+        if (!isCompiled && ProjectManifest.Read(ManifestPath) is { } last)
         {
-            Log.LogMessage(
-                MessageImportance.High,
-                "SpofAnalyzers cannot check all libraries of '{0}', because '{1}' is missing or damaged. Rebuild the solution.",
-                AssemblyName,
-                path
-            );
+            return last.GeneratedFiles;
         }
+
+        var files =
+            from analyzer in Analyzers
+            let folder = Path.GetFullPath(Path.Combine(GeneratedFolder, analyzer.GetMetadata("Filename")))
+            where Directory.Exists(folder)
+            from path in BuildFiles.FindFiles(folder, "*.cs", SearchOption.AllDirectories)
+            where !isCompiled || File.GetLastWriteTimeUtc(path) >= start
+            select path;
+        return [.. files];
     }
 
     private static string[] GetFullPaths(ITaskItem[] items) => [.. items.Select(item => item.GetMetadata("FullPath")).Distinct()];

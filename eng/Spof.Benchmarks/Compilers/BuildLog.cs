@@ -23,7 +23,8 @@ internal static class BuildLog
             }
         }
 
-        return calls;
+        // The package also calls the compiler, for an empty program.
+        return calls.FindAll(call => !call.Arguments.Any(argument => argument.Contains("spof.tmp", StringComparison.Ordinal)));
     }
 
     private static IReadOnlyList<string> ParseArguments(string commandLine)

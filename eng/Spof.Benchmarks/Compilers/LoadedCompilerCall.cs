@@ -76,9 +76,9 @@ internal sealed class LoadedCompilerCall
     public CompilationWithAnalyzers AttachAnalyzers(Compilation compilation, ImmutableArray<DiagnosticAnalyzer> analyzers) =>
         new(compilation, analyzers, _options);
 
-    /// <summary>A design-time build passes the stamp of a project instead of its manifest.</summary>
+    /// <summary>A design-time build passes the stamp of a project instead of its stage (or manifest, in older packages).</summary>
     private static string GetPathInEditor(string path, CompilerCall call) =>
-        Path.GetFileName(path) == "spof.manifest" ? Path.Join(call.Folder, "obj", "spof", "spof.stamp") : path;
+        Path.GetFileName(path) is "spof.stage" or "spof.manifest" ? Path.Join(call.Folder, "obj", "spof", "spof.stamp") : path;
 
     private sealed class AnalyzerLoader : IAnalyzerAssemblyLoader
     {

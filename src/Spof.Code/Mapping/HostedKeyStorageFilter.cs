@@ -38,9 +38,9 @@ internal static class HostedKeyStorageFilter
         bool StoresKeys(ProjectAnalysisState project)
         {
             var models = project.Catalogs.CreateModels();
-            return project
-                .Sources.HandwrittenTrees.SelectMany(tree => SyntaxNameIndex.Get(tree, cancellationToken).CallNames)
-                .Any(name => models.ReplacesStore(VolatileStoreKind.Keys, name));
+            return project.Sources.HandwrittenTrees.Any(tree =>
+                models.FindStoreReplacements(VolatileStoreKind.Keys, SyntaxNameIndex.Get(tree, cancellationToken)).Any()
+            );
         }
     }
 

@@ -40,7 +40,7 @@ internal sealed class ClientUsageClassifier(
 
     private bool HasCallersWithoutSource(INamedTypeSymbol type) =>
         context.Sources.IsAnalyzed(type.ContainingAssembly)
-        && LibraryUsage.HasCallersWithoutSource(type.ContainingAssembly, context.Compilation);
+        && LibraryUsage.HasCallersWithoutSource(type.ContainingAssembly.Name, context.Compilation);
 
     /// <summary>Returns true if the client's types are declared in this compilation and no other assembly can use them.</summary>
     private bool IsPrivateToCompilation(ClientFactBuilder builder) =>

@@ -13,7 +13,10 @@ internal sealed class TypedClientCalls(FactContext context, CancellationToken ca
 
     private bool IsRegisteredOnlyAsTypedClient(string typeName)
     {
-        var registrations = FindGenericCalls(typeName).Where(method => method.Identifier.ValueText == RegistrationName).ToList();
+        var registrations = FindGenericCalls(typeName)
+            .Where(method => method.Identifier.ValueText == RegistrationName)
+            .Distinct()
+            .ToList();
         return registrations is [var registration]
             && context.IsNonGenerated(registration.SyntaxTree)
             && CountDeclarations(typeName, SymbolFilter.Type) == 1
@@ -30,7 +33,9 @@ internal sealed class TypedClientCalls(FactContext context, CancellationToken ca
     private IEnumerable<GenericNameSyntax> FindGenericCalls(string typeName) =>
         from project in context.Sources.AnalyzedCompilations
         from file in FileWordFilter.FindFiles(project, typeName, cancellationToken)
-        from method in SyntaxNameIndex.Get(file, cancellationToken).GenericCalls
+        from name in IdentifierSearch.FindIdentifiers(typeName, file, cancellationToken)
+        let method = name.Ancestors().OfType<GenericNameSyntax>().FirstOrDefault()
+        where method is not null && SyntaxNameIndex.GetInvocation(method) is not null
         where method.TypeArgumentList.Arguments.Any(argument => SyntaxNameIndex.GetSimpleName(argument) == typeName)
         select method;
 

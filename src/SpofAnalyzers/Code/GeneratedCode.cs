@@ -18,6 +18,10 @@ internal static class GeneratedCode
     /// <summary>Returns true if the file name or an <c>auto-generated</c> header comment marks the file as generated.</summary>
     public static bool IsGeneratedFile(string path, SourceText text) => HasGeneratedName(path) || HasGeneratedHeader(text);
 
+    /// <inheritdoc cref="IsGeneratedFile(string, SourceText)"/>
+    public static bool IsGeneratedFile(SyntaxTree tree, CancellationToken cancellationToken) =>
+        IsGeneratedFile(tree.FilePath, tree.GetText(cancellationToken));
+
     /// <summary>Returns true for the model that EF Core generates for a migration. It is large, and no code refers to it.</summary>
     public static bool IsDatabaseModelSnapshot(string path, SourceText text) =>
         IsGeneratedFile(path, text)

@@ -140,26 +140,12 @@ internal sealed class ClientUsageTracer(FactContext context, CancellationToken c
             return true;
         }
 
-        foreach (var declaration in member.ContainingType.DeclaringSyntaxReferences)
-        {
-            var names = declaration.GetSyntax(cancellationToken).DescendantNodes().OfType<IdentifierNameSyntax>();
-            foreach (var name in names)
-            {
-                if (name.Identifier.ValueText != member.Name || name.Parent is NameColonSyntax)
-                {
-                    continue;
-                }
-
-                var reference = SourceOperations
-                    .Get(context)
-                    .GetOperation(SyntaxNameIndex.GetMemberAccessOrSelf(name), cancellationToken);
-                if (reference is null || IsValueUsed(reference))
-                {
-                    return true;
-                }
-            }
-        }
-
-        return false;
+        return IdentifierSearch
+            .FindInContainingType(member, cancellationToken)
+            .Where(name => name is IdentifierNameSyntax { Parent: not NameColonSyntax })
+            .Select(name =>
+                SourceOperations.Get(context).GetOperation(SyntaxNameIndex.GetMemberAccessOrSelf(name), cancellationToken)
+            )
+            .Any(reference => reference is null || IsValueUsed(reference));
     }
 }

@@ -141,10 +141,19 @@ internal static class ConnectionExtractor
     )
     {
         var names = SyntaxNameIndex.Get(tree, cancellationToken);
-        var calls = names.FindCalls(models.ConnectingMethods).Where(c => CanCreateConnection(c, models, cancellationToken));
+        var calls = CodeAccessLog
+            .FindCandidates(() => names.FindCalls(models.ConnectingMethods))
+            .Where(c => CanCreateConnection(c, models, cancellationToken));
         var namedCreations = names.FindObjectCreations(models.ConnectingTypes);
-        var targetTypedCreations = names.GetObjectCreations(name: "").Where(c => CanCreateConnection(c, models));
-        return calls.Cast<SyntaxNode>().Concat(namedCreations).Concat(targetTypedCreations).OrderBy(n => n.SpanStart);
+        var targetTypedCreations = CodeAccessLog
+            .FindCandidates(() => names.GetObjectCreations(name: ""))
+            .Where(c => CanCreateConnection(c, models));
+        return calls
+            .Cast<SyntaxNode>()
+            .Concat(namedCreations)
+            .Concat(targetTypedCreations)
+            .Select(CodeAccessLog.Read)
+            .OrderBy(n => n.SpanStart);
     }
 
     /// <summary>

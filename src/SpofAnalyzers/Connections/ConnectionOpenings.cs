@@ -16,8 +16,8 @@ internal static class ConnectionOpenings
     private static readonly string[] OpenNames = ["Open", "OpenAsync"];
     private static readonly string[] DataSourceNames = ["OpenConnection", "OpenConnectionAsync", "CreateCommand", "CreateBatch"];
 
-    /// <summary>The starts of the names of Dapper's and Dapper.Contrib's methods, which open a closed connection.</summary>
-    private static readonly string[] CommandPrefixes = ["Query", "Execute", "Insert", "Update", "Delete"];
+    /// <summary>The names of Dapper's and Dapper.Contrib's methods, which open a closed connection.</summary>
+    private static readonly string[] CommandPatterns = ["Query*", "Execute*", "Insert*", "Update*", "Delete*"];
 
     /// <summary>Returns true if the options of a provider call have an interceptor that retries opening the connection.</summary>
     public static bool HasRetryingInterceptor(IOperation provider, FactContext context, CancellationToken cancellationToken)
@@ -120,7 +120,10 @@ internal static class ConnectionOpenings
             var tree in context.Sources.AllCompilations.SelectMany(project => project.SyntaxTrees).Where(context.IsNonGenerated)
         )
         {
-            var calls = SyntaxNameIndex.Get(tree, cancellationToken).AllCalls.ToList();
+            var calls = SyntaxNameIndex
+                .Get(tree, cancellationToken)
+                .FindMatchingCalls([.. OpenNames, .. DataSourceNames, .. CommandPatterns])
+                .ToList();
             foreach (
                 var opening in calls.Select(call => Read(call, server, context, cancellationToken)).OfType<ConnectionOpening>()
             )
@@ -155,11 +158,7 @@ internal static class ConnectionOpenings
         }
 
         var isDataSource = DataSourceNames.Contains(name);
-        var isCommand = CommandPrefixes.Any(prefix => name.StartsWith(prefix, StringComparison.Ordinal));
-        if (!isDataSource && !isCommand && !OpenNames.Contains(name))
-        {
-            return null;
-        }
+        var isCommand = CodePattern.MatchesAny(CommandPatterns, name);
 
         var model = context.GetSemanticModel(call.SyntaxTree);
         var type = model.GetTypeInfo(receiver, cancellationToken).Type;

@@ -46,7 +46,8 @@ internal static class EndpointSinks
         var sinks = new List<EndpointSink>();
         foreach (var tree in trees)
         {
-            var candidates = FindCandidates(tree, context.Options.Models, cancellationToken)
+            var candidates = CodeAccessLog
+                .FindCandidates(() => FindCandidates(tree, context.Options.Models, cancellationToken))
                 .Where(node => MayBeSink(node, context, cancellationToken));
             foreach (var node in candidates.OrderBy(n => n.SpanStart).ThenByDescending(n => n.Span.Length))
             {
@@ -55,6 +56,7 @@ internal static class EndpointSinks
                     && FindSink(operation, context, cancellationToken) is { } sink
                 )
                 {
+                    CodeAccessLog.Read(node);
                     sinks.Add(sink);
                 }
             }
@@ -79,7 +81,7 @@ internal static class EndpointSinks
     )
     {
         var names = SyntaxNameIndex.Get(tree, cancellationToken);
-        var calls = names.FindCalls(names.CallNames.Where(name => models.GetMethodModels(name).Length > 0));
+        var calls = names.FindCalls(models.MethodNames);
         var namedCreations = names.FindObjectCreations(models.TypeNames);
         var targetTypedCreations = names
             .GetObjectCreations(name: "")

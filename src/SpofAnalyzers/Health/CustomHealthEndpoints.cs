@@ -52,10 +52,10 @@ internal static class CustomHealthEndpoints
         var names = SyntaxNameIndex.Get(tree, cancellationToken);
         var mayContainHealthPath = HealthPath.MayContainHealthPath(FileWordFilter.Get(tree, cancellationToken));
         var routingCalls =
-            from name in names.CallNames
-            where !HealthMappings.MethodNames.Contains(name) && MethodNameVerbs.StartsWithWord(name, RoutingMethodPrefixes)
+            from name in names.FindCallNamesByVerb(RoutingMethodPrefixes)
+            where !HealthMappings.MethodNames.Contains(name) && (mayContainHealthPath || IsNamedHealth(name))
             from call in names.GetCalls(name)
-            where IsNamedHealth(name) || (mayContainHealthPath && HasHealthPath(call, context, cancellationToken))
+            where IsNamedHealth(name) || HasHealthPath(call, context, cancellationToken)
             select call;
         return names.FindCalls(context.Options.HealthMethods).Concat(routingCalls);
     }

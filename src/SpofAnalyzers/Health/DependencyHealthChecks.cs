@@ -36,7 +36,7 @@ internal static class DependencyHealthChecks
             }
 
             var names = SyntaxNameIndex.Get(tree, cancellationToken);
-            var addMethodNames = names.CallNames.Where(name => name.StartsWith("Add", StringComparison.Ordinal));
+            var addMethodNames = names.FindCallNames("Add*");
             var callsInSourceOrder = addMethodNames.SelectMany(names.GetCalls).OrderBy(call => call.SpanStart);
             foreach (var call in callsInSourceOrder)
             {

@@ -81,9 +81,8 @@ internal static class ExternalEndpointSetup
 
             var names = SyntaxNameIndex.Get(tree, cancellationToken);
             var candidates = names
-                .CallNames.Where(n =>
-                    MethodNameVerbs.StartsWithWord(n, SetupMethodPrefixes) && !CommonFrameworkMethods.Contains(n)
-                )
+                .FindCallNamesByVerb(SetupMethodPrefixes)
+                .Where(name => !CommonFrameworkMethods.Contains(name))
                 .SelectMany(names.GetCalls);
             if (candidates.Any(call => IsExternalSetupCall(call, context.GetSemanticModel(tree), context, cancellationToken)))
             {

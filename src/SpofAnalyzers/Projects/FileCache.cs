@@ -18,15 +18,13 @@ internal sealed class FileCache<T>
     /// <param name="path">The full path of the file.</param>
     /// <param name="read">Creates the value from the path.</param>
     /// <param name="variant">Everything else that the value depends on.</param>
-    public T? Get(string path, Func<string, T?> read, string variant = "")
+    public T? Get(string path, Func<string, T?> read, string variant = "") =>
+        BuildFiles.GetVersion(path) is { } version ? Get(path, version, read, variant) : null;
+
+    /// <summary>Returns the value for a file whose version is known. The file need not be on disk.</summary>
+    public T? Get(string path, string version, Func<string, T?> read, string variant)
     {
         RemoveIdleEntries();
-        if (BuildFiles.Try(() => new FileInfo(path)) is not { Exists: true } file)
-        {
-            return null;
-        }
-
-        var version = (file.LastWriteTimeUtc, file.Length);
         if (!_entries.TryGetValue((path, variant), out var entry) || entry.Version != version || entry.Value is null)
         {
             entry = new(version, BuildFiles.Try(() => read(path)));
@@ -52,7 +50,7 @@ internal sealed class FileCache<T>
         }
     }
 
-    private sealed record Entry((DateTime Time, long Length) Version, T? Value)
+    private sealed record Entry(string Version, T? Value)
     {
         public DateTime LastUse { get; set; }
     }

@@ -29,7 +29,7 @@ internal sealed record ProjectManifest
     public const string FileName = "spof.manifest";
 
     /// <summary>The last line. A truncated file, or a file in another format, does not have it.</summary>
-    private const string Trailer = "format\t1";
+    private const string Trailer = "format\t2";
 
     public required string ManifestPath { get; init; }
 
@@ -45,10 +45,22 @@ internal sealed record ProjectManifest
     /// <summary>The compiled assembly. Its timestamp changes whenever the project is compiled.</summary>
     public string OutputPath { get; init; } = "";
 
+    /// <summary>The portable PDB file; empty if it is embedded in the assembly, or if there is none.</summary>
+    public string PdbPath { get; init; } = "";
+
+    /// <summary>A short file name that identifies the project.</summary>
+    public string Key => BuildFiles.ComputeHash(ProjectPath);
+
+    /// <summary>The file with the findings of the last analysis that started at this project.</summary>
+    public string RecordPath => Path.ChangeExtension(ManifestPath, ".record");
+
     /// <summary>The compiler switches that affect binding or severities, such as <c>/nowarn:SPOF1001</c>.</summary>
     public IReadOnlyList<string> Switches { get; init; } = [];
 
     public IReadOnlyList<string> Sources { get; init; } = [];
+
+    /// <summary>The output of source generators, if the project has no portable PDB that embeds it.</summary>
+    public IReadOnlyList<string> GeneratedFiles { get; init; } = [];
 
     public IReadOnlyList<string> AnalyzerConfigs { get; init; } = [];
 
@@ -66,7 +78,7 @@ internal sealed record ProjectManifest
 
         var lines = text.Split('\n').Select(line => line.Split('\t')).ToLookup(fields => fields[0]);
         if (
-            lines["project"].FirstOrDefault() is not [_, var project, var name, var roleName, var registry, var output]
+            lines["project"].FirstOrDefault() is not [_, var project, var name, var roleName, var registry, var output, var pdb]
             || !Enum.TryParse<ProjectRole>(roleName, out var role)
         )
         {
@@ -81,8 +93,10 @@ internal sealed record ProjectManifest
             Role = role,
             RegistryFolder = registry,
             OutputPath = output,
+            PdbPath = pdb,
             Switches = GetValues("switch"),
             Sources = GetValues("source"),
+            GeneratedFiles = GetValues("generated"),
             AnalyzerConfigs = GetValues("config"),
             AdditionalFiles = GetValues("additional"),
             References = [.. lines["reference"].Select(ParseReference).OfType<ManifestReference>()],
@@ -91,21 +105,27 @@ internal sealed record ProjectManifest
         string[] GetValues(string key) => [.. lines[key].SelectMany(fields => fields.Skip(1))];
     }
 
-    /// <summary>Writes the manifest if it has changed. Returns false if the file cannot be written.</summary>
-    public bool Write()
+    /// <summary>Returns the text of the file.</summary>
+    public string Format()
     {
         string[] lines =
         [
-            $"project\t{ProjectPath}\t{AssemblyName}\t{Role}\t{RegistryFolder}\t{OutputPath}",
+            $"project\t{ProjectPath}\t{AssemblyName}\t{Role}\t{RegistryFolder}\t{OutputPath}\t{PdbPath}",
             .. Switches.Select(value => $"switch\t{value}"),
             .. Sources.Select(path => $"source\t{path}"),
+            .. GeneratedFiles.Select(path => $"generated\t{path}"),
             .. AnalyzerConfigs.Select(path => $"config\t{path}"),
             .. AdditionalFiles.Select(path => $"additional\t{path}"),
             .. References.Select(r => $"reference\t{r.Path}\t{r.Aliases}\t{r.IsProject}\t{r.ManifestPath}"),
             Trailer,
         ];
-        return BuildFiles.WriteIfChanged(ManifestPath, string.Join("\n", lines));
+        return string.Join("\n", lines);
     }
+
+    /// <summary>Returns the projects whose source an analysis of this project reads. This project is the last one.</summary>
+    /// <param name="read">Returns the manifest at a path, or null.</param>
+    public List<ProjectManifest> ReadAnalyzedProjects(Func<string, ProjectManifest?> read) =>
+        Role == ProjectRole.Host ? [.. ReadReferencedProjects(read), this] : [this];
 
     /// <summary>Returns the direct and indirect project references that have a manifest. Each follows its own references.</summary>
     /// <param name="read">Returns the manifest at a path, or null.</param>

@@ -50,6 +50,4 @@ internal sealed class HttpClientAliases
 
     public static HttpClientAliases Get(FactContext context, CancellationToken cancellationToken) =>
         context.GetOrCreate(c => new HttpClientAliases(c, cancellationToken));
-
-    public bool IsAlias(string name) => _aliases.Contains(name);
 }

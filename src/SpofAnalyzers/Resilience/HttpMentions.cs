@@ -72,12 +72,23 @@ internal sealed class HttpMentions
     /// </summary>
     public int? HandlerFilterPosition { get; }
 
+    public IEnumerable<int> AllPositions =>
+        [
+            .. Registrations,
+            .. Constructions,
+            .. Calls,
+            .. Settings,
+            .. DefaultsCalls,
+            .. new[] { HandlerFilterPosition }.OfType<int>(),
+        ];
+
     public static bool IsRegistrationMethod(string method) => RegistrationNames.Contains(method);
 
     public static bool IsConstructionMethod(string method) => ConstructionNames.Contains(method);
 
     public static HttpMentions Get(SyntaxTree tree, CancellationToken cancellationToken)
     {
+        CodeAccessLog.Current?.AddSearch(tree, CodeSearchKind.Http);
         if (Cache.TryGetValue(tree, out var cached))
         {
             return cached;
@@ -89,11 +100,17 @@ internal sealed class HttpMentions
 
     /// <summary>Returns the mentions in a file, including aliases of <c>HttpClient</c>.</summary>
     public static HttpMentions Get(SyntaxTree tree, HttpClientAliases aliases, CancellationToken cancellationToken) =>
-        aliases.HasAliasOrSubclass
-            ? CacheWithAliases.Get(tree, [.. aliases.Names], () => Read(tree, aliases, cancellationToken))
-            : Get(tree, cancellationToken);
+        aliases.HasAliasOrSubclass ? Get(tree, aliases.Names, cancellationToken) : Get(tree, cancellationToken);
 
-    private static HttpMentions Read(SyntaxTree tree, HttpClientAliases? aliases, CancellationToken cancellationToken)
+    /// <summary>Returns the mentions in a file of a program that has subclasses of <c>HttpClient</c>, or the given aliases.</summary>
+    public static HttpMentions Get(SyntaxTree tree, IReadOnlyCollection<string> aliases, CancellationToken cancellationToken)
+    {
+        var names = string.Join(" ", aliases);
+        CodeAccessLog.Current?.AddSearch(tree, CodeSearchKind.HttpWithAliases, names);
+        return CacheWithAliases.Get(tree, [names], () => Read(tree, aliases, cancellationToken));
+    }
+
+    private static HttpMentions Read(SyntaxTree tree, IReadOnlyCollection<string>? aliases, CancellationToken cancellationToken)
     {
         var text = tree.GetText(cancellationToken).ToString();
         var mentionsResilience = ResilienceNames.SuggestsResilience(text);
@@ -121,7 +138,7 @@ internal sealed class HttpMentions
     }
 
     /// <summary>Classifies the tokens of one file and collects their positions.</summary>
-    private sealed class HttpTokenScanner(bool mentionsResilience, HttpClientAliases? aliases, bool mentionsClient)
+    private sealed class HttpTokenScanner(bool mentionsResilience, IReadOnlyCollection<string>? aliases, bool mentionsClient)
     {
         private readonly List<int> _registrations = [];
         private readonly List<int> _constructions = [];
@@ -230,6 +247,6 @@ internal sealed class HttpMentions
 
         private bool IsHttpClientType(TypeSyntax type) =>
             SyntaxNameIndex.GetSimpleName(type) is { } name
-            && (name == "HttpClient" || name == _fileLocalAlias || aliases?.IsAlias(name) == true);
+            && (name == "HttpClient" || name == _fileLocalAlias || aliases?.Contains(name) == true);
     }
 }

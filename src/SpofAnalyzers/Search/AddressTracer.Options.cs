@@ -185,7 +185,8 @@ internal sealed partial class AddressTracer
     {
         if (
             property.DeclaringSyntaxReferences is not [var reference]
-            || reference.GetSyntax(_cancellationToken) is not PropertyDeclarationSyntax { Initializer.Value: { } value }
+            || CodeAccessLog.ReadSyntax(reference, _cancellationToken)
+                is not PropertyDeclarationSyntax { Initializer.Value: { } value }
             || SourceOperations.Get(_context).GetOperation(value, _cancellationToken) is not { } operation
         )
         {

@@ -83,7 +83,7 @@ internal sealed class Callees
             .ToLookup(m => m.Identifier.ValueText);
         return new(names, name =>
             methods[name]
-                .SelectMany(m => m.DescendantNodes())
+                .SelectMany(method => CodeAccessLog.Read(method).DescendantNodes())
                 .OfType<InvocationExpressionSyntax>()
                 .Select(SyntaxNameIndex.GetSimpleName)
                 .OfType<string>()
@@ -98,7 +98,7 @@ internal sealed class Callees
     public List<INamedTypeSymbol> FindImplementations(INamedTypeSymbol contract, CancellationToken cancellationToken)
     {
         var trees = _context.Sources.GetCompilationsThatCanReference(contract).SelectMany(c => c.SyntaxTrees);
-        var mentions = trees.SelectMany(t => IdentifierSearch.FindIdentifiers(contract.Name, t, cancellationToken));
+        var mentions = trees.SelectMany(t => IdentifierSearch.FindCandidates(contract.Name, t, cancellationToken));
         var declarations = mentions.Select(m => (m.Parent as BaseTypeSyntax)?.Parent?.Parent).OfType<TypeDeclarationSyntax>();
         return declarations
             .Select(d => _context.GetSemanticModel(d.SyntaxTree).GetDeclaredSymbol(d, cancellationToken))

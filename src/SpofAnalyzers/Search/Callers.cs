@@ -96,6 +96,7 @@ internal sealed class Callers
                 {
                     if (isDirect || MayDispatchTo(call, method))
                     {
+                        CodeAccessLog.Read(call.Syntax);
                         yield return call;
                     }
                 }
@@ -170,7 +171,7 @@ internal sealed class Callers
         var mentions =
             from target in targets
             from tree in GetCandidateTrees(target, cancellationToken)
-            from name in IdentifierSearch.FindIdentifiers(target.Name, tree, cancellationToken)
+            from name in IdentifierSearch.FindCandidates(target.Name, tree, cancellationToken)
             where !SyntaxNameIndex.IsInNameOf(name) && !calls.Exists(c => c.Syntax == SyntaxNameIndex.GetInvocation(name))
             select name;
         var others = mentions.Distinct().Take(FlowLimits.MaxCandidates + 1).ToList();
@@ -228,6 +229,12 @@ internal sealed class Callers
         });
 
     private static IEnumerable<SyntaxNode> GetCandidateCalls(
+        IMethodSymbol target,
+        SyntaxTree tree,
+        CancellationToken cancellationToken
+    ) => CodeAccessLog.FindCandidates(() => FindCallsByName(target, tree, cancellationToken));
+
+    private static IEnumerable<SyntaxNode> FindCallsByName(
         IMethodSymbol target,
         SyntaxTree tree,
         CancellationToken cancellationToken

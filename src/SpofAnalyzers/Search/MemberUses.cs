@@ -22,9 +22,10 @@ internal sealed class MemberUses
         _uses.GetOrAdd(member.OriginalDefinition, definition => [.. Search(definition, cancellationToken)]);
 
     /// <summary>Returns the names in source that may refer to a member, without binding them.</summary>
+    /// <remarks>The conditions of <see cref="CodeAccessLog.FindCandidates"/> apply.</remarks>
     public IEnumerable<SimpleNameSyntax> FindMentions(ISymbol member, CancellationToken cancellationToken) =>
         from tree in FindFiles(member, cancellationToken)
-        from name in IdentifierSearch.FindIdentifiers(member.Name, tree, cancellationToken)
+        from name in IdentifierSearch.FindCandidates(member.Name, tree, cancellationToken)
         where !SyntaxNameIndex.IsInNameOf(name)
         select name;
 
@@ -43,7 +44,7 @@ internal sealed class MemberUses
             let call = member is IMethodSymbol ? SyntaxNameIndex.GetInvocation(name) : null
             let use = SourceOperations
                 .Get(_context)
-                .GetOperation(call ?? SyntaxNameIndex.GetMemberAccessOrSelf(name), cancellationToken)
+                .GetOperation(CodeAccessLog.Read(call ?? SyntaxNameIndex.GetMemberAccessOrSelf(name)), cancellationToken)
             where use is not null && MayReach(use, member)
             select use;
     }

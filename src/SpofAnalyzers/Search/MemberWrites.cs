@@ -94,7 +94,7 @@ internal sealed class MemberWrites
             return null;
         }
 
-        var initializer = declaration.GetSyntax(cancellationToken) switch
+        var initializer = CodeAccessLog.ReadSyntax(declaration, cancellationToken) switch
         {
             VariableDeclaratorSyntax { Initializer.Value: { } value } => value,
             PropertyDeclarationSyntax { Initializer.Value: { } value } => value,

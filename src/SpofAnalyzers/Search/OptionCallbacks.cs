@@ -45,7 +45,9 @@ internal sealed class OptionCallbacks
             .Sources.AnalyzedCompilations.SelectMany(project =>
                 FileWordFilter.FindFiles(project, property.Name, cancellationToken)
             )
-            .SelectMany(tree => SyntaxNameIndex.Get(tree, cancellationToken).GetAssignments(property.Name));
+            .SelectMany(tree =>
+                CodeAccessLog.FindCandidates(() => SyntaxNameIndex.Get(tree, cancellationToken).GetAssignments(property.Name))
+            );
         if (!simpleAssignments.Any(MayBeInCallback))
         {
             return null;

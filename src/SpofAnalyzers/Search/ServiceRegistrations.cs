@@ -109,7 +109,7 @@ internal static class ServiceRegistrations
         CancellationToken cancellationToken
     ) =>
         from tree in compilation.SyntaxTrees
-        from position in FileWordFilter.Get(tree, cancellationToken).RegistrationPositions
+        from position in FileWordFilter.Get(tree, cancellationToken).GetRegistrationPositions()
         let registration = ReadRegistration(tree.GetRoot(cancellationToken), position, context, cancellationToken)
         where registration is not null
         select registration;

@@ -115,9 +115,11 @@ internal sealed class LongLivedMemoryFinder(INamedTypeSymbol owner, FactContext 
     private IEnumerable<IOperation> FindRoutingBodies()
     {
         var calls =
-            from call in FindCalls(HandlerMethodNames)
+            from call in CodeAccessLog.FindCandidates(() => FindCalls(HandlerMethodNames))
             where call.ArgumentList.Arguments.Count > 0 && IsInRoutingCode(call)
-            group call by call.Ancestors()
+            group call by CodeAccessLog
+                .Read(call)
+                .Ancestors()
                 .First(a => a is CompilationUnitSyntax or (MemberDeclarationSyntax and not GlobalStatementSyntax)) into body
             where MayCaptureLocal(body.Key)
             select body.First();
@@ -251,7 +253,7 @@ internal sealed class LongLivedMemoryFinder(INamedTypeSymbol owner, FactContext 
         from call in SyntaxNameIndex.Get(reference.SyntaxTree, cancellationToken).GetCalls(name)
         let declaration = call.Ancestors()
             .First(a => a is TypeDeclarationSyntax { Identifier.ValueText.Length: > 0 } or CompilationUnitSyntax)
-        where declaration == reference.GetSyntax(cancellationToken)
+        where declaration.Span == reference.Span
         select call;
 
     private IEnumerable<IOperation> Bind(IEnumerable<SyntaxNode> calls) =>

@@ -62,7 +62,10 @@ internal sealed class ObjectLifetimes
         from compilation in _context.Sources.GetCompilationsThatCanReference(type)
         from tree in FileWordFilter.FindFiles(compilation, type.Name, cancellationToken)
         from name in IdentifierSearch.FindIdentifiers(type.Name, tree, cancellationToken)
-        where !type.DeclaringSyntaxReferences.Any(declaration => declaration.GetSyntax(cancellationToken).Contains(name))
+        where
+            !type.DeclaringSyntaxReferences.Any(declaration =>
+                declaration.SyntaxTree == tree && declaration.Span.Contains(name.Span)
+            )
         select name;
 
     private bool IsDevelopmentOnly(SyntaxNode name, CancellationToken cancellationToken) =>

@@ -235,7 +235,9 @@ internal sealed class ValueOriginTracer(
             }
         }
 
-        var declaration = read.Local.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(cancellationToken);
+        var declaration = read.Local.DeclaringSyntaxReferences is [var first, ..]
+            ? CodeAccessLog.ReadSyntax(first, cancellationToken)
+            : null;
         if (
             declaration is SingleVariableDesignationSyntax or ForEachStatementSyntax
             && declaration.AncestorsAndSelf().Select(GetDeclarationSource).FirstOrDefault(s => s is not null) is { } source

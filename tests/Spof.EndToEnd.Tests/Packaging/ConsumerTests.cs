@@ -76,14 +76,14 @@ public sealed class ConsumerTests(ConsumerBuild build)
     }
 
     [Fact]
-    public void Only_configuration_files_catalogs_and_the_manifest_are_added_and_each_only_once() =>
+    public void Only_configuration_files_catalogs_and_the_stage_are_added_and_each_only_once() =>
         Assert.Equal(
             [
                 "OwnAdditionalFile.settings.json",
                 "appsettings.Production.json",
                 "appsettings.json",
                 "spof.catalog.json",
-                "spof.manifest",
+                "spof.stage",
             ],
             File.ReadAllLines(Path.Combine(build.Root, "OwnAdditionalFile", "additional.txt")).Order(StringComparer.Ordinal)
         );

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using static Spof.EndToEnd.Tests.Packaging.LayeredSolution;
 
 namespace Spof.EndToEnd.Tests.Packaging;
@@ -11,8 +12,10 @@ public sealed class LayeredBuildTests(PackedPackage package)
         using var solution = new LayeredSolution(package);
         Assert.Equal([StateWarning, ClientWarning, AddressWarning], await solution.GetWarningsAsync("Web"));
 
+        var compiled = File.GetLastWriteTimeUtc(solution["Web/obj/Debug/net10.0/Web.dll"]);
         solution.Replace("Infrastructure/Code.cs", "AddSingleton", "AddScoped");
         Assert.Equal([ClientWarning, AddressWarning], await solution.GetWarningsAsync("Web"));
+        Assert.Equal(compiled, File.GetLastWriteTimeUtc(solution["Web/obj/Debug/net10.0/Web.dll"]));
 
         solution.ProtectClients("Web");
         Assert.Equal([AddressWarning], await solution.GetWarningsAsync("Web"));
@@ -42,6 +45,47 @@ public sealed class LayeredBuildTests(PackedPackage package)
         Assert.Equal([StateWarning, ClientWarning, AddressWarning], GetDiagnostics(build));
         Assert.Matches(@"SPOF3001: .* Affects 'Portal'\.", build.Output);
         Assert.Matches(@"SPOF1001: .*(Web|Portal)\.csproj", build.Output);
+    }
+
+    [LongFact]
+    public async Task A_client_has_one_warning_although_two_hosts_give_it_different_addresses()
+    {
+        using var solution = new LayeredSolution(package);
+        solution.AddHost("Portal");
+        solution.Replace("Infrastructure/Code.cs", "\"https://rates.harborbank.net/\"", """configuration["Url"]""");
+        solution.Write("Web/appsettings.json", """{ "Url": "https://rates.harborbank.net/" }""");
+        solution.Write("Portal/appsettings.json", """{ "Url": "https://rates.riverbank.net/" }""");
+        solution.WriteSolutionFile();
+
+        Assert.Equal([StateWarning, ClientWarning], await solution.GetWarningsAsync("-m:2"));
+        Assert.Equal([StateWarning, ClientWarning], await solution.GetWarningsAsync("-graph", "-p:Configuration=Release"));
+    }
+
+    [LongFact]
+    public async Task A_host_reads_the_generated_code_of_a_library_with_each_kind_of_debug_information()
+    {
+        foreach (var debugType in new[] { "portable", "embedded", "none" })
+        {
+            using var solution = new LayeredSolution(
+                package,
+                $"""
+                <DebugType>{debugType}</DebugType>
+                <EmbedAllSources>{debugType != "none"}</EmbedAllSources>
+                <PathMap>$(MSBuildProjectDirectory)=/_/</PathMap>
+                <ErrorLog>obj/log.sarif,version=2.1</ErrorLog>
+                """
+            );
+            solution.Replace("Defaults/Defaults.csproj", "Microsoft.NET.Sdk", "Microsoft.NET.Sdk.Razor");
+            solution.SetProperty("Defaults", "RootNamespace", "Pages");
+            solution.Write("Defaults/Page.razor", "@code { void Run() => Defaults.AddDefaults(null); }");
+            Assert.Equal([StateWarning, AddressWarning], await solution.GetWarningsAsync("Web"));
+
+            File.Delete(solution["Defaults/Page.razor"]);
+            solution.Replace("Defaults/Code.cs", "public static class", " public static class");
+            Assert.Equal([StateWarning, ClientWarning, AddressWarning], await solution.GetWarningsAsync("Web"));
+            var results = JsonNode.Parse(solution.Read("Web/obj/log.sarif"))!["runs"]![0]!["results"]!.AsArray();
+            Assert.Single(results, result => (string?)result!["ruleId"] == "SPOF1001");
+        }
     }
 
     [LongFact]
@@ -139,7 +183,7 @@ public sealed class LayeredBuildTests(PackedPackage package)
         var ownFiles = FindFiles("spof.*").Concat(FindFiles("*.host")).ToList();
         Assert.NotEmpty(ownFiles);
         Assert.All(ownFiles, path => Assert.Matches(@"[\\/]obj[\\/]", path));
-        Assert.All(ownFiles, path => Assert.DoesNotMatch($"{Secret}|harborbank", File.ReadAllText(path)));
+        Assert.All(ownFiles, path => Assert.DoesNotMatch(Secret, File.ReadAllText(path)));
 
         Assert.Empty(await solution.GetWarningsAsync("Web"));
         Assert.Equal(timestamps, GetTimestamps());

@@ -31,13 +31,9 @@ public sealed class OtherCompilerTests(PackedPackage package)
         var build = await solution.BuildAsync("Web", "-v:n", "-clp:NoSummary");
         Assert.Contains($"{compiler} /noconfig", build.Output, StringComparison.Ordinal);
 
-        Assert.Equal([StateWarning, ClientWarning, AddressWarning], RemoveRepeatsOfMono(GetDiagnostics(build)));
+        Assert.Equal([StateWarning, ClientWarning, AddressWarning], GetDiagnostics(build));
 
         solution.ProtectClients("Web");
-        Assert.Equal([StateWarning, AddressWarning], RemoveRepeatsOfMono(await solution.GetWarningsAsync("Web")));
-
-        // Mono ignores the file locks of other processes, so a library repeats a warning of its host there.
-        IEnumerable<string> RemoveRepeatsOfMono(IEnumerable<string> warnings) =>
-            Path.GetFileName(compiler) == "csc-mono" ? warnings.Distinct() : warnings;
+        Assert.Equal([StateWarning, AddressWarning], await solution.GetWarningsAsync("Web"));
     }
 }

@@ -75,7 +75,8 @@ public sealed class LayoutLawTests
         {
             var sdk = project.Role == ProjectRole.Host ? "Microsoft.NET.Sdk.Web" : "Microsoft.NET.Sdk";
             var references = project
-                .References.Select(reference => Path.GetFileNameWithoutExtension(reference.Path))
+                .References.Where(reference => reference.IsProject)
+                .Select(reference => Path.GetFileNameWithoutExtension(reference.Path))
                 .Select(name => $"""<ProjectReference Include="../{name}/{name}.csproj" />""");
             await File.WriteAllTextAsync(
                 project.ProjectPath,

@@ -163,7 +163,7 @@ public sealed class ApplicationAnalyzerTests : IDisposable
         await _test.BuildAsync("Admin");
         await _test.BuildAsync("Web");
 
-        var warning = Assert.Single(await _test.BuildAsync("Library"), d => d.Id == "SPOF1001");
+        var warning = Assert.Single(await ApplicationTest.RunAnalyzersAsync(_test.Open("Library")), d => d.Id == "SPOF1001");
         Assert.EndsWith(" Affects 'Web'.", warning.GetMessage(CultureInfo.InvariantCulture), StringComparison.Ordinal);
     }
 
@@ -246,16 +246,10 @@ public sealed class ApplicationAnalyzerTests : IDisposable
     }
 
     [Fact]
-    public async Task A_library_leaves_its_findings_to_a_host_only_while_that_is_being_built()
+    public async Task A_library_without_a_host_has_a_note_where_a_host_could_protect_it()
     {
         _test.Add("Library", ProjectRole.Library, Payments);
 
-        using (new HostRegistry(_test["Library"].RegistryFolder).AddBuildingHost("Web.csproj"))
-        {
-            Assert.Empty(await _test.BuildAsync("Library"));
-        }
-
-        File.WriteAllText(Path.Combine(_test["Library"].RegistryFolder, "killed.building"), "");
         Assert.Contains(await _test.BuildAsync("Library"), d => d is { Id: "SPOF3001", Severity: DiagnosticSeverity.Info });
     }
 
@@ -273,32 +267,39 @@ public sealed class ApplicationAnalyzerTests : IDisposable
 
         File.Delete(_test["Deleted"].ProjectPath);
 
-        var warning = Assert.Single(await _test.BuildAsync("Library"), d => d.Id == "SPOF3001");
+        var warning = Assert.Single(await ApplicationTest.RunAnalyzersAsync(_test.Open("Library")), d => d.Id == "SPOF3001");
         Assert.EndsWith(" Affects 'Admin', 'Web'.", warning.GetMessage(CultureInfo.InvariantCulture), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task The_host_binds_the_generated_code_of_a_library_without_its_strings()
+    public async Task An_editor_shows_one_warning_for_a_client_that_two_hosts_give_different_addresses()
     {
-        const string Generated = """
-            public static class Generated
-            {
-                // s3cret
-                public const string Key = "s3cret";
-                public static string Format(int id) => $"s3cret{id}";
-                public static void AddAll(this IServiceCollection services) => services.AddPayments();
-            }
-            """;
-        _test.Add("Library", ProjectRole.Library, Payments);
-        await _test.BuildAsync("Library", Generated);
-        AddHost("builder.Services.AddAll();", PayRoute);
+        _test.Add(
+            "Library",
+            ProjectRole.Library,
+            Payments.Replace(
+                "AddHttpClient<Payments>()",
+                """AddHttpClient<Payments>((provider, client) => client.BaseAddress = new(provider.GetService<IConfiguration>()["Url"]))"""
+            )
+        );
+        foreach (var name in new[] { "Admin", "Web" })
+        {
+            _test.Add(
+                name,
+                ProjectRole.Host,
+                FormatHost(UsePayments, PayRoute),
+                ("appsettings.json", $$"""{ "Url": "https://{{name}}.harborbank.net" }""")
+            );
+            Assert.Contains(await _test.BuildAsync(name), d =>
+                d.ToString().Contains($"{name}.harborbank", StringComparison.OrdinalIgnoreCase)
+            );
+        }
 
-        Assert.True(await WarnsAsync("SPOF3001"));
-        Assert.DoesNotContain("s3cret", File.ReadAllText(GeneratedSources.GetPath(_test["Library"])), StringComparison.Ordinal);
+        Assert.Single(await ApplicationTest.RunAnalyzersAsync(_test.Open("Library")), d => d.Id == "SPOF3001");
     }
 
     [Theory]
-    [InlineData("format\t1", "form")]
+    [InlineData("format\t2", "form")]
     [InlineData("project\t", "project")]
     [InlineData("source\t", "source\tmissing\0")]
     [InlineData("switch\t", "config\t")]

@@ -1,4 +1,4 @@
-using SpofAnalyzers.Projects;
+using SpofAnalyzers.Tasks;
 
 namespace SpofAnalyzers.Tests.Applications;
 

@@ -29,6 +29,7 @@ public sealed class EditorTests : IAsyncLifetime
         var app = builder.Build();
         app.MapGet("/pay", (Payments payments) => payments.PayAsync());
         app.Run();
+        class Helper { void Run(IServiceCollection services) { /*helper*/ } }
         """;
 
     private readonly ApplicationTest _test = new();
@@ -70,6 +71,27 @@ public sealed class EditorTests : IAsyncLifetime
         Assert.True(HasUnprotectedClient(Edit(AddRetries)));
     }
 
+    [Theory]
+    [InlineData("var builder", "// A new line\nvar builder", false, 2)]
+    [InlineData("/*helper*/", "Console.WriteLine();", false, 1)]
+    [InlineData("/*helper*/", "services.AddRetries();", true, null)]
+    public void Only_an_edit_that_can_change_a_finding_links_the_projects_again(
+        string marker,
+        string code,
+        bool isLinked,
+        int? line
+    )
+    {
+        var path = GetEditedFile(_host).FilePath;
+        Type(marker, marker).FindInFile(path, Cancellation);
+
+        var edited = Type(marker, code);
+        var client = edited.FindInFile(path, Cancellation).Find(finding => finding.Rule.Id == "SPOF3001");
+
+        Assert.Equal(isLinked, edited.IsLinked);
+        Assert.Equal(line, client?.Location.GetLineSpan().StartLinePosition.Line);
+    }
+
     [Fact]
     public void A_canceled_analysis_does_not_affect_the_next_one()
     {
@@ -105,10 +127,12 @@ public sealed class EditorTests : IAsyncLifetime
         return new(GetEditedFile(application.Host));
     }
 
-    private Application Edit(string statement)
+    private Application Edit(string statement) => Type("// edit", statement).GetApplication(Cancellation);
+
+    private EditedApplication Type(string marker, string code)
     {
         var file = GetEditedFile(_host);
-        var edited = file.WithChangedText(SourceText.From(Host.Replace("// edit", statement)));
+        var edited = file.WithChangedText(SourceText.From(Host.Replace(marker, code)));
         var scope = ProjectScope.Get(_host.Compilation.ReplaceSyntaxTree(file, edited), _host.Options)!;
         return Assert.Single(scope.GetApplications(Cancellation));
     }

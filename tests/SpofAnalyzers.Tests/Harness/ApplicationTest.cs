@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Diagnostics;
 using Microsoft.CodeAnalysis.Text;
 using SpofAnalyzers.Projects;
@@ -49,12 +48,15 @@ internal sealed class ApplicationTest : IDisposable
             AssemblyName = name,
             Role = role,
             RegistryFolder = folder,
+            OutputPath = Path.Combine(folder, name + ".dll"),
+            PdbPath = Path.Combine(folder, name + ".pdb"),
             Switches = [role == ProjectRole.Library ? "/target:library" : "/target:exe"],
             Sources = [.. BuildFiles.FindFiles(folder, "*.cs")],
             AnalyzerConfigs = Directory.GetFiles(folder, ".editorconfig"),
-            AdditionalFiles = [.. Directory.GetFiles(folder, "*.json"), Path.Combine(folder, ProjectManifest.FileName)],
+            AdditionalFiles = Directory.GetFiles(folder, "*.json"),
             References =
             [
+                .. ReferenceBag.All.Select(assembly => new ManifestReference(assembly.Display!)),
                 .. libraries.Select(library => new ManifestReference(
                     library.AssemblyName + ".dll",
                     "",
@@ -63,7 +65,7 @@ internal sealed class ApplicationTest : IDisposable
                 )),
             ],
         };
-        _projects[name].Write();
+        File.WriteAllText(_projects[name].ManifestPath, _projects[name].Format());
     }
 
     /// <summary>Returns the compiler errors of all projects.</summary>
@@ -74,39 +76,92 @@ internal sealed class ApplicationTest : IDisposable
     }
 
     /// <summary>Returns the diagnostics that a build of one project reports.</summary>
-    /// <param name="name">The name of the project.</param>
-    /// <param name="generatedCode">The output of the project's source generators.</param>
-    public async Task<Diagnostic[]> BuildAsync(string name, params string[] generatedCode)
+    public async Task<Diagnostic[]> BuildAsync(string name)
     {
-        var project = Load(name);
-        var options = (CSharpParseOptions)project.Compilation.SyntaxTrees.First().Options;
-        var generated = generatedCode.Select(code => CSharpSyntaxTree.ParseText(code, options, "Generated.g.cs"));
-        var compilation = project.Compilation.WithReferences(ReferenceBag.All).AddSyntaxTrees(generated);
-        var diagnostics = await compilation.WithAnalyzers(Analyzers, project.Options).GetAnalyzerDiagnosticsAsync();
+        var manifest = _projects[name];
+        var projects = manifest.ReadAnalyzedProjects(ProjectManifest.Read);
+        if (manifest.Role == ProjectRole.Host)
+        {
+            projects.ForEach(project =>
+                File.WriteAllText(Path.Combine(project.RegistryFolder, name + HostRegistry.LinkExtension), manifest.ManifestPath)
+            );
+        }
+
+        var isAlone = manifest.Role != ProjectRole.Library && !manifest.References.Any(reference => reference.IsProject);
+        var stage = isAlone ? AnalysisStage.InCompiler : AnalysisStage.AfterCompiler;
+        var inCompiler = await RunAnalyzersAsync(Load(name, new TextFile(AnalysisStages.FileName, $"{stage}")));
+        return isAlone ? inCompiler : [.. inCompiler, .. Analyze(name).Select(ToDiagnostic)];
+    }
+
+    /// <summary>Runs the analysis that follows the compiler, without an earlier record, and stores its record.</summary>
+    public BuildFinding[] Analyze(string name)
+    {
+        var record = new BuildAnalysis(_projects[name], CancellationToken.None).Analyze(ReferenceBag.EmptyCompilation);
+        File.WriteAllText(_projects[name].RecordPath, record.Format());
+        Assert.DoesNotContain(record.Findings, found => found.Finding.RuleId == "AD0001");
+        return [.. record.Findings.Select(found => found.Finding)];
+    }
+
+    /// <summary>Returns the findings that a build reports from the stored record, or null if it has to run the rules.</summary>
+    public BuildFinding[]? TryReuse(string name) =>
+        new BuildAnalysis(_projects[name], CancellationToken.None).TryReuse()?.Findings.Select(found => found.Finding).ToArray();
+
+    /// <summary>Replaces a file. Its timestamp changes even within one tick of the file system's clock.</summary>
+    public static void Write(string path, string text)
+    {
+        var time = File.GetLastWriteTimeUtc(path);
+        File.WriteAllText(path, text);
+        File.SetLastWriteTimeUtc(path, time.AddSeconds(2));
+    }
+
+    /// <summary>Returns the diagnostics of all analyzers that are not suppressed.</summary>
+    public static async Task<Diagnostic[]> RunAnalyzersAsync(LoadedProject project)
+    {
+        var diagnostics = await project.Compilation.WithAnalyzers(Analyzers, project.Options).GetAnalyzerDiagnosticsAsync();
         Assert.DoesNotContain(diagnostics, diagnostic => diagnostic.Id == "AD0001");
         return [.. diagnostics.Where(diagnostic => !diagnostic.IsSuppressed)];
     }
 
     /// <summary>Loads a project as an editor does. Its host must have been built.</summary>
-    public LoadedProject Open(string name)
-    {
-        var project = Load(name);
-        var stamp = new EmptyFile(Path.Combine(project.Manifest.RegistryFolder, HostRegistry.StampFileName));
-        return new(
-            project.Manifest,
-            project.Compilation.WithReferences(ReferenceBag.All),
-            project.Options.WithAdditionalFiles([stamp])
-        );
-    }
+    public LoadedProject Open(string name) =>
+        Load(name, new TextFile(Path.Combine(_projects[name].RegistryFolder, HostRegistry.StampFileName), ""));
 
     public void Dispose() => Directory.Delete(Root, recursive: true);
 
     private LoadedProject Load(string name) => ProjectLoader.Load(_projects[name], openCompilation: null, CancellationToken.None);
 
-    private sealed class EmptyFile(string path) : AdditionalText
+    private LoadedProject Load(string name, AdditionalText fileOfTargets)
     {
+        var (manifest, compilation, options) = Load(name);
+        return new(
+            manifest,
+            compilation.WithReferences(ReferenceBag.All),
+            options.WithAdditionalFiles(options.AdditionalFiles.Add(fileOfTargets))
+        );
+    }
+
+    private static Diagnostic ToDiagnostic(BuildFinding finding)
+    {
+        var (path, line, column, endLine, endColumn) = finding.Range;
+        var range = new LinePositionSpan(new(line - 1, column - 1), new(endLine - 1, endColumn - 1));
+        var location = Location.Create(path, SourceText.From(File.ReadAllText(path)).Lines.GetTextSpan(range), range);
+        var severity =
+            finding.Severity == BuildSeverity.Note
+                ? DiagnosticSeverity.Info
+                : Enum.Parse<DiagnosticSeverity>($"{finding.Severity}");
+        return Diagnostic.Create(
+            new(finding.RuleId, "", "{0}", "", severity, isEnabledByDefault: true),
+            location,
+            finding.Message
+        );
+    }
+
+    private sealed class TextFile(string path, string text) : AdditionalText
+    {
+        private readonly SourceText _text = SourceText.From(text);
+
         public override string Path => path;
 
-        public override SourceText? GetText(CancellationToken cancellationToken = default) => null;
+        public override SourceText? GetText(CancellationToken cancellationToken = default) => _text;
     }
 }

@@ -34,7 +34,9 @@ internal sealed class SourceOperations
     /// <summary>Returns the declaration of a member, or the implementing one if it is partial; null for metadata.</summary>
     public SyntaxNode? GetDeclaration(ISymbol member, CancellationToken cancellationToken)
     {
-        var declaration = member.DeclaringSyntaxReferences.FirstOrDefault()?.GetSyntax(cancellationToken);
+        var declaration = member.DeclaringSyntaxReferences is [var first, ..]
+            ? CodeAccessLog.ReadSyntax(first, cancellationToken)
+            : null;
         if (declaration is null || _context.Sources.FindContainingCompilation(declaration.SyntaxTree) is not { } compilation)
         {
             return declaration;
@@ -74,7 +76,7 @@ internal sealed class SourceOperations
     {
         foreach (var reference in symbol.DeclaringSyntaxReferences)
         {
-            ExpressionSyntax? value = reference.GetSyntax(cancellationToken) switch
+            ExpressionSyntax? value = CodeAccessLog.ReadSyntax(reference, cancellationToken) switch
             {
                 VariableDeclaratorSyntax variable => variable.Initializer?.Value,
                 PropertyDeclarationSyntax property => property.Initializer?.Value ?? property.ExpressionBody?.Expression,
@@ -90,28 +92,15 @@ internal sealed class SourceOperations
     }
 
     /// <summary>Returns the values assigned to a field or property inside its own type, excluding the initializer.</summary>
-    public IEnumerable<IOperation> GetAssignedValues(ISymbol member, CancellationToken cancellationToken)
-    {
-        foreach (var reference in member.ContainingType.DeclaringSyntaxReferences)
-        {
-            if (!IsAvailableTree(reference.SyntaxTree))
-            {
-                continue;
-            }
-
-            var assignments = reference.GetSyntax(cancellationToken).DescendantNodes().OfType<AssignmentExpressionSyntax>();
-            foreach (var assignment in assignments)
-            {
-                if (
-                    AssignsMember(assignment, member, cancellationToken)
-                    && GetOperation(assignment.Right, cancellationToken) is { } value
-                )
-                {
-                    yield return value;
-                }
-            }
-        }
-    }
+    public IEnumerable<IOperation> GetAssignedValues(ISymbol member, CancellationToken cancellationToken) =>
+        from name in IdentifierSearch.FindInContainingType(member, cancellationToken)
+        let target = SyntaxNameIndex.GetMemberAccessOrSelf(name)
+        let assignment = target.Parent as AssignmentExpressionSyntax
+        where
+            assignment?.Left == target && IsAvailableTree(name.SyntaxTree) && AssignsMember(assignment, member, cancellationToken)
+        let value = GetOperation(assignment.Right, cancellationToken)
+        where value is not null
+        select value;
 
     private bool AssignsMember(AssignmentExpressionSyntax assignment, ISymbol member, CancellationToken cancellationToken)
     {

@@ -35,10 +35,6 @@ internal static class CallSearch
             .Select(call => SourceOperations.Get(context).GetOperation(call, cancellationToken))
             .OfType<IOperation>();
 
-    /// <summary>Returns true if any call has a method name that matches a predicate. The check is syntactic.</summary>
-    public static bool HasCallWithName(Func<string, bool> predicate, FactContext context, CancellationToken cancellationToken) =>
-        context.Trees.Any(tree => SyntaxNameIndex.Get(tree, cancellationToken).CallNames.Any(predicate));
-
     /// <summary>Returns the uses of a name in all related projects, without binding them.</summary>
     public static IEnumerable<SyntaxNode> FindMentions(string name, FactContext context, CancellationToken cancellationToken) =>
         context
@@ -55,7 +51,7 @@ internal static class CallSearch
     /// <summary>Returns true if any file contains a word, even in a string. Punctuation such as a dot separates words.</summary>
     public static bool ContainsWord(string word, FactContext context, CancellationToken cancellationToken) =>
         FindAnalyzedFiles(word, context, cancellationToken)
-            .Any(tree => tree.GetText(cancellationToken).ToString().IndexOf(word, StringComparison.Ordinal) >= 0);
+            .Any(tree => TextSearch.FindPositions(word, tree, cancellationToken).Any());
 
     /// <summary>Returns the <see cref="FactContext.Trees"/> that may contain a word, in their order.</summary>
     public static IEnumerable<SyntaxTree> FindAnalyzedFiles(

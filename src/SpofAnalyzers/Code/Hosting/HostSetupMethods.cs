@@ -10,7 +10,6 @@ internal sealed class HostSetupMethods
     private static readonly string[] StartupCodeIdentifiers =
     [
         "IServiceCollection",
-        "Services",
         "IHostApplicationBuilder",
         "WebApplicationBuilder",
         "HostApplicationBuilder",
@@ -177,16 +176,10 @@ internal sealed class HostSetupMethods
     private IReadOnlyCollection<IMethodSymbol> FindSetupMethods(CancellationToken cancellationToken)
     {
         var methods = new HashSet<IMethodSymbol>(SymbolEqualityComparer.Default);
-        foreach (var tree in _context.Trees)
+        foreach (var tree in _context.Trees.Where(tree => MayHaveStartupCode(tree, cancellationToken)))
         {
-            var wordFilter = FileWordFilter.Get(tree, cancellationToken);
-            if (!StartupCodeIdentifiers.Any(wordFilter.MayMention))
-            {
-                continue;
-            }
-
             var names = SyntaxNameIndex.Get(tree, cancellationToken);
-            var setupNames = names.CallNames.Where(IsSetupName);
+            var setupNames = names.FindCallNamesByVerb(SetupVerbs).Where(IsSetupName);
             foreach (var call in setupNames.SelectMany(names.GetCalls))
             {
                 switch (_context.GetSemanticModel(tree).GetOperation(call, cancellationToken))
@@ -208,6 +201,19 @@ internal sealed class HostSetupMethods
         }
 
         return methods;
+    }
+
+    /// <summary><c>Services</c> is also a common namespace, and Razor components have many calls on a builder.</summary>
+    private static bool MayHaveStartupCode(SyntaxTree tree, CancellationToken cancellationToken)
+    {
+        var words = FileWordFilter.Get(tree, cancellationToken);
+        return StartupCodeIdentifiers.Any(words.MayMention)
+            || (
+                !words.MayMention("BuildRenderTree")
+                && IdentifierSearch
+                    .FindIdentifiers("Services", tree, cancellationToken)
+                    .Any(name => !SyntaxFacts.IsInNamespaceOrTypeContext(name))
+            );
     }
 
     private static bool IsBuilderMethod(IMethodSymbol method)

@@ -1,11 +1,12 @@
 using System.Runtime.CompilerServices;
+using SpofAnalyzers.Projects;
 
 namespace SpofAnalyzers.Code;
 
 /// <summary>Determines whether the analyzed host uses a class of a library, which may also have classes for other hosts.</summary>
 internal static class LibraryUsage
 {
-    private static readonly ConditionalWeakTable<Compilation, HashSet<string>> ReferencesOfCompiledAssemblies = new();
+    private static readonly ConditionalWeakTable<PortableExecutableReference, HashSet<string>> ReferencesByAssembly = new();
 
     /// <summary>
     /// Returns true if the code may be set up by a host that is not analyzed: the library is analyzed alone, or the analyzed host
@@ -37,7 +38,7 @@ internal static class LibraryUsage
                 || context.GetSemanticModel(node.SyntaxTree).GetDeclaredSymbol(declaration, cancellationToken) is not { } type
                 || IsDiscoverable(type)
                 || IsFoundByConvention(type, context)
-                || HasCallersWithoutSource(type.ContainingAssembly, context.Compilation)
+                || HasCallersWithoutSource(type.ContainingAssembly.Name, context.Compilation)
             )
             {
                 return false;
@@ -46,7 +47,7 @@ internal static class LibraryUsage
             var mentions =
                 from name in GetNamesThatReach(type, declaration).Where(searchedNames.Add)
                 from file in CallSearch.FindAnalyzedFiles(name, context, cancellationToken)
-                from mention in IdentifierSearch.FindIdentifiers(name, file, cancellationToken)
+                from mention in IdentifierSearch.FindCandidates(name, file, cancellationToken)
                 select mention;
             mentions.ToList().ForEach(pending.Enqueue);
         }
@@ -55,8 +56,10 @@ internal static class LibraryUsage
     }
 
     /// <summary>Returns true if a compiled reference of the host, such as a project without the analyzers, uses a library.</summary>
-    public static bool HasCallersWithoutSource(IAssemblySymbol library, Compilation host) =>
-        ReferencesOfCompiledAssemblies.GetValue(host, FindReferencesOfCompiledAssemblies).Contains(library.Name);
+    public static bool HasCallersWithoutSource(string library, Compilation host) =>
+        host
+            .ExternalReferences.OfType<PortableExecutableReference>()
+            .Any(assembly => ReferencesByAssembly.GetValue(assembly, ReadReferences).Contains(library));
 
     /// <summary>Returns true if an assembly scan may find the type by an attribute, or by a base type from a package.</summary>
     public static bool IsDiscoverable(INamedTypeSymbol type) =>
@@ -76,13 +79,14 @@ internal static class LibraryUsage
             || type.GetMembers().Any(member => !member.GetAttributes().IsEmpty);
     }
 
-    private static HashSet<string> FindReferencesOfCompiledAssemblies(Compilation host) =>
-        [
-            .. host
-                .SourceModule.ReferencedAssemblySymbols.Where(assembly => assembly.Locations is [{ IsInMetadata: true }, ..])
-                .SelectMany(assembly => assembly.Modules)
-                .SelectMany(module => module.ReferencedAssemblies, (_, identity) => identity.Name),
-        ];
+    /// <summary>Reads metadata instead of symbols, for which the compiler would resolve the references of all projects.</summary>
+    private static HashSet<string> ReadReferences(PortableExecutableReference assembly)
+    {
+        var reader = BuildFiles.Try(() => (assembly.GetMetadata() as AssemblyMetadata)?.GetModules()[0].GetMetadataReader());
+        return reader is null
+            ? []
+            : [.. reader.AssemblyReferences.Select(handle => reader.GetString(reader.GetAssemblyReference(handle).Name))];
+    }
 
     private static IEnumerable<string> GetNamesThatReach(INamedTypeSymbol type, TypeDeclarationSyntax declaration)
     {

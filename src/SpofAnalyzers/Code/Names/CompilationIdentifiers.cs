@@ -14,7 +14,7 @@ internal sealed class CompilationIdentifiers
     public static CompilationIdentifiers Get(FactContext context) => context.GetOrCreate(c => new CompilationIdentifiers(c));
 
     public bool Contains(string name, CancellationToken cancellationToken) =>
-        _cache.GetOrAdd(name, _ => _context.Trees.Any(t => IdentifierSearch.FindIdentifiers(name, t, cancellationToken).Any()));
+        _cache.GetOrAdd(name, _ => _context.Trees.Any(t => IdentifierSearch.FindCandidates(name, t, cancellationToken).Any()));
 
     public bool ContainsAny(IEnumerable<string> names, CancellationToken cancellationToken) =>
         names.Any(n => Contains(n, cancellationToken));

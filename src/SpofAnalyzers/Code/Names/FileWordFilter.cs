@@ -20,6 +20,7 @@ internal sealed class FileWordFilter
 
     private readonly SyntaxTree _tree;
     private readonly uint[] _sortedHashes;
+    private readonly List<int> _registrationPositions;
 
     /// <summary>Rules out most absent words without a binary search.</summary>
     private readonly ulong[] _bloomFilter = new ulong[BloomFilterBlocks];
@@ -57,11 +58,11 @@ internal sealed class FileWordFilter
             _bloomFilter[GetBlock(hash)] |= GetBit(hash);
         }
 
-        RegistrationPositions = registrations;
+        _registrationPositions = registrations;
     }
 
-    /// <summary>The positions of the words that may be the name of a service registration method.</summary>
-    public IReadOnlyList<int> RegistrationPositions { get; }
+    /// <summary>The hashes of the words, in ascending order.</summary>
+    public IReadOnlyList<uint> Hashes => _sortedHashes;
 
     public static FileWordFilter Get(SyntaxTree tree, CancellationToken cancellationToken)
     {
@@ -75,8 +76,15 @@ internal sealed class FileWordFilter
         return filter;
     }
 
+    /// <summary>Returns the positions of the words that may be the name of a service registration method.</summary>
+    public IReadOnlyList<int> GetRegistrationPositions()
+    {
+        CodeAccessLog.Current?.AddSearch(_tree, CodeSearchKind.Registration);
+        return _registrationPositions;
+    }
+
     /// <summary>Returns false if the file definitely does not contain the word. False positives are possible.</summary>
-    public bool MayMention(string name) => Contains(ComputeHash(name));
+    public bool MayMention(string name) => Contains(HashSearchedWord(name));
 
     /// <summary>Returns the files of a compilation that may contain a word, in the order of the compilation.</summary>
     public static IReadOnlyList<SyntaxTree> FindFiles(
@@ -86,7 +94,7 @@ internal sealed class FileWordFilter
     ) =>
         IndexesByCompilation
             .GetValue(compilation, c => new([.. c.SyntaxTrees.Select(tree => Get(tree, cancellationToken))]))
-            .FindFiles(ComputeHash(name));
+            .FindFiles(HashSearchedWord(name));
 
     private bool Contains(uint hash) =>
         (_bloomFilter[GetBlock(hash)] & GetBit(hash)) != 0 && Array.BinarySearch(_sortedHashes, hash) >= 0;
@@ -95,7 +103,7 @@ internal sealed class FileWordFilter
 
     private static ulong GetBit(uint hash) => 1UL << (int)(hash % BitsPerBlock);
 
-    private static uint ComputeHash(string word)
+    private static uint HashSearchedWord(string word)
     {
         var hash = FnvOffsetBasis;
         foreach (var c in word)
@@ -103,6 +111,7 @@ internal sealed class FileWordFilter
             hash = (hash ^ c) * FnvPrime;
         }
 
+        CodeAccessLog.Current?.AddWord(hash);
         return hash;
     }
 

@@ -10,12 +10,16 @@ internal sealed class SyntaxNameIndex
 {
     private static readonly ConditionalWeakTable<SyntaxTree, SyntaxNameIndex> Cache = new();
 
+    private readonly SyntaxTree _tree;
+    private readonly FileWordFilter _words;
     private readonly Dictionary<string, List<InvocationExpressionSyntax>> _calls = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<BaseObjectCreationExpressionSyntax>> _creations = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<AssignmentExpressionSyntax>> _assignments = new(StringComparer.Ordinal);
 
     private SyntaxNameIndex(SyntaxTree tree, CancellationToken cancellationToken)
     {
+        _tree = tree;
+        _words = FileWordFilter.Get(tree, cancellationToken);
         Dictionary<string, string>? aliases = null;
         foreach (var node in tree.GetRoot(cancellationToken).DescendantNodes())
         {
@@ -31,9 +35,7 @@ internal sealed class SyntaxNameIndex
                 case MethodDeclarationSyntax declaration:
                     Methods.Add(declaration);
                     break;
-                case GenericNameSyntax method when GetInvocation(method) is not null:
-                    GenericCalls.Add(method);
-                    break;
+
                 case ObjectCreationExpressionSyntax creation when GetSimpleName(creation.Type) is { } type:
                     _creations.GetOrAddNew(ResolveAlias(type)).Add(creation);
                     break;
@@ -56,45 +58,64 @@ internal sealed class SyntaxNameIndex
 
     private static SyntaxNameIndex AddToCache(SyntaxTree tree, SyntaxNameIndex names) => Cache.GetValue(tree, _ => names);
 
-    /// <summary>The methods that the file declares.</summary>
+    /// <summary>The methods that the file declares. A caller that reads a body must add it to the <see cref="CodeAccessLog"/>.</summary>
     public List<MethodDeclarationSyntax> Methods { get; } = [];
 
-    /// <summary>The method names of the calls that have explicit type arguments.</summary>
-    public List<GenericNameSyntax> GenericCalls { get; } = [];
-
-    /// <summary>The names of all methods that the file calls.</summary>
-    public IEnumerable<string> CallNames => _calls.Keys;
-
     /// <summary>All method calls, in source order.</summary>
-    public IEnumerable<InvocationExpressionSyntax> AllCalls =>
-        _calls.Values.SelectMany(c => c).OrderBy(c => c.SpanStart).ThenByDescending(c => c.Span.Length);
+    public IEnumerable<InvocationExpressionSyntax> AllCalls => FindMatchingCalls("*");
 
-    public IReadOnlyList<InvocationExpressionSyntax> GetCalls(string name) => GetOrEmpty(_calls, name);
+    /// <summary>Returns the names of the called methods that match a pattern, in which <c>*</c> stands for any text.</summary>
+    public IEnumerable<string> FindCallNames(params string[] patterns)
+    {
+        CodeAccessLog.Current?.AddSearch(_tree, CodeSearchKind.CallNames, string.Join(" ", patterns));
+        return _calls.Keys.Where(name => CodePattern.MatchesAny(patterns, name));
+    }
+
+    /// <summary>Returns the names of the called methods that start with one of the verbs, as a whole word.</summary>
+    public IEnumerable<string> FindCallNamesByVerb(string[] verbs) =>
+        FindCallNames(Array.ConvertAll(verbs, verb => verb + "*")).Where(name => MethodNameVerbs.StartsWithWord(name, verbs));
+
+    /// <summary>Returns the calls of the names that <see cref="FindCallNames"/> returns, in source order.</summary>
+    public IEnumerable<InvocationExpressionSyntax> FindMatchingCalls(params string[] patterns) =>
+        FindCalls(FindCallNames(patterns)).OrderBy(call => call.SpanStart).ThenByDescending(call => call.Span.Length);
+
+    public IReadOnlyList<InvocationExpressionSyntax> GetCalls(string name) => Find(_calls, CodeSearchKind.Call, name);
 
     /// <summary>Returns the calls of any of the names, in the order of the names.</summary>
-    public IReadOnlyList<InvocationExpressionSyntax> FindCalls(IEnumerable<string> names) => FindAll(_calls, names);
+    public IReadOnlyList<InvocationExpressionSyntax> FindCalls(IEnumerable<string> names) => FindAll(names, GetCalls);
 
     /// <summary>Returns the creations of any of the types, in the order of the names.</summary>
     public IReadOnlyList<BaseObjectCreationExpressionSyntax> FindObjectCreations(IEnumerable<string> names) =>
-        FindAll(_creations, names);
+        FindAll(names, GetObjectCreations);
 
     /// <summary>Returns the creations of a type by its simple name, including those through a using alias.</summary>
     /// <remarks>A target-typed <c>new()</c> is indexed under its declared type, or under "" if that is not written.</remarks>
-    public IReadOnlyList<BaseObjectCreationExpressionSyntax> GetObjectCreations(string name) => GetOrEmpty(_creations, name);
+    public IReadOnlyList<BaseObjectCreationExpressionSyntax> GetObjectCreations(string name) =>
+        Find(_creations, CodeSearchKind.Creation, name);
 
     /// <summary>Returns the assignments to members with the specified name, including those in object initializers.</summary>
-    public IReadOnlyList<AssignmentExpressionSyntax> GetAssignments(string name) => GetOrEmpty(_assignments, name);
+    public IReadOnlyList<AssignmentExpressionSyntax> GetAssignments(string name) =>
+        Find(_assignments, CodeSearchKind.Assignment, name);
 
     /// <summary>Returns the nodes for a name. Most lookups find nothing, and <c>[]</c> would allocate a list each time.</summary>
-    private static IReadOnlyList<T> GetOrEmpty<T>(Dictionary<string, List<T>> nodes, string name) =>
-        nodes.TryGetValue(name, out var found) ? found : Array.Empty<T>();
+    private IReadOnlyList<T> Find<T>(Dictionary<string, List<T>> nodes, CodeSearchKind kind, string name)
+    {
+        // If the file lacks the word, it is enough that the word is logged.
+        var isFound = nodes.TryGetValue(name, out var found);
+        if (CodeAccessLog.Current is { } log && (_words.MayMention(name) || isFound || name.Length == 0))
+        {
+            log.AddSearch(_tree, kind, name);
+        }
 
-    private static List<T> FindAll<T>(Dictionary<string, List<T>> nodes, IEnumerable<string> names)
+        return isFound ? found : Array.Empty<T>();
+    }
+
+    private static List<T> FindAll<T>(IEnumerable<string> names, Func<string, IReadOnlyList<T>> find)
     {
         List<T> found = [];
         foreach (var name in names)
         {
-            if (nodes.TryGetValue(name, out var matches))
+            if (find(name) is { Count: > 0 } matches)
             {
                 found.AddRange(matches);
             }

@@ -152,7 +152,7 @@ internal sealed class UnboundNameMatcher
             return false;
         }
 
-        if (reference.GetSyntax(_cancellationToken) is not ParameterSyntax { Type: null } parameter)
+        if (CodeAccessLog.ReadSyntax(reference, _cancellationToken) is not ParameterSyntax { Type: null } parameter)
         {
             return false;
         }

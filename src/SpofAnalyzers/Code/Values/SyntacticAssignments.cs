@@ -55,7 +55,7 @@ internal static class SyntacticAssignments
         Func<AssignmentExpressionSyntax, bool> predicate
     ) =>
         scope
-            .DescendantNodes()
+            .DescendantNodes(node => node is not TypeDeclarationSyntax)
             .OfType<AssignmentExpressionSyntax>()
             .FirstOrDefault(a => memberNames.Contains(GetTargetName(a.Left)) && predicate(a))
             ?.Right;

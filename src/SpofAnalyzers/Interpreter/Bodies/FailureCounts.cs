@@ -48,12 +48,14 @@ internal static class FailureCounts
 
     private static bool StartsAtZero(ILocalSymbol local, MethodBody body)
     {
-        var declaration = local.DeclaringSyntaxReferences[0].GetSyntax() as VariableDeclaratorSyntax;
+        var declaration = CodeAccessLog.ReadSyntax(local.DeclaringSyntaxReferences[0]) as VariableDeclaratorSyntax;
         return declaration?.Initializer?.Value is LiteralExpressionSyntax { Token.Value: 0 } && body.Syntax.Contains(declaration);
     }
 
     private static IdentifierNameSyntax[] FindChanges(SyntaxNode code) =>
-        Changes.GetValue(code, node => [.. node.DescendantNodes().OfType<IdentifierNameSyntax>().Where(IsChanged)]);
+        Changes.GetValue(code, node =>
+            [.. node.DescendantNodes(inner => inner is not TypeDeclarationSyntax).OfType<IdentifierNameSyntax>().Where(IsChanged)]
+        );
 
     private static bool IsChanged(IdentifierNameSyntax name) =>
         name.Parent switch

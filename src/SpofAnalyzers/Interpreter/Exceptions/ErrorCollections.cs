@@ -39,7 +39,7 @@ internal static class ErrorCollections
 
     private static bool AddsToCollection(ClosedMethod method) =>
         method
-            .Method.DeclaringSyntaxReferences.SelectMany(declaration => declaration.GetSyntax().DescendantNodes())
+            .Method.DeclaringSyntaxReferences.SelectMany(declaration => CodeAccessLog.ReadSyntax(declaration).DescendantNodes())
             .OfType<InvocationExpressionSyntax>()
             .Any(call => call.ArgumentList.Arguments.Count == 1 && IsInsertion(SyntaxNameIndex.GetSimpleName(call)));
 }

@@ -18,7 +18,7 @@ internal static class ErrorPages
         var isConstantHtml = call[1].AsString?.StartsWith("text/html", StringComparison.OrdinalIgnoreCase) == true;
         return (isView || isLocalRedirect || isConstantHtml)
             && !body
-                .Syntax.DescendantNodes(node => node is not CatchClauseSyntax)
+                .Syntax.DescendantNodes(node => node is not (CatchClauseSyntax or TypeDeclarationSyntax))
                 .Any(node => node.IsEquivalentTo(call.Syntax, topLevel: false));
     }
 }

@@ -28,7 +28,8 @@ internal static class AttributeValues
     /// </summary>
     public static EvaluatedCall ToCall(this AttributeData attribute, CallGraph graph)
     {
-        var syntax = (AttributeSyntax)attribute.ApplicationSyntaxReference!.GetSyntax(graph.Program.CancellationToken);
+        var syntax = (AttributeSyntax)
+            CodeAccessLog.ReadSyntax(attribute.ApplicationSyntaxReference!, graph.Program.CancellationToken);
         var model = graph.Program.GetModel(syntax.SyntaxTree);
         var type = graph.Types.Close(attribute.AttributeClass, null);
         var arguments = (syntax.ArgumentList?.Arguments ?? default).Select(

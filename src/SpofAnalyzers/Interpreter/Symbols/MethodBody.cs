@@ -109,7 +109,9 @@ internal sealed class MethodBody
 
     public static bool IsPrimaryConstructor(ISymbol symbol) =>
         symbol is IMethodSymbol { MethodKind: MethodKind.Constructor, DeclaringSyntaxReferences: [var reference] }
-        && reference.GetSyntax() is TypeDeclarationSyntax;
+        && symbol.ContainingType.DeclaringSyntaxReferences.Any(type =>
+            type.SyntaxTree == reference.SyntaxTree && type.Span == reference.Span
+        );
 
     public MethodBody GetLambda(IFlowAnonymousFunctionOperation lambda) =>
         GetNested(Graph.GetAnonymousFunctionControlFlowGraph(lambda), lambda.Symbol);

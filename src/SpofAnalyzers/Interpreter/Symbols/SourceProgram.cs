@@ -169,7 +169,7 @@ internal sealed class SourceProgram
     public bool IsTested(string name) =>
         Compilations
             .SelectMany(compilation => FileWordFilter.FindFiles(compilation, name, CancellationToken))
-            .SelectMany(tree => IdentifierSearch.FindIdentifiers(name, tree, CancellationToken))
+            .SelectMany(tree => IdentifierSearch.FindCandidates(name, tree, CancellationToken))
             .Where(use => use.Parent is MemberAccessExpressionSyntax or MemberBindingExpressionSyntax or NameColonSyntax)
             .Any(use => use.Ancestors().Any(IsCondition));
 
@@ -187,7 +187,7 @@ internal sealed class SourceProgram
             .Select(tree => SyntaxNameIndex.Get(tree, CancellationToken));
 
     private AssignmentExpressionSyntax[] FindMutations(string name) =>
-        [.. GetAssignments(name).Where(assignment => !IsInitialization(assignment))];
+        [.. CodeAccessLog.FindCandidates(() => GetAssignments(name)).Where(assignment => !IsInitialization(assignment))];
 
     private MethodBody? FindBody(ISymbol member)
     {
@@ -205,7 +205,7 @@ internal sealed class SourceProgram
             return null;
         }
 
-        var declaration = reference.GetSyntax(CancellationToken);
+        var declaration = CodeAccessLog.ReadSyntax(reference, CancellationToken);
         if (FindBodySyntax(declaration, member) is not { } code)
         {
             var implementation = PartialMembers.FindImplementation(declaration, compilation, CancellationToken);

@@ -179,9 +179,10 @@ internal sealed class LibraryModels
             .Where(pattern => pattern.Kind == form)
             .SelectMany(pattern => pattern.Names);
 
-    /// <summary>Returns true if a method with this name adds a shared cache, key store or backplane.</summary>
-    public bool ReplacesStore(VolatileStoreKind kind, string method) =>
-        _storeReplacements[kind].Any(pattern => pattern.MatchesName(method));
+    /// <summary>Returns the names of the methods that a file calls to replace the default store of a kind.</summary>
+    public IEnumerable<string> FindStoreReplacements(VolatileStoreKind kind, SyntaxNameIndex file) =>
+        file.FindCallNames([.. _storeReplacements[kind].SelectMany(pattern => pattern.Names)])
+            .Where(name => _storeReplacements[kind].Any(pattern => pattern.MatchesName(name)));
 
     /// <summary>Returns the models of all methods with this name, on any type.</summary>
     public ClientApi[] GetMethodModels(string name) => _methods.TryGetValue(name, out var apis) ? apis : [];

@@ -60,7 +60,8 @@ internal sealed record AcceptanceInCode(string? Owner, string? Until, string? Re
         {
             if (
                 IsAcceptSpofAttribute(attribute.AttributeClass)
-                && attribute.ApplicationSyntaxReference?.GetSyntax(cancellationToken) is AttributeSyntax syntax
+                && attribute.ApplicationSyntaxReference is { } reference
+                && CodeAccessLog.ReadSyntax(reference, cancellationToken) is AttributeSyntax syntax
                 && string.Equals(GetRuleId(attribute, syntax), ruleId, StringComparison.OrdinalIgnoreCase)
             )
             {

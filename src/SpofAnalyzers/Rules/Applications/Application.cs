@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Microsoft.CodeAnalysis.Diagnostics;
-using SpofAnalyzers.Projects;
 
 namespace SpofAnalyzers.Rules;
 
@@ -10,17 +9,14 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Application
 {
-    /// <summary>The linkers that all edits share: one for complete projects, and one for those without uncalled setup code.</summary>
-    private static readonly (ProjectLinker Complete, ProjectLinker Reduced) EditorLinkers = (new(), new());
-
     private readonly ConcurrentDictionary<SyntaxTree, RuleFinding[]> _findingsByFile = new();
     private readonly FactContext _context;
 
-    private Application(IReadOnlyList<LoadedProject> projects)
+    private Application(IReadOnlyList<LoadedProject> projects, IReadOnlyList<LoadedProject> reportedProjects, FactContext context)
     {
         Projects = projects;
-        ReportedProjects = [.. projects.Where(p => p == Host || ProjectScope.IsLibraryOfHosts(p))];
-        _context = FactContexts.CreateForApplication(projects, ReportedProjects);
+        ReportedProjects = reportedProjects;
+        _context = context;
     }
 
     /// <summary>The projects, each after those that it references.</summary>
@@ -31,26 +27,42 @@ internal sealed class Application
 
     public LoadedProject Host => Projects[Projects.Count - 1];
 
-    /// <summary>Loads the application of a host. The projects that the compiler has loaded are not read from disk.</summary>
-    /// <param name="host">The manifest of the host.</param>
-    /// <param name="current">The project that the analyzer runs on: the host, or one of its libraries.</param>
-    /// <param name="isBuild">True in a build, which keeps no symbols for the next one.</param>
-    /// <param name="cancellationToken">Cancels the loading.</param>
-    public static Application Load(ProjectManifest host, LoadedProject current, bool isBuild, CancellationToken cancellationToken)
-    {
-        var openCompilations = current
-            .Compilation.References.OfType<CompilationReference>()
-            .ToLookup(r => r.Compilation.AssemblyName, r => r.Compilation);
-        var manifests = host.ReadReferencedProjects(ProjectLoader.ReadManifest).Append(host);
-        var (completeLinker, reducedLinker) = isBuild ? (new(), new()) : EditorLinkers;
-        var projects = completeLinker.Link([.. manifests.Select(LoadProject)], current.Compilation);
-        var reduced = UncalledSetupCode.Remove(projects, cancellationToken);
-        return new(reduced is null ? projects : reducedLinker.Link(reduced, current.Compilation));
+    /// <summary>The exceptions of rules so far. Each has cost only the findings of one rule in one file.</summary>
+    public ConcurrentQueue<RuleFailure> Failures { get; } = new();
 
-        LoadedProject LoadProject(ProjectManifest manifest) =>
-            BuildFiles.IsSamePath(manifest.ProjectPath, current.Manifest.ProjectPath)
-                ? current
-                : ProjectLoader.Load(manifest, openCompilations[manifest.AssemblyName].FirstOrDefault(), cancellationToken);
+    /// <summary>Links the projects of a host, without the setup code that it never runs.</summary>
+    /// <param name="projects">The projects, each after those that it references. The last one is the host.</param>
+    /// <param name="current">The compilation whose assemblies the compiler has loaded.</param>
+    /// <param name="linkers">One linker for the complete projects, and one for those without that code.</param>
+    /// <param name="cancellationToken">Cancels the linking.</param>
+    public static Application Create(
+        IReadOnlyList<LoadedProject> projects,
+        Compilation current,
+        (ProjectLinker Complete, ProjectLinker Reduced) linkers,
+        CancellationToken cancellationToken
+    )
+    {
+        var linked = linkers.Complete.Link(projects, current);
+        if (UncalledSetupCode.Remove(linked, cancellationToken) is { } reduced)
+        {
+            linked = linkers.Reduced.Link(reduced, current);
+        }
+
+        var reported = linked.FindAll(project => project == linked.Last() || ProjectScope.IsLibraryOfHosts(project));
+        return new(linked, reported, FactContexts.CreateForApplication(linked, reported));
+    }
+
+    /// <summary>Creates an application for a project that is analyzed without other source. Returns null for a test project.</summary>
+    public static Application? CreateAlone(LoadedProject project, Compilation current)
+    {
+        var paths = new HashSet<string?>(project.Manifest.References.Select(reference => reference.Path));
+        var loaded = current
+            .References.OfType<PortableExecutableReference>()
+            .Where(reference => paths.Contains(reference.FilePath));
+        var linked = new ProjectLinker().Link([project], current.WithReferences(loaded));
+        return FactContexts.GetOrCreate(linked[0].Compilation, project.Options) is { } context
+            ? new(linked, linked, context)
+            : null;
     }
 
     /// <summary>Returns the findings that the code of one file causes. They can be located in other files.</summary>
@@ -74,10 +86,10 @@ internal sealed class Application
         where relocated is not null
         select (owner, relocated);
 
-    /// <summary>Applies the severities and suppressions of a library. Returns null if they suppress the finding.</summary>
-    public Diagnostic? ApplySuppressions(RuleFinding finding, LoadedProject library, CancellationToken cancellationToken)
+    /// <summary>Applies the severities and suppressions of a project. Returns null if they suppress the finding.</summary>
+    public Diagnostic? ApplySuppressions(RuleFinding finding, LoadedProject project, CancellationToken cancellationToken)
     {
-        var compilation = library.Compilation;
+        var compilation = project.Compilation;
         var acceptance = AcceptanceInCode.FindCovering(
             finding.Rule.Id,
             finding.Location,
@@ -108,7 +120,7 @@ internal sealed class Application
         }
 
         return _findingsByFile.GetOrAdd(tree, _ =>
-            [.. CatalogRuleRunner.AnalyzeFile(_context, tree, cancellationToken).Where(IsReported)]
+            [.. CatalogRuleRunner.AnalyzeFile(_context, tree, Failures.Enqueue, cancellationToken).Where(IsReported)]
         );
 
         bool IsReported(RuleFinding finding) => !finding.DependsOnDeployment && !IsGenerated(finding.Location, cancellationToken);
@@ -132,6 +144,6 @@ internal sealed class Application
         var configured = new OptionReader(project.Options.AnalyzerConfigOptionsProvider, tree).GetString("generated_code");
         return bool.TryParse(configured, out var isGenerated)
             ? isGenerated
-            : GeneratedCode.IsGeneratedFile(tree.FilePath, tree.GetText(cancellationToken));
+            : GeneratedCode.IsGeneratedFile(tree, cancellationToken);
     }
 }

@@ -11,11 +11,20 @@ namespace SpofAnalyzers.Rules;
 /// <param name="Options">Its additional files and analyzer settings.</param>
 internal sealed record LoadedProject(ProjectManifest Manifest, Compilation Compilation, AnalyzerOptions Options);
 
+/// <summary>A listed or generated file of a project.</summary>
+/// <param name="Path">The path of its syntax tree.</param>
+/// <param name="Version">A text that changes with the content.</param>
+/// <param name="Parse">Returns the syntax tree, or null if the file cannot be read.</param>
+internal sealed record ProjectSource(string Path, string Version, Func<CancellationToken, SyntaxTree?> Parse);
+
 /// <summary>Reads and parses the files that a manifest lists. It binds nothing, and skips files that cannot be read.</summary>
 internal static class ProjectLoader
 {
+    /// <summary>Marks the output of a source generator, whatever its own name is.</summary>
+    private const string GeneratedSuffix = ".g.cs";
+
     private static readonly FileCache<ProjectManifest> Manifests = new();
-    private static readonly FileCache<SyntaxTree[]> Trees = new();
+    private static readonly FileCache<SyntaxTree> Trees = new();
     private static readonly FileCache<SourceText> Texts = new();
     private static readonly FileCache<AnalyzerConfig> Configs = new();
     private static readonly FileCache<PortableExecutableReference> Assemblies = new();
@@ -28,7 +37,7 @@ internal static class ProjectLoader
     /// <summary>Returns a reference to an assembly, or null if it cannot be read. The file does not stay open.</summary>
     public static PortableExecutableReference? ReadAssembly(string path) => Assemblies.Get(path, _ =>
         {
-            using var stream = File.OpenRead(path);
+            using var stream = BuildFiles.OpenShared(path);
             return AssemblyMetadata.CreateFromStream(stream, PEStreamOptions.PrefetchMetadata).GetReference(filePath: path);
         });
 
@@ -48,49 +57,76 @@ internal static class ProjectLoader
         return new(manifest, openCompilation ?? CreateCompilation(manifest, settings, cancellationToken), options);
     }
 
+    /// <summary>Returns the existing C# files of a project, without reading them.</summary>
+    public static List<ProjectSource> FindSources(ProjectManifest manifest) => FindSources(manifest, ParseSwitches(manifest));
+
+    /// <summary>Returns the files besides source and assemblies that can affect a finding.</summary>
+    public static IEnumerable<string> GetSettingsFiles(ProjectManifest manifest) =>
+        [.. manifest.AnalyzerConfigs, .. manifest.AdditionalFiles.Where(FactContexts.IsSettingsFile)];
+
+    public static CSharpCommandLineArguments ParseSwitches(ProjectManifest manifest)
+    {
+        // No rule uses nullable analysis, which would be a second pass over every bound method.
+        var switches = manifest.Switches.Append("/features:run-nullable-analysis=never");
+        return CSharpCommandLineParser.Default.Parse(switches, Path.GetDirectoryName(manifest.ManifestPath), sdkDirectory: null);
+    }
+
     private static CSharpCompilation CreateCompilation(
         ProjectManifest manifest,
         AnalyzerSettings settings,
         CancellationToken cancellationToken
     )
     {
-        // No rule uses nullable analysis, which would be a second pass over every bound method.
-        var switches = manifest.Switches.Append("/features:run-nullable-analysis=never");
-        var arguments = CSharpCommandLineParser.Default.Parse(
-            switches,
-            Path.GetDirectoryName(manifest.ManifestPath),
-            sdkDirectory: null
-        );
+        var arguments = ParseSwitches(manifest);
         var options = arguments.CompilationOptions.WithSyntaxTreeOptionsProvider(settings.Severities);
-        var trees = ParseSources(manifest, arguments.ParseOptions, cancellationToken);
+        var trees = FindSources(manifest, arguments)
+            .Select(source => source.Parse(cancellationToken))
+            .OfType<SyntaxTree>()
+            .ToList();
         return Compilations.Get(manifest, [options, .. trees], () =>
             CSharpCompilation.Create(manifest.AssemblyName, trees, references: null, options)
         );
     }
 
-    private static List<SyntaxTree> ParseSources(
-        ProjectManifest manifest,
-        CSharpParseOptions options,
-        CancellationToken cancellationToken
-    )
+    private static List<ProjectSource> FindSources(ProjectManifest manifest, CSharpCommandLineArguments arguments)
     {
         // A file that two projects compile needs two trees, because a tree identifies its project.
+        var options = arguments.ParseOptions;
         var variant = $"{manifest.ManifestPath} {options.LanguageVersion} {string.Join(" ", options.PreprocessorSymbolNames)}";
-        var listed = manifest.Sources.Distinct().SelectMany(path => Trees.Get(path, Parse, variant) ?? []);
-        var generated = Trees.Get(
-            GeneratedSources.GetPath(manifest),
-            path => GeneratedSources.Parse(path, options, cancellationToken),
-            variant
-        );
-        return [.. listed, .. generated ?? []];
+        var embedded = FindGeneratedInPdb(manifest, arguments)
+            .Select(source => CreateSource(source.Name + GeneratedSuffix, source.Checksum, source.ReadText));
+        return
+        [
+            .. FindOnDisk(manifest.Sources, suffix: ""),
+            .. FindOnDisk(manifest.GeneratedFiles, GeneratedSuffix),
+            .. embedded,
+        ];
 
-        SyntaxTree[] Parse(string path)
-        {
-            var text = ReadText(path);
-            return GeneratedCode.IsDatabaseModelSnapshot(path, text)
-                ? []
-                : [CSharpSyntaxTree.ParseText(text, options, path, cancellationToken)];
-        }
+        IEnumerable<ProjectSource> FindOnDisk(IEnumerable<string> paths, string suffix) =>
+            from path in paths.Distinct()
+            let version = BuildFiles.GetVersion(path)
+            where version is not null
+            select CreateSource(path + suffix, version, () => ReadText(path));
+
+        ProjectSource CreateSource(string path, string version, Func<SourceText> read) =>
+            new(path, version, token => Trees.Get(path, version, _ => Parse(path, read(), options, token), variant));
+    }
+
+    /// <summary>Omits the ordinary files that a PDB embeds, such as those that source control does not track.</summary>
+    private static IEnumerable<EmbeddedSource> FindGeneratedInPdb(ProjectManifest manifest, CSharpCommandLineArguments arguments)
+    {
+        var resolver = new SourceFileResolver(ImmutableArray<string>.Empty, baseDirectory: null, arguments.PathMap);
+        var listed = new HashSet<string?>(
+            manifest.Sources.Select(path => resolver.NormalizePath(path, baseFilePath: null)),
+            StringComparer.OrdinalIgnoreCase
+        );
+        return EmbeddedSource.ReadAll(manifest).Where(source => !listed.Contains(source.Name));
+    }
+
+    private static SyntaxTree Parse(string path, SourceText text, CSharpParseOptions options, CancellationToken cancellationToken)
+    {
+        var code = GeneratedCode.IsDatabaseModelSnapshot(path, text) ? SourceText.From("") : text;
+        return CSharpSyntaxTree.ParseText(code, options, path, cancellationToken);
     }
 
     private static SourceText ReadText(string path) => SourceText.From(File.ReadAllText(path));

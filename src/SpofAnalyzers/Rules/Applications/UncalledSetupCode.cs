@@ -24,7 +24,7 @@ internal sealed class UncalledSetupCode
         var host = projects[projects.Count - 1].Compilation;
         var libraries = projects
             .Select(project => project.Compilation)
-            .Where(library => library != host && !LibraryUsage.HasCallersWithoutSource(library.Assembly, host));
+            .Where(library => library != host && !LibraryUsage.HasCallersWithoutSource(library.AssemblyName!, host));
         _uncalled = [.. libraries.SelectMany(FindSetupCode)];
         _methodsByName = _uncalled.OfType<MethodDeclarationSyntax>().ToLookup(GetActivatingName);
     }
@@ -146,11 +146,8 @@ internal sealed class UncalledSetupCode
                 }
 
                 // Reflection can call a method whose name is a string.
-                var position = tree.GetText(_cancellationToken).ToString().IndexOf($"\"{name}\"", StringComparison.Ordinal);
-                if (
-                    position >= 0
-                    && tree.GetRoot(_cancellationToken).FindToken(position).Parent is LiteralExpressionSyntax literal
-                )
+                var strings = TextSearch.FindTokens($"\"{name}\"", tree, _cancellationToken);
+                if (strings.FirstOrDefault(token => token.ValueText == name).Parent is LiteralExpressionSyntax literal)
                 {
                     yield return new(name, literal, compilation);
                 }
@@ -183,6 +180,8 @@ internal sealed class UncalledSetupCode
             var tree = members.Key;
             if (compilation.ContainsSyntaxTree(tree))
             {
+                // Searches see other words in the reduced file, so any edit of it counts.
+                CodeAccessLog.Read(tree.GetRoot(_cancellationToken));
                 var reduced = ReducedTrees.Get(tree, [.. members], () =>
                     tree.WithChangedText(BlankOut(tree.GetText(_cancellationToken), members))
                 );

@@ -20,15 +20,15 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
 
     private protected sealed override void RegisterActions(CompilationStartAnalysisContext context, FactContext facts)
     {
-        var scope = ProjectScope.Get(context.Compilation, context.Options);
-
-        // ApplicationAnalyzer analyzes the code of an application. Configuration files do not depend on other projects.
-        var isAnalyzedAlone = scope?.IsAnalyzedAlone ?? true;
+        // Configuration files do not depend on other projects, so their rules always run here.
+        var stage = AnalysisStages.Read(context.Options, context.CancellationToken);
+        var isAnalyzedAlone =
+            stage != AnalysisStage.AfterCompiler && ProjectScope.Get(context.Compilation, context.Options) is null;
         var rules = _rules
             .Where(r => (isAnalyzedAlone || r is SettingsRule) && r.AppliesTo(facts) && r.HasTriggerAssembly(facts))
             .ToArray();
         var table = new RuleTable(rules, facts.Options.Models);
-        var scheduler = new RuleScheduler(facts, scope);
+        var scheduler = new RuleScheduler(facts, isBuild: stage == AnalysisStage.InCompiler);
         var dispatcher = new RuleDispatcher(table, facts, scheduler);
         if (scheduler.IsDeferring)
         {

@@ -2,6 +2,9 @@ using SpofAnalyzers.Facts;
 
 namespace SpofAnalyzers.Rules;
 
+/// <summary>An exception that a rule threw for one file.</summary>
+internal sealed record RuleFailure(CodeRule Rule, SyntaxTree File, Exception Exception);
+
 /// <summary>
 /// Runs the rule catalog for the <c>spof</c> tool, and on the files of an application. Only syntax that matches a rule by name
 /// is analyzed semantically.
@@ -20,19 +23,38 @@ internal static class CatalogRuleRunner
             .SelectMany(rule => rule.AnalyzeFacts(facts, context, cancellationToken));
 
     /// <summary>Returns the findings that the code of one file causes. Facts are extracted on demand.</summary>
-    /// <remarks>The caller applies <see cref="ReportedConstants"/>.</remarks>
-    public static IEnumerable<RuleFinding> AnalyzeFile(
+    /// <remarks>The caller applies <see cref="ReportedConstants"/>. A rule that throws is passed to the callback, and the others continue.</remarks>
+    public static List<RuleFinding> AnalyzeFile(
         FactContext context,
         SyntaxTree tree,
+        Action<RuleFailure> onFailure,
         CancellationToken cancellationToken
-    ) => AnalyzeFactsOfFile(context, tree, cancellationToken).Concat(AnalyzeSyntaxOfFile(context, tree, cancellationToken));
+    )
+    {
+        List<RuleFinding> findings = [];
+        var factChecks = GetRuleTable(context)
+            .FactRules.Select(rule => new RuleCheck(rule, () => rule.AnalyzeFile(tree, context, cancellationToken)));
+        foreach (var check in factChecks.Concat(FindSyntaxChecks(context, tree, cancellationToken)))
+        {
+            try
+            {
+                findings.AddRange(check.Run().OfType<RuleFinding>());
+            }
+            catch (Exception exception) when (exception is not OperationCanceledException)
+            {
+                onFailure(new(check.Rule, tree, exception));
+            }
+        }
+
+        return findings;
+    }
 
     /// <summary>Returns the part of <see cref="AnalyzeFile"/> that is based on facts.</summary>
     public static IEnumerable<RuleFinding> AnalyzeFactsOfFile(
         FactContext context,
         SyntaxTree tree,
         CancellationToken cancellationToken
-    ) => context.GetOrCreate(CreateRuleTable).FactRules.SelectMany(rule => rule.AnalyzeFile(tree, context, cancellationToken));
+    ) => GetRuleTable(context).FactRules.SelectMany(rule => rule.AnalyzeFile(tree, context, cancellationToken));
 
     /// <summary>Returns the findings of the rules that need no facts about the whole compilation.</summary>
     /// <param name="context">The compilation and its options.</param>
@@ -46,27 +68,31 @@ internal static class CatalogRuleRunner
         CancellationToken cancellationToken
     )
     {
-        var table = context.GetOrCreate(CreateRuleTable);
+        var table = GetRuleTable(context);
         var settingsFindings = settingsPaths.SelectMany(path =>
             table.SettingsRules.SelectMany(rule => rule.AnalyzeSettings(path, context))
         );
         return trees
-            .SelectMany(tree => AnalyzeSyntaxOfFile(context, tree, cancellationToken))
+            .SelectMany(tree => FindSyntaxChecks(context, tree, cancellationToken))
+            .SelectMany(check => check.Run())
+            .OfType<RuleFinding>()
             .Where(ReportedConstants.Get(context).IsFirstUse)
             .Concat(settingsFindings);
     }
 
-    private static IEnumerable<RuleFinding> AnalyzeSyntaxOfFile(
+    private static IEnumerable<RuleCheck> FindSyntaxChecks(
         FactContext context,
         SyntaxTree tree,
         CancellationToken cancellationToken
     )
     {
         cancellationToken.ThrowIfCancellationRequested();
-        var table = context.GetOrCreate(CreateRuleTable);
-        return AnalyzeOperations(table, tree, context, cancellationToken)
-            .Concat(AnalyzeTypes(table, tree, context, cancellationToken));
+        var table = GetRuleTable(context);
+        return FindOperationChecks(table, tree, context, cancellationToken)
+            .Concat(FindTypeChecks(table, tree, context, cancellationToken));
     }
+
+    private static RuleTable GetRuleTable(FactContext context) => context.GetOrCreate(CreateRuleTable);
 
     private static RuleTable CreateRuleTable(FactContext context)
     {
@@ -165,37 +191,30 @@ internal static class CatalogRuleRunner
         where type is not null
         select (creation, table.GetRulesForCreation(type.Name));
 
-    private static IEnumerable<RuleFinding> AnalyzeOperations(
+    private static IEnumerable<RuleCheck> FindOperationChecks(
         RuleTable table,
         SyntaxTree tree,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        var matches = FindNodesMatchingRules(table, SyntaxNameIndex.Get(tree, cancellationToken))
-            .Concat(FindTargetTypedCreations(table, tree, context, cancellationToken));
-        foreach (var (node, rules) in matches.OrderBy(match => match.Node.SpanStart))
-        {
-            var applicableRules = Array.FindAll(rules, rule => rule.MayApplyToNode(node, context, cancellationToken));
-            if (
-                applicableRules.Length == 0
-                || context.GetSemanticModel(tree).GetOperation(node, cancellationToken) is not { } operation
-            )
-            {
-                continue;
-            }
+        var matches = CodeAccessLog.FindCandidates(() =>
+            FindNodesMatchingRules(table, SyntaxNameIndex.Get(tree, cancellationToken))
+                .Concat(FindTargetTypedCreations(table, tree, context, cancellationToken))
+        );
+        return from match in matches
+            orderby match.Node.SpanStart
+            from rule in match.Rules
+            select new RuleCheck(rule, () => [AnalyzeNode(rule, match.Node)]);
 
-            foreach (var rule in applicableRules)
-            {
-                if (rule.AnalyzeOperation(operation, context, cancellationToken) is { } finding)
-                {
-                    yield return finding;
-                }
-            }
-        }
+        RuleFinding? AnalyzeNode(OperationRule rule, SyntaxNode node) =>
+            rule.MayApplyToNode(node, context, cancellationToken)
+            && context.GetSemanticModel(tree).GetOperation(CodeAccessLog.Read(node), cancellationToken) is { } operation
+                ? rule.AnalyzeOperation(operation, context, cancellationToken)
+                : null;
     }
 
-    private static IEnumerable<RuleFinding> AnalyzeTypes(
+    private static IEnumerable<RuleCheck> FindTypeChecks(
         RuleTable table,
         SyntaxTree tree,
         FactContext context,
@@ -225,12 +244,13 @@ internal static class CatalogRuleRunner
 
             foreach (var rule in table.GetRulesForType(type))
             {
-                var finding = DeferIfRuleIsDisabled(rule.AnalyzeType(type, context, cancellationToken), rule, context);
-                if (finding is not null)
-                {
-                    yield return finding;
-                }
+                yield return new(rule, () =>
+                    [DeferIfRuleIsDisabled(rule.AnalyzeType(type, context, cancellationToken), rule, context)]
+                );
             }
         }
     }
+
+    /// <summary>One rule with the code that it applies to. A null item stands for no finding.</summary>
+    private sealed record RuleCheck(CodeRule Rule, Func<IEnumerable<RuleFinding?>> Run);
 }

@@ -81,7 +81,7 @@ internal abstract class OperationRule(DiagnosticDescriptor descriptor) : CodeRul
 
     /// <summary>
     /// Returns false if syntax alone shows that the rule does not apply to a node with a matching name. It is called before
-    /// binding, so that rules with common names stay cheap.
+    /// binding, so that rules with common names stay cheap. It must not examine the statements beside the node.
     /// </summary>
     public virtual bool MayApplyToNode(SyntaxNode node, FactContext context, CancellationToken cancellationToken) => true;
 

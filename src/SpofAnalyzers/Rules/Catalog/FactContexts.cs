@@ -59,6 +59,10 @@ internal static class FactContexts
     public static bool IsServer(LoadedProject host) =>
         GetOrCreate(host.Compilation, host.Options) is { Options.ApplicationKind: ApplicationKind.Server };
 
+    /// <summary>Returns true for the additional files that rules read. Others can be large.</summary>
+    public static bool IsSettingsFile(string path) =>
+        ConfigurationFileName.Parse(path) is not null || ParsedCatalog.IsCatalogPath(path);
+
     public static OptionReader CreateReader(Compilation compilation, AnalyzerOptions options) =>
         new(options.AnalyzerConfigOptionsProvider, compilation.SyntaxTrees.FirstOrDefault());
 
@@ -97,11 +101,7 @@ internal static class FactContexts
     {
         foreach (var file in options.AdditionalFiles)
         {
-            // Other JSON files can be large and are irrelevant, so their text is not read.
-            if (
-                (ConfigurationFileName.Parse(file.Path) is not null || ParsedCatalog.IsCatalogPath(file.Path))
-                && file.GetText() is { } text
-            )
+            if (IsSettingsFile(file.Path) && file.GetText() is { } text)
             {
                 yield return (file.Path, text);
             }

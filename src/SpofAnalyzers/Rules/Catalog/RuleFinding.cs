@@ -1,4 +1,5 @@
 using System.Globalization;
+using SpofAnalyzers.Projects;
 
 namespace SpofAnalyzers.Rules;
 
@@ -42,7 +43,7 @@ internal sealed record RuleFinding(
     public DiagnosticSeverity Severity => EffectiveSeverity ?? (Caveat is null ? Rule.DefaultSeverity : DiagnosticSeverity.Info);
 
     /// <summary>The hosts in which the finding occurs, if its library has several; otherwise empty.</summary>
-    public IReadOnlyList<string> HostNames { get; init; } = [];
+    public IReadOnlyList<ProjectManifest> Hosts { get; init; } = [];
 
     /// <summary>The connection whose connection string a deployment may override, or null if there is none.</summary>
     public (ConnectionUse Use, AddressFact Address)? Connection { get; init; }
@@ -84,6 +85,14 @@ internal sealed record RuleFinding(
             AdditionalLocations = locations.ToImmutableArray(),
         };
 
+    /// <summary>Returns a copy in which a function has replaced each location.</summary>
+    public RuleFinding MapLocations(Func<Location, Location> map) =>
+        this with
+        {
+            Location = map(Location),
+            AdditionalLocations = ImmutableArray.CreateRange(AdditionalLocations, map),
+        };
+
     /// <summary>
     /// Returns the finding with a location inside the compilation. If its location is in another project, the first additional
     /// location in the compilation replaces it. Returns null if there is none, because an analyzer cannot report in other
@@ -119,29 +128,20 @@ internal sealed record RuleFinding(
     public string FormatKey() => $"{Rule.Id} {Severity} {Location.GetLineSpan()} {FormatMessage()}";
 
     public Diagnostic ToDiagnostic(Compilation compilation) =>
-        CreateDiagnostic(compilation, Rule.IsEnabledByDefault, Rule.CustomTags);
-
-    /// <summary>Creates a diagnostic that the settings of the reporting project cannot change or suppress.</summary>
-    public Diagnostic ToFinalDiagnostic(Compilation compilation) =>
-        CreateDiagnostic(compilation, isEnabled: true, [WellKnownDiagnosticTags.NotConfigurable]);
-
-    private string FormatHostNames() => HostNames.Count == 0 ? "" : $" Affects '{string.Join("', '", HostNames)}'.";
-
-    private Diagnostic CreateDiagnostic(Compilation compilation, bool isEnabled, IEnumerable<string> tags) =>
         Diagnostic.Create(
             Rule.Id,
             Rule.Category,
-            FormatMessage() + FormatHostNames(),
+            FormatMessage() + HostRegistry.FormatAffectedHosts(Hosts),
             Severity,
             Rule.DefaultSeverity,
-            isEnabled,
+            Rule.IsEnabledByDefault,
             warningLevel: Severity == DiagnosticSeverity.Error ? 0 : 1,
             Rule.Title,
             Rule.Description,
             Rule.HelpLinkUri,
             Location,
             AdditionalLocations.Where(l => ContainsLocation(compilation, l)),
-            tags,
+            Rule.CustomTags,
             Properties
         );
 

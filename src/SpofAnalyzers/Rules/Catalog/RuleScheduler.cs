@@ -8,7 +8,7 @@ namespace SpofAnalyzers.Rules;
 /// Rules read the methods of other files. By the end, the compiler has bound them, and no other analyzer has to wait for a
 /// thread that a search blocks. This type is thread-safe.
 /// </remarks>
-internal sealed class RuleScheduler(FactContext facts, ProjectScope? scope)
+internal sealed class RuleScheduler(FactContext facts, bool isBuild)
 {
     private readonly ConcurrentQueue<RuleAction> _deferred = new();
 
@@ -16,7 +16,7 @@ internal sealed class RuleScheduler(FactContext facts, ProjectScope? scope)
     public delegate IEnumerable<RuleFinding?> RuleAction(CancellationToken cancellationToken);
 
     /// <summary>True if scheduled actions wait for <see cref="RunDeferred"/>.</summary>
-    public bool IsDeferring => scope is { IsBuild: true };
+    public bool IsDeferring => isBuild;
 
     /// <summary>Keeps the bound methods of a file for deferred rules. Otherwise, the compiler releases them.</summary>
     public void RetainFile(SyntaxTree tree)
@@ -47,7 +47,6 @@ internal sealed class RuleScheduler(FactContext facts, ProjectScope? scope)
         {
             if (finding.RelocateInto(facts.Compilation) is { DependsOnDeployment: false } relocated)
             {
-                scope?.RecordReported(relocated);
                 report(relocated.ToDiagnostic(facts.Compilation));
             }
         }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using SpofAnalyzers.Connections;
 using SpofAnalyzers.Facts;
 
@@ -34,17 +35,19 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
         CancellationToken cancellationToken
     )
     {
-        // A URL in this file can reach a sink in another project.
-        if (
-            !HasUrlInCode(tree, cancellationToken)
-            && !FindFirstPerHost(EndpointSinks.Extract(context, [tree], cancellationToken), context, cancellationToken).Any()
-        )
+        // A URL that no sink of this file reports can reach one in any other file.
+        var own = FindAtSinks(tree, context, cancellationToken);
+        var hasOtherUrl = TextSearch
+            .FindTokens("\"http", tree, cancellationToken)
+            .Any(url =>
+                !own.Exists(finding => finding.Location.SourceTree == tree && finding.Location.SourceSpan.Contains(url.Span))
+            );
+        if (own.Count == 0 && !hasOtherUrl)
         {
             return [];
         }
 
-        return GetAllFindings(context, cancellationToken)
-            .BySink.SelectMany(findings => findings)
+        return FindUpTo(hasOtherUrl ? context.Trees.Last() : tree, context, cancellationToken)
             .Where(finding => finding.Location.SourceTree == tree || finding.AdditionalLocations[0].SourceTree == tree);
     }
 
@@ -65,24 +68,25 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
             return [];
         }
 
-        return GetAllFindings(context, cancellationToken).BySink[sink.Location];
+        return FindUpTo(operation.Syntax.SyntaxTree, context, cancellationToken)
+            .Where(finding => finding.AdditionalLocations[0] == sink.Location);
     }
 
-    /// <summary>Returns true if a string may start with a URL. The links of documentation comments do not count.</summary>
-    private static bool HasUrlInCode(SyntaxTree tree, CancellationToken cancellationToken) =>
-        tree.GetText(cancellationToken).ToString().Contains("\"http")
-        && tree.GetRoot(cancellationToken)
-            .DescendantTokens()
-            .Any(token => !token.IsKind(SyntaxKind.IdentifierToken) && token.Text.Contains("http"));
+    /// <summary>Returns the first finding for each host, from the first file to the given one. Later files cannot change these.</summary>
+    private static IEnumerable<RuleFinding> FindUpTo(SyntaxTree last, FactContext context, CancellationToken cancellationToken) =>
+        context
+            .Trees.TakeWhile(tree => tree != last)
+            .Append(last)
+            .Where(context.IsNonGenerated)
+            .SelectMany(tree => FindAtSinks(tree, context, cancellationToken))
+            .GroupBy(finding => finding.Properties[FindingKeys.Host], (_, same) => same.First());
 
-    private static HostFindings GetAllFindings(FactContext context, CancellationToken cancellationToken) =>
-        context.GetOrCreate(c =>
-        {
-            var sinks = EndpointSinks.Extract(c, [.. c.Trees.Where(c.IsNonGenerated)], cancellationToken);
-            return new HostFindings(
-                FindFirstPerHost(sinks, c, cancellationToken).ToLookup(finding => finding.AdditionalLocations[0])
+    private static List<RuleFinding> FindAtSinks(SyntaxTree tree, FactContext context, CancellationToken cancellationToken) =>
+        context
+            .GetOrCreate(_ => new FindingsByFile())
+            .GetOrAdd(tree, _ =>
+                [.. FindFirstPerHost(EndpointSinks.Extract(context, [tree], cancellationToken), context, cancellationToken)]
             );
-        });
 
     private static IEnumerable<RuleFinding> FindFirstPerHost(
         IEnumerable<EndpointSink> sinks,
@@ -199,6 +203,6 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
         ).WithCaveat("it is the global endpoint of a known vendor", isVendorEndpoint);
     }
 
-    /// <summary>The findings of a compilation, by the location of the sink that reports them.</summary>
-    private sealed record HostFindings(ILookup<Location, RuleFinding> BySink);
+    /// <summary>The findings of the sinks in each file.</summary>
+    private sealed class FindingsByFile : ConcurrentDictionary<SyntaxTree, List<RuleFinding>>;
 }

@@ -36,7 +36,7 @@ internal static class CallTimeouts
     }
 
     private static bool MentionsEventStream(SyntaxTree tree, CancellationToken cancellationToken) =>
-        tree.GetText(cancellationToken).ToString().IndexOf("event-stream", StringComparison.OrdinalIgnoreCase) >= 0;
+        TextSearch.FindPositions("event-stream", tree, cancellationToken).Any();
 
     /// <summary>Returns the invocation at a call site, or null if its source is unavailable.</summary>
     public static IInvocationOperation? GetInvocation(

@@ -206,7 +206,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         && !CodeTriggers.MayBeDispatched(method)
         && !CallSearch.FindMentions(method.Name, context, cancellationToken).Any()
         && !LibraryUsage.IsFoundByConvention(method.ContainingType, context)
-        && !LibraryUsage.HasCallersWithoutSource(method.ContainingAssembly, context.Compilation);
+        && !LibraryUsage.HasCallersWithoutSource(method.ContainingAssembly.Name, context.Compilation);
 
     /// <summary>Returns true if only health checks and log sinks make the call. They are expected to fail with its server.</summary>
     private static bool IsOnlyForMonitoring(ClientCallSite call, FactContext context, CancellationToken cancellationToken) =>

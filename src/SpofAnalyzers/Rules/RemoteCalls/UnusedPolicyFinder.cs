@@ -58,23 +58,9 @@ internal static class UnusedPolicyFinder
             || type.Name.EndsWith("PolicyWrap", StringComparison.Ordinal)
         );
 
-    private static bool IsRead(IFieldSymbol field, CancellationToken cancellationToken)
-    {
-        foreach (var reference in field.ContainingType.DeclaringSyntaxReferences)
-        {
-            foreach (var name in reference.GetSyntax(cancellationToken).DescendantNodes().OfType<SimpleNameSyntax>())
-            {
-                var use = SyntaxNameIndex.GetMemberAccessOrSelf(name);
-                if (
-                    name.Identifier.ValueText == field.Name
-                    && !(use.Parent is AssignmentExpressionSyntax assignment && assignment.Left == use)
-                )
-                {
-                    return true;
-                }
-            }
-        }
-
-        return false;
-    }
+    private static bool IsRead(IFieldSymbol field, CancellationToken cancellationToken) =>
+        IdentifierSearch
+            .FindInContainingType(field, cancellationToken)
+            .Select(SyntaxNameIndex.GetMemberAccessOrSelf)
+            .Any(use => use.Parent is not AssignmentExpressionSyntax assignment || assignment.Left != use);
 }

@@ -52,8 +52,8 @@ internal static class CacheRegistrationAnalysis
     )
     {
         var names = SyntaxNameIndex.Get(file, cancellationToken);
-        return names
-            .CallNames.Where(name => context.Options.Models.ReplacesStore(VolatileStoreKind.Cache, name))
+        return context
+            .Options.Models.FindStoreReplacements(VolatileStoreKind.Cache, names)
             .SelectMany(names.GetCalls)
             .Where(call =>
                 SourceOperations.Get(context).GetOperation(call, cancellationToken)
@@ -104,9 +104,7 @@ internal static class CacheRegistrationAnalysis
         var sharedCacheCalls = context
             .Trees.Select(t => SyntaxNameIndex.Get(t, cancellationToken))
             .SelectMany(names =>
-                names
-                    .CallNames.Where(name => context.Options.Models.ReplacesStore(VolatileStoreKind.Cache, name))
-                    .SelectMany(names.GetCalls)
+                context.Options.Models.FindStoreReplacements(VolatileStoreKind.Cache, names).SelectMany(names.GetCalls)
             )
             .ToList();
         if (RegistrationConditions.IsInNonProductionBranch(memoryCacheCall))

@@ -99,7 +99,7 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
         var index = SyntaxNameIndex.Get(file, cancellationToken);
         return pattern.Kind switch
         {
-            CodePatternKind.Method => index.FindCalls(index.CallNames.Where(pattern.MatchesName)),
+            CodePatternKind.Method => index.FindCalls(index.FindCallNames(pattern.Names).Where(pattern.MatchesName)),
             CodePatternKind.Constructor => index
                 .FindObjectCreations(pattern.Names)
                 .Concat(index.GetObjectCreations(name: "").Where(CreatesType)),
@@ -111,7 +111,11 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
             CodePatternKind.Identifier => pattern
                 .Names.SelectMany(FindMentions)
                 .Where(name => !IsRegisteredWith(name, pattern.Except)),
-            _ => file.GetRoot(cancellationToken).DescendantNodes().Where(IsStringWithName),
+            _ => pattern
+                .Names.SelectMany(name => TextSearch.FindTokens(name, file, cancellationToken))
+                .Select(token => token.Parent!)
+                .Distinct()
+                .Where(IsStringWithName),
         };
 
         bool CreatesType(SyntaxNode creation) => pattern.Names.Contains(GetMember(creation)?.ContainingType.Name);

@@ -68,7 +68,10 @@ internal sealed class JobWithoutLeaderRule() : TypeRule(Rule)
 
     public override RuleFinding? AnalyzeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
     {
-        if (type.IsAbstract || !type.DeclaringSyntaxReferences.Any(r => RunsPeriodically(r.GetSyntax(cancellationToken))))
+        if (
+            type.IsAbstract
+            || !type.DeclaringSyntaxReferences.Any(r => RunsPeriodically(CodeAccessLog.ReadSyntax(r, cancellationToken)))
+        )
         {
             return null;
         }
@@ -91,7 +94,7 @@ internal sealed class JobWithoutLeaderRule() : TypeRule(Rule)
 
         var mayTakeLock =
             reachableBodies.Any(b => MentionsLockOrLease(b.Syntax))
-            || type.DeclaringSyntaxReferences.Any(r => MentionsLockOrLease(r.GetSyntax(cancellationToken)));
+            || type.DeclaringSyntaxReferences.Any(r => MentionsLockOrLease(CodeAccessLog.ReadSyntax(r, cancellationToken)));
         if (mayTakeLock)
         {
             return null;

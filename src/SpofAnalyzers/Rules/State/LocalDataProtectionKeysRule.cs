@@ -341,9 +341,12 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
             && context
                 .Sources.OtherCompilations.SelectMany(c => FileWordFilter.FindFiles(c, "AddDataProtection", cancellationToken))
                 .Any(tree =>
-                    SyntaxNameIndex
-                        .Get(tree, cancellationToken)
-                        .CallNames.Any(name => context.Options.Models.ReplacesStore(VolatileStoreKind.Keys, name))
+                    context
+                        .Options.Models.FindStoreReplacements(
+                            VolatileStoreKind.Keys,
+                            SyntaxNameIndex.Get(tree, cancellationToken)
+                        )
+                        .Any()
                 );
         return persistsKeys
             || features.Any(name => hosts.Any(host => FileWordFilter.FindFiles(host, name, cancellationToken).Count > 0));
@@ -360,8 +363,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
     private static IEnumerable<SyntaxNode> FindKeyStorageCalls(FactContext context, CancellationToken cancellationToken) =>
         from tree in context.Trees.Concat(HostSetupMethods.Get(context).GetLibraryFiles(cancellationToken))
         let names = SyntaxNameIndex.Get(tree, cancellationToken)
-        from name in names.CallNames
-        where context.Options.Models.ReplacesStore(VolatileStoreKind.Keys, name)
+        from name in context.Options.Models.FindStoreReplacements(VolatileStoreKind.Keys, names)
         from call in names.GetCalls(name)
         where SetupCalls.MayRun(call, context, cancellationToken)
         select call;

@@ -72,10 +72,8 @@ internal sealed class MissingBackplaneRule() : OperationRule(Rule)
     {
         var models = context.Options.Models;
         var mentionsBackplane =
-            CallSearch.HasCallWithName(
-                name => models.ReplacesStore(VolatileStoreKind.Backplane, name),
-                context,
-                cancellationToken
+            context.Trees.Any(tree =>
+                models.FindStoreReplacements(VolatileStoreKind.Backplane, SyntaxNameIndex.Get(tree, cancellationToken)).Any()
             ) || CallSearch.ContainsAnyIdentifier(context, cancellationToken, "HubLifetimeManager");
         if (mentionsBackplane)
         {
@@ -116,9 +114,7 @@ internal sealed class MissingBackplaneRule() : OperationRule(Rule)
             return false;
         }
 
-        var candidateNames = names.CallNames.Where(n =>
-            n.StartsWith("Add", StringComparison.Ordinal) && !NonBackplaneMethodNames.Contains(n)
-        );
+        var candidateNames = names.FindCallNames("Add*").Except(NonBackplaneMethodNames);
         foreach (var call in candidateNames.SelectMany(names.GetCalls))
         {
             if (UnboundNameMatcher.GetReceiverExpression(call) is not { } receiver)

@@ -50,7 +50,7 @@ internal static class MigrationPrograms
             .Get(context)
             .Search([.. stoppingMethods], Callees.GetCalls, cancellationToken)
             .GetNodes()
-            .SelectMany(body => body.Syntax.DescendantNodes().OfType<SimpleNameSyntax>())
+            .SelectMany(body => body.Syntax.DescendantNodes(node => node is not TypeDeclarationSyntax).OfType<SimpleNameSyntax>())
             .Any(name => MigrationMethods.Contains(name.Identifier.ValueText));
     }
 }

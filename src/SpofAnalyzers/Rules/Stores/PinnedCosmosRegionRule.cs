@@ -68,8 +68,11 @@ internal sealed class PinnedCosmosRegionRule() : OperationRule(Rule)
     /// </summary>
     private static bool IsForEmulator(IOperation operation, CancellationToken cancellationToken)
     {
-        var memberText = operation.Syntax.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.ToFullString();
-        if (memberText?.IndexOf("emulator", StringComparison.OrdinalIgnoreCase) >= 0)
+        var member = operation.Syntax.FirstAncestorOrSelf<MemberDeclarationSyntax>();
+        if (
+            member is not null
+            && TextSearch.FindPositions("emulator", member.SyntaxTree, cancellationToken).Any(member.FullSpan.Contains)
+        )
         {
             return true;
         }

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
+using SpofAnalyzers.Projects;
 
-namespace SpofAnalyzers.Projects;
+namespace SpofAnalyzers.Tasks;
 
 /// <summary>
 /// Determines from a command line which projects of a solution are certain to be compiled. MSBuild lists all projects as being
@@ -35,7 +36,7 @@ internal static class BuildCommand
 
         var names = (BuildFiles.ReadText(entry) ?? "").Split('"', '/', '\\');
         return projects
-            .GroupBy(Path.GetFileName, StringComparer.OrdinalIgnoreCase)
+            .GroupBy(path => Path.GetFileName(path), StringComparer.OrdinalIgnoreCase)
             .Where(sameName => names.Count(name => BuildFiles.IsSamePath(name, sameName.Key)) == sameName.Count())
             .SelectMany(sameName => sameName);
     }

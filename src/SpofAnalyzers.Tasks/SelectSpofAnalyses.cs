@@ -1,0 +1,83 @@
+using SpofAnalyzers.Projects;
+
+namespace SpofAnalyzers.Tasks;
+
+/// <summary>Selects the analyses whose findings a compiled project reports.</summary>
+public sealed class SelectSpofAnalyses : SpofTask
+{
+    /// <summary>The manifest of the project.</summary>
+    [Required]
+    public string ManifestPath { get; set; } = "";
+
+    /// <summary>
+    /// The manifests at which the analyses start. A host has its own. A library has none if a host is part of the build, otherwise
+    /// those of its compiled hosts, and without any, its own.
+    /// </summary>
+    [Output]
+    public ITaskItem[] Manifests { get; private set; } = [];
+
+    /// <summary>The files that change whenever one of the analyzed projects or its project references is compiled.</summary>
+    [Output]
+    public ITaskItem[] Inputs { get; private set; } = [];
+
+    protected override void Run()
+    {
+        if (ProjectManifest.Read(ManifestPath) is not { } project)
+        {
+            return;
+        }
+
+        var starts = project.Role == ProjectRole.Host ? [project] : SelectForLibrary(project);
+        var projects = starts.SelectMany(start => start.ReadAnalyzedProjects(ProjectManifest.Read)).ToList();
+        var references = starts
+            .Where(start => start.Role == ProjectRole.Host)
+            .SelectMany(host => host.References)
+            .Where(reference => reference.IsProject);
+        string[] inputs =
+        [
+            .. projects.Select(p => p.ManifestPath),
+            .. projects.Select(p => p.OutputPath),
+            .. references.Select(reference => reference.Path),
+        ];
+        Manifests = [.. starts.Select(start => CreateItem(start.ManifestPath))];
+        Inputs = [.. inputs.Select(CreateItem)];
+        if (project.Role == ProjectRole.Host)
+        {
+            LogUnanalyzedCode(project, projects);
+        }
+    }
+
+    private List<ProjectManifest> SelectForLibrary(ProjectManifest library)
+    {
+        if (new RunningBuild(BuildEngine4, library.RegistryFolder).CountHosts() > 0)
+        {
+            return [];
+        }
+
+        // A host from another configuration or target framework has other files of the library.
+        var hosts =
+            from link in HostRegistry.FindCompiledHosts(library.RegistryFolder, ProjectManifest.Read)
+            where BuildFiles.IsSamePath(link.Project.ManifestPath, ManifestPath)
+            select link.Host;
+        return [.. hosts.DefaultIfEmpty(library)];
+    }
+
+    /// <summary>Names the code that a host cannot analyze. A missing file is no warning, because it must not fail the build.</summary>
+    private void LogUnanalyzedCode(ProjectManifest host, List<ProjectManifest> projects)
+    {
+        var unreadable =
+            from reference in host.References
+            where reference.ManifestPath.Length > 0 && !projects.Exists(project => project.ManifestPath == reference.ManifestPath)
+            select reference.ManifestPath;
+        var missing = projects.SelectMany(project => project.Sources.Where(path => !File.Exists(path)).Take(1));
+        foreach (var path in unreadable.Concat(missing))
+        {
+            Log.LogMessage(
+                MessageImportance.High,
+                "SpofAnalyzers cannot check all libraries of '{0}', because '{1}' is missing or damaged. Rebuild the solution.",
+                host.AssemblyName,
+                path
+            );
+        }
+    }
+}
