@@ -30,6 +30,7 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
             _unsafeReason = $"'{other.Name}' may prepare each connection, so it must run before the new interceptor.";
         }
 
+        // The other connections of the program must be able to wait too. Only the verdict of this edit is used.
         var connections = new FailoverEditor(driver, context);
         connections.RetryAll(ConnectionOpenings.FindUnretried(driver.Server, context.Application, context.CancellationToken));
         _unsafeReason ??= connections._unsafeReason;

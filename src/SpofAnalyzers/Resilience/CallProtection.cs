@@ -96,7 +96,7 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
                         return CreateResult();
                     }
 
-                    var addedResilience = ReadExecutor(executor, failure, context, walk, cancellationToken);
+                    var addedResilience = ReadExecutor(executor, function, failure, context, walk, cancellationToken);
                     if (addedResilience is not null)
                     {
                         pipeline = pipeline is null ? addedResilience : addedResilience.CombineNested(pipeline);
@@ -264,6 +264,7 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
     /// </summary>
     private static ResilienceFact? ReadExecutor(
         IInvocationOperation executor,
+        IOperation callback,
         CallFailureMode failure,
         FactContext context,
         FlowWalk walk,
@@ -286,8 +287,9 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
                 : null;
         }
 
+        var parameter = callback.GetAncestors().OfType<IArgumentOperation>().FirstOrDefault()?.Parameter;
         return walk.Follow(
-            () => ReadWrapper(body, failure, context, walk, cancellationToken),
+            () => ReadWrapper(body, parameter?.Name, failure, context, walk, cancellationToken),
             ResilienceCombination.CreateUnknown(executor.Syntax.GetLocation())
         );
     }
@@ -322,26 +324,36 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
     /// </summary>
     private static ResilienceFact? ReadWrapper(
         IOperation body,
+        string? parameterName,
         CallFailureMode failure,
         FactContext context,
         FlowWalk walk,
         CancellationToken cancellationToken
     )
     {
-        foreach (var call in body.Descendants().OfType<IInvocationOperation>())
+        // A delegate that may be the fallback of another one shares its protection.
+        var uses = body.Descendants()
+            .OfType<IParameterReferenceOperation>()
+            .Where(use => use.Parameter.Name == parameterName)
+            .ToList();
+        var isAlwaysCalled = uses is [{ Parent: IInvocationOperation only }] && IsAlwaysReached(only, body);
+        foreach (var call in Callees.GetCalls(body).Where(call => !isAlwaysCalled || call == uses[0].Parent))
         {
             var runsDelegate =
                 call.TargetMethod.MethodKind == MethodKind.DelegateInvoke
                 && call.Instance?.UnwrapConversionsAndAwaits() is IParameterReferenceOperation;
-            var forwardsDelegate = call.Arguments.Any(a =>
-                a.Value.UnwrapConversionsAndAwaits() is IParameterReferenceOperation { Type.TypeKind: TypeKind.Delegate }
-            );
+            var forwarded = call
+                .Arguments.Select(argument => argument.Value.UnwrapConversionsAndAwaits())
+                .FirstOrDefault(value => value is IParameterReferenceOperation { Type.TypeKind: TypeKind.Delegate });
             CallProtection protection;
             if (runsDelegate)
             {
                 protection = Analyze(call, failure, context, walk, cancellationToken);
             }
-            else if (forwardsDelegate && ReadExecutor(call, failure, context, walk, cancellationToken) is { } executed)
+            else if (
+                forwarded is not null
+                && ReadExecutor(call, forwarded, failure, context, walk, cancellationToken) is { } executed
+            )
             {
                 protection = new CallProtection(CallOutcome.Propagates, IsRetried: false, executed);
             }
@@ -371,4 +383,15 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
 
         return null;
     }
+
+    private static bool IsAlwaysReached(IOperation call, IOperation body) =>
+        !call.GetAncestors()
+            .Any(outer =>
+                outer
+                    is ICatchClauseOperation
+                        or IConditionalOperation
+                        or ICoalesceOperation
+                        or IAnonymousFunctionOperation
+                        or ILocalFunctionOperation
+            ) && !body.Descendants().OfType<IReturnOperation>().Any(exit => exit.Syntax.Span.End <= call.Syntax.SpanStart);
 }

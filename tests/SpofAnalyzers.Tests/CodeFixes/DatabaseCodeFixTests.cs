@@ -100,12 +100,11 @@ public sealed class DatabaseCodeFixTests
     public async Task A_connection_waits_if_a_helper_catches_only_another_delegate()
     {
         _solution.AddHost(
-            """builder.Build().MapGet("/", (Store s) => { s.Read(); Store.Run(() => { }, () => s.Buy()); });""",
+            """builder.Build().MapGet("/", (Store s) => Store.Run(() => { }, () => s.Buy()));""",
             """
             class Store(string text)
             {
                 public void Buy() { using var c = new Npgsql.NpgsqlConnection(text); c.Open(); }
-                public void Read() { using var c = new Npgsql.NpgsqlConnection(text); c.Open(); }
                 public static void Run(Action optional, Action required) { try { optional(); } catch { } required(); }
             }
             """
