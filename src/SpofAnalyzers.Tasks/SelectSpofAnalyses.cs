@@ -16,7 +16,7 @@ public sealed class SelectSpofAnalyses : SpofTask
     [Output]
     public ITaskItem[] Manifests { get; private set; } = [];
 
-    /// <summary>The files that change whenever one of the analyzed projects or its project references is compiled.</summary>
+    /// <summary>The files that change whenever the project is compiled, or for a host, any project that it references.</summary>
     [Output]
     public ITaskItem[] Inputs { get; private set; } = [];
 
@@ -27,24 +27,18 @@ public sealed class SelectSpofAnalyses : SpofTask
             return;
         }
 
-        var starts = project.Role == ProjectRole.Host ? [project] : SelectForLibrary(project);
-        var projects = starts.SelectMany(start => start.ReadAnalyzedProjects(ProjectManifest.Read)).ToList();
-        var references = starts
-            .Where(start => start.Role == ProjectRole.Host)
-            .SelectMany(host => host.References)
-            .Where(reference => reference.IsProject);
-        string[] inputs =
-        [
-            .. projects.Select(p => p.ManifestPath),
-            .. projects.Select(p => p.OutputPath),
-            .. references.Select(reference => reference.Path),
-        ];
-        Manifests = [.. starts.Select(start => CreateItem(start.ManifestPath))];
-        Inputs = [.. inputs.Select(CreateItem)];
-        if (project.Role == ProjectRole.Host)
+        var isHost = project.Role == ProjectRole.Host;
+        var starts = isHost ? [project] : SelectForLibrary(project);
+        var projects = project.ReadAnalyzedProjects(ProjectManifest.Read);
+        List<string> inputs = [.. projects.Select(p => p.ManifestPath), .. projects.Select(p => p.OutputPath)];
+        if (isHost)
         {
+            inputs.AddRange(project.References.Where(reference => reference.IsProject).Select(reference => reference.Path));
             LogUnanalyzedCode(project, projects);
         }
+
+        Manifests = [.. starts.Select(start => CreateItem(start.ManifestPath))];
+        Inputs = [.. inputs.Select(CreateItem)];
     }
 
     private List<ProjectManifest> SelectForLibrary(ProjectManifest library)

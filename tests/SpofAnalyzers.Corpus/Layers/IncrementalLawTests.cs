@@ -40,7 +40,7 @@ public sealed class IncrementalLawTests
             $"{_reusedCount} edits reused a record, and {_changedCount} changed the findings."
         );
         Assert.True(_staleResults.Count == 0, string.Join("\n", _staleResults));
-        Assert.NotEqual(0, _reusedCount);
+
         Assert.NotEqual(0, _changedCount);
     }
 
@@ -49,13 +49,14 @@ public sealed class IncrementalLawTests
     private static IEnumerable<(string Removed, string Text)> RemoveEachStatement(string text) =>
         from method in CSharpSyntaxTree.ParseText(text).GetRoot().DescendantNodes().OfType<BaseMethodDeclarationSyntax>()
         from node in method.DescendantNodes()
-        where node.Parent is BlockSyntax or ArrowExpressionClauseSyntax
-        let replacement = node is StatementSyntax ? "" : "throw null"
+        where node.Parent is BlockSyntax or ArrowExpressionClauseSyntax || node == method.Body
+        let replacement = node is StatementSyntax ? "{ }" : "throw null"
         select (node.ToString(), text[..node.SpanStart] + replacement + text[node.Span.End..]);
 
     private void EditEachStatement(ApplicationTest application, string title)
     {
         var original = application.Analyze(Host);
+        Assert.Equal(original, application.TryReuse(Host));
         var record = File.ReadAllText(application[Host].RecordPath);
         foreach (var path in application.Projects.SelectMany(project => project.Sources))
         {

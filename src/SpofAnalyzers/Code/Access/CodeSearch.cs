@@ -1,5 +1,3 @@
-using SpofAnalyzers.Resilience;
-
 namespace SpofAnalyzers.Code;
 
 /// <summary>Specifies what a search finds in a file.</summary>
@@ -26,10 +24,10 @@ internal enum CodeSearchKind
     /// <summary>The service registrations.</summary>
     Registration,
 
-    /// <summary>The <see cref="HttpMentions"/>.</summary>
+    /// <summary>The names that relate to HTTP clients.</summary>
     Http,
 
-    /// <summary>The <see cref="HttpMentions"/> for a list of aliases.</summary>
+    /// <summary>The same, for a list of aliases of <c>HttpClient</c>.</summary>
     HttpWithAliases,
 }
 
@@ -37,28 +35,4 @@ internal enum CodeSearchKind
 /// <param name="Kind">What the search finds.</param>
 /// <param name="Text">The name or text. The items of a list are separated by spaces.</param>
 /// <param name="FindsCandidates">True for a search of <see cref="CodeAccessLog.FindCandidates"/>.</param>
-internal sealed record CodeSearch(CodeSearchKind Kind, string Text, bool FindsCandidates)
-{
-    /// <summary>Returns the position of each match.</summary>
-    public IEnumerable<int> FindPositions(SyntaxTree tree, CancellationToken cancellationToken)
-    {
-        return Kind switch
-        {
-            CodeSearchKind.Call => GetPositions(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls(Text)),
-            CodeSearchKind.Creation => GetPositions(SyntaxNameIndex.Get(tree, cancellationToken).GetObjectCreations(Text)),
-            CodeSearchKind.Assignment => GetPositions(SyntaxNameIndex.Get(tree, cancellationToken).GetAssignments(Text)),
-            CodeSearchKind.Identifier => GetPositions(IdentifierSearch.FindIdentifiers(Text, tree, cancellationToken)),
-            CodeSearchKind.Text => TextSearch.FindPositions(Text, tree, cancellationToken),
-            CodeSearchKind.Registration => FileWordFilter.Get(tree, cancellationToken).GetRegistrationPositions(),
-            CodeSearchKind.Http => HttpMentions.Get(tree, cancellationToken).AllPositions,
-            CodeSearchKind.HttpWithAliases => HttpMentions.Get(tree, Text.Split(' '), cancellationToken).AllPositions,
-            _ => [],
-        };
-
-        static IEnumerable<int> GetPositions(IEnumerable<SyntaxNode> nodes) => nodes.Select(node => node.SpanStart);
-    }
-
-    /// <summary>Returns the matches that have no position.</summary>
-    public IEnumerable<string> FindNames(SyntaxTree tree, CancellationToken cancellationToken) =>
-        Kind == CodeSearchKind.CallNames ? SyntaxNameIndex.Get(tree, cancellationToken).FindCallNames(Text.Split(' ')) : [];
-}
+internal sealed record CodeSearch(CodeSearchKind Kind, string Text, bool FindsCandidates);

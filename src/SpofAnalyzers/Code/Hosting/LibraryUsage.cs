@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using SpofAnalyzers.Projects;
 
 namespace SpofAnalyzers.Code;
 
@@ -82,10 +81,17 @@ internal static class LibraryUsage
     /// <summary>Reads metadata instead of symbols, for which the compiler would resolve the references of all projects.</summary>
     private static HashSet<string> ReadReferences(PortableExecutableReference assembly)
     {
-        var reader = BuildFiles.Try(() => (assembly.GetMetadata() as AssemblyMetadata)?.GetModules()[0].GetMetadataReader());
-        return reader is null
-            ? []
-            : [.. reader.AssemblyReferences.Select(handle => reader.GetString(reader.GetAssemblyReference(handle).Name))];
+        try
+        {
+            var reader = (assembly.GetMetadata() as AssemblyMetadata)?.GetModules()[0].GetMetadataReader();
+            return reader is null
+                ? []
+                : [.. reader.AssemblyReferences.Select(handle => reader.GetString(reader.GetAssemblyReference(handle).Name))];
+        }
+        catch (Exception exception) when (exception is BadImageFormatException or IOException)
+        {
+            return [];
+        }
     }
 
     private static IEnumerable<string> GetNamesThatReach(INamedTypeSymbol type, TypeDeclarationSyntax declaration)

@@ -2,7 +2,7 @@ using System.Text;
 using Microsoft.CodeAnalysis.Text;
 using SpofAnalyzers.Projects;
 
-namespace SpofAnalyzers.Code;
+namespace SpofAnalyzers.Rules;
 
 /// <summary>What an analysis used of the method bodies of one file.</summary>
 /// <param name="ReadMethods">The indexes of the methods, constructors and operators that it read.</param>
