@@ -8,7 +8,7 @@ namespace SpofAnalyzers.Tasks;
 internal static class CompilerErrorLog
 {
     private static readonly Regex VersionOption = new("[,;]version=.*$", RegexOptions.IgnoreCase);
-    private static readonly Regex FirstVersion = new(@"""version"": ""1\.0\.0"",\s*""runs""");
+    private static readonly Regex SarifV1 = new(@"""version"": ""1\.0\.0"",\s*""runs""");
     private static readonly Regex EscapedCharacter = new(@"[""\\]");
 
     /// <summary>The compiler indents its own results, so the lines that start with a brace are those of an earlier call.</summary>
@@ -25,8 +25,8 @@ internal static class CompilerErrorLog
             return;
         }
 
-        var isFirstVersion = FirstVersion.IsMatch(text);
-        var results = string.Join(",", findings.Select(finding => "\n" + FormatResult(finding, isFirstVersion)));
+        var isSarifV1 = SarifV1.IsMatch(text);
+        var results = string.Join(",", findings.Select(finding => "\n" + FormatResult(finding, isSarifV1)));
         BuildFiles.Try(() => File.WriteAllText(path, StartOfResults.Replace(text, InsertResults, count: 1)));
 
         string InsertResults(Match match)
@@ -36,16 +36,16 @@ internal static class CompilerErrorLog
         }
     }
 
-    private static string FormatResult(BuildFinding finding, bool isFirstVersion)
+    private static string FormatResult(BuildFinding finding, bool isSarifV1)
     {
         var (path, line, column, endLine, endColumn) = finding.Range;
         var uri = Quote(Uri.TryCreate(path, UriKind.Absolute, out var absolute) ? absolute.AbsoluteUri : path);
         var region =
             $$"""{ "startLine": {{line}}, "startColumn": {{column}}, "endLine": {{endLine}}, "endColumn": {{endColumn}} }""";
-        var location = isFirstVersion
+        var location = isSarifV1
             ? $$"""{ "resultFile": { "uri": {{uri}}, "region": {{region}} } }"""
             : $$"""{ "physicalLocation": { "artifactLocation": { "uri": {{uri}} }, "region": {{region}} } }""";
-        var message = isFirstVersion ? Quote(finding.Message) : $$"""{ "text": {{Quote(finding.Message)}} }""";
+        var message = isSarifV1 ? Quote(finding.Message) : $$"""{ "text": {{Quote(finding.Message)}} }""";
         var level = finding.Severity.ToString().ToLowerInvariant();
         return $$"""{ "ruleId": "{{finding.RuleId}}", "level": "{{level}}", "message": {{message}}, "locations": [{{location}}] }""";
     }

@@ -22,15 +22,14 @@ public sealed class ReportSpofFindings : SpofTask
     /// <summary>The project's <c>ErrorLog</c> property: the path of a SARIF file, optionally with a version; or empty.</summary>
     public string ErrorLog { get; set; } = "";
 
-    /// <summary>False if an analysis gave no result, so that the next build must repeat it.</summary>
+    /// <summary>False if an analysis failed in whole or in part, so that the next build must repeat it.</summary>
     [Output]
-    public bool IsComplete { get; private set; } = true;
+    public bool IsComplete { get; private set; }
 
     protected override void Run()
     {
         if (ProjectManifest.Read(ManifestPath) is not { } current)
         {
-            IsComplete = false;
             return;
         }
 
@@ -41,12 +40,17 @@ public sealed class ReportSpofFindings : SpofTask
         }
 
         var occurrences = Manifests
-            .SelectMany(ReadFindings)
-            .ToLookup(found => found.Finding.ProjectPath, StringComparer.OrdinalIgnoreCase);
+            .SelectMany(path => ReadFindings(path, current))
+            .ToLookup(
+                found => found.Finding.RuleId == BuildFinding.FailureId ? current.ProjectPath : found.Finding.ProjectPath,
+                StringComparer.OrdinalIgnoreCase
+            );
         var findings = projects
             .Where(project => occurrences.Contains(project.ProjectPath))
             .SelectMany(project => Report(project, occurrences[project.ProjectPath]))
             .ToList();
+        IsComplete = !findings.Exists(finding => finding.RuleId == BuildFinding.FailureId);
+        BuildFiles.Try(() => Directory.Delete(OutputFolder, recursive: true));
         if (ErrorLog.Length > 0)
         {
             CompilerErrorLog.SetFindings(ErrorLog, findings);
@@ -60,24 +64,38 @@ public sealed class ReportSpofFindings : SpofTask
         WriteIfChanged(Path.Combine(project.RegistryFolder, HostRegistry.StampFileName), Guid.NewGuid().ToString());
     }
 
-    private IEnumerable<Occurrence> ReadFindings(string manifestPath)
+    private IEnumerable<Occurrence> ReadFindings(string manifestPath, ProjectManifest current)
     {
         if (
-            ProjectManifest.Read(manifestPath) is not { } start
+            ProjectManifest.Read(manifestPath) is not { } root
             || BuildFiles
-                .FindFiles(OutputFolder, start.Key + ".cs", SearchOption.AllDirectories)
+                .FindFiles(OutputFolder, root.Key + ".cs", SearchOption.AllDirectories)
                 .Select(BuildFiles.ReadText)
                 .FirstOrDefault()
                 is not { } record
         )
         {
-            Log.LogWarning("SpofAnalyzers did not check the code, because the analysis of '{0}' gave no result.", manifestPath);
-            IsComplete = false;
-            return [];
+            var message = $"SpofAnalyzers did not check the code, because the analysis of '{manifestPath}' gave no result.";
+            var range = new FileRange(current.ProjectPath, 1, 1, 1, 1);
+            return
+            [
+                new(
+                    current,
+                    new(
+                        current.ProjectPath,
+                        BuildFinding.FailureId,
+                        current.FailureSeverity,
+                        range,
+                        message,
+                        HelpLink: "",
+                        IncludesHostName: false
+                    )
+                ),
+            ];
         }
 
-        WriteIfChanged(start.RecordPath, record);
-        return BuildFinding.ParseAll(record.Split('\n')).Select(finding => new Occurrence(start, finding));
+        WriteIfChanged(root.RecordPath, record);
+        return BuildFinding.ParseAll(record.Split('\n')).Select(finding => new Occurrence(root, finding));
     }
 
     /// <summary>For each rule and location, logs and returns the findings of the first host that has the highest severity.</summary>
@@ -92,7 +110,7 @@ public sealed class ReportSpofFindings : SpofTask
         {
             var severity = atLocation.Max(found => found.Finding.Severity);
             var worst = atLocation.Where(found => found.Finding.Severity == severity).ToList();
-            var hosts = worst.Where(found => found.Finding.NamesHost && hasSeveralHosts.Value).Select(found => found.Host);
+            var hosts = worst.Where(found => found.Finding.IncludesHostName && hasSeveralHosts.Value).Select(found => found.Host);
             var findings = worst
                 .Where(found => found.Host == worst[0].Host)
                 .Select(found => found.Finding with { Message = found.Finding.Message + HostRegistry.FormatAffectedHosts(hosts) })
@@ -100,7 +118,8 @@ public sealed class ReportSpofFindings : SpofTask
             reported.AddRange(findings);
 
             // Every host logs an error. A host that succeeded would be up to date, and its next build would pass.
-            if (severity == BuildSeverity.Error || (severity == BuildSeverity.Warning && build.TryAddWarning(findings[0])))
+            var isError = severity == BuildSeverity.Error || BuildEngine8.ShouldTreatWarningAsError(atLocation.Key.RuleId);
+            if (severity != BuildSeverity.Note && (isError || build.TryAddWarning(findings[0])))
             {
                 findings.ForEach(LogFinding);
             }
@@ -112,7 +131,7 @@ public sealed class ReportSpofFindings : SpofTask
     private void LogFinding(BuildFinding finding)
     {
         var (path, line, column, _, _) = finding.Range;
-        var text = $"{finding.Message} ({finding.HelpLink})";
+        var text = finding.HelpLink.Length == 0 ? finding.Message : $"{finding.Message} ({finding.HelpLink})";
         if (finding.Severity == BuildSeverity.Error)
         {
             Log.LogError(subcategory: null, finding.RuleId, helpKeyword: null, path, line, column, 0, 0, "{0}", text);

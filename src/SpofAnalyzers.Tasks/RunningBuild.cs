@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Tasks;
 /// <summary>Shares two facts about a library between the processes of a build: its hosts, and the warnings that they have logged.</summary>
 /// <remarks>
 /// Each fact is a file that stays open until the build ends, so a killed build cannot affect the next one. Without file locks,
-/// a warning can be logged twice, but none is lost.
+/// a warning can be logged twice.
 /// </remarks>
 /// <param name="engine">Closes the files at the end of the build.</param>
 /// <param name="folder">The <see cref="ProjectManifest.RegistryFolder"/> of the library.</param>

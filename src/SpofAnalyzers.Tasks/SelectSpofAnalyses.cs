@@ -10,7 +10,7 @@ public sealed class SelectSpofAnalyses : SpofTask
     public string ManifestPath { get; set; } = "";
 
     /// <summary>
-    /// The manifests at which the analyses start. A host has its own. A library has none if a host is part of the build, otherwise
+    /// The manifests of the root project of each analysis. A host has its own. A library has none if a host is part of the build, otherwise
     /// those of its compiled hosts, and without any, its own.
     /// </summary>
     [Output]
@@ -28,7 +28,7 @@ public sealed class SelectSpofAnalyses : SpofTask
         }
 
         var isHost = project.Role == ProjectRole.Host;
-        var starts = isHost ? [project] : SelectForLibrary(project);
+        var roots = isHost ? [project] : SelectForLibrary(project);
         var projects = project.ReadAnalyzedProjects(ProjectManifest.Read);
         List<string> inputs = [.. projects.Select(p => p.ManifestPath), .. projects.Select(p => p.OutputPath)];
         if (isHost)
@@ -37,7 +37,7 @@ public sealed class SelectSpofAnalyses : SpofTask
             LogUnanalyzedCode(project, projects);
         }
 
-        Manifests = [.. starts.Select(start => CreateItem(start.ManifestPath))];
+        Manifests = [.. roots.Select(root => CreateItem(root.ManifestPath))];
         Inputs = [.. inputs.Select(CreateItem)];
     }
 
@@ -52,8 +52,32 @@ public sealed class SelectSpofAnalyses : SpofTask
         var hosts =
             from link in HostRegistry.FindCompiledHosts(library.RegistryFolder, ProjectManifest.Read)
             where BuildFiles.IsSamePath(link.Project.ManifestPath, ManifestPath)
+            where
+                !link
+                    .Host.ReadAnalyzedProjects(ProjectManifest.Read)
+                    .Exists(project => project.ProjectPath != library.ProjectPath && MayBeOutdated(project))
             select link.Host;
         return [.. hosts.DefaultIfEmpty(library)];
+    }
+
+    /// <summary>Returns true if the settings or the list of files of a project may have changed since it was compiled.</summary>
+    /// <remarks>An error that rests on an outdated manifest would stop every build before that manifest is written again.</remarks>
+    private static bool MayBeOutdated(ProjectManifest project)
+    {
+        var outputFolder = Path.GetDirectoryName(project.OutputPath);
+        var sourceFolders = project
+            .Sources.Append(project.ProjectPath)
+            .Select(Path.GetDirectoryName)
+            .Distinct()
+            .Where(folder => folder != outputFolder);
+        List<string> paths = [project.ProjectPath, .. sourceFolders, .. project.AdditionalFiles];
+        for (var folder = Path.GetDirectoryName(project.ProjectPath); folder is not null; folder = Path.GetDirectoryName(folder))
+        {
+            paths.AddRange([Path.Combine(folder, "Directory.Build.props"), Path.Combine(folder, "Directory.Build.targets")]);
+        }
+
+        var compiled = BuildFiles.Try(() => File.GetLastWriteTimeUtc(project.OutputPath));
+        return paths.Exists(path => BuildFiles.Try(() => File.GetLastWriteTimeUtc(path)) > compiled);
     }
 
     /// <summary>Names the code that a host cannot analyze. A missing file is no warning, because it must not fail the build.</summary>

@@ -142,17 +142,17 @@ internal static class ConnectionExtractor
     {
         var names = SyntaxNameIndex.Get(tree, cancellationToken);
         var calls = CodeAccessLog
-            .FindCandidates(() => names.FindCalls(models.ConnectingMethods))
+            .RunCandidateSearch(() => names.FindCalls(models.ConnectingMethods))
             .Where(c => CanCreateConnection(c, models, cancellationToken));
         var namedCreations = names.FindObjectCreations(models.ConnectingTypes);
         var targetTypedCreations = CodeAccessLog
-            .FindCandidates(() => names.GetObjectCreations(name: ""))
+            .RunCandidateSearch(() => names.GetObjectCreations(name: ""))
             .Where(c => CanCreateConnection(c, models));
         return calls
             .Cast<SyntaxNode>()
             .Concat(namedCreations)
             .Concat(targetTypedCreations)
-            .Select(CodeAccessLog.Read)
+            .Select(CodeAccessLog.MarkAsRead)
             .OrderBy(n => n.SpanStart);
     }
 

@@ -47,7 +47,7 @@ internal static class EndpointSinks
         foreach (var tree in trees)
         {
             var candidates = CodeAccessLog
-                .FindCandidates(() => FindCandidates(tree, context.Options.Models, cancellationToken))
+                .RunCandidateSearch(() => FindCandidates(tree, context.Options.Models, cancellationToken))
                 .Where(node => MayBeSink(node, context, cancellationToken));
             foreach (var node in candidates.OrderBy(n => n.SpanStart).ThenByDescending(n => n.Span.Length))
             {
@@ -56,7 +56,7 @@ internal static class EndpointSinks
                     && FindSink(operation, context, cancellationToken) is { } sink
                 )
                 {
-                    CodeAccessLog.Read(node);
+                    CodeAccessLog.MarkAsRead(node);
                     sinks.Add(sink);
                 }
             }

@@ -37,8 +37,17 @@ internal static class BuildFiles
         new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
 
     /// <summary>Returns a text that changes when a file is written, or null if the file does not exist.</summary>
-    public static string? GetVersion(string path) =>
-        Try(() => new FileInfo(path)) is { Exists: true } file ? $"{file.LastWriteTimeUtc.Ticks}-{file.Length}" : null;
+    public static string? GetVersion(string path)
+    {
+        if (Try(() => new FileInfo(path)) is not { Exists: true } file)
+        {
+            return null;
+        }
+
+        // The time and size of a symbolic link are not those of its target. Linked assemblies come from immutable stores.
+        var isLinkedText = file.Attributes.HasFlag(FileAttributes.ReparsePoint) && file.Extension is not (".dll" or ".pdb");
+        return isLinkedText ? ComputeHash(ReadText(path) ?? "") : $"{file.LastWriteTimeUtc.Ticks}-{file.Length}";
+    }
 
     /// <summary>Returns a hash of a text that is also a valid file name.</summary>
     public static string ComputeHash(string text)

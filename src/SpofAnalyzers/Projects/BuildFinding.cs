@@ -19,8 +19,8 @@ internal sealed record FileRange(string Path, int Line, int Column, int EndLine,
 /// <param name="Severity">The severity that the project selects.</param>
 /// <param name="Range">The location.</param>
 /// <param name="Message">The message, in one line.</param>
-/// <param name="HelpLink">The page of the rule.</param>
-/// <param name="NamesHost">True if the message names the host, should the project have several.</param>
+/// <param name="HelpLink">The page of the rule, or empty.</param>
+/// <param name="IncludesHostName">True if the message names the host, should the project have several.</param>
 internal sealed record BuildFinding(
     string ProjectPath,
     string RuleId,
@@ -28,9 +28,12 @@ internal sealed record BuildFinding(
     FileRange Range,
     string Message,
     string HelpLink,
-    bool NamesHost
+    bool IncludesHostName
 )
 {
+    /// <summary>The ID under which the compiler reports an exception of an analyzer.</summary>
+    public const string FailureId = "AD0001";
+
     private const string Key = "finding\t";
 
     /// <summary>Returns the findings among the lines of an undamaged record.</summary>
@@ -40,7 +43,7 @@ internal sealed record BuildFinding(
     public string Format()
     {
         var position = $"{Range.Line} {Range.Column} {Range.EndLine} {Range.EndColumn}";
-        return Key + string.Join("\t", ProjectPath, RuleId, Severity, Range.Path, position, Message, HelpLink, NamesHost);
+        return Key + string.Join("\t", ProjectPath, RuleId, Severity, Range.Path, position, Message, HelpLink, IncludesHostName);
     }
 
     private static BuildFinding Parse(string line)
@@ -54,7 +57,7 @@ internal sealed record BuildFinding(
             Range: new(fields[4], position[0], position[1], position[2], position[3]),
             Message: fields[6],
             HelpLink: fields[7],
-            NamesHost: bool.Parse(fields[8])
+            IncludesHostName: bool.Parse(fields[8])
         );
     }
 }

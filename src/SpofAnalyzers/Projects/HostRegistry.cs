@@ -16,7 +16,12 @@ internal static class HostRegistry
         string folder,
         Func<string, ProjectManifest?> read
     ) =>
-        from host in BuildFiles.FindFiles(folder, "*" + LinkExtension).Select(BuildFiles.ReadText).OfType<string>().Select(read)
+        from host in BuildFiles
+            .FindFiles(folder, "*" + LinkExtension)
+            .Select(BuildFiles.ReadText)
+            .OfType<string>()
+            .Distinct(StringComparer.OrdinalIgnoreCase)
+            .Select(read)
         where host is { Role: ProjectRole.Host } && File.Exists(host.ProjectPath)
         from project in host.ReadAnalyzedProjects(read)
         where BuildFiles.IsSamePath(project.RegistryFolder, folder)

@@ -51,11 +51,17 @@ internal sealed record ProjectManifest
     /// <summary>A short file name that identifies the project.</summary>
     public string Key => BuildFiles.ComputeHash(ProjectPath);
 
-    /// <summary>The file with the findings of the last analysis that started at this project.</summary>
+    /// <summary>The file with the findings of the last analysis that had this project as its root.</summary>
     public string RecordPath => Path.ChangeExtension(ManifestPath, ".record");
 
     /// <summary>The compiler switches that affect binding or severities, such as <c>/nowarn:SPOF1001</c>.</summary>
     public IReadOnlyList<string> Switches { get; init; } = [];
+
+    /// <summary>The severity of a failed analysis: an error if warnings are errors, and no switch exempts its ID.</summary>
+    public BuildSeverity FailureSeverity =>
+        Switches.Contains("/warnaserror") && !Switches.Any(value => value.Contains(BuildFinding.FailureId))
+            ? BuildSeverity.Error
+            : BuildSeverity.Warning;
 
     public IReadOnlyList<string> Sources { get; init; } = [];
 

@@ -384,14 +384,19 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         return null;
     }
 
+    /// <summary>Returns true for a call in a plain statement of the body that no <c>return</c> precedes.</summary>
     private static bool IsAlwaysReached(IOperation call, IOperation body) =>
         !call.GetAncestors()
             .Any(outer =>
                 outer
-                    is ICatchClauseOperation
-                        or IConditionalOperation
-                        or ICoalesceOperation
-                        or IAnonymousFunctionOperation
-                        or ILocalFunctionOperation
+                    is not (
+                        IAwaitOperation
+                        or IConversionOperation
+                        or IInvocationOperation
+                        or IExpressionStatementOperation
+                        or IReturnOperation
+                        or IBlockOperation
+                        or IMethodBodyOperation
+                    )
             ) && !body.Descendants().OfType<IReturnOperation>().Any(exit => exit.Syntax.Span.End <= call.Syntax.SpanStart);
 }

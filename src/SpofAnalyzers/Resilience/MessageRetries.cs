@@ -44,6 +44,6 @@ internal static class MessageRetries
                     && SyntaxNameIndex.GetSimpleName(outer) is "AddConsumer" or "ConfigureConsumer" or "ReceiveEndpoint"
                 )
             );
-        return scope is null || CodeAccessLog.Read(scope).DescendantTokens().Any(token => token.ValueText == consumer.Name);
+        return scope is null || CodeAccessLog.MarkAsRead(scope).DescendantTokens().Any(token => token.ValueText == consumer.Name);
     }
 }

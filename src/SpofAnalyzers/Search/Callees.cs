@@ -83,7 +83,7 @@ internal sealed class Callees
             .ToLookup(m => m.Identifier.ValueText);
         return new(names, name =>
             methods[name]
-                .SelectMany(method => CodeAccessLog.Read(method).DescendantNodes())
+                .SelectMany(method => CodeAccessLog.MarkAsRead(method).DescendantNodes())
                 .OfType<InvocationExpressionSyntax>()
                 .Select(SyntaxNameIndex.GetSimpleName)
                 .OfType<string>()

@@ -96,7 +96,7 @@ internal sealed class Callers
                 {
                     if (isDirect || MayDispatchTo(call, method))
                     {
-                        CodeAccessLog.Read(call.Syntax);
+                        CodeAccessLog.MarkAsRead(call.Syntax);
                         yield return call;
                     }
                 }
@@ -232,7 +232,7 @@ internal sealed class Callers
         IMethodSymbol target,
         SyntaxTree tree,
         CancellationToken cancellationToken
-    ) => CodeAccessLog.FindCandidates(() => FindCallsByName(target, tree, cancellationToken));
+    ) => CodeAccessLog.RunCandidateSearch(() => FindCallsByName(target, tree, cancellationToken));
 
     private static IEnumerable<SyntaxNode> FindCallsByName(
         IMethodSymbol target,

@@ -22,7 +22,7 @@ internal sealed class MemberUses
         _uses.GetOrAdd(member.OriginalDefinition, definition => [.. Search(definition, cancellationToken)]);
 
     /// <summary>Returns the names in source that may refer to a member, without binding them.</summary>
-    /// <remarks>The conditions of <see cref="CodeAccessLog.FindCandidates"/> apply.</remarks>
+    /// <remarks>The conditions of <see cref="CodeAccessLog.RunCandidateSearch"/> apply.</remarks>
     public IEnumerable<SimpleNameSyntax> FindMentions(ISymbol member, CancellationToken cancellationToken) =>
         from tree in FindFiles(member, cancellationToken)
         from name in IdentifierSearch.FindCandidates(member.Name, tree, cancellationToken)
@@ -44,7 +44,7 @@ internal sealed class MemberUses
             let call = member is IMethodSymbol ? SyntaxNameIndex.GetInvocation(name) : null
             let use = SourceOperations
                 .Get(_context)
-                .GetOperation(CodeAccessLog.Read(call ?? SyntaxNameIndex.GetMemberAccessOrSelf(name)), cancellationToken)
+                .GetOperation(CodeAccessLog.MarkAsRead(call ?? SyntaxNameIndex.GetMemberAccessOrSelf(name)), cancellationToken)
             where use is not null && MayReach(use, member)
             select use;
     }

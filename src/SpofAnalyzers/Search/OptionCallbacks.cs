@@ -46,7 +46,7 @@ internal sealed class OptionCallbacks
                 FileWordFilter.FindFiles(project, property.Name, cancellationToken)
             )
             .SelectMany(tree =>
-                CodeAccessLog.FindCandidates(() => SyntaxNameIndex.Get(tree, cancellationToken).GetAssignments(property.Name))
+                CodeAccessLog.RunCandidateSearch(() => SyntaxNameIndex.Get(tree, cancellationToken).GetAssignments(property.Name))
             );
         if (!simpleAssignments.Any(MayBeInCallback))
         {

@@ -115,10 +115,10 @@ internal sealed class LongLivedMemoryFinder(INamedTypeSymbol owner, FactContext 
     private IEnumerable<IOperation> FindRoutingBodies()
     {
         var calls =
-            from call in CodeAccessLog.FindCandidates(() => FindCalls(HandlerMethodNames))
+            from call in CodeAccessLog.RunCandidateSearch(() => FindCalls(HandlerMethodNames))
             where call.ArgumentList.Arguments.Count > 0 && IsInRoutingCode(call)
             group call by CodeAccessLog
-                .Read(call)
+                .MarkAsRead(call)
                 .Ancestors()
                 .First(a => a is CompilationUnitSyntax or (MemberDeclarationSyntax and not GlobalStatementSyntax)) into body
             where MayCaptureLocal(body.Key)

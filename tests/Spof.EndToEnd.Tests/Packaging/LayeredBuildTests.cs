@@ -59,6 +59,13 @@ public sealed class LayeredBuildTests(PackedPackage package)
 
         Assert.Equal([StateWarning, ClientWarning], await solution.GetWarningsAsync("-m:2"));
         Assert.Equal([StateWarning, ClientWarning], await solution.GetWarningsAsync("-graph", "-p:Configuration=Release"));
+
+        // Each host fails, so that none is up to date afterward.
+        string[] strict = ["-p:Configuration=Debug", "-warnAsError:SPOF3001"];
+        solution.Replace("Core/Code.cs", "public class Rates", "public sealed class Rates");
+        await solution.BuildAsync(strict);
+        Assert.NotEqual(0, (await solution.BuildAsync(["Web", .. strict])).ExitCode);
+        Assert.NotEqual(0, (await solution.BuildAsync(["Portal", .. strict])).ExitCode);
     }
 
     [LongFact]
@@ -128,6 +135,22 @@ public sealed class LayeredBuildTests(PackedPackage package)
         Assert.All(builds, build => Assert.Equal(["Core/Code.cs:3 error SPOF4001", ClientWarning], GetDiagnostics(build)));
         Assert.All(builds, build => Assert.NotEqual(0, build.ExitCode));
         Assert.Equal(["Core/Code.cs:3 error SPOF4001"], GetDiagnostics(await solution.BuildAsync("Core")));
+    }
+
+    [LongFact]
+    public async Task A_library_fails_neither_for_the_severity_of_a_host_nor_for_its_outdated_files()
+    {
+        using var solution = new LayeredSolution(package);
+        solution.SetProperty("Web", "WarningsAsErrors", "SPOF4001");
+        solution.SetProperty("Infrastructure", "WarningsAsErrors", "SPOF3001");
+        Assert.Equal(
+            [StateWarning, ClientWarning.Replace("warning", "error"), AddressWarning],
+            GetDiagnostics(await solution.BuildAsync("Web"))
+        );
+
+        solution.Write("Web/More.cs", "static class More { public static void Add(IServiceCollection s) => s.AddDefaults(); }");
+        solution.Replace("Web/Code.cs", "var app", "More.Add(builder.Services); var app");
+        Assert.Equal([StateWarning, AddressWarning], await solution.GetWarningsAsync("Web", "-graph"));
     }
 
     [LongFact]

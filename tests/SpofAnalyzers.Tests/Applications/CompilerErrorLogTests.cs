@@ -19,7 +19,15 @@ public sealed class CompilerErrorLogTests : IDisposable
     {
         var results = compilerCount == 0 ? "" : "\r\n  {\r\n  }";
         File.WriteAllText(_path, $$"""{ "version": "{{version}}", "runs": [{ "results": [{{results + "\r\n"}}  ] }] }""");
-        var finding = new BuildFinding("", "SPOF1001", BuildSeverity.Note, new(_path, 1, 2, 3, 4), Message, "", NamesHost: false);
+        var finding = new BuildFinding(
+            "",
+            "SPOF1001",
+            BuildSeverity.Note,
+            new(_path, 1, 2, 3, 4),
+            Message,
+            "",
+            IncludesHostName: false
+        );
 
         Assert.Equal(compilerCount + 2, SetFindings(finding, finding).Count);
         Assert.Equal(compilerCount, SetFindings().Count);

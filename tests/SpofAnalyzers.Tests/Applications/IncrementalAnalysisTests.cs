@@ -99,6 +99,34 @@ public sealed class IncrementalAnalysisTests : IDisposable
     }
 
     [Fact]
+    public void An_edit_behind_a_symbolic_link_runs_the_rules()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Symbolic links require a privilege.");
+        var link = Path.Combine(_test.Root, "Library", "Code.cs");
+        File.Move(link, link + ".target");
+        File.CreateSymbolicLink(link, link + ".target");
+        _test.Analyze("Web");
+
+        Edit("Library/Code.cs.target", "harborbank", "riversbank");
+
+        Assert.Null(_test.TryReuse("Web"));
+    }
+
+    [Theory]
+    [InlineData("SPOF1001", false)]
+    [InlineData("SPOF1002", true)]
+    public void The_severity_of_a_category_does_not_apply_to_a_rule_that_a_switch_names(string id, bool isError)
+    {
+        Edit("Library/.editorconfig", "]", "]\ndotnet_analyzer_diagnostic.category-Reliability.severity = error");
+        Edit("Library/spof.manifest", "/target:library", $"/target:library\t/warnaserror-:{id}");
+
+        Assert.Equal(
+            isError,
+            _test.Analyze("Web").Single(finding => finding.RuleId == "SPOF1001").Severity == BuildSeverity.Error
+        );
+    }
+
+    [Fact]
     public void The_record_has_no_secret() =>
         Assert.DoesNotContain("s3cret", File.ReadAllText(_test["Web"].RecordPath), StringComparison.Ordinal);
 

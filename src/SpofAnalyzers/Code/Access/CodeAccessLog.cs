@@ -37,14 +37,14 @@ internal sealed class CodeAccessLog
         // The syntax of top-level statements is their whole file.
         if (declaration is not CompilationUnitSyntax)
         {
-            Read(declaration);
+            MarkAsRead(declaration);
         }
 
         return declaration;
     }
 
     /// <summary>Records that the method bodies in or around a node are read, and returns the node.</summary>
-    public static T Read<T>(T node)
+    public static T MarkAsRead<T>(T node)
         where T : SyntaxNode
     {
         Current?.AddSpan(node.SyntaxTree, node.Span);
@@ -53,10 +53,10 @@ internal sealed class CodeAccessLog
 
     /// <summary>Runs a search for a common name, without recording that the methods around its matches are read.</summary>
     /// <remarks>
-    /// The caller may bind a match and examine its ancestors. It must call <see cref="Read"/> for each match that it passes on, or
+    /// The caller may bind a match and examine its ancestors. It must call <see cref="MarkAsRead"/> for each match that it passes on, or
     /// whose neighboring statements matter.
     /// </remarks>
-    public static IEnumerable<T> FindCandidates<T>(Func<IEnumerable<T>> search)
+    public static IEnumerable<T> RunCandidateSearch<T>(Func<IEnumerable<T>> search)
     {
         if (Current is null)
         {

@@ -27,12 +27,12 @@ internal enum CodeSearchKind
     /// <summary>The names that relate to HTTP clients.</summary>
     Http,
 
-    /// <summary>The same, for a list of aliases of <c>HttpClient</c>.</summary>
+    /// <summary>The names that relate to HTTP clients, given a list of aliases of <c>HttpClient</c>.</summary>
     HttpWithAliases,
 }
 
 /// <summary>A syntactic search that can be repeated in another version of a file.</summary>
 /// <param name="Kind">What the search finds.</param>
 /// <param name="Text">The name or text. The items of a list are separated by spaces.</param>
-/// <param name="FindsCandidates">True for a search of <see cref="CodeAccessLog.FindCandidates"/>.</param>
+/// <param name="FindsCandidates">True for a search of <see cref="CodeAccessLog.RunCandidateSearch"/>.</param>
 internal sealed record CodeSearch(CodeSearchKind Kind, string Text, bool FindsCandidates);

@@ -203,7 +203,8 @@ internal sealed class HostSetupMethods
         return methods;
     }
 
-    /// <summary><c>Services</c> is also a common namespace, and Razor components have many calls on a builder.</summary>
+    /// <summary>Returns true if a file names a host builder or a service collection.</summary>
+    /// <remarks><c>Services</c> is also a common namespace, and Razor components have many calls on a builder.</remarks>
     private static bool MayHaveStartupCode(SyntaxTree tree, CancellationToken cancellationToken)
     {
         var words = FileWordFilter.Get(tree, cancellationToken);

@@ -3,12 +3,12 @@ namespace SpofAnalyzers.Code;
 /// <summary>Finds the uses of an identifier in a file. The search is syntactic, so unrelated symbols match too.</summary>
 internal static class IdentifierSearch
 {
-    /// <inheritdoc cref="CodeAccessLog.FindCandidates"/>
+    /// <inheritdoc cref="CodeAccessLog.RunCandidateSearch"/>
     public static IEnumerable<SimpleNameSyntax> FindCandidates(
         string name,
         SyntaxTree tree,
         CancellationToken cancellationToken
-    ) => CodeAccessLog.FindCandidates(() => FindIdentifiers(name, tree, cancellationToken));
+    ) => CodeAccessLog.RunCandidateSearch(() => FindIdentifiers(name, tree, cancellationToken));
 
     /// <summary>Returns the uses of the name of a member in the declarations of its type.</summary>
     public static IEnumerable<SimpleNameSyntax> FindInContainingType(ISymbol member, CancellationToken cancellationToken) =>

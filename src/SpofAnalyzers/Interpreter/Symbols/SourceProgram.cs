@@ -187,7 +187,7 @@ internal sealed class SourceProgram
             .Select(tree => SyntaxNameIndex.Get(tree, CancellationToken));
 
     private AssignmentExpressionSyntax[] FindMutations(string name) =>
-        [.. CodeAccessLog.FindCandidates(() => GetAssignments(name)).Where(assignment => !IsInitialization(assignment))];
+        [.. CodeAccessLog.RunCandidateSearch(() => GetAssignments(name)).Where(assignment => !IsInitialization(assignment))];
 
     private MethodBody? FindBody(ISymbol member)
     {

@@ -18,7 +18,7 @@ internal sealed class EditedApplication
     private readonly CodeAccessLog _log = new();
     private readonly ProjectManifest _host;
     private readonly LoadedProject _current;
-    private readonly bool _namesHost;
+    private readonly bool _includesHostName;
     private readonly List<LoadedProject> _projects;
 
     /// <summary>Everything that the findings depend on, except the code of the current project.</summary>
@@ -28,13 +28,18 @@ internal sealed class EditedApplication
     /// <summary>Loads the projects. Those that the editor supplies are not read from disk.</summary>
     /// <param name="host">The manifest of the host.</param>
     /// <param name="current">The project that the analyzer runs on: the host, or one of its libraries.</param>
-    /// <param name="namesHost">True to set <see cref="RuleFinding.Hosts"/>.</param>
+    /// <param name="includesHostName">True to set <see cref="RuleFinding.Hosts"/>.</param>
     /// <param name="cancellationToken">Cancels the loading.</param>
-    public EditedApplication(ProjectManifest host, LoadedProject current, bool namesHost, CancellationToken cancellationToken)
+    public EditedApplication(
+        ProjectManifest host,
+        LoadedProject current,
+        bool includesHostName,
+        CancellationToken cancellationToken
+    )
     {
         _host = host;
         _current = current;
-        _namesHost = namesHost;
+        _includesHostName = includesHostName;
         var openCompilations = current
             .Compilation.References.OfType<CompilationReference>()
             .ToLookup(r => r.Compilation.AssemblyName, r => r.Compilation);
@@ -46,7 +51,7 @@ internal sealed class EditedApplication
             select (file.Path, file.GetText(cancellationToken));
         _inputs =
         [
-            namesHost,
+            includesHostName,
             current.Compilation.Options,
             .. current.Compilation.ExternalReferences,
             .. current.Compilation.SyntaxTrees.Select(tree => (tree.FilePath, tree.Options)),
@@ -132,7 +137,12 @@ internal sealed class EditedApplication
         return _log.Record(() => query.Select(finding => NameHost(finding).MapLocations(MapToCurrentProject)).ToList());
 
         RuleFinding NameHost(RuleFinding finding) =>
-            _namesHost && _application!.MayUse(finding.Location, cancellationToken) ? finding with { Hosts = [_host] } : finding;
+            _includesHostName && _application!.MayUse(finding.Location, cancellationToken)
+                ? finding with
+                {
+                    Hosts = [_host],
+                }
+                : finding;
     }
 
     /// <summary>Moves a location to the editor's own syntax tree. A location in another project becomes a path and a line.</summary>

@@ -17,6 +17,18 @@ internal sealed class FileSummary
 {
     private const char Separator = '\0';
 
+    /// <summary>The directives that can affect a finding. Razor generates others on most lines.</summary>
+    private static readonly SyntaxKind[] DirectiveKinds =
+    [
+        SyntaxKind.PragmaWarningDirectiveTrivia,
+        SyntaxKind.DefineDirectiveTrivia,
+        SyntaxKind.UndefDirectiveTrivia,
+        SyntaxKind.IfDirectiveTrivia,
+        SyntaxKind.ElifDirectiveTrivia,
+        SyntaxKind.ElseDirectiveTrivia,
+        SyntaxKind.EndIfDirectiveTrivia,
+    ];
+
     private readonly StringBuilder _text = new();
 
     /// <summary>The start of each token, in the file and in the summary.</summary>
@@ -50,6 +62,14 @@ internal sealed class FileSummary
         {
             AppendCode(node, unread);
         }
+
+        // A text can be in a comment, which counts for the code beside it.
+        var texts = usage.Searches.Where(search => search.Kind == CodeSearchKind.Text);
+        foreach (var position in texts.SelectMany(search => search.FindPositions(tree, cancellationToken)))
+        {
+            var start = tree.GetRoot(cancellationToken).FindToken(position).SpanStart;
+            Append($"{_tokens.FindIndex(token => token.Position == start)}");
+        }
     }
 
     public SyntaxTree Tree { get; }
@@ -65,7 +85,7 @@ internal sealed class FileSummary
     public string ComputeHash() => BuildFiles.ComputeHash(_text.ToString());
 
     /// <summary>Converts a span of the file to one of the summary, which is valid for all versions that have the same hash.</summary>
-    public TextSpan MapFromFile(TextSpan span) => Map(span, _tokens);
+    public TextSpan MapFromFile(TextSpan span) => Map(span, [.. _tokens.OrderBy(token => token.Position)]);
 
     /// <summary>Converts a result of <see cref="MapFromFile"/> to a location in this version of the file.</summary>
     public Location MapToFile(TextSpan span) =>
@@ -83,7 +103,8 @@ internal sealed class FileSummary
             .SelectMany(top => top.DescendantNodes(node => node is BaseNamespaceDeclarationSyntax or TypeDeclarationSyntax))
             .OfType<BaseMethodDeclarationSyntax>();
 
-    /// <summary>The logging generator of .NET 10 writes its classes in another order in each build, so generated code is sorted.</summary>
+    /// <summary>Returns the children of the root. Generated namespaces and types are sorted.</summary>
+    /// <remarks>The logging generator of .NET 10.0.12 writes them in another order in each build.</remarks>
     private static IEnumerable<SyntaxNode> GetTopLevelNodes(SyntaxTree tree, CancellationToken cancellationToken)
     {
         var nodes = tree.GetRoot(cancellationToken).ChildNodes().ToList();
@@ -95,7 +116,8 @@ internal sealed class FileSummary
             : nodes;
     }
 
-    /// <summary>Returns the parts of a body that cannot affect what its candidates bind to. A lambda affects type inference.</summary>
+    /// <summary>Returns the parts of a body that cannot affect what its candidates bind to.</summary>
+    /// <remarks>The lambdas in the statement of a candidate are kept, because they affect type inference.</remarks>
     private static IEnumerable<SyntaxNode> FindUnreadParts(SyntaxNode body, List<int> candidates)
     {
         if (candidates.Count == 0)
@@ -129,7 +151,13 @@ internal sealed class FileSummary
             else if (unread.Contains(element.AsNode()))
             {
                 // A directive also affects the code that follows.
-                AppendDirectives(element.AsNode()!.DescendantTrivia(node => node.ContainsDirectives));
+                AppendDirectives(
+                    element
+                        .AsNode()!
+                        .DescendantTrivia(node =>
+                            node.ContainsDirectives && DirectiveKinds.Any(kind => node.ContainsDirective(kind))
+                        )
+                );
                 previous = default;
             }
         }
@@ -154,24 +182,10 @@ internal sealed class FileSummary
 
     private void AppendDirectives(IEnumerable<SyntaxTrivia> trivia)
     {
-        // No finding is reported in generated code, and that of Razor has directives on most lines.
-        if (GeneratedCode.HasGeneratedName(Tree.FilePath))
-        {
-            return;
-        }
-
-        foreach (var directive in trivia.Where(CanAffectFindings))
+        foreach (var directive in trivia.Where(item => DirectiveKinds.Contains(item.Kind())))
         {
             Append(directive.ToString());
         }
-
-        static bool CanAffectFindings(SyntaxTrivia trivia) =>
-            trivia.Kind()
-                is SyntaxKind.PragmaWarningDirectiveTrivia
-                    or SyntaxKind.IfDirectiveTrivia
-                    or SyntaxKind.ElifDirectiveTrivia
-                    or SyntaxKind.ElseDirectiveTrivia
-                    or SyntaxKind.EndIfDirectiveTrivia;
     }
 
     private void Append(string text) => _text.Append(text).Append(Separator);

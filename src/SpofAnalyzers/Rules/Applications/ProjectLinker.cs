@@ -38,8 +38,9 @@ internal sealed class ProjectLinker
 
             var last = _lastResults.GetValue(project.Manifest, _ => new());
             var references = ApplyAliases(shared.Concat(referenced), project.Manifest);
-            var compilation = Reuse(last.Value, DisableNullableAnalysis(project.Compilation).WithReferences(references));
-            if (compilation == last.Value && compilation.AssemblyName == current.AssemblyName)
+            var previous = last.Value;
+            var compilation = Reuse(previous, DisableNullableAnalysis(project.Compilation).WithReferences(references));
+            if (compilation == previous && compilation.AssemblyName == current.AssemblyName)
             {
                 // Facts that are cached for the edited project would bypass the log of the new analysis.
                 compilation = compilation.Clone();

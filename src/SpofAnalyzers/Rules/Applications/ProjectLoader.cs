@@ -51,7 +51,12 @@ internal static class ProjectLoader
             .AnalyzerConfigs.Select(path => Configs.Get(path, _ => AnalyzerConfig.Parse(ReadText(path), path)))
             .OfType<AnalyzerConfig>()
             .ToList();
-        var settings = Settings.Get(manifest, configs, () => new([.. configs], getFullPath: path => path));
+        var settings = Settings.Get(manifest, configs, () =>
+            new([.. configs], getFullPath: path => path)
+            {
+                IdsWithOwnOption = ParseSwitches(manifest).CompilationOptions.SpecificDiagnosticOptions.Keys,
+            }
+        );
         var additionalFiles = manifest.AdditionalFiles.Select(path => new AdditionalFile(path));
         var options = new AnalyzerOptions(additionalFiles.ToImmutableArray<AdditionalText>(), settings.Options);
         return new(manifest, openCompilation ?? CreateCompilation(manifest, settings, cancellationToken), options);

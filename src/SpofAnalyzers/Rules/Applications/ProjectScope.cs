@@ -51,7 +51,12 @@ internal sealed class ProjectScope
         lock (_gate)
         {
             return _applications ??= [
-                .. _hosts.Select(host => new EditedApplication(host, Project, namesHost: _hosts.Count > 1, cancellationToken)),
+                .. _hosts.Select(host => new EditedApplication(
+                    host,
+                    Project,
+                    includesHostName: _hosts.Count > 1,
+                    cancellationToken
+                )),
             ];
         }
     }

@@ -181,7 +181,7 @@ internal sealed class UncalledSetupCode
             if (compilation.ContainsSyntaxTree(tree))
             {
                 // Searches see other words in the reduced file, so any edit of it counts.
-                CodeAccessLog.Read(tree.GetRoot(_cancellationToken));
+                CodeAccessLog.MarkAsRead(tree.GetRoot(_cancellationToken));
                 var reduced = ReducedTrees.Get(tree, [.. members], () =>
                     tree.WithChangedText(BlankOut(tree.GetText(_cancellationToken), members))
                 );

@@ -26,7 +26,12 @@ internal sealed class BuildAnalysis
     public AnalysisRecord? TryReuse()
     {
         var record = AnalysisRecord.Parse(BuildFiles.ReadText(_projects.Last().RecordPath) ?? "", _inputsHash);
-        return record is not null && Enumerable.Range(0, _files.Count).All(index => TryUpdateFile(record, index)) ? record : null;
+        if (record is null || record.Findings.Any(found => found.Finding.RuleId == BuildFinding.FailureId))
+        {
+            return null;
+        }
+
+        return Enumerable.Range(0, _files.Count).All(index => TryUpdateFile(record, index)) ? record : null;
     }
 
     /// <summary>Runs the rules.</summary>

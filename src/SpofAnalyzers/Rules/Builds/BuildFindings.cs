@@ -6,9 +6,6 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Runs the rules for a <see cref="BuildAnalysis"/>, and applies the settings of the project that has each finding.</summary>
 internal static class BuildFindings
 {
-    /// <summary>The ID under which the compiler reports an exception of an analyzer.</summary>
-    private const string FailureId = "AD0001";
-
     private static readonly Regex LineBreaks = new(@"[\p{Cc}\p{Zl}\p{Zp}]+");
 
     /// <summary>Returns the findings of the last project and of the libraries among the others.</summary>
@@ -22,7 +19,7 @@ internal static class BuildFindings
         var remaining = projects.FindAll(project => project == projects.Last() || project.Manifest.Role == ProjectRole.Library);
         if (projects.Count > 1)
         {
-            // New linkers share no compilation, whose cached facts would bypass the log.
+            // Use new linkers, because facts that are cached for a reused compilation would not be logged.
             var application = Application.Create(projects, current, (new(), new()), cancellationToken);
             var reported = application
                 .ReportedProjects.Where(project => project != application.Host || FactContexts.IsServer(project))
@@ -69,7 +66,7 @@ internal static class BuildFindings
 
             if (ConvertSeverity(application.ApplySuppressions(finding, project, cancellationToken)?.Severity) is { } severity)
             {
-                var namesHost =
+                var includesHostName =
                     severity > BuildSeverity.Note
                     && project != application.Host
                     && application.MayUse(location, cancellationToken);
@@ -82,7 +79,7 @@ internal static class BuildFindings
                         GetRange(location),
                         message,
                         finding.Rule.HelpLinkUri,
-                        namesHost
+                        includesHostName
                     ),
                     location
                 );
@@ -99,7 +96,7 @@ internal static class BuildFindings
         }
     }
 
-    /// <summary>The message of the exception is omitted, because it can quote a setting.</summary>
+    /// <summary>Creates the finding for an exception. It omits the exception's message, which can quote a setting.</summary>
     private static BuildFinding DescribeFailure(RuleFailure failure, ProjectManifest host)
     {
         var (rule, file, exception) = failure;
@@ -107,12 +104,12 @@ internal static class BuildFindings
             $"Findings of {rule.Descriptor.Id} may be missing, because the rule threw {exception.GetType()}{exception.StackTrace}";
         return new(
             host.ProjectPath,
-            FailureId,
-            BuildSeverity.Warning,
+            BuildFinding.FailureId,
+            host.FailureSeverity,
             GetRange(file.GetLocation(default)),
             ToSingleLine(message),
             rule.Descriptor.HelpLinkUri,
-            NamesHost: false
+            IncludesHostName: false
         );
     }
 

@@ -198,7 +198,7 @@ internal static class CatalogRuleRunner
         CancellationToken cancellationToken
     )
     {
-        var matches = CodeAccessLog.FindCandidates(() =>
+        var matches = CodeAccessLog.RunCandidateSearch(() =>
             FindNodesMatchingRules(table, SyntaxNameIndex.Get(tree, cancellationToken))
                 .Concat(FindTargetTypedCreations(table, tree, context, cancellationToken))
         );
@@ -209,7 +209,7 @@ internal static class CatalogRuleRunner
 
         RuleFinding? AnalyzeNode(OperationRule rule, SyntaxNode node) =>
             rule.MayApplyToNode(node, context, cancellationToken)
-            && context.GetSemanticModel(tree).GetOperation(CodeAccessLog.Read(node), cancellationToken) is { } operation
+            && context.GetSemanticModel(tree).GetOperation(CodeAccessLog.MarkAsRead(node), cancellationToken) is { } operation
                 ? rule.AnalyzeOperation(operation, context, cancellationToken)
                 : null;
     }

@@ -26,6 +26,9 @@ internal sealed class AnalyzerSettings
     /// <summary>The configured diagnostic severities, to pass to the compilation options.</summary>
     public SyntaxTreeOptionsProvider Severities { get; }
 
+    /// <summary>The IDs that compiler switches or a rule set name. As in the compiler, the severity of a category does not apply to them.</summary>
+    public IEnumerable<string> IdsWithOwnOption { get; init; } = [];
+
     private AnalyzerConfigOptionsResult GetOptionsForPath(string path) =>
         _optionsByPath.GetOrAdd(path, p => _configSet.GetOptionsForSourcePath(_getFullPath(p)));
 
@@ -83,20 +86,22 @@ internal sealed class AnalyzerSettings
                 || TryGetBulkSeverity(global.AnalyzerOptions, diagnosticId, out severity);
         }
 
-        private static bool TryGetBulkSeverity(
+        private bool TryGetBulkSeverity(
             ImmutableDictionary<string, string> keys,
             string diagnosticId,
             out ReportDiagnostic severity
         )
         {
             severity = ReportDiagnostic.Default;
-            var text = RuleCatalog.All.Any(rule => rule.Descriptor.Id == diagnosticId && rule.Descriptor.IsEnabledByDefault)
-                ? BulkSeverityKeys
-                    .Select(k => keys.GetValueOrDefault(k))
-                    .FirstOrDefault(v => v is not null)
-                    ?.Trim()
-                    .ToUpperInvariant()
-                : null;
+            var text =
+                !config.IdsWithOwnOption.Contains(diagnosticId)
+                && RuleCatalog.All.Any(rule => rule.Descriptor.Id == diagnosticId && rule.Descriptor.IsEnabledByDefault)
+                    ? BulkSeverityKeys
+                        .Select(k => keys.GetValueOrDefault(k))
+                        .FirstOrDefault(v => v is not null)
+                        ?.Trim()
+                        .ToUpperInvariant()
+                    : null;
             switch (text)
             {
                 case "ERROR":

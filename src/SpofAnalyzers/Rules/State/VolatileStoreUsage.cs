@@ -285,7 +285,7 @@ internal sealed class VolatileStoreUsage(
         return builderUses
             .Prepend(trigger)
             .Select(use => use.Ancestors().FirstOrDefault(node => node is StatementSyntax or MemberDeclarationSyntax) ?? use)
-            .SelectMany(statement => CodeAccessLog.Read(statement).DescendantNodes().OfType<InvocationExpressionSyntax>())
+            .SelectMany(statement => CodeAccessLog.MarkAsRead(statement).DescendantNodes().OfType<InvocationExpressionSyntax>())
             .Any(IsUnknownSetupCall);
     }
 
