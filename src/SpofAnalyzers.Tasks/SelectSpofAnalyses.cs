@@ -34,7 +34,6 @@ public sealed class SelectSpofAnalyses : SpofTask
         if (isHost)
         {
             inputs.AddRange(project.References.Where(reference => reference.IsProject).Select(reference => reference.Path));
-            LogUnanalyzedCode(project, projects);
         }
 
         Manifests = [.. roots.Select(root => CreateItem(root.ManifestPath))];
@@ -78,24 +77,5 @@ public sealed class SelectSpofAnalyses : SpofTask
 
         var compiled = BuildFiles.Try(() => File.GetLastWriteTimeUtc(project.OutputPath));
         return paths.Exists(path => BuildFiles.Try(() => File.GetLastWriteTimeUtc(path)) > compiled);
-    }
-
-    /// <summary>Names the code that a host cannot analyze. A missing file is no warning, because it must not fail the build.</summary>
-    private void LogUnanalyzedCode(ProjectManifest host, List<ProjectManifest> projects)
-    {
-        var unreadable =
-            from reference in host.References
-            where reference.ManifestPath.Length > 0 && !projects.Exists(project => project.ManifestPath == reference.ManifestPath)
-            select reference.ManifestPath;
-        var missing = projects.SelectMany(project => project.Sources.Where(path => !File.Exists(path)).Take(1));
-        foreach (var path in unreadable.Concat(missing))
-        {
-            Log.LogMessage(
-                MessageImportance.High,
-                "SpofAnalyzers cannot check all libraries of '{0}', because '{1}' is missing or damaged. Rebuild the solution.",
-                host.AssemblyName,
-                path
-            );
-        }
     }
 }

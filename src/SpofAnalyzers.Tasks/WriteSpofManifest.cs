@@ -110,15 +110,12 @@ public sealed class WriteSpofManifest : SpofTask
         };
     }
 
-    private static ManifestReference CreateReference(ITaskItem item) =>
-        new(
-            // A reference assembly does not list the libraries that only method bodies use.
-            item.GetMetadata("OriginalPath")
-                is { Length: > 0 } implementation
-                ? implementation
-                : item.GetMetadata("FullPath"),
-            item.GetMetadata("Aliases"),
-            IsProject: item.GetMetadata("ReferenceSourceTarget") == "ProjectReference",
-            item.GetMetadata("SpofManifest")
-        );
+    private static ManifestReference CreateReference(ITaskItem item)
+    {
+        // A reference assembly does not list the libraries that only method bodies use.
+        var path = item.GetMetadata("OriginalPath") is { Length: > 0 } original ? original : item.GetMetadata("FullPath");
+        var isProject = item.GetMetadata("ReferenceSourceTarget") == "ProjectReference";
+        var projectPath = isProject ? item.GetMetadata("MSBuildSourceProjectFile") : "";
+        return new(path, item.GetMetadata("Aliases"), projectPath, item.GetMetadata("SpofManifest"));
+    }
 }

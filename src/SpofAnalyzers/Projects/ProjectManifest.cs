@@ -16,9 +16,12 @@ internal enum ProjectRole
 /// <summary>An assembly that a project is compiled against.</summary>
 /// <param name="Path">The full path of the assembly.</param>
 /// <param name="Aliases">The extern aliases, separated by commas; empty if there are none.</param>
-/// <param name="IsProject">True if a project of the build produces the assembly.</param>
+/// <param name="ProjectPath">The project of the build that produces the assembly; empty if there is none.</param>
 /// <param name="ManifestPath">The manifest of that project; empty if it does not use the analyzer package.</param>
-internal sealed record ManifestReference(string Path, string Aliases = "", bool IsProject = false, string ManifestPath = "");
+internal sealed record ManifestReference(string Path, string Aliases = "", string ProjectPath = "", string ManifestPath = "")
+{
+    public bool IsProject => ProjectPath.Length > 0;
+}
 
 /// <summary>
 /// Lists the compiler inputs of one project and target framework. It has full paths and compiler switches, but no file content.
@@ -29,7 +32,7 @@ internal sealed record ProjectManifest
     public const string FileName = "spof.manifest";
 
     /// <summary>The last line. A truncated file, or a file in another format, does not have it.</summary>
-    private const string Trailer = "format\t2";
+    private const string Trailer = "format\t3";
 
     public required string ManifestPath { get; init; }
 
@@ -122,7 +125,7 @@ internal sealed record ProjectManifest
             .. GeneratedFiles.Select(path => $"generated\t{path}"),
             .. AnalyzerConfigs.Select(path => $"config\t{path}"),
             .. AdditionalFiles.Select(path => $"additional\t{path}"),
-            .. References.Select(r => $"reference\t{r.Path}\t{r.Aliases}\t{r.IsProject}\t{r.ManifestPath}"),
+            .. References.Select(r => $"reference\t{r.Path}\t{r.Aliases}\t{r.ProjectPath}\t{r.ManifestPath}"),
             Trailer,
         ];
         return string.Join("\n", lines);
@@ -163,7 +166,5 @@ internal sealed record ProjectManifest
     }
 
     private static ManifestReference? ParseReference(string[] fields) =>
-        fields is [_, var path, var aliases, var isProject, var manifest]
-            ? new(path, aliases, isProject == bool.TrueString, manifest)
-            : null;
+        fields is [_, var path, var aliases, var project, var manifest] ? new(path, aliases, project, manifest) : null;
 }

@@ -179,6 +179,39 @@ public sealed class LayeredBuildTests(PackedPackage package)
         Assert.Matches("warning .*does not check the libraries of 'Web'", (await solution.BuildAsync("Web")).Output);
     }
 
+    [Fact]
+    public async Task A_host_names_the_libraries_that_lack_the_package()
+    {
+        using var solution = new LayeredSolution(package, "<TreatWarningsAsErrors>true</TreatWarningsAsErrors>");
+        solution.Replace(
+            "Directory.Build.props",
+            "PrivateAssets=",
+            "Condition=\"'$(MSBuildProjectName)' == 'Web'\" PrivateAssets="
+        );
+
+        var build = await solution.BuildAsync("Web");
+
+        Assert.True(build.ExitCode == 0, build.Output);
+        Assert.Matches("warning SPOFBUILD001: .* 'Core', 'Defaults', 'Infrastructure', which 'Web' references", build.Output);
+
+        solution.SetProperty("Web", "NoWarn", "$(NoWarn);SPOF1001;SPOFBUILD001");
+        Assert.Empty(await solution.GetWarningsAsync("Web"));
+    }
+
+    [LongFact]
+    public async Task A_host_names_a_library_without_the_package_that_another_library_hides()
+    {
+        using var solution = new LayeredSolution(package);
+        solution.AddProject("Hidden", "Microsoft.NET.Sdk", "class Hidden;", """<PackageReference Remove="SpofAnalyzers" />""");
+        solution.Replace(
+            "Core/Core.csproj",
+            "<ItemGroup>",
+            """<ItemGroup><ProjectReference Include="../Hidden/Hidden.csproj" PrivateAssets="all" />"""
+        );
+
+        Assert.Matches("SPOFBUILD001: .* check 'Hidden', which 'Web'", (await solution.BuildAsync("Web")).Output);
+    }
+
     [LongFact]
     public async Task A_project_without_the_package_can_call_the_setup_of_a_library()
     {

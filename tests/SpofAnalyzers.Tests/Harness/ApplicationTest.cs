@@ -60,7 +60,7 @@ internal sealed class ApplicationTest : IDisposable
                 .. libraries.Select(library => new ManifestReference(
                     library.AssemblyName + ".dll",
                     "",
-                    IsProject: true,
+                    library.ProjectPath,
                     library.ManifestPath
                 )),
             ],
