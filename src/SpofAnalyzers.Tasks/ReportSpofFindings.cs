@@ -39,22 +39,44 @@ public sealed class ReportSpofFindings : SpofTask
             projects.ForEach(project => LinkToHost(project, current));
         }
 
-        var occurrences = Manifests
-            .SelectMany(path => ReadFindings(path, current))
-            .ToLookup(
-                found => found.Finding.RuleId == BuildFinding.FailureId ? current.ProjectPath : found.Finding.ProjectPath,
-                StringComparer.OrdinalIgnoreCase
-            );
+        var all = Manifests.SelectMany(path => ReadFindings(path, current)).ToList();
+        var occurrences = (Manifests.Length > 1 ? CombineWithEarlierHosts(all, current) : all).ToLookup(
+            found => found.Finding.RuleId == BuildFinding.FailureId ? current.ProjectPath : found.Finding.ProjectPath,
+            StringComparer.OrdinalIgnoreCase
+        );
         var findings = projects
             .Where(project => occurrences.Contains(project.ProjectPath))
             .SelectMany(project => Report(project, occurrences[project.ProjectPath]))
             .ToList();
-        IsComplete = !findings.Exists(finding => finding.RuleId == BuildFinding.FailureId);
+        IsComplete = !all.Exists(found => found.Finding.RuleId == BuildFinding.FailureId);
         BuildFiles.Try(() => Directory.Delete(OutputFolder, recursive: true));
         if (ErrorLog.Length > 0)
         {
             CompilerErrorLog.SetFindings(ErrorLog, findings);
         }
+    }
+
+    /// <summary>
+    /// Takes the errors of a library from its own analysis, and its warnings from the hosts of earlier builds. Those hosts may be
+    /// outdated, and an error would keep them from being compiled again.
+    /// </summary>
+    private static List<Occurrence> CombineWithEarlierHosts(List<Occurrence> occurrences, ProjectManifest library)
+    {
+        var combined = new List<Occurrence>();
+        foreach (var (root, finding) in occurrences)
+        {
+            var isError = finding.Severity == BuildSeverity.Error;
+            if (root.ProjectPath != library.ProjectPath)
+            {
+                combined.Add(new(root, isError ? finding with { Severity = BuildSeverity.Warning } : finding));
+            }
+            else if (isError || finding.RuleId == BuildFinding.FailureId)
+            {
+                combined.Add(new(root, finding));
+            }
+        }
+
+        return combined;
     }
 
     /// <summary>Records a host for editors, and for later builds that do not include it.</summary>

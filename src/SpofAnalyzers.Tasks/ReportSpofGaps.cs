@@ -34,7 +34,7 @@ public sealed class ReportSpofGaps : SpofTask
             .Select(Path.GetFileNameWithoutExtension)
             .OrderBy(name => name, StringComparer.Ordinal)
             .ToList();
-        if (names.Count == 0)
+        if (names.Count == 0 || host.IsInNoWarn(MissingPackageCode))
         {
             return;
         }
@@ -49,7 +49,7 @@ public sealed class ReportSpofGaps : SpofTask
             0,
             0,
             "SpofAnalyzers does not check '{0}', which '{1}' references, so warnings can be missing. "
-                + "Add the package to all projects, for example in Directory.Build.props.",
+                + "Move the PackageReference from the project file to a Directory.Build.props file above all projects.",
             string.Join("', '", names),
             host.AssemblyName
         );

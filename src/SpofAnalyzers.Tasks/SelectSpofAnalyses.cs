@@ -11,7 +11,7 @@ public sealed class SelectSpofAnalyses : SpofTask
 
     /// <summary>
     /// The manifests of the root project of each analysis. A host has its own. A library has none if a host is part of the build, otherwise
-    /// those of its compiled hosts, and without any, its own.
+    /// those of its compiled hosts, and its own.
     /// </summary>
     [Output]
     public ITaskItem[] Manifests { get; private set; } = [];
@@ -56,11 +56,10 @@ public sealed class SelectSpofAnalyses : SpofTask
                     .Host.ReadAnalyzedProjects(ProjectManifest.Read)
                     .Exists(project => project.ProjectPath != library.ProjectPath && MayBeOutdated(project))
             select link.Host;
-        return [.. hosts.DefaultIfEmpty(library)];
+        return [.. hosts, library];
     }
 
     /// <summary>Returns true if the settings or the list of files of a project may have changed since it was compiled.</summary>
-    /// <remarks>An error that rests on an outdated manifest would stop every build before that manifest is written again.</remarks>
     private static bool MayBeOutdated(ProjectManifest project)
     {
         var outputFolder = Path.GetDirectoryName(project.OutputPath);

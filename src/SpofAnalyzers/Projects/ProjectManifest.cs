@@ -114,6 +114,10 @@ internal sealed record ProjectManifest
         string[] GetValues(string key) => [.. lines[key].SelectMany(fields => fields.Skip(1))];
     }
 
+    /// <summary>Returns true if the project's <c>NoWarn</c> has a code. MSBuild itself misses a value from <c>Directory.Build.targets</c>.</summary>
+    public bool IsInNoWarn(string code) =>
+        Switches.Any(value => value.Split(':', ',') is ["/nowarn", ..] codes && codes.Contains(code));
+
     /// <summary>Returns the text of the file.</summary>
     public string Format()
     {

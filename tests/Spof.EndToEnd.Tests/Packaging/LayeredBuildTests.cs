@@ -60,8 +60,8 @@ public sealed class LayeredBuildTests(PackedPackage package)
         Assert.Equal([StateWarning, ClientWarning], await solution.GetWarningsAsync("-m:2"));
         Assert.Equal([StateWarning, ClientWarning], await solution.GetWarningsAsync("-graph", "-p:Configuration=Release"));
 
-        // Each host fails, so that none is up to date afterward.
-        string[] strict = ["-p:Configuration=Debug", "-warnAsError:SPOF3001"];
+        // Each host fails, so that none is up to date afterward. Only the main process of MSBuild knows this switch.
+        string[] strict = ["-p:Configuration=Debug", "-warnAsError:SPOF3001", "-m:1"];
         solution.Replace("Core/Code.cs", "public class Rates", "public sealed class Rates");
         await solution.BuildAsync(strict);
         Assert.NotEqual(0, (await solution.BuildAsync(["Web", .. strict])).ExitCode);
@@ -134,7 +134,21 @@ public sealed class LayeredBuildTests(PackedPackage package)
 
         Assert.All(builds, build => Assert.Equal(["Core/Code.cs:3 error SPOF4001", ClientWarning], GetDiagnostics(build)));
         Assert.All(builds, build => Assert.NotEqual(0, build.ExitCode));
-        Assert.Equal(["Core/Code.cs:3 error SPOF4001"], GetDiagnostics(await solution.BuildAsync("Core")));
+    }
+
+    [LongFact]
+    public async Task A_library_that_is_built_alone_fails_only_for_errors_that_need_no_host()
+    {
+        using var solution = new LayeredSolution(package);
+        solution.SetProperty("Infrastructure", "TreatWarningsAsErrors", "true");
+        Assert.NotEqual(0, (await solution.BuildAsync("Web")).ExitCode);
+        Assert.Equal(
+            [ClientWarning, AddressWarning.Replace("warning", "error")],
+            GetDiagnostics(await solution.BuildAsync("Infrastructure")).Except([StateWarning])
+        );
+
+        solution.SetProperty("Infrastructure", "NoWarn", "$(NoWarn);SPOF1001");
+        Assert.Contains(ClientWarning, await solution.GetWarningsAsync("Infrastructure"));
     }
 
     [LongFact]
@@ -151,6 +165,22 @@ public sealed class LayeredBuildTests(PackedPackage package)
         solution.Write("Web/More.cs", "static class More { public static void Add(IServiceCollection s) => s.AddDefaults(); }");
         solution.Replace("Web/Code.cs", "var app", "More.Add(builder.Services); var app");
         Assert.Equal([StateWarning, AddressWarning], await solution.GetWarningsAsync("Web", "-graph"));
+    }
+
+    [LongFact]
+    public async Task A_graph_build_fails_for_an_uncertain_finding_of_a_library_only_if_the_host_confirms_it()
+    {
+        using var solution = new LayeredSolution(package);
+        solution.Write(".editorconfig", "[*.cs]\ndotnet_diagnostic.SPOF3001.severity = error");
+        solution.Write("Infrastructure/Types.cs", solution.Read("Core/Code.cs"));
+        solution.Write("Core/Code.cs", "");
+        solution.ProtectClients("Web");
+        Assert.Contains(ClientWarning, await solution.GetWarningsAsync("Web", "-graph"));
+
+        solution.Replace("Web/Code.cs", "builder.Services.AddDefaults();", "");
+        var build = await solution.BuildAsync("Web", "-graph", "-p:Configuration=Release");
+
+        Assert.Contains(ClientWarning.Replace("warning", "error"), GetDiagnostics(build));
     }
 
     [LongFact]
@@ -194,7 +224,10 @@ public sealed class LayeredBuildTests(PackedPackage package)
         Assert.True(build.ExitCode == 0, build.Output);
         Assert.Matches("warning SPOFBUILD001: .* 'Core', 'Defaults', 'Infrastructure', which 'Web' references", build.Output);
 
-        solution.SetProperty("Web", "NoWarn", "$(NoWarn);SPOF1001;SPOFBUILD001");
+        solution.Write(
+            "Directory.Build.targets",
+            "<Project><PropertyGroup><NoWarn>$(NoWarn) SPOFBUILD001</NoWarn></PropertyGroup></Project>"
+        );
         Assert.Empty(await solution.GetWarningsAsync("Web"));
     }
 

@@ -64,7 +64,7 @@ internal static class BuildFindings
                 CodeAccessLog.Current?.AddSpan(tree, location.SourceSpan);
             }
 
-            if (ConvertSeverity(application.ApplySuppressions(finding, project, cancellationToken)?.Severity) is { } severity)
+            if (GetSeverity(finding, project, application, cancellationToken) is { } severity)
             {
                 var includesHostName =
                     severity > BuildSeverity.Note
@@ -113,14 +113,27 @@ internal static class BuildFindings
         );
     }
 
-    private static BuildSeverity? ConvertSeverity(DiagnosticSeverity? severity) =>
-        severity switch
+    /// <summary>Returns the severity that the project selects, or null if it suppresses the finding.</summary>
+    /// <remarks>
+    /// An uncertain finding of a library without a host is no error. A host that prevents it may follow, as in a graph build, and
+    /// would never be compiled.
+    /// </remarks>
+    private static BuildSeverity? GetSeverity(
+        RuleFinding finding,
+        LoadedProject project,
+        Application application,
+        CancellationToken cancellationToken
+    )
+    {
+        var mayBePrevented = finding.Caveat is not null && project == application.Host && ProjectScope.IsLibraryOfHosts(project);
+        return application.ApplySuppressions(finding, project, cancellationToken)?.Severity switch
         {
-            DiagnosticSeverity.Error => BuildSeverity.Error,
-            DiagnosticSeverity.Warning => BuildSeverity.Warning,
+            DiagnosticSeverity.Error when !mayBePrevented => BuildSeverity.Error,
+            DiagnosticSeverity.Error or DiagnosticSeverity.Warning => BuildSeverity.Warning,
             DiagnosticSeverity.Info => BuildSeverity.Note,
             _ => null,
         };
+    }
 
     private static string ToSingleLine(string text) => LineBreaks.Replace(text, " ");
 }
