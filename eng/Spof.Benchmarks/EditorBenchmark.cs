@@ -39,6 +39,7 @@ internal sealed class EditorBenchmark(TextWriter output, int edits)
     {
         var (withRules, withoutRules) = (new List<double>(), new List<double>());
         var editedFiles = new List<WeakReference>();
+        var ruleIds = new SortedSet<string>(StringComparer.Ordinal);
         var statement = file.GetRoot().DescendantNodes().Last(node => node.Parent is BlockSyntax or GlobalStatementSyntax);
         for (var edit = 0; edit < 2 * edits; edit++)
         {
@@ -52,7 +53,8 @@ internal sealed class EditorBenchmark(TextWriter output, int edits)
         await output.WriteLineAsync(
             $"{Path.GetFileName(file.FilePath)} in {project.Compilation.AssemblyName} ({project.Compilation.SyntaxTrees.Length} files): "
                 + $"median {Compare(50)}, 95th percentile {Compare(95)}, canceled within {cancellationTime:F0} ms, "
-                + $"{editedFiles.Count(edited => edited.IsAlive)} of {editedFiles.Count} edits still in memory"
+                + $"{editedFiles.Count(edited => edited.IsAlive)} of {editedFiles.Count} edits still in memory, "
+                + $"findings: {string.Join(" ", ruleIds.DefaultIfEmpty("none"))}"
         );
 
         async Task<double> MeasureEditAsync(
@@ -65,7 +67,9 @@ internal sealed class EditorBenchmark(TextWriter output, int edits)
             var clock = Stopwatch.StartNew();
             var analysis = project.AttachAnalyzers(project.Compilation.ReplaceSyntaxTree(file, edited), analyzers);
             await analysis.GetAnalyzerSyntaxDiagnosticsAsync(edited, token);
-            await analysis.GetAnalyzerSemanticDiagnosticsAsync(analysis.Compilation.GetSemanticModel(edited), null, token);
+            var model = analysis.Compilation.GetSemanticModel(edited);
+            var diagnostics = await analysis.GetAnalyzerSemanticDiagnosticsAsync(model, null, token);
+            ruleIds.UnionWith(diagnostics.Select(diagnostic => diagnostic.Id));
             editedFiles.Add(new(edited));
             return clock.Elapsed.TotalMilliseconds;
         }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Reflection;
+using System.Runtime.Loader;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -26,7 +27,7 @@ internal sealed class LoadedCompilerCall
         (Compilation, Analyzers) = (compilation, analyzers);
         _options = new(
             options,
-            onAnalyzerException: null,
+            onAnalyzerException: (exception, _, _) => Console.Error.WriteLine(exception),
             concurrentAnalysis: true,
             logAnalyzerExecutionTime: false,
             reportSuppressedDiagnostics: false
@@ -80,11 +81,26 @@ internal sealed class LoadedCompilerCall
     private static string GetPathInEditor(string path, CompilerCall call) =>
         Path.GetFileName(path) is "spof.stage" or "spof.manifest" ? Path.Join(call.Folder, "obj", "spof", "spof.stamp") : path;
 
+    /// <summary>Loads each folder into its own context. The default context has the analyzers that this program references.</summary>
     private sealed class AnalyzerLoader : IAnalyzerAssemblyLoader
     {
+        private static readonly ConcurrentDictionary<string, AssemblyLoadContext> ContextsByFolder = new();
+
         public void AddDependencyLocation(string fullPath) { }
 
-        public Assembly LoadFromPath(string fullPath) => Assembly.LoadFrom(fullPath);
+        public Assembly LoadFromPath(string fullPath) =>
+            ContextsByFolder.GetOrAdd(Path.GetDirectoryName(fullPath)!, CreateContext).LoadFromAssemblyPath(fullPath);
+
+        private static AssemblyLoadContext CreateContext(string folder)
+        {
+            var context = new AssemblyLoadContext(folder);
+            context.Resolving += (_, name) =>
+            {
+                var path = Path.Combine(folder, name.Name + ".dll");
+                return File.Exists(path) ? context.LoadFromAssemblyPath(path) : null;
+            };
+            return context;
+        }
     }
 
     private sealed class FileText(string path) : AdditionalText
