@@ -9,6 +9,9 @@ public sealed class SelectSpofAnalyses : SpofTask
     [Required]
     public string ManifestPath { get; set; } = "";
 
+    /// <summary>True in a graph build, which compiles the hosts later. Their earlier files would only add outdated warnings.</summary>
+    public bool IsGraphBuild { get; set; }
+
     /// <summary>
     /// The manifests of the root project of each analysis. A host has its own. A library has none if a host is part of the build, otherwise
     /// those of its compiled hosts, and its own.
@@ -56,7 +59,7 @@ public sealed class SelectSpofAnalyses : SpofTask
                     .Host.ReadAnalyzedProjects(ProjectManifest.Read)
                     .Exists(project => project.ProjectPath != library.ProjectPath && MayBeOutdated(project))
             select link.Host;
-        return [.. hosts, library];
+        return IsGraphBuild ? [library] : [.. hosts, library];
     }
 
     /// <summary>Returns true if the settings or the list of files of a project may have changed since it was compiled.</summary>

@@ -164,6 +164,22 @@ public sealed class LayeredBuildTests(PackedPackage package)
 
         solution.Write("Web/More.cs", "static class More { public static void Add(IServiceCollection s) => s.AddDefaults(); }");
         solution.Replace("Web/Code.cs", "var app", "More.Add(builder.Services); var app");
+        Assert.Equal([AddressWarning], await solution.GetWarningsAsync("Infrastructure"));
+    }
+
+    [LongFact]
+    public async Task A_graph_build_does_not_report_from_the_last_build_of_a_host()
+    {
+        using var solution = new LayeredSolution(package);
+        Directory.CreateDirectory(solution["Web/Setup/Clients"]);
+        Assert.Contains(ClientWarning, await solution.GetWarningsAsync("Web"));
+
+        solution.Write(
+            "Web/Setup/Clients/More.cs",
+            "static class More { public static void Add(IServiceCollection s) => s.AddDefaults(); }"
+        );
+        solution.Replace("Web/Code.cs", "var app", "More.Add(builder.Services); var app");
+
         Assert.Equal([StateWarning, AddressWarning], await solution.GetWarningsAsync("Web", "-graph"));
     }
 
