@@ -3,8 +3,7 @@ using SpofAnalyzers.Projects;
 namespace SpofAnalyzers.Tasks;
 
 /// <summary>
-/// Logs the findings of the analyses that <see cref="SelectSpofAnalyses"/> selected, and stores their records for the next build. It
-/// fails if a finding is an error.
+/// Logs the findings of a project's analysis, and stores its record for the next build. It fails if a finding is an error.
 /// </summary>
 public sealed class ReportSpofFindings : SpofTask
 {
@@ -12,17 +11,14 @@ public sealed class ReportSpofFindings : SpofTask
     [Required]
     public string ManifestPath { get; set; } = "";
 
-    /// <inheritdoc cref="SelectSpofAnalyses.Manifests"/>
-    public string[] Manifests { get; set; } = [];
-
-    /// <summary>The folder to which the compiler wrote the records.</summary>
+    /// <summary>The folder to which the compiler wrote the record.</summary>
     [Required]
     public string OutputFolder { get; set; } = "";
 
     /// <summary>The project's <c>ErrorLog</c> property: the path of a SARIF file, optionally with a version; or empty.</summary>
     public string ErrorLog { get; set; } = "";
 
-    /// <summary>False if an analysis failed in whole or in part, so that the next build must repeat it.</summary>
+    /// <summary>False if the analysis failed in whole or in part, so that the next build must repeat it.</summary>
     [Output]
     public bool IsComplete { get; private set; }
 
@@ -39,16 +35,10 @@ public sealed class ReportSpofFindings : SpofTask
             projects.ForEach(project => LinkToHost(project, current));
         }
 
-        var all = Manifests.SelectMany(path => ReadFindings(path, current)).ToList();
-        var occurrences = (Manifests.Length > 1 ? CombineWithEarlierHosts(all, current) : all).ToLookup(
-            found => found.Finding.RuleId == BuildFinding.FailureId ? current.ProjectPath : found.Finding.ProjectPath,
-            StringComparer.OrdinalIgnoreCase
-        );
-        var findings = projects
-            .Where(project => occurrences.Contains(project.ProjectPath))
-            .SelectMany(project => Report(project, occurrences[project.ProjectPath]))
-            .ToList();
-        IsComplete = !all.Exists(found => found.Finding.RuleId == BuildFinding.FailureId);
+        var all = ReadFindings(current);
+        var byProject = all.ToLookup(finding => finding.ProjectPath, StringComparer.OrdinalIgnoreCase);
+        var findings = projects.SelectMany(project => Report(project, byProject[project.ProjectPath], current)).ToList();
+        IsComplete = !all.Exists(finding => finding.RuleId == BuildFinding.FailureId);
         BuildFiles.Try(() => Directory.Delete(OutputFolder, recursive: true));
         if (ErrorLog.Length > 0)
         {
@@ -56,87 +46,46 @@ public sealed class ReportSpofFindings : SpofTask
         }
     }
 
-    /// <summary>
-    /// Takes the errors of a library from its own analysis, and its warnings from the hosts of earlier builds. Those hosts may be
-    /// outdated, and an error would keep them from being compiled again.
-    /// </summary>
-    private static List<Occurrence> CombineWithEarlierHosts(List<Occurrence> occurrences, ProjectManifest library)
-    {
-        var combined = new List<Occurrence>();
-        foreach (var (root, finding) in occurrences)
-        {
-            var isError = finding.Severity == BuildSeverity.Error;
-            if (root.ProjectPath != library.ProjectPath)
-            {
-                combined.Add(new(root, isError ? finding with { Severity = BuildSeverity.Warning } : finding));
-            }
-            else if (isError || finding.RuleId == BuildFinding.FailureId)
-            {
-                combined.Add(new(root, finding));
-            }
-        }
-
-        return combined;
-    }
-
-    /// <summary>Records a host for editors, and for later builds that do not include it.</summary>
+    /// <summary>Records a host for editors.</summary>
     private static void LinkToHost(ProjectManifest project, ProjectManifest host)
     {
         WriteIfChanged(Path.Combine(project.RegistryFolder, host.Key + HostRegistry.LinkExtension), host.ManifestPath);
         WriteIfChanged(Path.Combine(project.RegistryFolder, HostRegistry.StampFileName), Guid.NewGuid().ToString());
     }
 
-    private IEnumerable<Occurrence> ReadFindings(string manifestPath, ProjectManifest current)
+    private List<BuildFinding> ReadFindings(ProjectManifest current)
     {
-        if (
-            ProjectManifest.Read(manifestPath) is not { } root
-            || BuildFiles
-                .FindFiles(OutputFolder, root.Key + ".cs", SearchOption.AllDirectories)
-                .Select(BuildFiles.ReadText)
-                .FirstOrDefault()
-                is not { } record
-        )
+        var outputs = BuildFiles.FindFiles(OutputFolder, current.Key + ".cs", SearchOption.AllDirectories);
+        if (outputs.Select(BuildFiles.ReadText).FirstOrDefault() is { } record)
         {
-            var message = $"SpofAnalyzers did not check the code, because the analysis of '{manifestPath}' gave no result.";
-            var range = new FileRange(current.ProjectPath, 1, 1, 1, 1);
-            return
-            [
-                new(
-                    current,
-                    new(
-                        current.ProjectPath,
-                        BuildFinding.FailureId,
-                        current.FailureSeverity,
-                        range,
-                        message,
-                        HelpLink: "",
-                        IncludesHostName: false
-                    )
-                ),
-            ];
+            WriteIfChanged(current.RecordPath, record);
+            return [.. BuildFinding.ParseAll(record.Split('\n'))];
         }
 
-        WriteIfChanged(root.RecordPath, record);
-        return BuildFinding.ParseAll(record.Split('\n')).Select(finding => new Occurrence(root, finding));
+        var failure = new BuildFinding(
+            current.ProjectPath,
+            BuildFinding.FailureId,
+            current.FailureSeverity,
+            new FileRange(current.ProjectPath, 1, 1, 1, 1),
+            $"SpofAnalyzers did not check the code, because the analysis of '{ManifestPath}' gave no result.",
+            HelpLink: "",
+            IncludesHostName: false
+        );
+        return [failure];
     }
 
-    /// <summary>For each rule and location, logs and returns the findings of the first host that has the highest severity.</summary>
-    private List<BuildFinding> Report(ProjectManifest project, IEnumerable<Occurrence> occurrences)
+    /// <summary>For each rule and location in a project, logs and returns the findings that have the highest severity.</summary>
+    private List<BuildFinding> Report(ProjectManifest project, IEnumerable<BuildFinding> inProject, ProjectManifest host)
     {
         var build = new RunningBuild(BuildEngine4, project.RegistryFolder);
         var hasSeveralHosts = new Lazy<bool>(() =>
             build.CountHosts() > 1 || HostRegistry.FindCompiledHosts(project.RegistryFolder, ProjectManifest.Read).Count() > 1
         );
         List<BuildFinding> reported = [];
-        foreach (var atLocation in occurrences.GroupBy(found => (found.Finding.RuleId, found.Finding.Range)))
+        foreach (var atLocation in inProject.GroupBy(finding => (finding.RuleId, finding.Range)))
         {
-            var severity = atLocation.Max(found => found.Finding.Severity);
-            var worst = atLocation.Where(found => found.Finding.Severity == severity).ToList();
-            var hosts = worst.Where(found => found.Finding.IncludesHostName && hasSeveralHosts.Value).Select(found => found.Host);
-            var findings = worst
-                .Where(found => found.Host == worst[0].Host)
-                .Select(found => found.Finding with { Message = found.Finding.Message + HostRegistry.FormatAffectedHosts(hosts) })
-                .ToList();
+            var severity = atLocation.Max(finding => finding.Severity);
+            var findings = atLocation.Where(finding => finding.Severity == severity).Select(AddHostName).ToList();
             reported.AddRange(findings);
 
             // Every host logs an error. A host that succeeded would be up to date, and its next build would pass.
@@ -148,6 +97,14 @@ public sealed class ReportSpofFindings : SpofTask
         }
 
         return reported;
+
+        BuildFinding AddHostName(BuildFinding finding) =>
+            finding.IncludesHostName && hasSeveralHosts.Value
+                ? finding with
+                {
+                    Message = finding.Message + HostRegistry.FormatAffectedHosts([host]),
+                }
+                : finding;
     }
 
     private void LogFinding(BuildFinding finding)
@@ -163,6 +120,4 @@ public sealed class ReportSpofFindings : SpofTask
             Log.LogWarning(subcategory: null, finding.RuleId, helpKeyword: null, path, line, column, 0, 0, "{0}", text);
         }
     }
-
-    private sealed record Occurrence(ProjectManifest Host, BuildFinding Finding);
 }

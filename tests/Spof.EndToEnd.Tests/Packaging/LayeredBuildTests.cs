@@ -22,14 +22,14 @@ public sealed class LayeredBuildTests(PackedPackage package)
     }
 
     [LongFact]
-    public async Task A_library_that_is_built_alone_uses_its_host_once_that_was_built()
+    public async Task A_library_that_is_built_alone_has_the_same_warnings_before_and_after_a_build_of_its_host()
     {
         using var solution = new LayeredSolution(package);
         Assert.Equal([AddressWarning], await solution.GetWarningsAsync("Infrastructure"));
 
         await solution.GetWarningsAsync("Web");
         solution.Replace("Infrastructure/Code.cs", "harborbank", "riverbank");
-        Assert.Equal([ClientWarning, AddressWarning], await solution.GetWarningsAsync("Infrastructure"));
+        Assert.Equal([AddressWarning], await solution.GetWarningsAsync("Infrastructure"));
     }
 
     [Fact]
@@ -137,61 +137,42 @@ public sealed class LayeredBuildTests(PackedPackage package)
     }
 
     [LongFact]
-    public async Task A_library_that_is_built_alone_fails_only_for_errors_that_need_no_host()
+    public async Task A_library_that_is_built_alone_raises_only_the_notes_that_no_host_can_prevent()
     {
-        using var solution = new LayeredSolution(package);
-        solution.SetProperty("Infrastructure", "TreatWarningsAsErrors", "true");
-        Assert.NotEqual(0, (await solution.BuildAsync("Web")).ExitCode);
-        Assert.Equal(
-            [ClientWarning, AddressWarning.Replace("warning", "error")],
-            GetDiagnostics(await solution.BuildAsync("Infrastructure")).Except([StateWarning])
-        );
+        using var solution = new LayeredSolution(package, "<SpofAnalysisMode>strict-errors</SpofAnalysisMode>");
+        solution.Write("Infrastructure/Types.cs", solution.Read("Core/Code.cs"));
+        solution.Write("Core/Code.cs", "");
+        solution.Replace("Infrastructure/Code.cs", "rates.harborbank.net", "api.stripe.com");
+        var alone = GetDiagnostics(await solution.BuildAsync("Infrastructure"));
+        Assert.Contains(AddressWarning.Replace("warning", "error"), alone);
+        Assert.DoesNotContain(alone, diagnostic => diagnostic.EndsWith("SPOF3001", StringComparison.Ordinal));
 
-        solution.SetProperty("Infrastructure", "NoWarn", "$(NoWarn);SPOF1001");
-        Assert.Contains(ClientWarning, await solution.GetWarningsAsync("Infrastructure"));
+        solution.SetProperty("Infrastructure", "SpofIsHost", "true");
+        Assert.Contains(ClientWarning.Replace("warning", "error"), GetDiagnostics(await solution.BuildAsync("Infrastructure")));
     }
 
     [LongFact]
-    public async Task A_library_fails_neither_for_the_severity_of_a_host_nor_for_its_outdated_files()
+    public async Task The_severity_of_a_host_does_not_apply_to_its_libraries()
     {
         using var solution = new LayeredSolution(package);
         solution.SetProperty("Web", "WarningsAsErrors", "SPOF4001");
         solution.SetProperty("Infrastructure", "WarningsAsErrors", "SPOF3001");
+
         Assert.Equal(
             [StateWarning, ClientWarning.Replace("warning", "error"), AddressWarning],
             GetDiagnostics(await solution.BuildAsync("Web"))
         );
-
-        solution.Write("Web/More.cs", "static class More { public static void Add(IServiceCollection s) => s.AddDefaults(); }");
-        solution.Replace("Web/Code.cs", "var app", "More.Add(builder.Services); var app");
-        Assert.Equal([AddressWarning], await solution.GetWarningsAsync("Infrastructure"));
     }
 
     [LongFact]
-    public async Task A_graph_build_does_not_report_from_the_last_build_of_a_host()
-    {
-        using var solution = new LayeredSolution(package);
-        Directory.CreateDirectory(solution["Web/Setup/Clients"]);
-        Assert.Contains(ClientWarning, await solution.GetWarningsAsync("Web"));
-
-        solution.Write(
-            "Web/Setup/Clients/More.cs",
-            "static class More { public static void Add(IServiceCollection s) => s.AddDefaults(); }"
-        );
-        solution.Replace("Web/Code.cs", "var app", "More.Add(builder.Services); var app");
-
-        Assert.Equal([StateWarning, AddressWarning], await solution.GetWarningsAsync("Web", "-graph"));
-    }
-
-    [LongFact]
-    public async Task A_graph_build_fails_for_an_uncertain_finding_of_a_library_only_if_the_host_confirms_it()
+    public async Task A_graph_build_reports_a_finding_that_depends_on_the_host_only_if_the_host_confirms_it()
     {
         using var solution = new LayeredSolution(package);
         solution.Write(".editorconfig", "[*.cs]\ndotnet_diagnostic.SPOF3001.severity = error");
         solution.Write("Infrastructure/Types.cs", solution.Read("Core/Code.cs"));
         solution.Write("Core/Code.cs", "");
         solution.ProtectClients("Web");
-        Assert.Contains(ClientWarning, await solution.GetWarningsAsync("Web", "-graph"));
+        Assert.DoesNotContain(ClientWarning, await solution.GetWarningsAsync("Web", "-graph"));
 
         solution.Replace("Web/Code.cs", "builder.Services.AddDefaults();", "");
         var build = await solution.BuildAsync("Web", "-graph", "-p:Configuration=Release");

@@ -4,7 +4,7 @@ namespace SpofAnalyzers.Rules;
 
 /// <summary>
 /// Runs the analysis of a build in the compiler server, where Roslyn and the referenced assemblies are already loaded. The package's
-/// targets compile an empty program with manifests as additional files, and read one output for each. No project has such a file,
+/// targets compile an empty program with a manifest as its additional file, and read the output. No project has such a file,
 /// so the generator adds nothing to a project.
 /// </summary>
 [Generator(LanguageNames.CSharp)]

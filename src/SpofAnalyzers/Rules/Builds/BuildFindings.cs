@@ -115,8 +115,8 @@ internal static class BuildFindings
 
     /// <summary>Returns the severity that the project selects, or null if it suppresses the finding.</summary>
     /// <remarks>
-    /// An uncertain finding of a library without a host is no error. A host that prevents it may follow, as in a graph build, and
-    /// would never be compiled.
+    /// A library that is analyzed alone cannot know whether a host follows, as it does in Visual Studio and in a graph build. A
+    /// finding that a host may prevent therefore stays a note, and the host's build applies the selected severity.
     /// </remarks>
     private static BuildSeverity? GetSeverity(
         RuleFinding finding,
@@ -125,12 +125,12 @@ internal static class BuildFindings
         CancellationToken cancellationToken
     )
     {
-        var mayBePrevented = finding.Caveat is not null && project == application.Host && ProjectScope.IsLibraryOfHosts(project);
+        var mayBePrevented = finding.DependsOnHost && project == application.Host && ProjectScope.IsLibraryOfHosts(project);
         return application.ApplySuppressions(finding, project, cancellationToken)?.Severity switch
         {
             DiagnosticSeverity.Error when !mayBePrevented => BuildSeverity.Error,
-            DiagnosticSeverity.Error or DiagnosticSeverity.Warning => BuildSeverity.Warning,
-            DiagnosticSeverity.Info => BuildSeverity.Note,
+            DiagnosticSeverity.Warning when !mayBePrevented => BuildSeverity.Warning,
+            >= DiagnosticSeverity.Info => BuildSeverity.Note,
             _ => null,
         };
     }

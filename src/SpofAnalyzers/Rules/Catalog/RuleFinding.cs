@@ -36,6 +36,9 @@ internal sealed record RuleFinding(
     /// <summary>What makes the finding uncertain or limits its harm, as a clause; null if nothing does.</summary>
     public string? Caveat { get; init; }
 
+    /// <summary>True if the finding has a <see cref="Caveat"/> because code that may prevent it can be in a referencing project.</summary>
+    public bool DependsOnHost { get; init; }
+
     /// <summary>The severity after the project's settings are applied; null if they have not been.</summary>
     public DiagnosticSeverity? EffectiveSeverity { get; init; }
 
@@ -73,6 +76,10 @@ internal sealed record RuleFinding(
 
     /// <summary>Returns a copy with the given <see cref="Caveat"/>, or this finding if the caveat does not apply.</summary>
     public RuleFinding WithCaveat(string caveat, bool applies = true) => applies ? this with { Caveat = caveat } : this;
+
+    /// <summary>Like <see cref="WithCaveat"/>, and also sets <see cref="DependsOnHost"/>.</summary>
+    public RuleFinding WithHostCaveat(string caveat, bool applies = true) =>
+        applies ? this with { Caveat = caveat, DependsOnHost = true } : this;
 
     /// <summary>Returns a copy with the given <see cref="Protection"/>, or this finding if there is none.</summary>
     public RuleFinding WithProtection(OptionalProtection? protection) =>

@@ -216,10 +216,8 @@ internal sealed class UnlimitedRetriesRule() : OperationRule(Rule)
             reportedOperation is IInvocationOperation
                 ? reportedOperation.GetNameLocation()
                 : reportedOperation.Syntax.GetLocation();
-        return CreateFinding(location, FixText, subject) with
-        {
-            Caveat = usage.IsUseFound ? null : "no request is known to use the policy",
-            Properties = ImmutableDictionary<string, string?>.Empty.Add(FindingKeys.ClientName, usage.ClientName),
-        };
+        return CreateFinding(location, FixText, subject)
+            .WithHostCaveat("no request is known to use the policy", !usage.IsUseFound)
+            .WithProperty(FindingKeys.ClientName, usage.ClientName);
     }
 }

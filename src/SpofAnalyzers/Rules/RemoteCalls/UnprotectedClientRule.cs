@@ -327,7 +327,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
             .WithProperty(FindingKeys.ConfigurationKey, call.GetEffectiveAddress(client).Key)
             .WithProperty(FindingKeys.IsRegisteredByLibrary, client.ExternalRegistration is null ? null : "true")
             .WithProperty(FindingKeys.OnlyReads, readsOnly);
-        return finding.WithCaveat("the program that uses this library may add resilience", mayBeProtected);
+        return finding.WithHostCaveat("the program that uses this library may add resilience", mayBeProtected);
     }
 
     private static string? GetImplementationName(ClientFact client) =>

@@ -69,10 +69,8 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
         var callsMissingPackage = HostSetupMethods.Get(context).CallsMissingPackage(cancellationToken);
         if (!isAddSessionCall)
         {
-            var cacheFinding = CreateInMemoryCacheFinding(call, CacheEntriesText, qualifier: "") with
-            {
-                Caveat = "no session is known to use the cache",
-            };
+            var cacheFinding = CreateInMemoryCacheFinding(call, CacheEntriesText, qualifier: "")
+                .WithHostCaveat("no session is known to use the cache");
             return !callsMissingPackage && CacheRegistrationAnalysis.HoldsOnlyCopyOfData(context, cancellationToken)
                 ? cacheFinding.WithMultiReplicaImpact("each has different data")
                 : cacheFinding;
@@ -90,7 +88,7 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
         var finding = CreateInMemoryCacheFinding(call, "sessions", $" (via '{memoryCacheCall.TargetMethod.Name}')")
             .WithAdditionalLocations([memoryCacheCall.GetNameLocation()])
             .WithCaveat("a package that was not restored may register a shared cache", callsMissingPackage)
-            .WithCaveat("no code is known to use the session", IsSessionUnused(context, cancellationToken))
+            .WithHostCaveat("no code is known to use the session", IsSessionUnused(context, cancellationToken))
             .WithCaveat(
                 "a host of this library has its own cache",
                 CacheRegistrationAnalysis.HasCustomCacheInHost(context, cancellationToken)

@@ -63,7 +63,7 @@ internal abstract class InProcessStateRule(DiagnosticDescriptor descriptor) : Fa
             ? finding
                 .WithCaveat("a restart loses only short-lived data", fact.Evidence.IsShortLived)
                 .WithCaveat("only a worker of the same process reads it", fact.Evidence.IsOnlyForWorker)
-            : finding.WithCaveat("no request is known to write it").WithProperty("hasUnknownWriter", "true");
+            : finding.WithHostCaveat("no request is known to write it").WithProperty("hasUnknownWriter", "true");
     }
 
     /// <summary>Returns the class that a node declares, which is <c>Program</c> for a file with top-level statements.</summary>

@@ -162,7 +162,8 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
 
         // The program that references a library may configure the keys.
         var isCertain = !context.Options.IsServerLibrary && AreKeysUsed(context, cancellationToken);
-        return CreateDefaultKeysFinding(call, isCertain ? null : "no feature of a program is known to use these keys")
+        return CreateDefaultKeysFinding(call, caveat: null)
+            .WithHostCaveat("no feature of a program is known to use these keys", !isCertain)
             .WithCaveat("no sign-in is known to use these keys", isCertain && !HasSignIn(context, cancellationToken))
             .WithProtection(optionalStorage);
     }

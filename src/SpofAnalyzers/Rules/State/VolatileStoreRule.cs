@@ -109,7 +109,7 @@ internal sealed class VolatileStoreRule(VolatileStoreKind kind, string? dependen
         {
             // A store that is both uncertain and of limited harm is not worth a note.
             return caveat is null
-                ? Create($"'{member}' may keep {store.Content} in process memory. {store.Fix}").WithCaveat(uncertainty)
+                ? Create($"'{member}' may keep {store.Content} in process memory. {store.Fix}").WithHostCaveat(uncertainty)
                 : null;
         }
 

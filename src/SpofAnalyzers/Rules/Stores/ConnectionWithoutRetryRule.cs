@@ -63,14 +63,13 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
             .WithProperty(FindingKeys.ClientName, fact.Name)
             .WithProperty(FindingKeys.ConfigurationKey, fact.Address.Key);
 
-        // The callers of a library may retry.
-        var isMinor =
-            LibraryUsage.IsHostUnknown(operation.Syntax.GetLocation(), context, cancellationToken)
-            || (
-                fact.Address is { Source: AddressSource.Literal, Text: { } text }
-                && DatabaseWithoutRetryRule.IsTemplateOrLocalDatabase(text, fact.Address, fact.Server)
-            );
-        return isMinor ? finding.WithCaveat("the database is local, or the program that uses this library may retry") : finding;
+        var isLocal =
+            fact.Address is { Source: AddressSource.Literal, Text: { } text }
+            && DatabaseWithoutRetryRule.IsTemplateOrLocalDatabase(text, fact.Address, fact.Server);
+        var isHostUnknown = LibraryUsage.IsHostUnknown(operation.Syntax.GetLocation(), context, cancellationToken);
+        return finding
+            .WithHostCaveat("the program that uses this library may retry", isHostUnknown)
+            .WithCaveat("the database is local or a default", isLocal);
     }
 
     /// <summary>Returns true for the connection class of a database driver, and for the members that create its data source.</summary>

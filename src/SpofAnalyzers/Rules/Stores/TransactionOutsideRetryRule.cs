@@ -129,7 +129,10 @@ internal sealed class TransactionOutsideRetryRule() : OperationRule(Rule)
                 "Its first query or save throws",
                 "Retry only outside transactions"
             )
-            .WithCaveat("the context is not known to retry", !registrations.TrueForAll(registration => registration.IsCertain))
+            .WithHostCaveat(
+                "the context is not known to retry",
+                !registrations.TrueForAll(registration => registration.IsCertain)
+            )
             .WithAdditionalLocations([.. registrations.Select(registration => registration.Call.Syntax.GetLocation())])
             .WithProperty(FindingKeys.DependencyKind, "database")
             .WithProperty(FindingKeys.ClientName, name)
