@@ -94,7 +94,7 @@ public static class FailureSimulator
                 scenarios,
                 unresolvedCallSimulator.FindUnknownComponents(failed.GetFailedFunctions),
                 failedNodeWithoutCallers
-            ).Create(),
+            ).Create(failed.Ids),
             Outcomes = outcomes,
             Steps = CreatePropagationSteps(index, scenarios),
             Overloads = failed.Overloads.Steps,

@@ -5,6 +5,7 @@ using Spof.Analysis.Graphs;
 using Spof.Analysis.Ranking;
 using Spof.Analysis.Recommendations;
 using Spof.Analysis.Rules;
+using Spof.Shared;
 
 namespace Spof.Analysis;
 
@@ -21,15 +22,23 @@ public static class SystemAnalyzer
     /// <exception cref="OperationCanceledException"><paramref name="cancellation"/> was canceled.</exception>
     public static Assessment Analyze(SystemModel system, AnalysisOptions options, CancellationToken cancellation) =>
         InternalErrors.RunPhase("analyzing the system", () =>
-            CheckedInLocations.Apply(AnalyzeTargets(RefineCodeFindings(system), options, cancellation))
+            CheckedInLocations.Apply(AnalyzeTargets(RefineCodeFindings(system, rules: []), options, cancellation))
         );
 
     /// <summary>
     /// Runs the first step of <see cref="Analyze"/>, which applies the deployed programs to the code findings. Call it earlier
     /// to free the memory of their declarations.
     /// </summary>
-    public static SystemModel RefineCodeFindings(SystemModel system) =>
-        CodeWitnesses.RemoveUnusedCode(DeploymentFindingRefiner.Refine(system));
+    /// <param name="system">The linked system.</param>
+    /// <param name="rules">The user's severities. State whose rule is turned off does not block a second instance.</param>
+    public static SystemModel RefineCodeFindings(SystemModel system, ImmutableArray<RuleSetting> rules)
+    {
+        var isStateIgnored = IsTurnedOff(RuleIds.CriticalState) || IsTurnedOff(RuleIds.StateBlocksScaleOut);
+        var projects = isStateIgnored ? [.. system.Projects.Select(project => project with { State = [] })] : system.Projects;
+        return CodeWitnesses.RemoveUnusedCode(DeploymentFindingRefiner.Refine(system with { Projects = projects }, IsTurnedOff));
+
+        bool IsTurnedOff(string ruleId) => SeverityPolicy.FindSetting(ruleId, rules) is { Level: FindingLevel.None };
+    }
 
     private static Assessment AnalyzeTargets(SystemModel system, AnalysisOptions options, CancellationToken cancellation)
     {

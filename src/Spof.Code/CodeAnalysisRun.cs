@@ -424,9 +424,11 @@ internal sealed class CodeAnalysisRun
 
     private void MarkServerProjects(ProjectDependencyOrder order)
     {
+        var plugins = new PluginFinder(order, _projects, _parallelOptions.CancellationToken);
         foreach (var server in order.SortedProjects.Where(p => p.Kind is ProjectKind.Web or ProjectKind.Worker))
         {
-            foreach (var project in order.GetTransitiveReferences(server).Append(server))
+            var roots = plugins.FindPlugins(server).Append(server);
+            foreach (var project in roots.SelectMany(root => order.GetTransitiveReferences(root).Append(root)))
             {
                 _projects[project.Path].IsServerCode = true;
             }

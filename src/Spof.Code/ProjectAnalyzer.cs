@@ -4,6 +4,7 @@ using Spof.Code.Facts;
 using Spof.Code.Mapping;
 using Spof.Shared;
 using SpofAnalyzers.Code;
+using SpofAnalyzers.Connections;
 using SpofAnalyzers.Facts;
 using SpofAnalyzers.Rules;
 
@@ -131,10 +132,32 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
         );
         var fileFindings = application?.GetFindings(_compilation, cancellationToken)
             ?? CatalogRuleRunner.AnalyzeFiles(context, trees, configurationPaths, cancellationToken);
-        var findings = factFindings.Concat(fileFindings);
+        var findings = factFindings.Concat(fileFindings).ToList();
         var (result, reported) = MapFindings(findings, context, cancellationToken);
-        return new(result with { State = FactMapper.MapStateHolders(facts, project.File) }, reported);
+
+        // State that is suppressed, accepted or never created does not keep a program from running two instances.
+        var unusedClasses = CreateUnusedClassFinder(context, cancellationToken);
+        var dismissed = findings
+            .Where(finding =>
+                RuleIds.IsStateRule(finding.Rule.Id) && _compilation.ContainsSyntaxTree(finding.Location.SourceTree)
+            )
+            .Where(finding =>
+                CompilerSuppressions.Apply(finding, _compilation) is null
+                || MapFinding(finding, context, cancellationToken).Stated is not null
+                || IsInUnusedClass(finding, unusedClasses)
+            )
+            .Select(finding => finding.Location)
+            .ToHashSet();
+        var state = facts.State.Where(fact => !dismissed.Contains(fact.Memory.Location));
+        return new(result with { State = FactMapper.MapStateHolders(state, project.File) }, reported);
     }
+
+    private UnusedClassFinder CreateUnusedClassFinder(FactContext context, CancellationToken cancellationToken) =>
+        new(context, project.Sources.HandwrittenTrees, cancellationToken) { SearchesAllProjects = true };
+
+    private static bool IsInUnusedClass(RuleFinding finding, UnusedClassFinder unusedClasses) =>
+        finding.Location.SourceTree?.GetRoot().FindNode(finding.Location.SourceSpan) is { } node
+        && unusedClasses.FindUnusedContainingClass(node) is not null;
 
     private FactContext CreateContext()
     {
@@ -179,7 +202,9 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
 
     private RuleRun MapFindings(IEnumerable<RuleFinding> findings, FactContext context, CancellationToken cancellationToken)
     {
-        var reported = findings.Select(f => f.RelocateInto(_compilation)).OfType<RuleFinding>().ToArray();
+        var unusedClasses = CreateUnusedClassFinder(context, cancellationToken);
+        var relocated = findings.Select(f => f.RelocateInto(_compilation)).OfType<RuleFinding>();
+        var reported = relocated.Select(f => IsInUnusedClass(f, unusedClasses) ? MarkAsUnused(f) : f).ToArray();
         var afterSuppression = reported.Select(f => CompilerSuppressions.Apply(f, _compilation)).ToArray();
         var mapped = afterSuppression
             .OfType<RuleFinding>()
@@ -199,6 +224,14 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
         };
         return new(result, [.. mapped.Select(f => f.Original)]);
     }
+
+    /// <summary>Makes a finding a note that no deployment can raise.</summary>
+    private static RuleFinding MarkAsUnused(RuleFinding finding) =>
+        finding with
+        {
+            Caveat = "no code uses its class",
+            MultiReplicaImpact = null,
+        };
 
     private CodeFinding MapFinding(RuleFinding finding, FactContext context, CancellationToken cancellationToken)
     {

@@ -89,15 +89,15 @@ public static class Linker
         var guessedTests = selection
             .NonProductionPrograms.SelectMany(folder => folder)
             .Where(ExpectedPrograms.IsExcludedByOwnFolder);
-        var productionIds = linkedTargets
-            .Where(t => t is { Role: TargetRole.Analyzed, Kind.HasManifests: true, IsDevelopmentSetup: false })
-            .Select(t => t.Id);
+        var hasProduction = linkedTargets.Any(t =>
+            t is { Role: TargetRole.Analyzed, Kind.HasManifests: true, IsDevelopmentSetup: false }
+        );
         var system = new SystemModel
         {
             Name = options.Settings.SystemName ?? options.SystemName,
             Environment = environment,
             Targets = linkedTargets,
-            ProductionCandidates = options.IsFragment ? null : selection.FindProductionCandidates([.. productionIds]),
+            ProductionCandidates = options.IsFragment ? null : selection.FindProductionCandidates(hasProduction),
             Variants = VariantComparison.Compare(manifests.Targets, [.. selection.AnalyzedDeployments.Select(f => f.Target)]),
             Inputs = [.. manifests.Inputs, .. code.Projects.Select(p => new InputFile(p.Path, "C# project"))],
             // The code reader and the manifest reader walk the same tree, so they can report the same gap.

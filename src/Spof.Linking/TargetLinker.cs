@@ -45,7 +45,13 @@ internal sealed class TargetLinker(
         {
             var projects = deployed[workload.Id].Select(d => d.Project).DistinctBy(p => p.Id).ToImmutableArray();
             var componentId = GetComponentId(workload, projects, deploymentCounts);
-            graph.AddComponent(ComponentFactory.Create(componentId, workload, projects));
+            var projectEvidence = deployed[workload.Id].SelectMany(d => d.Evidence).MaxBy(evidence => evidence.Basis);
+            graph.AddComponent(
+                ComponentFactory.Create(componentId, workload, projects) with
+                {
+                    ProjectEvidence = projectEvidence,
+                }
+            );
             if (workload.Dapr is not null && projects is [var program])
             {
                 // Set the program early, because callers of a Dapr actor may be linked before the actor's workload.
@@ -365,6 +371,7 @@ internal sealed class TargetLinker(
     {
         // Proxies and platform settings have added further addresses since the clients were linked.
         overlay.ApplyAddresses(graph);
+        overlay.ApplyNamedAddresses(graph);
         WeakenCallsOfUnfinishedPrograms(graph);
         var undeclaredIngress = UndeclaredIngress.Resolve(graph, options.Settings);
         overlay.ApplyNodes(graph, role);
@@ -388,7 +395,7 @@ internal sealed class TargetLinker(
     }
 
     /// <summary>
-    /// If the search for the routes of a program exceeded a limit, none of its clients is known to be required.
+    /// If the search for the routes of a program exceeded a limit, none of its clients is known to be required, and it may have others.
     /// </summary>
     private void WeakenCallsOfUnfinishedPrograms(TargetGraph graph)
     {
@@ -400,6 +407,12 @@ internal sealed class TargetLinker(
                 .ToHashSet();
             var unknown = new UnknownFact(UnknownFact.StrengthSubject, "the analysis of its routes exceeded a limit", gap.At);
             graph.WeakenUnlinkedClients(ids, unknown);
+            foreach (var id in ids)
+            {
+                var evidence = new Evidence(EvidenceLayer.Code, gap.At, gap.Reason);
+                graph.AddUnlinkedEndpoint(new("target of other calls", unknown.Reason, id, Candidates: [], [evidence]));
+            }
+
             graph.ReplaceDependencies(d =>
                 d is { Strength: DependencyStrength.Hard, CodeDependencyIds.IsEmpty: false } && ids.Contains(d.From)
                     ? d with

@@ -169,7 +169,7 @@ public sealed class AdviceTests
             EvidenceLayer.Config,
             new SourcePosition("deploy/web.yaml", 9),
             "env OTHER_ADDR",
-            EvidenceCertainty.Inferred
+            PremiseBasis.Guessed
         );
         var system = new SystemBuilder()
             .AddComponent("web", 2)
@@ -203,7 +203,7 @@ public sealed class AdviceTests
             EvidenceLayer.Config,
             new SourcePosition("deploy/web.yaml", 9),
             "env OTHER_ADDR",
-            EvidenceCertainty.Inferred
+            PremiseBasis.Guessed
         );
         var system = new SystemBuilder()
             .AddComponent("web", 2)

@@ -297,7 +297,7 @@ public sealed class QualityGateTests
             Message = "Losing 'db' stops 'web'.",
             NodeId = "db",
             NodeName = "db",
-            Confidence = Confidence.High,
+            Basis = PremiseBasis.Read,
             Verdict = OutageCertainty.Certain,
             Fingerprint = "0123456789abcdef",
         };

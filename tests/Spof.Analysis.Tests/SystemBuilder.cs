@@ -73,7 +73,7 @@ internal sealed class SystemBuilder
         AccessModes access = AccessModes.Both,
         UsagePhases phase = UsagePhases.Request,
         AccessModes reaches = AccessModes.Both,
-        EvidenceCertainty how = EvidenceCertainty.Declared
+        PremiseBasis basis = PremiseBasis.Read
     ) =>
         AddDependencyRecord(
             new Dependency
@@ -86,7 +86,7 @@ internal sealed class SystemBuilder
                 Reaches = reaches,
                 Evidence =
                 [
-                    new Evidence(EvidenceLayer.Code, new SourcePosition($"src/{from}.cs", 21), $"client of {to}", how),
+                    new Evidence(EvidenceLayer.Code, new SourcePosition($"src/{from}.cs", 21), $"client of {to}", basis),
                     new Evidence(EvidenceLayer.Config, new SourcePosition($"src/{from}.json", 7), $"Host={to}"),
                 ],
             }

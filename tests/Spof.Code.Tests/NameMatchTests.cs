@@ -25,7 +25,7 @@ public sealed class NameMatchTests
             .AddFile("Program.cs", program);
 
     private static string FormatDependency(CodeDependency dependency) =>
-        $"{Server.FindByName(dependency.Technology)} {dependency.Name} {dependency.Address.Key ?? string.Join(',', dependency.Address.Endpoints)} {dependency.Evidence[0].How}";
+        $"{Server.FindByName(dependency.Technology)} {dependency.Name} {dependency.Address.Key ?? string.Join(',', dependency.Address.Endpoints)} {dependency.Evidence[0].Basis}";
 
     private static (int Candidates, int Bound, int MatchedByName) GetCallCounts(CodeModel model) =>
         (model.Projects[0].Load.Candidates, model.Projects[0].Load.Bound, model.Projects[0].Load.MatchedByName);
@@ -120,11 +120,7 @@ public sealed class NameMatchTests
         "Acme.Other",
         "Http Program https://rates.example.org/today Inferred"
     )]
-    public async Task A_call_that_does_not_bind_is_matched_by_name_with_less_confidence(
-        string statement,
-        string package,
-        string expected
-    )
+    public async Task A_call_that_does_not_bind_is_matched_by_name_as_a_guess(string statement, string package, string expected)
     {
         var model = await Read(Start + statement, package);
         Assert.Equal(expected, FormatDependency(Assert.Single(model.Projects[0].Dependencies)));
@@ -485,7 +481,7 @@ public sealed class NameMatchTests
         Assert.Empty(
             (await Read(Start + "var http = new HttpClient();\n" + statement))
                 .Projects[0]
-                .Dependencies.Where(d => d.Evidence[0].How == EvidenceCertainty.Inferred)
+                .Dependencies.Where(d => d.Evidence[0].IsGuess)
         );
 
     [Fact]

@@ -31,7 +31,7 @@ public sealed class CodeLinkTests
         var edge = Assert.Single(target.GetDependenciesFrom("code:Orders"));
         Assert.Equal([Db.Id], edge.Targets);
         Assert.Equal([EvidenceLayer.Code, EvidenceLayer.Config, EvidenceLayer.Manifest], edge.Evidence.Select(e => e.Layer));
-        Assert.Equal(Confidence.High, ConfidenceCalculator.GetChainConfidence(edge.Evidence));
+        Assert.Equal(PremiseBasis.Read, edge.Evidence.GetBasis());
     }
 
     [Theory]
@@ -124,7 +124,7 @@ public sealed class CodeLinkTests
     }
 
     [Fact]
-    public void A_dependency_matched_only_by_name_is_linked_with_less_confidence()
+    public void A_dependency_matched_only_by_name_is_linked_as_a_guess()
     {
         var reads = TestModels.CreateConfiguredDependency(
             "ConnectionStrings:Orders",
@@ -135,7 +135,7 @@ public sealed class CodeLinkTests
             "Orders",
             dependencies: reads with
             {
-                Evidence = [reads.Evidence[0] with { How = EvidenceCertainty.Inferred }],
+                Evidence = [reads.Evidence[0].MarkAsGuess()],
             }
         );
         var target = LinkOrders(
@@ -144,10 +144,7 @@ public sealed class CodeLinkTests
         );
 
         var edge = Assert.Single(target.GetDependenciesFrom("code:Orders"));
-        Assert.Equal(
-            (DependencyStrength.Hard, Confidence.Medium),
-            (edge.Strength, ConfidenceCalculator.GetChainConfidence(edge.Evidence))
-        );
+        Assert.Equal((DependencyStrength.Hard, PremiseBasis.Guessed), (edge.Strength, edge.Evidence.GetBasis()));
         Assert.Equal((1, 1), (target.Coverage.EndpointsResolved, target.Coverage.Endpoints));
     }
 
@@ -305,13 +302,13 @@ public sealed class CodeLinkTests
     }
 
     [Theory]
-    [InlineData("acme/orders:1", "Orders", EvidenceCertainty.Resolved)]
-    [InlineData("reg.acme.io:5000/acme/orders.api@sha256:00", "Orders.Api", EvidenceCertainty.Resolved)]
-    [InlineData("acme/orders-service:1", "Orders.Api", EvidenceCertainty.Inferred)]
+    [InlineData("acme/orders:1", "Orders", PremiseBasis.Read)]
+    [InlineData("reg.acme.io:5000/acme/orders.api@sha256:00", "Orders.Api", PremiseBasis.Read)]
+    [InlineData("acme/orders-service:1", "Orders.Api", PremiseBasis.Guessed)]
     public void An_image_matches_the_project_of_the_same_name_and_a_similar_name_is_only_inferred(
         string image,
         string assembly,
-        EvidenceCertainty expected
+        PremiseBasis expected
     )
     {
         var workload = TestModels.CreateWorkload("x", containers: TestModels.CreateContainer("x", image));
@@ -323,7 +320,7 @@ public sealed class CodeLinkTests
 
         var match = matcher.Match(workload, workload.Containers[0]);
         Assert.Equal(assembly, match!.Project.AssemblyName);
-        Assert.Equal(expected, match.Evidence[^1].How);
+        Assert.Equal(expected, match.Evidence[^1].Basis);
     }
 
     [Fact]

@@ -360,7 +360,7 @@ public sealed class EntryPointTests
 
         var root = Assert.Single(target.EntryPoints);
         Assert.Equal((front.Id, EntryPointKind.Root), (root.Id, root.Kind));
-        Assert.Equal(EvidenceCertainty.Inferred, root.Evidence[^1].How);
+        Assert.Equal(PremiseBasis.Guessed, root.Evidence[^1].Basis);
     }
 
     [Fact]
@@ -567,7 +567,7 @@ public sealed class EntryPointTests
             },
         ];
         var proxy = TestModels.CreateWorkload("lb", containers: TestModels.CreateContainer("lb", "haproxy:3"));
-        var inferred = TestModels.CreateEvidence("PATRONI_SCOPE") with { How = EvidenceCertainty.Inferred };
+        var inferred = TestModels.CreateEvidence("PATRONI_SCOPE").MarkAsGuess();
         var route = CreateRoute(proxy.Id + "#:5000", proxy.Id, "pg1", port: 5000) with
         {
             Backends = [.. members.Select(m => new BackendDeclaration(new EndpointAddress(m.Name), "shop", false, inferred))],
@@ -581,7 +581,7 @@ public sealed class EntryPointTests
 
         var edge = Assert.Single(target.GetDependenciesFrom(route.Id), d => !d.Targets.Contains(proxy.Id));
         Assert.Equal(["k8s/cluster/demo"], edge.Targets);
-        Assert.All(edge.Evidence, e => Assert.Equal(EvidenceCertainty.Inferred, e.How));
+        Assert.All(edge.Evidence, e => Assert.Equal(PremiseBasis.Guessed, e.Basis));
     }
 
     [Fact]

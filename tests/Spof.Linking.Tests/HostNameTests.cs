@@ -22,7 +22,7 @@ public sealed class HostNameTests
         var edge = Assert.Single(target.GetDependenciesFrom(front.Id));
         Assert.Equal([orders.Id], edge.Targets);
         Assert.Equal(DependencyStrength.Hard, edge.Strength);
-        Assert.Contains(edge.Evidence, e => e.How == EvidenceCertainty.Inferred);
+        Assert.Contains(edge.Evidence, e => e.IsGuess);
     }
 
     [Theory]

@@ -48,7 +48,7 @@ public sealed class MissingAddressTests
         var target = Link(CreateStore("db", "postgres:17"), CreateStore("legacy", "mysql:8"));
 
         Assert.Equal("db", GetServer(target).Name);
-        Assert.Contains(target.GetDependenciesFrom(Orders.Id)[0].Evidence, e => e.How == EvidenceCertainty.Inferred);
+        Assert.Contains(target.GetDependenciesFrom(Orders.Id)[0].Evidence, e => e.IsGuess);
     }
 
     [Theory]

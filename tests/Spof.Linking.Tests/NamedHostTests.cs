@@ -29,10 +29,7 @@ public sealed class NamedHostTests
 
         var edge = Assert.Single(target.GetDependenciesFrom(orders.Id));
         Assert.Equal(["code:" + project], edge.Targets);
-        Assert.Equal(
-            (DependencyStrength.Hard, Confidence.Medium),
-            (edge.Strength, ConfidenceCalculator.GetChainConfidence(edge.Evidence))
-        );
+        Assert.Equal((DependencyStrength.Hard, PremiseBasis.Guessed), (edge.Strength, edge.Evidence.GetBasis()));
         Assert.Empty(target.Unlinked);
         Assert.Equal([orders.Id], target.EntryPoints.Select(e => e.ComponentId));
         Assert.Contains(target.Components, c => c.Id == "code:" + project && c.Aliases.Contains("host:" + new Uri(url).Host));

@@ -381,7 +381,7 @@ public sealed class SettingsOverlayTests
                         new NodeSetting
                         {
                             NodePattern = match,
-                            Replicas = 1,
+                            Replicas = 2,
                             At = At,
                         },
                     ],

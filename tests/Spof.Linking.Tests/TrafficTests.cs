@@ -21,7 +21,7 @@ public sealed class TrafficTests
         );
 
         var edge = Assert.Single(target.GetDependenciesFrom(web.Id));
-        Assert.Equal((DependencyStrength.Unknown, EvidenceCertainty.Inferred), (edge.Strength, Assert.Single(edge.Evidence).How));
+        Assert.Equal((DependencyStrength.Unknown, PremiseBasis.Guessed), (edge.Strength, Assert.Single(edge.Evidence).Basis));
         Assert.Equal(
             "NetworkPolicy p lets web call orders, which does not prove a dependency",
             Assert.Single(edge.Unknowns).Reason

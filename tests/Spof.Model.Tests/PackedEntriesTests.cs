@@ -12,13 +12,13 @@ public sealed class PackedEntriesTests
         EvidenceLayer.Code,
         new("src/Program.cs", 300, 9),
         "app.MapGet(\"/größen\", Sizes);",
-        EvidenceCertainty.Inferred
+        PremiseBasis.Guessed
     );
     private static readonly Evidence Call = new(
         EvidenceLayer.Config,
         new("src/Sizes.cs", 7, 200) { InPackage = new("Contoso.Sizes", "Contoso.Sizes/Setup", 12, 3) },
         "await store.ReadAsync();",
-        EvidenceCertainty.Resolved
+        PremiseBasis.Read
     );
 
     private static readonly ProgramEntryDependency Need = new(
@@ -55,6 +55,7 @@ public sealed class PackedEntriesTests
     )
     {
         When = [new("Sizes:Enabled", ["true"], IsOneOf: true)],
+        IsRepeated = true,
     };
 
     private static ImmutableArray<ProgramEntry> RoundTrip(params ImmutableArray<ProgramEntry> entries) =>

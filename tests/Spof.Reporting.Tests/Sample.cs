@@ -23,8 +23,8 @@ internal static class Sample
         string file,
         int line,
         string text,
-        EvidenceCertainty how = EvidenceCertainty.Declared
-    ) => new(layer, new SourcePosition(file, line, 5), text, how);
+        PremiseBasis basis = PremiseBasis.Read
+    ) => new(layer, new SourcePosition(file, line, 5), text, basis);
 
     public static Finding CreateFinding(
         string rule = "SPOF7001",
@@ -48,16 +48,10 @@ internal static class Sample
             Chain =
             [
                 CreateEvidence(EvidenceLayer.Code, "src/Orders/Program.cs", 21, "AddNpgsqlDataSource(\"orders\")"),
-                CreateEvidence(
-                    EvidenceLayer.Config,
-                    "deploy/orders.yaml",
-                    7,
-                    "ConnectionStrings__Orders",
-                    EvidenceCertainty.Resolved
-                ),
+                CreateEvidence(EvidenceLayer.Config, "deploy/orders.yaml", 7, "ConnectionStrings__Orders", PremiseBasis.Read),
                 CreateEvidence(EvidenceLayer.Manifest, "deploy/orders-db.yaml", 12, "replicas: 1"),
             ],
-            Confidence = Confidence.High,
+            Basis = PremiseBasis.Read,
             Verdict = OutageCertainty.Certain,
             Fix = "Run a standby with automatic failover.",
             Fingerprint = "0123456789abcdef",

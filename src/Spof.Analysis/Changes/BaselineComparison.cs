@@ -142,7 +142,7 @@ public sealed class BaselineComparison
         var matchedFingerprints = baselineByFingerprint.Values.Select(f => f.Fingerprint);
         var goneFindings = _baseline.Findings.ExceptBy(matchedFingerprints, f => f.Fingerprint).OrderByDescending(f => f.Level);
 
-        newErrorGaps = newErrorGaps.AddRange(FindHidingRequiredValues(goneFindings.Any()));
+        newErrorGaps = newErrorGaps.AddRange(FindMissingRequiredValues(goneFindings.Any()));
 
         // Components declared in an unreadable file would wrongly appear to be removed.
         var findingsAboutChange = newErrorGaps.IsEmpty
@@ -162,7 +162,18 @@ public sealed class BaselineComparison
             changes.RemoveAll(c => c.Kind is FindingChangeKind.Uncertain or FindingChangeKind.Better or FindingChangeKind.Gone);
         }
 
-        var markedFindings = _current.Findings.Select(f => f with { IsInBaseline = IsCoveredByBaseline(f) });
+        var markedFindings = _current.Findings.Select(f =>
+            IsCoveredByBaseline(f)
+                ? f with
+                {
+                    IsInBaseline = true,
+                }
+                : f with
+                {
+                    IsInBaseline = false,
+                    Level = SeverityPolicy.GetLevelOfChange(f),
+                }
+        );
         return _current with
         {
             Findings = [.. changeAssessment.Findings, .. markedFindings],
@@ -192,18 +203,17 @@ public sealed class BaselineComparison
     }
 
     /// <summary>
-    /// Returns the values that a chart requires and newly lacks, if the result has lost something. Otherwise, such a value is
-    /// usually a new secret that the pipeline supplies.
+    /// Returns the values that a chart requires and newly lacks. If the baseline lacked others, a pipeline outside the repository
+    /// supplies such values, so they count only if the result has lost something.
     /// </summary>
-    private IEnumerable<Gap> FindHidingRequiredValues(bool isFindingGone)
+    private IEnumerable<Gap> FindMissingRequiredValues(bool isFindingGone)
     {
-        var missing = _current
+        var isKnown = _current
             .System.Gaps.Where(gap => gap.IsRequiredValue)
-            .ExceptBy(_baseline.Unread, gap => gap.Reason)
-            .ToList();
-        return missing.Count > 0 && (isFindingGone || CountFacts(BaselineBuilder.Build(_current)) < CountFacts(_baseline))
-            ? missing
-            : [];
+            .ToLookup(gap => _baseline.Unread.Contains(gap.Reason));
+        var mayBeSupplied =
+            isKnown[true].Any() && !isFindingGone && CountFacts(BaselineBuilder.Build(_current)) >= CountFacts(_baseline);
+        return mayBeSupplied ? [] : isKnown[false];
 
         static int CountFacts(Baseline state) =>
             state.Components.Sum(c => 1 + c.Projects.Length + c.Dependencies - c.AssumedDependencies);

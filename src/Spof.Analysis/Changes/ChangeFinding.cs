@@ -58,7 +58,7 @@ internal sealed record ChangeFinding(
                 NodeName = NodeName,
                 TargetId = TargetId,
                 Chain = EvidenceChain,
-                Confidence = Confidence.High,
+                Basis = RuleId == RuleIds.ChangeAddsUnknown ? PremiseBasis.Unknown : PremiseBasis.Read,
                 Verdict = RuleId == RuleIds.ChangeAddsUnknown ? OutageCertainty.Possible : OutageCertainty.Certain,
                 Fix = Fix,
                 Fingerprint = Fingerprints.Compute(RuleId, NodeId, $"{TargetId}/{FingerprintDiscriminator}"),

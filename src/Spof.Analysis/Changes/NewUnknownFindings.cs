@@ -17,6 +17,7 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
             .. FindNewUnresolvedAddresses(),
             .. FindRemovalsWithUnresolvedCallers(),
             .. FindPartlyStoppedComponents(),
+            .. FindNewPossibleThirdParties(),
             .. changes.Select(FindNewlyUncertainFailure).OfType<ChangeFinding>(),
         ];
 
@@ -104,6 +105,29 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
         bool IsNewlyRequired(ComponentState component) =>
             component.Facts.Usage == ComponentUsage.Required
             && diff.FindBaselineComponent(component)?.Usage != ComponentUsage.Required;
+    }
+
+    /// <summary>Reports a new third party that requests may require. Its own finding is only a note.</summary>
+    private IEnumerable<ChangeFinding> FindNewPossibleThirdParties()
+    {
+        var added = diff.Components.Where(c =>
+            c.Facts is { Kind: ComponentKind.ThirdParty, Usage: ComponentUsage.Unknown } && diff.FindBaselineComponent(c) is null
+        );
+        List<BaselineComponent> removed = [.. diff.Baseline.Components.Where(c => !diff.FindCurrentComponents(c).Any())];
+        return from component in RemoveRenamed(added, removed, c => c.Facts, c => c.Kind)
+            from call in component
+                .Target.GetIncomingDependencies(component.Facts.Id)
+                .Where(d => d.Strength != DependencyStrength.Soft)
+                .Take(1)
+            let reason = call.Unknowns is [var unknown, ..] ? $": {unknown.Reason}" : ""
+            let problem = $"'{component.Target.Services.GetName(call.From)}' may now require '{component.Facts.Name}'{reason}."
+            select ChangeFinding.Create(
+                RuleIds.ChangeAddsUnknown,
+                component,
+                problem,
+                "Add a fallback, or state the strength under 'links' in spof.yml.",
+                call.Evidence
+            );
     }
 
     /// <summary>

@@ -8,6 +8,9 @@ namespace Spof.Analysis.Findings;
 /// <summary>Creates the findings of the rules about retries and timeouts along call chains.</summary>
 internal sealed class CallFindingFactory(TargetAnalysis analysis)
 {
+    /// <summary>The finding property that has the number of entry points whose requests take the path.</summary>
+    public const string EntryPointCountProperty = "entryPointCount";
+
     /// <summary>
     /// The maximum number of ids in the "entryPoints" property. The "entryPointCount" property counts all of them.
     /// </summary>
@@ -49,8 +52,7 @@ internal sealed class CallFindingFactory(TargetAnalysis analysis)
     )
     {
         var node = _index.Components[component];
-        var confidence = hops.Select(h => ConfidenceCalculator.GetChainConfidence(h.Dependency.Evidence))
-            .Aggregate(Confidence.VeryHigh, ConfidenceCalculator.GetLower);
+        var basis = hops.Max(hop => hop.Dependency.Evidence.GetBasis());
         var verdict = isProven ? OutageCertainty.Certain : OutageCertainty.Possible;
         return new FindingDraft
         {
@@ -66,13 +68,13 @@ internal sealed class CallFindingFactory(TargetAnalysis analysis)
             AreEntryPointsDown = false,
             Chain = [.. hops.SelectMany(GetCallEvidence).Distinct()],
             Witness = [_index.Components[hops[0].From].Id, .. hops.Select(h => _index.Components[h.To].Id)],
-            Confidence = confidence,
+            Basis = basis,
             Verdict = verdict,
             Fix = Remedy.FromText(fix),
             Discriminator = discriminator,
             Properties = ImmutableSortedDictionary<string, string>
                 .Empty.Add("entryPoints", string.Join(' ', entryPoints.Take(MaxListedEntryPoints).Select(e => e.Id)))
-                .Add("entryPointCount", entryPoints.Count.ToString(CultureInfo.InvariantCulture)),
+                .Add(EntryPointCountProperty, entryPoints.Count.ToString(CultureInfo.InvariantCulture)),
         }.ToFinding(analysis);
     }
 

@@ -18,6 +18,7 @@ public static class CodeRuleFindings
         var findings = systemFindings.ToArray();
         var byThirdParty = IndexThirdPartyFindings(system, findings);
         var byLine = IndexFindingsByCodeLine(findings);
+        var witnesses = new CodeWitnesses(system);
         var unmerged = new List<CodeFinding>();
         var mergedStates = new HashSet<(string RuleId, string ProjectId)>();
         foreach (var code in system.CodeFindings)
@@ -56,10 +57,12 @@ public static class CodeRuleFindings
                 : code
         );
 
-        return findings.Concat(CreateStandaloneFindings(unmerged, system));
+        return findings.Concat(CreateStandaloneFindings(unmerged, system, witnesses));
 
         bool IsMinorThirdPartyAddress(CodeFinding code) =>
-            code.Properties.IsThirdPartyAddress && byThirdParty[code.NodeId].All(i => findings[i].Level <= FindingLevel.Note);
+            code.Properties.IsThirdPartyAddress
+            && witnesses.IsInProgram(code.ProjectId)
+            && byThirdParty[code.NodeId].All(i => findings[i].Level <= FindingLevel.Note);
 
         IEnumerable<int> FindMatchingFindings(CodeFinding code)
         {
@@ -131,9 +134,12 @@ public static class CodeRuleFindings
             aliases[(finding.TargetId!, finding.NodeId)].SelectMany(a => a).Prepend(finding.NodeId);
     }
 
-    private static IEnumerable<Finding> CreateStandaloneFindings(List<CodeFinding> findings, SystemModel system)
+    private static IEnumerable<Finding> CreateStandaloneFindings(
+        List<CodeFinding> findings,
+        SystemModel system,
+        CodeWitnesses witnesses
+    )
     {
-        var witnesses = new CodeWitnesses(system);
         var mitigations = new CodeFindingMitigations(system, witnesses);
         var groups = findings
             .GroupBy(f => (f.RuleId, GetSubjectId(f), f.ProjectId))
@@ -145,13 +151,20 @@ public static class CodeRuleFindings
             {
                 var finding = CombineLocations(same);
                 var witness = same.Select(witnesses.Find).MinBy(candidate => candidate?.Verdict);
-                yield return AddWitness(
-                    CreateFinding(finding, SeverityPolicy.Decide(finding, witness, mitigations), ++number),
-                    witness
-                );
+                var created = CreateFinding(finding, SeverityPolicy.Decide(finding, witness, mitigations), ++number);
+                yield return AddCondition(AddWitness(created, witness), UnprotectedClientFindings.FindCondition(finding, system));
             }
         }
     }
+
+    private static Finding AddCondition(Finding finding, string? condition) =>
+        condition is null || finding.Level <= FindingLevel.Note
+            ? finding
+            : finding with
+            {
+                Condition = condition,
+                Basis = finding.Basis.And(PremiseBasis.Guessed),
+            };
 
     private static Finding AddWitness(Finding finding, CodeWitness? witness) =>
         witness is null
@@ -195,7 +208,7 @@ public static class CodeRuleFindings
     // The ordinal distinguishes findings of the same rule for the same node. Unlike a path, it survives moving the file.
     private static Finding CreateFinding(CodeFinding code, SeverityDecision severity, int ordinal)
     {
-        var confidence = ConfidenceCalculator.GetChainConfidence(code.Evidence);
+        var basis = code.Evidence.GetBasis();
         var nodeName = code.Properties.ClientClass ?? code.Properties.ClientName ?? new NodeId(code.NodeId).Name;
         return new Finding
         {
@@ -206,7 +219,7 @@ public static class CodeRuleFindings
             NodeId = code.NodeId,
             NodeName = nodeName,
             Chain = code.Evidence,
-            Confidence = confidence,
+            Basis = basis,
             Verdict = OutageCertainty.Certain,
             Fix = code.Fix,
             Fingerprint = Fingerprints.Compute(

@@ -11,7 +11,7 @@ internal enum WitnessVerdict
     /// <summary>The call graphs neither confirm nor refute the finding.</summary>
     Unconfirmed,
 
-    /// <summary>Only startup code, health checks or background loops require the client.</summary>
+    /// <summary>Only startup code, health checks or work that is repeated require the client.</summary>
     Limited,
 
     /// <summary>No call of the client can fail its caller.</summary>
@@ -102,6 +102,9 @@ internal sealed class CodeWitnesses
         bool IsUnusedLibraryClient(CodeFinding finding) =>
             finding.Properties.IsRegisteredByLibrary && witnesses.Find(finding)?.Verdict == WitnessVerdict.Unreached;
     }
+
+    /// <summary>Returns false if no analyzed program references a project, so that nothing is known about its callers.</summary>
+    public bool IsInProgram(string projectId) => _programsByProjectId.Contains(projectId);
 
     /// <summary>Returns the verdict on a finding, or null if a call graph cannot decide its rule.</summary>
     public CodeWitness? Find(CodeFinding finding) =>
@@ -195,8 +198,9 @@ internal sealed class CodeWitnesses
             usage.Program.Entries.Length
         );
 
+    /// <summary>Returns true if a failure ends a request, or work that nothing repeats.</summary>
     private static bool IsWork(ClientUse use) =>
-        use.Entry.Kind is not (EntryKind.Startup or EntryKind.Health or EntryKind.Background);
+        use.Entry is { IsRepeated: false, Kind: not (EntryKind.Startup or EntryKind.Health or EntryKind.Background) };
 
     /// <summary>Returns the IDs of the dependencies that are the client of a finding.</summary>
     public static HashSet<string> FindClientIds(
@@ -266,7 +270,7 @@ internal sealed class CodeWitnesses
 
         if (uses.Exists(use => use.Need.Level != DependencyStrength.Soft))
         {
-            return new(WitnessVerdict.Limited, "only startup code, health checks or background work require it");
+            return new(WitnessVerdict.Limited, "only startup code, health checks or work that runs again require it");
         }
 
         return uses is [var first, ..]

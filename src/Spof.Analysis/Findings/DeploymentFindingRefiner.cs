@@ -11,7 +11,9 @@ internal static class DeploymentFindingRefiner
     private const string UnknownProtectionReason = "the code prevents this under a condition whose value is unknown";
 
     /// <summary>Returns the system with refined code findings and with the <see cref="Component.ScaleOutBlockers"/> of its programs.</summary>
-    public static SystemModel Refine(SystemModel system)
+    /// <param name="system">The linked system.</param>
+    /// <param name="isTurnedOff">Returns true for the ID of a rule that the user has turned off.</param>
+    public static SystemModel Refine(SystemModel system, Predicate<string> isTurnedOff)
     {
         if (system is { ProgramDeployments.IsEmpty: true, IdsWithDeclaredFallback.IsEmpty: true })
         {
@@ -21,7 +23,7 @@ internal static class DeploymentFindingRefiner
         var witnesses = new CodeWitnesses(system);
         return system with
         {
-            Targets = [.. system.Targets.Select(target => AddScaleOutBlockers(target, system, witnesses))],
+            Targets = [.. system.Targets.Select(target => AddScaleOutBlockers(target, system, witnesses, isTurnedOff))],
             CodeFindings =
             [
                 .. RefineFindings(system).Where(finding => !UnprotectedClientFindings.HasDeclaredFallback(finding, system)),
@@ -70,7 +72,12 @@ internal static class DeploymentFindingRefiner
         return findingsFromCodeAlone.Concat(refined.DistinctBy(GetFindingKey));
     }
 
-    private static DeploymentTarget AddScaleOutBlockers(DeploymentTarget target, SystemModel system, CodeWitnesses witnesses)
+    private static DeploymentTarget AddScaleOutBlockers(
+        DeploymentTarget target,
+        SystemModel system,
+        CodeWitnesses witnesses,
+        Predicate<string> isTurnedOff
+    )
     {
         var reported = system.CodeFindings.ToLookup(GetFindingKey);
         var blockers =
@@ -79,7 +86,7 @@ internal static class DeploymentFindingRefiner
             from configured in program.Findings
             where configured.Deferred is { WithSeveralInstances: not null, Finding.Stated: null }
             let finding = configured.Deferred.Finding
-            where witnesses.Find(finding) is not { IsRefuted: true }
+            where !isTurnedOff(finding.RuleId) && witnesses.Find(finding) is not { IsRefuted: true }
             where
                 RefineFinding(configured, reported[GetFindingKey(finding)].FirstOrDefault(), program, minInstances: 2)
                     is { IsReplicated: true }

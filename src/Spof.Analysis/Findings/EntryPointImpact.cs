@@ -94,15 +94,15 @@ internal sealed class FailureImpacts
         return new FailureImpacts(entryPoints, [.. triggeringImpacts.Where(i => i.Cut.Verdict == highestCertainty)], all);
     }
 
-    /// <summary>Returns the triggering impact with the highest level. Ties go to the highest confidence, then to the shortest path.</summary>
-    /// <param name="getFacts">Returns the effect, certainty and confidence of an impact.</param>
+    /// <summary>Returns the triggering impact with the highest level. Ties go to the most certain basis, then to the shortest path.</summary>
+    /// <param name="getFacts">Returns the effect and the basis of an impact.</param>
     public (EntryPointImpact Impact, SeverityFacts Facts) FindMostSevere(Func<EntryPointImpact, SeverityFacts> getFacts) =>
         TriggeringImpacts
             .Select(impact => (Impact: impact, Facts: getFacts(impact) with { EntryPoint = _entryPoints[impact.EntryPoint] }))
             .MinBy(item =>
                 (
                     -(int)SeverityPolicy.Decide(item.Facts).Level,
-                    -(int)item.Facts.Confidence,
+                    item.Facts.Basis,
                     item.Impact.Cut.Path.Length,
                     item.Impact.EntryPoint,
                     (int)item.Impact.Mode

@@ -4,18 +4,18 @@ using Spof.Shared;
 namespace Spof.Analysis.Findings;
 
 /// <summary>
-/// Collects the evidence and the confidence for a witness, which is the path of components from a failure to an entry point.
+/// Collects the evidence and the basis for a witness, which is the path of components from a failure to an entry point.
 /// </summary>
 internal sealed class EvidenceChainBuilder
 {
     private readonly TargetIndex _index;
     private readonly Dictionary<(int From, int To), List<Dependency>> _dependenciesByEdge = [];
 
-    /// <summary>Caches the lowest confidence of the hops of each path, because many paths continue on the same path.</summary>
-    private readonly Dictionary<(FailurePath Path, OperationMode Mode), Confidence> _confidenceByPath = [];
+    /// <summary>Caches the weakest basis of the hops of each path, because many paths continue on the same path.</summary>
+    private readonly Dictionary<(FailurePath Path, OperationMode Mode), PremiseBasis> _basisByPath = [];
 
-    /// <summary>Caches the confidence of each hop, because many paths share the same hops.</summary>
-    private readonly Dictionary<(int From, int To, OperationMode Mode), Confidence> _confidenceByHop = [];
+    /// <summary>Caches the basis of each hop, because many paths share the same hops.</summary>
+    private readonly Dictionary<(int From, int To, OperationMode Mode), PremiseBasis> _basisByHop = [];
 
     public EvidenceChainBuilder(TargetIndex index)
     {
@@ -71,27 +71,19 @@ internal sealed class EvidenceChainBuilder
         }
     }
 
-    /// <summary>Returns the lowest confidence of any evidence along the witness.</summary>
-    public Confidence GetConfidence(
+    /// <summary>Returns the weakest basis of any evidence along the witness.</summary>
+    public PremiseBasis GetBasis(
         FailurePath witness,
         OperationMode mode,
         EntryPoint entryPoint,
         IEnumerable<Evidence> placementEvidence
     )
     {
-        var weakest = ConfidenceCalculator.GetLower(
-            ConfidenceCalculator.GetChainConfidence(entryPoint.Evidence),
-            ConfidenceCalculator.GetChainConfidence(placementEvidence)
-        );
-        if (FindComponent(witness.ComponentId) is { } failedComponent)
-        {
-            weakest = ConfidenceCalculator.GetLower(
-                weakest,
-                ConfidenceCalculator.GetChainConfidence(failedComponent.Evidence.Take(1))
-            );
-        }
-
-        return ConfidenceCalculator.GetLower(weakest, GetLowestHopConfidence(witness, mode));
+        var declaration = FindComponent(witness.ComponentId)?.GetInstanceBasis() ?? PremiseBasis.Read;
+        return declaration
+            .And(entryPoint.Evidence.GetBasis())
+            .And(placementEvidence.GetBasis())
+            .And(GetWeakestHopBasis(witness, mode));
     }
 
     /// <summary>Returns the setting that alone lets the failure spread to the first dependent; null if there is none.</summary>
@@ -115,34 +107,35 @@ internal sealed class EvidenceChainBuilder
 
     public Component? FindComponent(string id) => _index.IndexOf(id) is >= 0 and var c ? _index.Components[c] : null;
 
-    private Confidence GetLowestHopConfidence(FailurePath witness, OperationMode mode)
+    private PremiseBasis GetWeakestHopBasis(FailurePath witness, OperationMode mode)
     {
         var unrated = new Stack<FailurePath>();
         var path = witness;
-        for (; path.Length > 1 && !_confidenceByPath.ContainsKey((path, mode)); path = path.Rest)
+        for (; path.Length > 1 && !_basisByPath.ContainsKey((path, mode)); path = path.Rest)
         {
             unrated.Push(path);
         }
 
-        var lowest = _confidenceByPath.GetValueOrDefault((path, mode), Confidence.VeryHigh);
+        var weakest = _basisByPath.GetValueOrDefault((path, mode), PremiseBasis.Read);
         foreach (var longerPath in unrated)
         {
-            lowest = ConfidenceCalculator.GetLower(lowest, GetFirstHopConfidence(longerPath, mode));
-            _confidenceByPath[(longerPath, mode)] = lowest;
+            weakest = weakest.And(GetFirstHopBasis(longerPath, mode));
+            _basisByPath[(longerPath, mode)] = weakest;
         }
 
-        return lowest;
+        return weakest;
     }
 
-    private Confidence GetFirstHopConfidence(FailurePath path, OperationMode mode) =>
-        _confidenceByHop.GetOrAdd((_index.IndexOf(path.Rest.ComponentId), _index.IndexOf(path.ComponentId), mode), _ =>
-            ConfidenceCalculator.GetChainConfidence(FindFirstHop(path, mode)?.Evidence ?? [])
+    private PremiseBasis GetFirstHopBasis(FailurePath path, OperationMode mode) =>
+        _basisByHop.GetOrAdd((_index.IndexOf(path.Rest.ComponentId), _index.IndexOf(path.ComponentId), mode), _ =>
+            (FindFirstHop(path, mode)?.Evidence ?? []).GetBasis()
         );
 
     private Dependency? FindFirstHop(FailurePath path, OperationMode mode) =>
         FindStrongestDependency(path.Rest.ComponentId, path.ComponentId, mode);
 
-    private Dependency? FindStrongestDependency(string from, string to, OperationMode mode)
+    /// <summary>Returns the dependency between two components that is hard and the most certain; null if there is none.</summary>
+    public Dependency? FindStrongestDependency(string from, string to, OperationMode mode)
     {
         var target = _index.IndexOf(to);
         Dependency? best = null;
@@ -156,8 +149,7 @@ internal sealed class EvidenceChainBuilder
 
         return best;
 
-        static (bool, Confidence) GetRank(Dependency d) =>
-            (d.Strength == DependencyStrength.Hard, ConfidenceCalculator.GetChainConfidence(d.Evidence));
+        static (bool, int) GetRank(Dependency d) => (d.Strength == DependencyStrength.Hard, -(int)d.Evidence.GetBasis());
     }
 
     private static bool AppliesToMode(Dependency dependency, OperationMode mode) =>

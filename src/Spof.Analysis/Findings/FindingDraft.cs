@@ -12,10 +12,9 @@ internal sealed record FindingDraft
     /// <summary>The maximum length of the lists of surviving and unknown entry points, which could dominate the report.</summary>
     private const int MaxListedEntryPoints = 20;
 
-    /// <summary>The tier that is used for ranking when no entry point is affected.</summary>
     public required string RuleId { get; init; }
 
-    /// <summary>The facts that determine the level. The draft adds its confidence and, if none is set, its most critical entry point.</summary>
+    /// <summary>The facts that determine the level. The draft adds its basis and, if none is set, its most critical entry point.</summary>
     public required SeverityFacts Severity { get; init; }
 
     public required string NodeId { get; init; }
@@ -27,7 +26,7 @@ internal sealed record FindingDraft
 
     public required Remedy Fix { get; init; }
 
-    public required Confidence Confidence { get; init; }
+    public required PremiseBasis Basis { get; init; }
 
     public OutageCertainty Verdict { get; init; } = OutageCertainty.Certain;
 
@@ -117,7 +116,7 @@ internal sealed record FindingDraft
         var severity = SeverityPolicy.Decide(
             Severity with
             {
-                Confidence = Confidence,
+                Basis = Basis,
                 EntryPoint = Severity.EntryPoint ?? EntryPoints.MinBy(e => e.Tier),
             }
         );
@@ -138,7 +137,7 @@ internal sealed record FindingDraft
             Stops = downEntryPoints,
             Chain = Chain,
             Witness = Witness,
-            Confidence = Confidence,
+            Basis = Verdict == OutageCertainty.Possible || Severity.Uncertainty is not null ? PremiseBasis.Unknown : Basis,
             Verdict = Verdict,
             Remedy = Fix,
             Unknowns = Unknowns,

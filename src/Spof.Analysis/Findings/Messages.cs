@@ -20,11 +20,15 @@ internal static class Messages
     /// <summary>Returns the finding with its final message and fix. Findings of code rules already include the action.</summary>
     public static Finding Complete(Finding finding)
     {
+        var conditional = AddCondition(finding);
         var message = finding.TargetId is null
-            ? finding.Message
-            : GetCandidateMessages(finding).FirstOrDefault(FitsMaxLength) ?? finding.Message;
+            ? conditional.Message
+            : GetCandidateMessages(conditional).FirstOrDefault(FitsMaxLength) ?? conditional.Message;
         return finding with { Message = Shorten(message), Remedy = AppendStartupFix(finding) };
     }
+
+    private static Finding AddCondition(Finding finding) =>
+        finding.Condition is null ? finding : finding with { Message = $"Assuming that {finding.Condition}: {finding.Message}" };
 
     private static Remedy AppendStartupFix(Finding finding) =>
         finding.CannotRestart is { } blocked

@@ -19,15 +19,45 @@ internal static class SystemFindings
         return
         [
             .. CodeRuleFindings
-                .Merge(system, found)
+                .Merge(system, AddConditions(system, found))
                 .Select(AddTemplateValueEvidence)
-                .OrderByDescending(f => (f.Level, f.Stops.Length, f.CallPath?.EntryCount, f.Confidence))
+                .OrderByDescending(f => (f.Level, f.Stops.Length, f.CallPath?.EntryCount))
+                .ThenBy(f => f.Basis)
                 .ThenBy(f => f.Class)
                 .ThenBy(f => f.RuleId, StringComparer.Ordinal)
                 .ThenBy(f => f.NodeId, StringComparer.Ordinal)
                 .ThenBy(f => f.TargetId, StringComparer.Ordinal)
                 .ThenBy(f => f.Fingerprint, StringComparer.Ordinal),
         ];
+    }
+
+    /// <summary>Adds to each error and warning the guess without which it may be wrong.</summary>
+    private static List<Finding> AddConditions(SystemModel system, List<Finding> findings)
+    {
+        var alternatives = new ProductionAlternatives(system);
+        var findingsByTarget = findings.ToLookup(finding => finding.TargetId);
+        var premisesByTarget = system.Targets.DistinctBy(t => t.Id).ToDictionary(t => t.Id, t => new PremiseFinder(system, t));
+        return findings.ConvertAll(finding =>
+            finding is { TargetRole: TargetRole.Analyzed, Level: > FindingLevel.Note } ? AddCondition(finding) : finding
+        );
+
+        Finding AddCondition(Finding finding)
+        {
+            var premises = premisesByTarget[finding.TargetId!];
+            var production = premises.FindProduction();
+            if (production is not null && alternatives.MayLackFinding(finding, findingsByTarget))
+            {
+                return SeverityPolicy.ApplyProductionGuess(finding) with { Condition = production.Statement };
+            }
+
+            var guesses = finding.Basis == PremiseBasis.Guessed ? premises.FindAll(finding) : [];
+            return finding with
+            {
+                Condition = guesses
+                    .FirstOrDefault(p => p is { Basis: PremiseBasis.Guessed, Denial: not null } && p != production)
+                    ?.Statement,
+            };
+        }
     }
 
     /// <summary>Returns the findings of the system rules for one target. Their messages state only the problem.</summary>

@@ -29,6 +29,18 @@ internal static class UnprotectedClientFindings
             : null;
     }
 
+    /// <summary>Returns the guess that the owner's missing packages do not protect the client; null if there are none.</summary>
+    public static string? FindCondition(CodeFinding finding, SystemModel system)
+    {
+        var packages =
+            from project in system.Projects
+            where project.Id == finding.ProjectId && finding.RuleId == RuleIds.UnprotectedClient
+            from package in project.Load.PackagesMissing
+            where package.Split('.')[0] == project.AssemblyName.Split('.')[0]
+            select package;
+        return packages.ToList() is [_, ..] own ? $"no retries come from {Phrases.FormatList(own, maxShown: 2)}" : null;
+    }
+
     private static IEnumerable<string> GetThirdPartyIds(CodeFinding code) =>
         code.Properties.Host is { } host ? [code.NodeId, NodeId.FormatHost(host)] : [code.NodeId];
 

@@ -82,5 +82,5 @@ internal sealed class HardDependencyAnalysis
     private static bool HasSufficientEvidence(Dependency dependency, Component target) =>
         target.Kind.IsStore()
         || dependency.Evidence.Any(e => e.Layer == EvidenceLayer.Code)
-        || dependency.Evidence.All(e => e.How != EvidenceCertainty.Inferred);
+        || dependency.Evidence.All(e => !e.IsGuess);
 }

@@ -1,3 +1,4 @@
+using Spof.Analysis.Findings;
 using Spof.Libraries;
 using Spof.Shared;
 
@@ -13,6 +14,7 @@ internal sealed class FailureModeBuilder
     private readonly LossCalculator _losses;
     private readonly WeaknessIndex _weaknesses;
     private readonly FailureModeNames _names;
+    private readonly ProductionAlternatives _alternatives;
     private readonly Dictionary<string, Component> _components;
     private readonly ILookup<string, Finding> _findingsByNode;
     private readonly ILookup<string, UnlinkedEndpoint> _unresolvedByKey;
@@ -30,6 +32,7 @@ internal sealed class FailureModeBuilder
         _components = target.Components.DistinctBy(c => c.Id).ToDictionary(c => c.Id);
         _findingsByNode = assessment.Findings.Where(f => f.TargetId == target.Id).ToLookup(f => f.NodeId);
         _names = new(_components);
+        _alternatives = new(assessment.System);
         _unresolvedByKey = target.Unlinked.ToLookup(function.GetKey);
         var clients = assessment.System.Projects.SelectMany(project => project.Dependencies).ToLookup(client => client.Id);
         var calls = (
@@ -88,7 +91,7 @@ internal sealed class FailureModeBuilder
             { Level: FindingLevel.Error } => FailureModeStatus.Error,
             { Level: FindingLevel.Warning } => FailureModeStatus.Warning,
             _ when IsRare(finding, component) || component is { IsRedundancyStated: true } => FailureModeStatus.Note,
-            { Verdict: OutageCertainty.Possible } or { Confidence: Confidence.Low } => FailureModeStatus.Question,
+            { Basis: PremiseBasis.Unknown } => FailureModeStatus.Question,
             { Class: FailureClass.ThirdParty } when FindKind(finding.NodeId) == ComponentKind.IdentityProvider =>
                 FailureModeStatus.Question,
             _ => FailureModeStatus.Note,
@@ -182,6 +185,19 @@ internal sealed class FailureModeBuilder
         }
 
         var status = FindStatus(key, component, failure, loss);
+        var condition = weaknesses
+            .Prepend(failure)
+            .FirstOrDefault(f => f is { IsAccepted: false, Level: > FindingLevel.Note, TargetId: not null })
+            ?.Condition;
+        if (
+            status is null or FailureModeStatus.Safe or FailureModeStatus.Note
+            && FindVariantWithOneInstance(component) is { } variant
+        )
+        {
+            (status, condition) = (FailureModeStatus.Question, ProductionAlternatives.Describe(variant));
+            failure = null;
+        }
+
         if (status is null && weaknesses.Count == 0)
         {
             return null;
@@ -198,11 +214,17 @@ internal sealed class FailureModeBuilder
             NodeId = component?.Id ?? failure?.NodeId,
             Kind = FindKind(key),
             Failure = failure?.Fingerprint,
+            Condition = condition,
             Candidates = [.. FindCandidateIds(key).Select(id => _components[id].Name).Order(StringComparer.Ordinal)],
             Weaknesses = [.. weaknesses.Select(finding => finding.Fingerprint)],
             UnknownIds = status == FailureModeStatus.Question ? GetUnknownIds(key, component) : [],
         };
     }
+
+    private string? FindVariantWithOneInstance(Component? component) =>
+        component is { CanFail: true, IsRedundancyStated: false, Instances.Min: > 1 }
+            ? _alternatives.FindVariantWithOneInstance(component.Name)
+            : null;
 
     /// <summary>Returns the loss from the weaknesses of a component whose outage is prevented, accepted or in the row of its host.</summary>
     private static Loss LimitLoss(Loss loss, List<Finding> weaknesses, bool isRedundant) =>

@@ -79,7 +79,7 @@ internal sealed class AllAtOnceRolloutRule(TargetAnalysis analysis) : ISystemRul
             PossiblyDownEntryPoints = possiblyDown,
             Chain = [.. component.Evidence.Take(1).Append(strategyEvidence).Distinct()],
             Witness = [component.Id],
-            Confidence = Confidence.VeryHigh,
+            Basis = PremiseBasis.Read,
             Fix = Fixes.GetRollingUpdateFix(component, _target.EffectivePlatform),
             Properties = ImmutableSortedDictionary<string, string>.Empty.Add("class", "badDeployment"),
         }.ToFinding(analysis);

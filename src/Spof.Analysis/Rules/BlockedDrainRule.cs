@@ -24,7 +24,7 @@ internal sealed class BlockedDrainRule(TargetAnalysis analysis) : ISystemRule
             AreEntryPointsDown = false,
             Chain = [component.Evidence[0], budget],
             Witness = [component.Id],
-            Confidence = Confidence.VeryHigh,
+            Basis = PremiseBasis.Read,
             Fix = component.Instances.Max == 1 ? Fixes.ScaleOutAndAllowOneEviction : Fixes.AllowOneEviction,
             Properties = ImmutableSortedDictionary<string, string>.Empty.Add("class", "drain"),
         }.ToFinding(analysis);

@@ -44,7 +44,7 @@ internal abstract class DeploymentDefectRule(string ruleId, TargetAnalysis analy
             AreEntryPointsDown = false,
             Chain = [.. defect.Evidence.Distinct()],
             Witness = [component.Id],
-            Confidence = ConfidenceCalculator.GetChainConfidence(defect.Evidence),
+            Basis = defect.Evidence.GetBasis(),
             Fix = defect.Fix,
             Discriminator = defect.Kind.ToString(),
         }.ToFinding(analysis);

@@ -24,7 +24,7 @@ internal sealed class GlobalProxyRule(TargetAnalysis analysis) : ISystemRule
             EntryPoints = entryPoints,
             Chain = proxy.Evidence,
             Witness = [proxy.Id],
-            Confidence = ConfidenceCalculator.GetChainConfidence(proxy.Evidence),
+            Basis = proxy.Evidence.GetBasis(),
             Fix = new(
                 "Add a DNS failover: send users to an origin when the proxy fails.",
                 "The origin must then accept and protect direct traffic."

@@ -113,7 +113,7 @@ internal sealed class InMemoryStateRule : ISystemRule
             .Concat(component.Evidence.Take(1))
             .OrderBy(e => e.Layer)
             .ToImmutableArray();
-        var confidence = ConfidenceCalculator.GetChainConfidence(evidence);
+        var basis = evidence.GetBasis();
         var mayRunSeveralInstances = component.Instances.Min > 1 || component.Instances.Max > 1;
         var isLossSmall = !mayRunSeveralInstances && Array.TrueForAll(holders, holder => holder.IsShortLived);
         var names = Messages.FormatNames([.. holders.Select(h => h.Name)]);
@@ -134,7 +134,7 @@ internal sealed class InMemoryStateRule : ISystemRule
             PossiblyDownEntryPoints = possiblyDownEntryPoints,
             Chain = evidence,
             Witness = [component.Id],
-            Confidence = confidence,
+            Basis = basis,
             Fix = new($"Move {names} to a shared store.", CriticalStateFinder.SharedStateCaution),
             Properties = ImmutableSortedDictionary<string, string>
                 .Empty.Add("class", "dataLoss")

@@ -48,9 +48,6 @@ internal sealed class MissedSloRule(TargetAnalysis analysis) : ISystemRule
         var downtime = DowntimeFormatter.Format(downtimeMinutes, isExact);
         var allowed = DowntimeFormatter.FormatExact(allowedMinutes);
         var cause = worst.Shares.IsEmpty ? "" : $" The main cause is '{GetNodeName(worst.Shares[0].NodeId)}'.";
-        var (confidence, certainty) = isProven
-            ? (Confidence.High, OutageCertainty.Certain)
-            : (Confidence.Medium, OutageCertainty.Possible);
         return new FindingDraft
         {
             RuleId = RuleIds.MissedSlo,
@@ -66,8 +63,8 @@ internal sealed class MissedSloRule(TargetAnalysis analysis) : ISystemRule
             Chain = [.. entryPoint.Evidence.Take(1), .. worst.Shares.Take(1).SelectMany(s => GetDeclarationEvidence(s.NodeId))],
             EntryPoints = [entryPoint],
             AreEntryPointsDown = false,
-            Confidence = confidence,
-            Verdict = certainty,
+            Basis = PremiseBasis.Read,
+            Verdict = isProven ? OutageCertainty.Certain : OutageCertainty.Possible,
             Fix = Fixes.ReduceMainDowntimeCause,
         }.ToFinding(analysis);
     }

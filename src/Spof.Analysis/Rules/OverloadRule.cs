@@ -60,13 +60,13 @@ internal sealed class OverloadRule(TargetAnalysis analysis, EvidenceChainBuilder
                 .Distinct()
                 .OrderBy(e => e.Layer),
         ];
-        var confidence = ConfidenceCalculator.GetChainConfidence(chain);
+        var basis = chain.GetBasis();
         if (entryPoints.Length > 0)
         {
             var mode = cascade.Modes[0];
             var entryPointOnPath = entryPoints.First(e => evidence.FindComponent(e.ComponentId)?.Id == cascade.Witness[^1]);
-            var pathConfidence = evidence.GetConfidence(FailurePath.FromIds(cascade.Witness), mode, entryPointOnPath, []);
-            confidence = ConfidenceCalculator.GetLower(confidence, pathConfidence);
+            var pathBasis = evidence.GetBasis(FailurePath.FromIds(cascade.Witness), mode, entryPointOnPath, []);
+            basis = basis.And(pathBasis);
         }
         var isCascading = cascade.Steps.Any(s => !s.From.IsEmpty);
         var details = DescribeDetails(cascade, component);
@@ -92,7 +92,7 @@ internal sealed class OverloadRule(TargetAnalysis analysis, EvidenceChainBuilder
             ],
             Chain = chain,
             Witness = cascade.Witness,
-            Confidence = confidence,
+            Basis = basis,
             Verdict = cascade.Verdict,
             Fix = fix.AddCaution(details),
             Discriminator = "capacity",

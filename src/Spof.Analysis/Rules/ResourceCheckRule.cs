@@ -22,7 +22,9 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
     [
         .. singleFailureFindings
             .Where(f =>
-                f is { Class: <= FailureClass.Zone } and ({ Level: > FindingLevel.Note } or { Confidence: Confidence.Low })
+                f
+                    is { Class: <= FailureClass.Zone }
+                        and ({ Level: > FindingLevel.Note } or { Basis: PremiseBasis.Unknown, Verdict: OutageCertainty.Certain })
             )
             .SelectMany(f => f.Witness.Take(1).Append(f.NodeId)),
     ];
@@ -83,7 +85,7 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
         {
             CheckKind.WrongPort or CheckKind.MissingSessionAffinity => new(FindingEffect.LostWork)
             {
-                Uncertainty = check.At.How == EvidenceCertainty.Inferred ? "the connection is inferred" : null,
+                Uncertainty = check.At.IsGuess ? "the connection is inferred" : null,
             },
             CheckKind.LostInPublishing => new(FindingEffect.LostWork),
             _ when check.Concept == QuotaConcept => new(FindingEffect.LostWork),
@@ -145,7 +147,7 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
             Verdict = certainty,
             Chain = [check.At],
             Witness = [component.Id],
-            Confidence = Confidence.VeryHigh,
+            Basis = PremiseBasis.Read,
             Fix = remedy with { Edit = GetEditKind(check.Kind) },
             Unknowns = check.UnknownReason is { } reason ? [new UnknownFact(check.Concept, reason, check.At.At)] : [],
             Discriminator = check.Concept,

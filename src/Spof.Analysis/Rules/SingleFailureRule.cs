@@ -170,7 +170,7 @@ internal sealed class SingleFailureRule : ISystemRule
         return false;
     }
 
-    /// <summary>Creates a finding whose severity, confidence and witness come from the most severe impact.</summary>
+    /// <summary>Creates a finding whose severity, basis and witness come from the most severe impact.</summary>
     private Finding CreateFinding(SingleFailureDescription failure)
     {
         var impacts = failure.Impacts;
@@ -189,7 +189,7 @@ internal sealed class SingleFailureRule : ISystemRule
             PossiblyDownEntryPoints = impacts.PossiblyDownEntryPointIndexes,
             Chain = failure.EvidenceOverride ?? BuildEvidenceChain(mostSevere),
             Witness = mostSevere.Cut.Witness,
-            Confidence = severity.Confidence,
+            Basis = severity.Basis,
             Verdict = impacts.Verdict,
             Fix = failure.Fix with { Edit = GetEditKind(failure) },
             Unknowns = [.. impacts.ReportedImpacts.SelectMany(impact => impact.Cut.Unknowns).Distinct()],
@@ -197,8 +197,8 @@ internal sealed class SingleFailureRule : ISystemRule
         }.ToFinding(_analysis);
         return AddBlockedRestarts(finding, failure);
 
-        Confidence GetConfidence(EntryPointImpact impact) =>
-            _evidence.GetConfidence(
+        PremiseBasis GetBasis(EntryPointImpact impact) =>
+            _evidence.GetBasis(
                 impact.Cut.Path,
                 impact.Mode,
                 EntryPoints[impact.EntryPoint],
@@ -216,7 +216,7 @@ internal sealed class SingleFailureRule : ISystemRule
             return facts with
             {
                 Effect = failure.IsForeignRegion ? FindingEffect.ReducedAvailability : facts.Effect,
-                Confidence = GetConfidence(impact),
+                Basis = GetBasis(impact),
             };
         }
 

@@ -18,7 +18,7 @@ internal sealed class SlowRecoveryRule(TargetAnalysis analysis) : ISystemRule
         var affected = index
             .Target.EntryPoints.Where(e => recovery.DownComponents.Contains(index.IndexOf(e.ComponentId)))
             .ToList();
-        var confidence = ConfidenceCalculator.GetChainConfidence(recovery.Dependency.Evidence);
+        var basis = recovery.Dependency.Evidence.GetBasis();
         return new FindingDraft
         {
             RuleId = RuleIds.SlowRecovery,
@@ -32,7 +32,7 @@ internal sealed class SlowRecoveryRule(TargetAnalysis analysis) : ISystemRule
                 ? [use, .. recovery.Dependency.Evidence.Where(e => e.At != use.At)]
                 : recovery.Dependency.Evidence,
             Witness = [recovery.Server.Id, recovery.CallerId],
-            Confidence = confidence,
+            Basis = basis,
             Verdict = delay.MayBePrevented ? OutageCertainty.Possible : OutageCertainty.Certain,
             Fix = new(delay.Fix, $"Source: {delay.Source}.") { ConnectionOption = delay.ConnectionOption },
             Discriminator = $"{recovery.Server.Id}/{delay.After}",

@@ -101,7 +101,7 @@ internal sealed class StartupCycleRule : ISystemRule
         [
             .. edges.OrderBy(IsForwarding).SelectMany(d => d.Evidence).Distinct().OrderBy(e => e.Layer),
         ];
-        var confidence = ConfidenceCalculator.GetChainConfidence(chain);
+        var basis = chain.GetBasis();
         return new FindingDraft
         {
             RuleId = RuleIds.StartupCycle,
@@ -117,7 +117,7 @@ internal sealed class StartupCycleRule : ISystemRule
                 .EntryPoints,
             Chain = chain,
             Witness = [components[0].Id],
-            Confidence = confidence,
+            Basis = basis,
             Fix = ChooseFix(edges),
         }.ToFinding(_analysis);
     }

@@ -24,7 +24,7 @@ internal sealed class UnreplicatedStoreRule(TargetAnalysis analysis) : ISystemRu
             AreEntryPointsDown = false,
             Chain = store.Evidence,
             Witness = [store.Id],
-            Confidence = Confidence.High,
+            Basis = PremiseBasis.Read,
             Fix = Fixes.UseReplicatingService,
             Properties = ImmutableSortedDictionary<string, string>.Empty.Add("class", "dataLoss"),
         }.ToFinding(analysis);

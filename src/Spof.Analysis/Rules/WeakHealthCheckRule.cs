@@ -45,7 +45,7 @@ internal sealed class WeakHealthCheckRule(TargetAnalysis analysis) : ISystemRule
             AreEntryPointsDown = false,
             Chain = chain,
             Witness = [component.Id],
-            Confidence = ConfidenceCalculator.GetChainConfidence(dependency.Evidence),
+            Basis = dependency.Evidence.GetBasis(),
             Fix = fix,
             Discriminator = kind.ToString(),
             Properties = isProxy

@@ -14,13 +14,36 @@ internal sealed class ServiceOutcomeBuilder(
     string? failedWithUnknownCallers
 )
 {
-    public ImmutableArray<ServiceOutcome> Create() =>
+    /// <summary>Returns the state of each service.</summary>
+    /// <param name="failedIds">The IDs of the components that failed first.</param>
+    public ImmutableArray<ServiceOutcome> Create(ImmutableArray<string> failedIds)
+    {
+        var unreachedByService = FindUnreachedClients(failedIds);
+        return
         [
             .. index.Services.Services.Select(service => new ServiceOutcome(
                 service,
-                [.. service.Routes.Select(route => GetOutcome(service, route))]
+                [.. service.Routes.Select(route => MarkAsUnknown(GetOutcome(service, route), unreachedByService[service.Id]))]
             )),
         ];
+    }
+
+    private static RouteOutcome MarkAsUnknown(RouteOutcome outcome, IEnumerable<string> unreachedServers) =>
+        outcome.State == RouteState.Up && unreachedServers.FirstOrDefault() is { } server
+            ? new(outcome.Route, RouteState.Unknown) { Condition = $"it has a client of {server}, whose callers were not found" }
+            : outcome;
+
+    /// <summary>Returns the names of the failed servers for which a service has a client, but no known call.</summary>
+    private ILookup<string, string> FindUnreachedClients(ImmutableArray<string> failedIds)
+    {
+        var unreached =
+            from dependency in index.Target.Dependencies
+            from server in dependency.Targets.Intersect(failedIds)
+            group dependency by (Service: index.Services.GetOwnerId(dependency.From), Server: server) into clients
+            where clients.All(client => client is { Callers: ClientCallers.Unresolved, Strength: DependencyStrength.Soft })
+            select clients.Key;
+        return unreached.ToLookup(pair => pair.Service, pair => index.Services.GetName(pair.Server));
+    }
 
     private RouteOutcome GetOutcome(Service service, ServiceRoute route) =>
         route.ComponentIds.Select(id => GetOutcome(service, route, index.IndexOf(id))).MaxBy(outcome => outcome.State)!;

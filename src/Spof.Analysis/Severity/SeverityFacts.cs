@@ -7,8 +7,8 @@ internal sealed record SeverityFacts(FindingEffect Effect)
     /// <summary>What is unknown about the effect, as a clause; null if the effect is certain.</summary>
     public string? Uncertainty { get; init; }
 
-    /// <summary>The confidence in the evidence.</summary>
-    public Confidence Confidence { get; init; } = Confidence.VeryHigh;
+    /// <summary>The basis of the least certain premise.</summary>
+    public PremiseBasis Basis { get; init; }
 
     /// <summary>The most critical entry point that is affected; null if none is known.</summary>
     public EntryPoint? EntryPoint { get; init; }

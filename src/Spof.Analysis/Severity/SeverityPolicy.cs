@@ -10,6 +10,8 @@ internal static class SeverityPolicy
     /// <summary>The least critical tier whose outage is an error.</summary>
     public const int MaxCriticalTier = 1;
 
+    private const string OtherProductionReason = "another deployment may be production";
+
     /// <summary>
     /// Returns the level of a system finding. The effect sets it; certainty, criticality and mitigations can only lower it.
     /// </summary>
@@ -18,7 +20,7 @@ internal static class SeverityPolicy
         var (level, maxTier, reason) = RateEffect(facts.Effect);
         return new SeverityDecision(level, [reason])
             .Limit(FindingLevel.Note, facts.Uncertainty)
-            .LimitByConfidence(facts.Confidence)
+            .LimitByBasis(facts.Basis)
             .LimitByCriticality(facts.EntryPoint, maxTier)
             .Limit(FindingLevel.Note, facts.Mitigation);
     }
@@ -55,6 +57,17 @@ internal static class SeverityPolicy
             ? Limit(finding, FindingLevel.Note, "this is a development setup: " + reason)
             : finding;
 
+    /// <summary>Limits a finding that another deployment lacks, if that one may be production.</summary>
+    public static Finding ApplyProductionGuess(Finding finding) =>
+        Limit(finding, FindingLevel.Warning, OtherProductionReason) with
+        {
+            Basis = finding.Basis.And(PremiseBasis.Guessed),
+        };
+
+    /// <summary>Returns the level for a comparison with a baseline, in which both sides make the same guess about production.</summary>
+    public static FindingLevel GetLevelOfChange(Finding finding) =>
+        finding.LevelReasons.LastOrDefault() == OtherProductionReason ? FindingLevel.Error : finding.Level;
+
     /// <summary>
     /// Replaces the caveat of a warning about a connection string, after a deployment has replaced that string.
     /// </summary>
@@ -67,9 +80,13 @@ internal static class SeverityPolicy
 
     /// <summary>Applies the most specific entry under <c>rules</c> in <c>spof.yml</c>.</summary>
     public static Finding ApplySettings(Finding finding, ImmutableArray<RuleSetting> rules) =>
-        rules.Where(r => r.AppliesTo(finding.RuleId)).MaxBy(r => r.Pattern.TrimEnd('*').Length) is { } rule
+        FindSetting(finding.RuleId, rules) is { } rule
             ? SetLevel(finding, rule.Level, $"set for {rule.Pattern} under 'rules' in spof.yml")
             : finding;
+
+    /// <summary>Returns the most specific entry under <c>rules</c> that applies to a rule; null if there is none.</summary>
+    public static RuleSetting? FindSetting(string ruleId, ImmutableArray<RuleSetting> rules) =>
+        rules.Where(rule => rule.AppliesTo(ruleId)).MaxBy(rule => rule.Pattern.TrimEnd('*').Length);
 
     /// <summary>Keeps a finding whose acceptance has just expired from failing the gate.</summary>
     public static Finding ApplyGracePeriod(Finding finding, int days) =>
@@ -106,11 +123,11 @@ internal static class SeverityPolicy
             _ => throw new ArgumentOutOfRangeException(nameof(effect)),
         };
 
-    private static SeverityDecision LimitByConfidence(this SeverityDecision decision, Confidence confidence) =>
-        confidence switch
+    private static SeverityDecision LimitByBasis(this SeverityDecision decision, PremiseBasis basis) =>
+        basis switch
         {
-            Confidence.Low => decision.Limit(FindingLevel.Note, "the confidence is low"),
-            Confidence.Medium => decision.Limit(FindingLevel.Warning, "the confidence is medium"),
+            PremiseBasis.Unknown => decision.Limit(FindingLevel.Note, "a premise takes several guesses"),
+            PremiseBasis.Guessed => decision.Limit(FindingLevel.Warning, "a premise is guessed"),
             _ => decision,
         };
 

@@ -19,6 +19,9 @@ internal sealed record ProgramEntryPoint(EntryKind Category, string Name, CallSc
     /// <summary>The condition under which the entry point exists.</summary>
     public Condition Condition { get; init; } = Condition.True;
 
+    /// <inheritdoc cref="ProgramEntry.IsRepeated"/>
+    public bool IsRepeated { get; init; }
+
     /// <summary>True for a hosted service's <c>StartAsync</c>, which is an entry point only if it leaves work running.</summary>
     public bool IsHostedServiceStart { get; init; }
 

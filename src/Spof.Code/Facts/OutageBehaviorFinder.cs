@@ -15,7 +15,9 @@ internal sealed class OutageBehaviorFinder(Library library, FactContext context,
     public OutageBehaviorFact Find()
     {
         var recoveries = library.Recoveries?.Where(recovery =>
-            IsMet(recovery.Condition) && !HasLiteral(recovery.UnlessErrorCode)
+            IsMet(recovery.Condition)
+            && !HasLiteral(recovery.UnlessErrorCode)
+            && (!recovery.RequiresSingleOpening || FindOnlyOpening() is not null)
         );
         var modes = FindAcknowledgmentModes().SelectMany(GetPossibleTexts).ToList();
         return new(Array.Find(library.Waits, wait => IsMet(wait.Condition)), recoveries?.Select(AddUse).ToList())
@@ -26,7 +28,12 @@ internal sealed class OutageBehaviorFinder(Library library, FactContext context,
     }
 
     private (RecoveryModel, Location?) AddUse(RecoveryModel recovery) =>
-        (recovery, FindLongLivedUse(recovery.Condition.When)?.GetLocation());
+        (
+            recovery,
+            (recovery.RequiresSingleOpening ? FindOnlyOpening() : FindLongLivedUse(recovery.Condition.When))?.GetLocation()
+        );
+
+    private SyntaxNode? FindOnlyOpening() => ConnectionOpenings.FindOnlyOpening(library.Server!, context, cancellationToken);
 
     private bool IsMet(UsageCondition condition) =>
         (condition.When.Length == 0 || FindLongLivedUse(condition.When) is not null)

@@ -75,7 +75,10 @@ internal sealed class DependencyTable
     /// <summary>Returns the dependencies to which fact extraction attributed the call.</summary>
     public IReadOnlyList<RemoteDependency> FindCalledBy(SyntaxNode site)
     {
-        if (site is not InvocationExpressionSyntax || !_filesWithCalls.Contains(site.SyntaxTree))
+        if (
+            site is not (InvocationExpressionSyntax or MemberAccessExpressionSyntax)
+            || !_filesWithCalls.Contains(site.SyntaxTree)
+        )
         {
             return Array.Empty<RemoteDependency>();
         }

@@ -43,11 +43,11 @@ internal static class EvidenceMapper
     /// <summary>Converts locations to evidence, and marks the first item as inferred if the fact was matched by name.</summary>
     public static ImmutableArray<Evidence> ToEvidence(bool isMatchedByName, params IEnumerable<Location?> locations) =>
         ToEvidence(locations) is [var first, ..] items && isMatchedByName
-            ? items.SetItem(0, first with { How = EvidenceCertainty.Inferred })
+            ? items.SetItem(0, first.MarkAsGuess())
             : ToEvidence(locations);
 
     /// <summary>Converts a location to evidence; null if the location is not in a file.</summary>
-    public static Evidence? ToEvidence(Location location, EvidenceCertainty certainty = EvidenceCertainty.Declared)
+    public static Evidence? ToEvidence(Location location)
     {
         if (location.Kind is not (LocationKind.SourceFile or LocationKind.ExternalFile))
         {
@@ -56,7 +56,7 @@ internal static class EvidenceMapper
 
         if (DecompiledFile.Find(location.SourceTree) is { } decompiled)
         {
-            return decompiled.CreateEvidence(location.SourceTree!, location.SourceSpan) with { How = certainty };
+            return decompiled.CreateEvidence(location.SourceTree!, location.SourceSpan);
         }
 
         // The paths of syntax trees are already relative.
@@ -64,7 +64,7 @@ internal static class EvidenceMapper
         var position = new SourcePosition(span.Path, span.StartLinePosition.Line + 1, span.StartLinePosition.Character + 1);
         var layer = location.IsInSource ? EvidenceLayer.Code : EvidenceLayer.Config;
         var lineText = location.SourceTree is { } tree ? GetCachedLineText(tree, span.StartLinePosition.Line) : "";
-        return new Evidence(layer, position, lineText, certainty);
+        return new Evidence(layer, position, lineText);
     }
 
     /// <summary>Returns the evidence for the start of a syntax node.</summary>

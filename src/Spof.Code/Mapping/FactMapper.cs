@@ -4,6 +4,7 @@ using Spof.Libraries;
 using Spof.Shared;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Facts;
+using SpofAnalyzers.State;
 
 namespace Spof.Code.Mapping;
 
@@ -35,10 +36,10 @@ internal static class FactMapper
         return FallbackDependencyLinker.LinkFallbacks(MakeIdsUnique(sorted));
     }
 
-    public static ImmutableArray<StateHolder> MapStateHolders(CompilationFacts facts, ProjectFile project) =>
+    public static ImmutableArray<StateHolder> MapStateHolders(IEnumerable<StateFact> state, ProjectFile project) =>
         [
-            .. facts
-                .State.Select(s => new StateHolder(
+            .. state
+                .Select(s => new StateHolder(
                     NodeId.FormatCode(project.LogicalName, s.Owner.Name),
                     s.Memory.Name,
                     s.Memory.Type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat),

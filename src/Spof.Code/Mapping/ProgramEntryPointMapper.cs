@@ -197,6 +197,7 @@ internal static class ProgramEntryPointMapper
         )
         {
             When = [.. result.Entry.Condition.GetConjunctions().Select(ToModel).OfType<SettingCondition>()],
+            IsRepeated = result.Entry.IsRepeated,
         };
 
     private static ProgramEntryDependency ToModel(

@@ -22,7 +22,7 @@ internal sealed class KubernetesWorkloadEditor(
 
     public EditAlternatives? Propose(EditKind kind, Func<string, string?> readText)
     {
-        if (objects.FindById(workload.Id) is not { Certainty: EvidenceCertainty.Declared } source)
+        if (objects.FindById(workload.Id) is not { Basis: PremiseBasis.Read } source)
         {
             return null;
         }

@@ -31,7 +31,7 @@ internal static class CloudEdges
             From = id,
             Targets = [.. workload.MachineGroupIds.SelectMany(c => GetEligibleNodePoolIds(workload.Placement, c, pools[c]))],
             Strength = DependencyStrength.Hard,
-            Evidence = [workload.At with { How = EvidenceCertainty.Inferred }],
+            Evidence = [workload.At.MarkAsGuess()],
         };
         if (workload is not { Cloud: null, MachineGroupIds.Length: > 1 })
         {

@@ -137,13 +137,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                 }
 
                 endpoints = GetEndpoints(setting, configuration, consumedKeys);
-                var settingEvidence = setting.Evidence.Select(e =>
-                    e with
-                    {
-                        Layer = EvidenceLayer.Config,
-                        How = GetLowerCertainty(e.How, EvidenceCertainty.Resolved),
-                    }
-                );
+                var settingEvidence = setting.Evidence.Select(e => e with { Layer = EvidenceLayer.Config });
                 evidenceChain = evidenceChain.AddRange(settingEvidence);
             }
         }
@@ -183,7 +177,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                 store.At with
                 {
                     Text = $"'{store.Name}' is assumed to be its {store.Technology}",
-                    How = EvidenceCertainty.Inferred,
+                    Basis = PremiseBasis.Guessed,
                 }
             );
         }
@@ -221,15 +215,9 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             return null;
         }
 
-        if (linked.IsMatchedByName && hostEvidenceIndex >= 0)
+        if ((linked.IsMatchedByName || MayBeReplacedDefault(setting, linked, configuration)) && hostEvidenceIndex >= 0)
         {
-            evidenceChain = evidenceChain.SetItem(
-                hostEvidenceIndex,
-                evidenceChain[hostEvidenceIndex] with
-                {
-                    How = EvidenceCertainty.Inferred,
-                }
-            );
+            evidenceChain = evidenceChain.SetItem(hostEvidenceIndex, evidenceChain[hostEvidenceIndex].MarkAsGuess());
         }
 
         foreach (var target in linked.Targets)
@@ -334,6 +322,13 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             || !graph.Declaration.Kind.HasManifests
             || configuration.HasUnknownSources;
     }
+
+    /// <summary>Returns true if only a settings file names a store, and a Secret that was not read may name another.</summary>
+    private bool MayBeReplacedDefault(Setting? setting, LinkedAddress linked, EffectiveConfiguration configuration) =>
+        setting is not null
+        && configuration.HasUnknownSources
+        && !configuration.IsSetByDeployment(setting)
+        && linked.Targets.Any(id => graph.FindComponent(id)?.Kind.IsStore() == true);
 
     private static bool HasOnlyLocalDefault(CodeAddress address, ImmutableArray<EndpointAddress> endpoints) =>
         address.Key is not null && endpoints.All(e => SingleHostChecks.IsLocalOrPlaceholder(e.Host));
@@ -472,6 +467,4 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         dependency.Strength == DependencyStrength.Soft
         || !dependency.AlternativeTo.IsEmpty
         || dependency.Phase is 0 or UsagePhases.Startup;
-
-    private static EvidenceCertainty GetLowerCertainty(EvidenceCertainty a, EvidenceCertainty b) => a > b ? a : b;
 }

@@ -116,7 +116,7 @@ internal sealed class DaprEdges(TargetGraph graph, string programId, Func<CodeDe
                     .Where(c => (TechnologyIds.DaprPrefix + c.Type).StartsWith(buildingBlock, StringComparison.Ordinal))
                     .ToList();
                 var onlyCandidate = candidates is [var single] ? single : null;
-                var inferredEvidence = call.Evidence[0] with { How = EvidenceCertainty.Inferred };
+                var inferredEvidence = call.Evidence[0].MarkAsGuess();
                 AddDaprComponentEdge(call with { Evidence = [inferredEvidence] }, onlyCandidate, searchCriterion: null);
                 break;
             case TechnologyIds.DaprPrefix + "secretstores" when name == "kubernetes":
@@ -140,8 +140,7 @@ internal sealed class DaprEdges(TargetGraph graph, string programId, Func<CodeDe
         );
         foreach (var component in relevantComponents)
         {
-            var certainty = isCodeRead ? EvidenceCertainty.Resolved : EvidenceCertainty.Inferred;
-            var dependency = CreateDaprDependency(programId, component.Name, sidecar.At with { How = certainty });
+            var dependency = CreateDaprDependency(programId, component.Name, sidecar.At.MarkAsGuess(!isCodeRead));
             var unknown = new UnknownFact(
                 UnknownFact.StrengthSubject,
                 $"the code of '{_workload.Name}' was not read, so it is unknown whether it uses the component '{component.Name}'",
@@ -208,7 +207,7 @@ internal sealed class DaprEdges(TargetGraph graph, string programId, Func<CodeDe
             CreateEdge(call, [.. apps.Select(app => app.Id)]) with
             {
                 Client = call.Resilience,
-                Evidence = [call.Evidence[0], apps[0].Dapr!.At with { How = EvidenceCertainty.Resolved }],
+                Evidence = [call.Evidence[0], apps[0].Dapr!.At],
             }
         );
         AddEdgeToComponentIfAny(call, apps is [var only] ? only.Dapr!.WorkloadId : null);

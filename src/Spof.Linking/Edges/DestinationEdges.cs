@@ -80,7 +80,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
                     if (underReplicated is var (replication, weakness))
                     {
                         // The analysis does not track which route uses which of several destinations.
-                        var evidence = used.Count > 1 ? replication.At with { How = EvidenceCertainty.Inferred } : replication.At;
+                        var evidence = replication.At.MarkAsGuess(used.Count > 1);
                         var destinationId = GetOrAddDestinationComponent(broker, replication with { At = evidence });
                         graph.AddDependency(edge with { Targets = [destinationId], Weakness = weakness });
                     }
@@ -109,7 +109,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         foreach (var edge in clients)
         {
             var consumer = graph.GetProgram(graph.FindComponent(edge.From)!)?.Messages.FirstOrDefault(m => m.IsDeclaredByBus);
-            var inferredEvidence = broker.Evidence[0] with { How = EvidenceCertainty.Inferred };
+            var inferredEvidence = broker.Evidence[0].MarkAsGuess();
             var assumedQueue = new DestinationReplication(
                 "a queue",
                 ReplicationFactor: 1,
@@ -218,8 +218,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         )
         {
             var reason = $"This {(isQueue ? "classic queue" : "topic or stream")} is stored on only one node of '{broker.Name}'.";
-            var certainty = isQueue ? EvidenceCertainty.Inferred : EvidenceCertainty.Declared;
-            var creationEvidence = creationFinding.Evidence[0] with { How = certainty };
+            var creationEvidence = creationFinding.Evidence[0].MarkAsGuess(isQueue);
             var singleReplica = new DestinationReplication(name, ReplicationFactor: 1, MinInSyncReplicas: null, creationEvidence);
             return (singleReplica, new(WeaknessKind.TooFewCopies, reason, new(creationFinding.Fix)));
         }
@@ -238,12 +237,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         }
 
         // A topic that no file declares may have been created with settings other than the defaults.
-        var evidence = applicableDeclarations[0].Name is null
-            ? replication.At with
-            {
-                How = EvidenceCertainty.Inferred,
-            }
-            : replication.At;
+        var evidence = replication.At.MarkAsGuess(applicableDeclarations[0].Name is null);
         var destination = replication with { Name = name, At = evidence };
         if (isQueue)
         {

@@ -199,7 +199,12 @@ internal sealed class EntryDependencyResolver
         var unresolvedCall = _entries.SelectMany(e => e.GetUnresolvedWork()).FirstOrDefault();
         if (unresolvedCall is null)
         {
-            return dependency with { Strength = DependencyStrength.Soft, Phase = UsagePhases.Background };
+            return dependency with
+            {
+                Strength = DependencyStrength.Soft,
+                Phase = UsagePhases.Background,
+                Callers = ClientCallers.Unresolved,
+            };
         }
 
         var unknownStrength = unresolvedCall with { What = UnknownFact.StrengthSubject };

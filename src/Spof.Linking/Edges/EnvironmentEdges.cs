@@ -126,7 +126,7 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         }
 
         var chain = variable.Evidence.Select(e => e with { Layer = EvidenceLayer.Config }).ToImmutableArray();
-        chain = chain.SetItem(chain.Length - 1, chain[^1] with { How = EvidenceCertainty.Inferred });
+        chain = chain.SetItem(chain.Length - 1, chain[^1].MarkAsGuess());
         var caller = new AddressCaller(
             component.Id,
             workload.Scope,

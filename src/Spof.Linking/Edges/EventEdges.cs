@@ -47,7 +47,7 @@ internal static class EventEdges
                         Targets = [.. senders.SelectMany(s => s).Select(s => s.Id).Distinct().Order(StringComparer.Ordinal)],
                         Strength = DependencyStrength.Hard,
                         Phase = UsagePhases.Background,
-                        Evidence = [received[0].At, senders[0][0].Message.At with { How = EvidenceCertainty.Inferred }],
+                        Evidence = [received[0].At, senders[0][0].Message.At.MarkAsGuess()],
                     }
                 );
             }

@@ -101,7 +101,7 @@ internal sealed class MissingAddressLinker(TargetGraph graph, AddressLinker link
             .Where(d =>
                 d.Strength == DependencyStrength.Hard
                 && d.Phase != UsagePhases.Startup
-                && ConfidenceCalculator.GetChainConfidence(d.Evidence) > Confidence.Low
+                && d.Evidence.GetBasis() != PremiseBasis.Unknown
             )
             .Select(d => (d.From, d.Targets[0]))
             .ToHashSet();
@@ -123,14 +123,14 @@ internal sealed class MissingAddressLinker(TargetGraph graph, AddressLinker link
         }
     }
 
-    /// <summary>Returns a client, followed by the clients of other products that a setting may select instead.</summary>
+    /// <summary>Returns a client, followed by the clients that a setting may select instead.</summary>
     private List<CodeDependency> GetProviders(string callerId, CodeDependency client)
     {
         var undecidedIds = GetUndecidedIds(callerId);
         var others = _clientsByCaller[callerId]
             .Where(other =>
                 undecidedIds.Contains(other.Id)
-                && other.Technology != client.Technology
+                && other.Id != client.Id
                 && Server.FindByName(other.Technology)?.Kind == Server.FindByName(client.Technology)!.Kind
             );
         return undecidedIds.Contains(client.Id) ? [client, .. others] : [client];
@@ -272,7 +272,7 @@ internal sealed class MissingAddressLinker(TargetGraph graph, AddressLinker link
         var assumption = $"'{server.Name}' is assumed to be the server of '{client.Address.Key ?? client.Name}'";
         return edge with
         {
-            Evidence = edge.Evidence.Add(server.Evidence[^1] with { Text = assumption, How = EvidenceCertainty.Inferred }),
+            Evidence = edge.Evidence.Add(server.Evidence[^1] with { Text = assumption, Basis = PremiseBasis.Guessed }),
         };
     }
 

@@ -21,7 +21,7 @@ internal sealed class PortCheck(TargetGraph graph, HostResolver hosts)
 
         var server = hosts.FindServiceWithoutPort(endpoint with { Port = port }, caller.Scope)
             ?? FindServiceThatPublishes(endpoint.Host, port);
-        if (server is null || server.At.How == EvidenceCertainty.Inferred)
+        if (server is null || server.At.IsGuess)
         {
             return;
         }

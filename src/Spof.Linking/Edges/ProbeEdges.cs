@@ -125,7 +125,7 @@ internal static class ProbeEdges
     private static ProgramEntryDependency MarkAsInferred(ProgramEntryDependency dependency) =>
         dependency with
         {
-            Chain = [.. dependency.Chain.Select((step, i) => i == 0 ? step with { How = EvidenceCertainty.Inferred } : step)],
+            Chain = [.. dependency.Chain.Select((step, i) => step.MarkAsGuess(i == 0))],
         };
 
     private static ProgramEntryDependency DowngradeHardToUnknown(ProgramEntryDependency dependency) =>

@@ -50,7 +50,7 @@ internal static class RouteEdges
         var targets = resolvedBackends.SelectMany(b => b.Link!.Targets).Distinct(StringComparer.Ordinal).ToImmutableArray();
         if (targets.Length > 0)
         {
-            var evidence = resolvedBackends.Select(b => MarkResolvedUnlessInferred(b.Backend.At)).ToImmutableArray();
+            var evidence = resolvedBackends.Select(b => b.Backend.At).ToImmutableArray();
 
             // A proxy that never fails over from a cluster member requires that member.
             var clustered = route.Weakness?.Kind == WeaknessKind.NoFailover ? targets : linker.CollapseToCluster(targets);
@@ -118,9 +118,6 @@ internal static class RouteEdges
     /// </summary>
     private static bool IsReplicatedComposeService(TargetGraph graph, ImmutableArray<string> targets) =>
         graph.Declaration.Kind.HasRoundRobinDns && graph.FindComponent(targets[0])?.Instances.Min > 1;
-
-    private static Evidence MarkResolvedUnlessInferred(Evidence evidence) =>
-        evidence.How == EvidenceCertainty.Inferred ? evidence : evidence with { How = EvidenceCertainty.Resolved };
 
     /// <summary>Formats the display name of a route from its proxy, host and path.</summary>
     public static string FormatRouteName(TargetGraph graph, RouteDeclaration route)

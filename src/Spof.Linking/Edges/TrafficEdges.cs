@@ -28,7 +28,7 @@ internal static class TrafficEdges
                         From = from.Id,
                         Targets = [to.Id],
                         Strength = DependencyStrength.Unknown,
-                        Evidence = [traffic.At with { How = EvidenceCertainty.Inferred }],
+                        Evidence = [traffic.At.MarkAsGuess()],
                         Unknowns =
                         [
                             new UnknownFact(

@@ -21,7 +21,10 @@ internal sealed class UndeclaredServers(TargetGraph graph, IEnumerable<CodeDepen
     {
         var client = providers[0];
         var technologies = providers.Select(provider => provider.Technology).Distinct().Order(StringComparer.Ordinal).ToList();
-        var key = providers.Select(FindKey).Distinct().ToList() is [var only] ? only : null;
+        var keys = providers.Select(FindKey).Distinct().Order(StringComparer.Ordinal).ToList();
+
+        // Any key of one product names the server. The keys of different products name only one of the alternatives.
+        var key = keys.Count == 1 || technologies.Count == 1 ? keys[0] : null;
         var id = NodeId.FormatUndeclared(string.Join('+', technologies), key ?? DefaultName);
         if (graph.FindComponent(id) is { } existing)
         {

@@ -325,7 +325,7 @@ internal sealed class EntryPointFinder(
 
     private void AddInferredRoot(Component component, Dictionary<string, EntryPoint> found)
     {
-        var evidence = component.Evidence[^1] with { How = EvidenceCertainty.Inferred };
+        var evidence = component.Evidence[^1].MarkAsGuess();
         found.TryAdd(component.Id, CreateEntryPoint(component.Id, component, EntryPointKind.Root, evidence));
     }
 

@@ -59,6 +59,23 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
 
         unresolved.RecordUses();
 
+        // The tier that the user gives a side workload also applies to its consumers and jobs.
+        var demotedIds = entryPoints
+            .Zip(servingPrograms, (entryPoint, program) => (EntryPoint: entryPoint, program?.Id))
+            .GroupBy(pair => pair.Id, pair => pair.EntryPoint)
+            .Where(served => served.All(e => e is { Tier: EntryPoint.SideTier, IsTierGuessed: false, IsSideWorkload: false }))
+            .Where(served => served.Any(e => e.IsNamedByUser))
+            .Select(served => served.Key)
+            .ToHashSet();
+        var backgroundEntryPoints = _backgroundEntryPoints.Select(e =>
+            !e.IsNamedByUser && demotedIds.Contains(graph.FindComponent(e.ComponentId)!.PartOf)
+                ? e with
+                {
+                    Tier = EntryPoint.SideTier,
+                }
+                : e
+        );
+
         // Other repositories may call any program.
         graph.ExternalConnections?.ProgramRouteGroups.AddRange(
             _groupsByProgram.SelectMany(
@@ -71,7 +88,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         [
             .. entryPoints
                 .SelectMany((e, i) => SplitEntryPoint(e, servingPrograms[i]))
-                .Concat(_backgroundEntryPoints.OrderBy(e => e.Id, StringComparer.Ordinal))
+                .Concat(backgroundEntryPoints.OrderBy(e => e.Id, StringComparer.Ordinal))
                 .OrderBy(e => e.Tier),
         ];
     }

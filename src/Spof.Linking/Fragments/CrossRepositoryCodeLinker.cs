@@ -180,7 +180,7 @@ internal sealed class CrossRepositoryCodeLinker
             Targets = [],
             Strength = strength,
             Phase = call.Phase,
-            Evidence = [.. addressEvidence, requiredName.At with { How = EvidenceCertainty.Resolved }],
+            Evidence = [.. addressEvidence, requiredName.At],
             Unknowns =
                 strength == DependencyStrength.Unknown
                     ? [new(UnknownFact.StrengthSubject, unknownReason, call.Evidence[0].At)]

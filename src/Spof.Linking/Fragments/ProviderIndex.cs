@@ -11,7 +11,7 @@ internal sealed record NameProvider(string Repository, SharedName Name)
     {
         get
         {
-            var declaration = Name.At with { How = EvidenceCertainty.Resolved };
+            var declaration = Name.At;
             return Rule is null
                 ? [declaration]
                 : [new(EvidenceLayer.Config, Rule.At, $"joins: {Rule.NeededNamePattern} → {Rule.Provider}"), declaration];

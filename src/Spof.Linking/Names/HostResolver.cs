@@ -202,7 +202,7 @@ internal sealed class HostResolver
                         From = name.Id,
                         Targets = [.. workloads.Select(c => c.Id)],
                         Strength = DependencyStrength.Hard,
-                        Evidence = [name.At with { How = EvidenceCertainty.Resolved }],
+                        Evidence = [name.At with { Basis = PremiseBasis.Read }],
                     }
                 );
             }

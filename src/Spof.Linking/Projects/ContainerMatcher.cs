@@ -41,7 +41,7 @@ internal sealed class ContainerMatcher(
         var isOtherJob =
             workload.Role != WorkloadRole.Service
             && match?.Project.Kind == ProjectKind.Web
-            && (startsOtherFile || match.Evidence[^1].How == EvidenceCertainty.Inferred);
+            && (startsOtherFile || match.Evidence[^1].IsGuess);
         return isOtherJob ? null : match;
     }
 
@@ -58,11 +58,7 @@ internal sealed class ContainerMatcher(
             return null;
         }
 
-        return new(
-            project,
-            container,
-            [workload.At with { Text = $"starts {project.AssemblyName}", How = EvidenceCertainty.Resolved }]
-        );
+        return new(project, container, [workload.At with { Text = $"starts {project.AssemblyName}", Basis = PremiseBasis.Read }]);
     }
 
     private DeployedProject? MatchByImage()
@@ -94,7 +90,7 @@ internal sealed class ContainerMatcher(
             && projects.FindByFullName(ImageName.GetDistinctiveName(container.Image), Manifest) is { } byName
         )
         {
-            return new(byName, container, [_at with { How = EvidenceCertainty.Resolved }]);
+            return new(byName, container, [_at with { Basis = PremiseBasis.Read }]);
         }
 
         return WorkloadTraits.MayRunOwnProgram(container) ? MatchBySimilarName() : null;
@@ -149,8 +145,7 @@ internal sealed class ContainerMatcher(
             .FirstOrDefault(project => project is not null);
     }
 
-    private DeployedProject? Infer(CodeProject? project) =>
-        project is null ? null : new(project, container, [_at with { How = EvidenceCertainty.Inferred }]);
+    private DeployedProject? Infer(CodeProject? project) => project is null ? null : new(project, container, [_at.MarkAsGuess()]);
 
     private DeployedProject? MatchByBuild(BuildDeclaration build)
     {
@@ -166,10 +161,10 @@ internal sealed class ContainerMatcher(
         var isStarted = only.AssemblyName.Equals(build.EntryAssembly, StringComparison.OrdinalIgnoreCase);
         ImmutableArray<Evidence> evidence = (isStarted, build.EntryAt) switch
         {
-            (true, { } entry) => [build.At, entry with { How = EvidenceCertainty.Resolved }],
+            (true, { } entry) => [build.At, entry],
             (true, null) => [build.At],
-            _ when build is { Dockerfile: "", At.How: EvidenceCertainty.Inferred } => [build.At],
-            _ => [build.At with { How = EvidenceCertainty.Resolved }],
+            _ when build is { Dockerfile: "", At.Basis: PremiseBasis.Guessed } => [build.At],
+            _ => [build.At with { Basis = PremiseBasis.Read }],
         };
         return new(only, container, evidence);
     }
@@ -179,7 +174,7 @@ internal sealed class ContainerMatcher(
         var folder = ProjectIndex.GetFolder(build.Dockerfile);
         var candidate = images.FindByServiceName(workload, container, build.Dockerfile);
         return folder.Length > 0 && candidate?.Path.StartsWith(folder + "/", StringComparison.Ordinal) == true
-            ? new(candidate, container, [build.At with { How = EvidenceCertainty.Inferred }])
+            ? new(candidate, container, [build.At.MarkAsGuess()])
             : null;
     }
 
@@ -198,11 +193,7 @@ internal sealed class ContainerMatcher(
         }
 
         var isCertain = parts.Any(part => projects.FindByName(part, file) == project);
-        return new(
-            project,
-            container,
-            [workload.At with { How = isCertain ? EvidenceCertainty.Resolved : EvidenceCertainty.Inferred }]
-        );
+        return new(project, container, [workload.At with { Basis = isCertain ? PremiseBasis.Read : PremiseBasis.Guessed }]);
     }
 
     /// <summary>

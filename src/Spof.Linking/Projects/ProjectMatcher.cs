@@ -80,7 +80,7 @@ internal sealed class ProjectMatcher
             .OfType<SettingRemark>()
             .DistinctBy(remark => remark.At);
 
-    private static bool IsCertain(DeployedProject match) => match.Evidence.All(e => e.How != EvidenceCertainty.Inferred);
+    private static bool IsCertain(DeployedProject match) => match.Evidence.All(e => !e.IsGuess);
 
     private static bool IsServiceContainer(WorkloadDeclaration workload, ContainerDeclaration container) =>
         ReferenceEquals(WorkloadTraits.FindMainContainer(workload), container)
@@ -197,8 +197,8 @@ internal sealed class ProjectMatcher
             var isRunning = (container.Image is null ? runningInCloud : running).Contains(onlyProgram?.Path);
             if ((matcher.FindProgram(workload, container) ?? (isRunning ? null : onlyProgram)) is { } project)
             {
-                var how = isOnlyHost && container.Image is null ? EvidenceCertainty.Resolved : EvidenceCertainty.Inferred;
-                _matches[container] = new(project, container, [workload.At with { How = how }]);
+                var basis = isOnlyHost && container.Image is null ? PremiseBasis.Read : PremiseBasis.Guessed;
+                _matches[container] = new(project, container, [workload.At with { Basis = basis }]);
             }
         }
     }

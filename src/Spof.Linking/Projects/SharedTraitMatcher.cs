@@ -77,7 +77,7 @@ internal sealed class SharedTraitMatcher
 
         var project = traits.Key.Project;
         var text = $"shares {Phrases.FormatList(traits, maxShown: MinTraits)} with {project.AssemblyName}";
-        return new(project, container, [workload.At with { Text = text, How = EvidenceCertainty.Inferred }]);
+        return new(project, container, [workload.At with { Text = text, Basis = PremiseBasis.Guessed }]);
     }
 
     private IEnumerable<(string Name, List<ProgramTraits> Owners)> ListTraits(ContainerDeclaration container, List<string> keys)

@@ -28,7 +28,7 @@ internal static class ConfiguredEntryPoints
             .ToArray();
         foreach (var setting in settings.EntryPoints)
         {
-            var evidence = new Evidence(EvidenceLayer.Config, setting.At, "entryPoints: " + setting.Name);
+            var evidence = new Evidence(EvidenceLayer.Config, setting.At, "entryPoints: " + setting.Name, PremiseBasis.Confirmed);
             var selection = FindSelectedEntryPoints(graph, result, exposingNodes, setting, matches);
             var matched = false;
             for (var i = 0; i < result.Count; i++)

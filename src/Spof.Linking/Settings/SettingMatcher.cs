@@ -5,6 +5,7 @@ internal sealed class SettingMatcher
 {
     private readonly HashSet<(SourcePosition At, string Text)> _matched = [];
     private readonly HashSet<LinkSetting> _appliedLinks = [];
+    private readonly HashSet<SourcePosition> _effective = [];
     private readonly List<(SourcePosition By, NamedNode Node)> _ignored = [];
 
     /// <summary>
@@ -53,6 +54,9 @@ internal sealed class SettingMatcher
 
     public void MarkMatched(SourcePosition at, string text) => _matched.Add((at, text));
 
+    /// <summary>Records that an entry under <c>nodes</c> or <c>links</c> changes a target.</summary>
+    public void MarkEffective(SourcePosition at) => _effective.Add(at);
+
     /// <summary>Records that both ends of a link are in one target.</summary>
     public void MarkApplied(LinkSetting link) => _appliedLinks.Add(link);
 
@@ -60,7 +64,7 @@ internal sealed class SettingMatcher
     public void RecordIgnored(SourcePosition by, IEnumerable<Component> components) =>
         _ignored.AddRange(components.Select(c => (by, NamedNode.FromComponent(c))));
 
-    /// <summary>Returns a remark, with suggestions, for each setting that matches nothing in any target.</summary>
+    /// <summary>Returns a remark, with suggestions, for each setting that matches or changes nothing in any target.</summary>
     public IEnumerable<SettingRemark> GetUnmatchedSettingRemarks(SpofSettings settings, IEnumerable<DeploymentTarget> targets)
     {
         var all = targets.ToArray();
@@ -94,6 +98,29 @@ internal sealed class SettingMatcher
         foreach (var node in settings.Nodes.Where(n => !IsMatched(n.At, n.NodePattern)))
         {
             yield return CreateNoMatchRemark(node.At, $"'nodes' match '{node.NodePattern}'", node.NodePattern);
+        }
+
+        foreach (var node in settings.Nodes.Where(n => IsMatched(n.At, n.NodePattern) && !_effective.Contains(n.At)))
+        {
+            yield return new(
+                node.At,
+                $"'nodes' match '{node.NodePattern}' has no effect: it adds nothing to the files",
+                IsError: false
+            );
+        }
+
+        foreach (var link in _appliedLinks.Where(link => !_effective.Contains(link.At)))
+        {
+            var calledIds = all.SelectMany(t => t.Dependencies).SelectMany(d => d.Targets).ToHashSet();
+            var suggestion = NodeNameResolver.FormatSuggestion(
+                nodes.Where(node => calledIds.Contains(node.Id) && FindMatchingIds([node], link.To).IsEmpty),
+                link.To
+            );
+            yield return new(
+                link.At,
+                $"'links' has no effect: '{link.From}' does not call '{link.To}'{suggestion}",
+                IsError: false
+            );
         }
 
         foreach (var link in settings.Links.Where(link => !_appliedLinks.Contains(link)))

@@ -15,6 +15,25 @@ internal sealed class SettingsOverlay(SpofSettings settings)
         }
     }
 
+    /// <summary>Makes an external server of each unresolved address that <c>nodes</c> or <c>links</c> names like a component.</summary>
+    public void ApplyNamedAddresses(TargetGraph graph)
+    {
+        var names = settings
+            .Nodes.Select(node => (Text: node.NodePattern, node.At))
+            .Concat(settings.Links.Select(link => (Text: link.To, link.At)));
+        foreach (var (text, at) in names)
+        {
+            NamedNode[] addresses =
+            [
+                .. graph.UnlinkedEndpoints.Select(e => new NamedNode(e.GetSettingName(), e.GetServerName(), [])),
+            ];
+            if (NodeNameResolver.FindMatchingIds(addresses, text) is [var name] && ResolveComponentIds(graph, at, text).IsEmpty)
+            {
+                new StatedAddresses(graph, _matches).Apply(new(name, ServerSetting.External, at), serverName: text);
+            }
+        }
+    }
+
     public void ApplyNodes(TargetGraph graph, TargetRole role)
     {
         AddLinkedExternalHosts(graph);
@@ -25,6 +44,7 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             if (node.IsIgnored)
             {
                 _matches.RecordIgnored(node.At, ids.Select(graph.FindComponent).OfType<Component>());
+                _matches.MarkEffective(node.At);
                 graph.RemoveComponents(ids.ToHashSet(StringComparer.Ordinal));
                 continue;
             }
@@ -37,6 +57,11 @@ internal sealed class SettingsOverlay(SpofSettings settings)
                     _contradictions.Add(
                         new(node.At, $"'nodes' overrides {component.Evidence[0].At}: {contradiction}", IsError: false)
                     );
+                }
+
+                if (!RepeatsFiles(component, node))
+                {
+                    _matches.MarkEffective(node.At);
                 }
 
                 graph.ReplaceComponent(ApplyNodeSetting(graph, component, node));
@@ -62,6 +87,11 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             if (from.Count > 0 && to.Count > 0)
             {
                 _matches.MarkApplied(link);
+            }
+
+            if (link.Strength is not null || from.SelectMany(graph.GetDependencies).Any(d => d.Targets.Any(to.Contains)))
+            {
+                _matches.MarkEffective(link.At);
             }
 
             if (link.Strength is not { } strength)
@@ -184,7 +214,7 @@ internal sealed class SettingsOverlay(SpofSettings settings)
         ];
 
     private static Evidence CreateLinkEvidence(LinkSetting link) =>
-        new(EvidenceLayer.Config, link.At, $"links: {link.From} → {link.To}");
+        new(EvidenceLayer.Config, link.At, $"links: {link.From} → {link.To}", PremiseBasis.Confirmed);
 
     /// <summary>Adds the external hosts that only a 'links' setting names, so that 'nodes' settings can refer to them.</summary>
     private void AddLinkedExternalHosts(TargetGraph graph)
@@ -201,6 +231,16 @@ internal sealed class SettingsOverlay(SpofSettings settings)
 
     private ImmutableArray<string> ResolveComponentIds(TargetGraph graph, SourcePosition at, string text) =>
         _matches.ResolveNodeIds(graph.Declaration.Id, [.. graph.Components.Select(NamedNode.FromComponent)], at, text);
+
+    /// <summary>Returns true if a setting states nothing, or only the replica count that a manifest has.</summary>
+    private static bool RepeatsFiles(Component component, NodeSetting node)
+    {
+        var isCountRead =
+            component is { IsExternal: false, Instances.IsExact: true } && component.GetInstanceBasis() == PremiseBasis.Read;
+        var isCountRepeated = node.Replicas is null || (isCountRead && node.Replicas == component.Instances.Min);
+        return isCountRepeated
+            && node is { Failover: null, Domains.IsEmpty: true, Capacity: null, Fallback: null, Availability: null, Sla: null };
+    }
 
     private static string? FindContradiction(Component component, NodeSetting node)
     {

@@ -4,7 +4,8 @@ namespace Spof.Linking;
 /// <remarks>Unlike a <c>links</c> entry, this keeps what the code shows about the routes that call the server.</remarks>
 internal sealed class StatedAddresses(TargetGraph graph, SettingMatcher matches)
 {
-    public void Apply(ServerSetting setting)
+    /// <summary>Links the addresses of a setting. A new external server gets the specified name, or else that of the address.</summary>
+    public void Apply(ServerSetting setting, string? serverName = null)
     {
         foreach (var endpoint in graph.UnlinkedEndpoints.Where(e => e.GetSettingName() == setting.Name).ToList())
         {
@@ -14,7 +15,7 @@ internal sealed class StatedAddresses(TargetGraph graph, SettingMatcher matches)
             var evidence = new Evidence(EvidenceLayer.Config, setting.At, $"addresses: {setting.Name}");
             if (setting.Server != ServerSetting.None)
             {
-                if (FindServerId(setting, endpoint, evidence) is not { } serverId)
+                if (FindServerId(setting with { Name = serverName ?? setting.Name }, endpoint, evidence) is not { } serverId)
                 {
                     continue;
                 }

@@ -12,6 +12,7 @@ internal sealed class TargetSelection
     private readonly FolderPurpose _analyzedPurpose;
     private readonly HashSet<string> _runningProjectPaths;
     private readonly HashSet<string> _analyzedFolders;
+    private readonly Func<TargetDeclaration, DeploymentCandidate> _describe;
 
     public TargetSelection(
         CodeModel code,
@@ -21,12 +22,11 @@ internal sealed class TargetSelection
         LinkOptions options
     )
     {
+        _describe = target => new(target, matcher, environment);
         Stated = new StatedTargets(manifests.Targets, options);
         DeploymentCandidate[] deployments =
         [
-            .. manifests
-                .Targets.Where(t => !t.Workloads.IsEmpty && (!t.IsVariant || Stated.Contains(t)))
-                .Select(t => new DeploymentCandidate(t, matcher, environment)),
+            .. manifests.Targets.Where(t => !t.Workloads.IsEmpty && (!t.IsVariant || Stated.Contains(t))).Select(_describe),
         ];
         var projects = code
             .Projects.Where(p => p.Kind is not (ProjectKind.Test or ProjectKind.Tool or ProjectKind.AppHost))
@@ -156,28 +156,41 @@ internal sealed class TargetSelection
         && (NonProductFolders.GetPurpose(project.Path) <= _analyzedPurpose || _runningProjectPaths.Contains(project.Path));
 
     /// <summary>Returns the deployments that may be production, the analyzed ones first; null if there is no doubt.</summary>
-    /// <param name="assumedIds">The IDs of the deployments that are analyzed as production.</param>
-    public ImmutableArray<ProductionCandidate>? FindProductionCandidates(HashSet<string> assumedIds)
+    /// <param name="hasProduction">True if an analyzed deployment is taken for production.</param>
+    public ImmutableArray<ProductionCandidate>? FindProductionCandidates(bool hasProduction)
     {
         var others = OtherEditions.Where(t => !t.Kind.RunsLocally || AnalyzedDeployments.All(f => f.IsLocal)).ToList();
         var isConfirmed = AnalyzedDeployments.All(f =>
-            f.IsNamedAfterEnvironment || f.IsTaggedForEnvironment || PrimaryDeployments.IsInUse(f)
+            f.IsNamedAfterEnvironment
+            || f.IsTaggedForEnvironment
+            || PrimaryDeployments.IsInUse(f)
+            || f.Target.SelectionBasis == PremiseBasis.Confirmed
         );
-        var hasNoAlternative = others.Count == 0 && AnalyzedDeployments is [] or [{ IsLocal: false }];
-        if (Stated.IsSpecified || hasNoAlternative || (isConfirmed && assumedIds.Count > 0))
+        var hasNoAlternative =
+            others.Count == 0 && AnalyzedDeployments is [] or [{ IsLocal: false, IsNamedAfterOtherEnvironment: false }];
+        if (Stated.IsSpecified || hasNoAlternative || (isConfirmed && hasProduction))
         {
             return null;
         }
 
-        var targets = AnalyzedDeployments.Select(f => f.Target).Concat(others);
+        var isDeployedByTool = AnalyzedDeployments.Any(f => f.Target.SelectionBasis == PremiseBasis.Read);
         return
         [
-            .. targets.Select(t => new ProductionCandidate(
-                StatedTargets.GetPortableName(t),
-                t.Workloads[0].At.At,
-                assumedIds.Contains(t.Id)
-            )),
+            .. AnalyzedDeployments.Select(f => CreateCandidate(f.Target, f.IsNamedAfterOtherEnvironment)),
+            .. others.Select(t => CreateCandidate(t, IsUnlikely(_describe(t)))),
         ];
+
+        bool IsUnlikely(DeploymentCandidate other) =>
+            other.IsNamedAfterOtherEnvironment
+            || other.Purpose > _analyzedPurpose
+            || (AnalyzedDeployments.All(HasProductionValues) && !HasProductionValues(other))
+            || (isDeployedByTool && other.Target.SelectionBasis == PremiseBasis.Guessed);
+
+        static bool HasProductionValues(DeploymentCandidate deployment) =>
+            EnvironmentNames.GetDistanceFromProduction(deployment.Target.Variant ?? "") == 0;
+
+        static ProductionCandidate CreateCandidate(TargetDeclaration target, bool isUnlikely) =>
+            new(target.Id, StatedTargets.GetPortableName(target), target.Workloads[0].At.At, isUnlikely);
     }
 
     /// <summary>Downgrades a gap in a test or sample to a note, because it does not affect the analyzed system.</summary>

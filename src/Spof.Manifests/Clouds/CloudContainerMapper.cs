@@ -207,14 +207,11 @@ internal sealed partial class CloudContainerMapper(
         [
             .. new[] { declaredValue.At ?? variable.At ?? owner.Resource.At, value.At }.OfType<SourcePosition>().Distinct(),
         ];
-        var certainty = index.HasAssumedReference(declaredValue.Text) ? EvidenceCertainty.Inferred : owner.Certainty;
+        var basis = index.HasAssumedReference(declaredValue.Text) ? PremiseBasis.Guessed : owner.Basis;
         return settings.Select(s =>
             s with
             {
-                Evidence =
-                [
-                    .. positions.Select(at => new Evidence(EvidenceLayer.Manifest, at, $"{key} = {s.Display}", certainty)),
-                ],
+                Evidence = [.. positions.Select(at => new Evidence(EvidenceLayer.Manifest, at, $"{key} = {s.Display}", basis))],
             }
         );
     }

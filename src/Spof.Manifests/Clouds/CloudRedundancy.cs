@@ -297,6 +297,6 @@ internal sealed partial class CloudRedundancy(CatalogResource resource, Symbolic
             EvidenceLayer.Manifest,
             value.At ?? resource.Resource.At,
             $"{resource.CatalogEntry.Service} '{resource.DisplayName}', {text}",
-            resource.Certainty
+            resource.Basis
         );
 }

@@ -78,7 +78,7 @@ internal sealed partial class CloudTargetBuilder
             EvidenceLayer.Manifest,
             resource.Resource.At,
             $"{resource.Resource.InferredFrom ?? resource.Resource.Type} {resource.DisplayName}",
-            resource.Certainty
+            resource.Basis
         );
 
     private static IEnumerable<CatalogResource> GetReferencedComponents(CatalogResource resource, string fact) =>

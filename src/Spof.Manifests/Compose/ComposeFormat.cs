@@ -45,16 +45,19 @@ internal sealed class ComposeFormat(IReadOnlyList<IProxyConfigParser> proxies) :
             }
         }
 
-        var deployedFiles = usableFiles.Count == 0 ? [] : DeployedComposeFiles.Find(scanContext);
+        if (usableFiles.Count == 0)
+        {
+            return;
+        }
+
+        var startCommands = DeployedComposeFiles.Find(scanContext);
+        var deployedFiles = startCommands.Select(commands => commands.Key).ToHashSet(StringComparer.Ordinal);
         var groups = new ComposeFileGrouper(scanContext, deployedFiles).CreateGroups(usableFiles);
         foreach (var (group, name) in ComposeProjectNamer.AssignNames(groups, scanContext.SystemName))
         {
             scanContext.RunIsolated(new(group.Files[0], 1), "reading a Compose project", () =>
                 scanContext.AddTarget(
-                    new ComposeTargetReader(group, name, proxies, scanContext).Read() with
-                    {
-                        IsStartedByPipeline = deployedFiles.Contains(group.Files[^1]),
-                    }
+                    new ComposeTargetReader(group, name, [.. startCommands[group.Files[^1]]], proxies, scanContext).Read()
                 )
             );
         }

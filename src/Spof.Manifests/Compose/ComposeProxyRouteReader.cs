@@ -115,7 +115,7 @@ internal sealed class ComposeProxyRouteReader(
     /// <summary>Creates routes to the Patroni members. The Patroni image generates its HAProxy configuration from them.</summary>
     private ProxyRoutes CreatePatroniRoutes(ComposeService service, ContainerView container, List<ContainerView> members)
     {
-        var scopeEvidence = container.FindVariable("PATRONI_SCOPE")!.At with { How = EvidenceCertainty.Inferred };
+        var scopeEvidence = container.FindVariable("PATRONI_SCOPE")!.At.MarkAsGuess();
         var routes = service
             .Ports.Where(p => p.ContainerPort is not null)
             .DistinctBy(p => p.ContainerPort)

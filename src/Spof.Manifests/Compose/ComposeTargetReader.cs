@@ -1,6 +1,7 @@
 using Spof.Manifests.Clustering;
 using Spof.Manifests.Containers;
 using Spof.Manifests.Dapr;
+using Spof.Manifests.Pipelines;
 using Spof.Manifests.Proxies;
 using Spof.Manifests.Scanning;
 
@@ -10,6 +11,7 @@ namespace Spof.Manifests.Compose;
 internal sealed class ComposeTargetReader(
     ComposeGroup group,
     string project,
+    IReadOnlyList<PipelineStep> startCommands,
     IReadOnlyList<IProxyConfigParser> parsers,
     ManifestScanContext scanContext
 )
@@ -37,6 +39,7 @@ internal sealed class ComposeTargetReader(
             Id = _context.TargetId,
             Kind = TargetKind.Compose,
             Name = project,
+            IsStartedByPipeline = startCommands.Count > 0,
             Workloads = [.. services.Select(CreateWorkload)],
             Names = names,
             Routes = [.. routes.SelectMany(r => r.Proxy.Routes)],
@@ -130,6 +133,13 @@ internal sealed class ComposeTargetReader(
             services.Add(ComposeServiceReader.Read(name, node, at, _context));
         }
 
+        if (services.Count == 0 && inactiveServiceIds.Count > 0)
+        {
+            const string Reason =
+                "Compose: every service has a profile, and nothing selects one. Set COMPOSE_PROFILES in a .env file.";
+            scanContext.AddGap(new Gap(new(group.Files[0], 1), Reason) { Subject = GapSubject.Rendering });
+        }
+
         var activeServiceIds = services.Select(s => s.Id).ToHashSet(StringComparer.Ordinal);
         _context.ReportMissingDockerfiles();
         return [.. services.Select(s => RemoveUnresolvedDependencies(s, activeServiceIds, inactiveServiceIds))];
@@ -164,12 +174,12 @@ internal sealed class ComposeTargetReader(
     private HashSet<string> GetActiveProfiles()
     {
         var variable = group.Variables.Find("COMPOSE_PROFILES", RepositoryPath.GetFolder(group.Files[0]));
-        return variable is { IsKnown: true }
-            ? new HashSet<string>(
-                variable.Text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries),
-                StringComparer.Ordinal
-            )
-            : [];
+        var listed = variable is { IsKnown: true } ? variable.Text : "";
+        return
+        [
+            .. listed.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries),
+            .. startCommands.SelectMany(command => command.GetOptionValues("--profile")),
+        ];
     }
 
     private static bool IsJob(ComposeService service, HashSet<string> awaitedJobIds) =>

@@ -1,3 +1,4 @@
+using Spof.Manifests.Containers;
 using Spof.Manifests.Pipelines;
 using Spof.Manifests.Scanning;
 
@@ -5,23 +6,36 @@ namespace Spof.Manifests.Compose;
 
 /// <summary>
 /// Finds the Compose files that a pipeline starts in the analyzed environment: over SSH, or in a job that declares that
-/// environment. A command without a file option does not count, because a server often has a Compose file of its own.
+/// environment. A command without a file option counts only if its job copies the file, because a server often has one of its own.
 /// </summary>
 internal static class DeployedComposeFiles
 {
-    /// <summary>Returns the last file of each command.</summary>
-    public static HashSet<string> Find(ManifestScanContext scanContext) =>
-        [
-            .. (
-                from step in scanContext.Pipelines.Steps
-                where !step.Job.IsManual
-                from command in GetCommandsOnServers(step, scanContext.Environment)
-                where IsStartCommand(command)
-                let file = command.FindOption("-f", "--file", "-c", "--compose-file")
-                where file is not null
-                select scanContext.Pipelines.FindPath(step, file)
-            ).OfType<string>(),
-        ];
+    /// <summary>Returns the commands by their last file.</summary>
+    public static ILookup<string, PipelineStep> Find(ManifestScanContext scanContext)
+    {
+        var starts =
+            from step in scanContext.Pipelines.Steps
+            where !step.Job.IsManual
+            from command in GetCommandsOnServers(step, scanContext.Environment)
+            where IsStartCommand(command)
+            let option = command.FindOption("-f", "--file", "-c", "--compose-file")
+            let file = option is null ? FindCopiedFile(step.Job, scanContext) : scanContext.Pipelines.FindPath(step, option)
+            where file is not null
+            select (File: file, Command: command);
+        return starts.ToLookup(start => start.File, start => start.Command, StringComparer.Ordinal);
+    }
+
+    /// <summary>Returns the Compose file with a default name that a job copies to a server; null unless there is exactly one.</summary>
+    private static string? FindCopiedFile(PipelineJob job, ManifestScanContext scanContext)
+    {
+        var files =
+            from step in scanContext.Pipelines.Steps
+            where step.Job == job && step.Words is ["scp" or "rsync", ..]
+            from source in step.Words.SkipLast(1)
+            where ComposeFileName.Parse(RepositoryPath.GetFileName(source)) is { Variant: null, IsOverride: false }
+            select scanContext.Pipelines.FindPath(step, source);
+        return files.Distinct().ToList() is [var only] ? only : null;
+    }
 
     private static IEnumerable<PipelineStep> GetCommandsOnServers(PipelineStep step, string environment)
     {

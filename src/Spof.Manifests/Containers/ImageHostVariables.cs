@@ -38,12 +38,7 @@ internal static partial class ImageHostVariables
         var version = int.Parse(image.Groups["version"].Value, CultureInfo.InvariantCulture);
         var (key, value) =
             version >= FirstVersionWithPort8080 ? ("ASPNETCORE_HTTP_PORTS", "8080") : ("ASPNETCORE_URLS", "http://+:80");
-        var evidence = new Evidence(
-            EvidenceLayer.Manifest,
-            position,
-            $"the .NET {version} image sets {key}={value}",
-            EvidenceCertainty.Resolved
-        );
+        var evidence = new Evidence(EvidenceLayer.Manifest, position, $"the .NET {version} image sets {key}={value}");
         return [SettingFactory.Create(key, value, [evidence])];
     }
 

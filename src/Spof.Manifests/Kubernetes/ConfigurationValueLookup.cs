@@ -85,7 +85,7 @@ internal sealed class ConfigurationValueLookup(KubernetesObjectSet objects)
             : valuePosition;
         var evidenceText = $"{source.Kind} {source.Name}, key {entry.Key}";
         var keyPosition = entry.KeyPosition with { ValuePosition = valuePosition.ValuePosition };
-        var evidence = new Evidence(EvidenceLayer.Manifest, keyPosition, evidenceText, EvidenceCertainty.Resolved);
+        var evidence = new Evidence(EvidenceLayer.Manifest, keyPosition, evidenceText);
         return new ConfigurationValue(entry.Key, text, isSecret, valuePosition, isVerbatim ? firstLine : null, evidence);
     }
 

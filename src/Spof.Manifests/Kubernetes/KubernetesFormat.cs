@@ -284,6 +284,11 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
                 .Rendered.Where(d => d is { Workloads.Count: > 0, Origin: not DeploymentOrigin.User })
                 .Select(d => d.Variant)
                 .FirstOrDefault(v => v is not null),
+            SelectionBasis = content
+                .Rendered.Where(d => d.Workloads.Count > 0)
+                .Select(d => d.SelectionBasis)
+                .DefaultIfEmpty(PremiseBasis.Guessed)
+                .Max(),
             RenderedFrom = [.. content.Rendered.Select(d => d.Root.At.Path).Distinct()],
             Workloads = workloadDeclarations,
             Names = [.. names, .. mesh.SubsetNames.DistinctBy(n => n.Id)],

@@ -34,14 +34,9 @@ internal sealed class KubernetesObject(string group, string kind, string ns, str
 
     public void AddVariant(KubernetesObject other) => (_variants ??= []).Add(other);
 
-    public EvidenceCertainty Certainty =>
-        GetAnnotation(InferredAnnotation) is null ? EvidenceCertainty.Declared : EvidenceCertainty.Inferred;
+    public PremiseBasis Basis => GetAnnotation(InferredAnnotation) is null ? PremiseBasis.Read : PremiseBasis.Guessed;
 
-    public Evidence ToEvidence(EvidenceCertainty certainty = EvidenceCertainty.Declared)
-    {
-        var how = Certainty > certainty ? Certainty : certainty;
-        return _evidence?.How == how ? _evidence : _evidence = new(EvidenceLayer.Manifest, At, $"{Kind} {Name}", how);
-    }
+    public Evidence ToEvidence() => _evidence ??= new(EvidenceLayer.Manifest, At, $"{Kind} {Name}", Basis);
 
     public string? GetAnnotation(string key) => Node["metadata"]?["annotations"]?[key]?.Text;
 }

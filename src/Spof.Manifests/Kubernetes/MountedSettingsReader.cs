@@ -106,6 +106,6 @@ internal static class MountedSettingsReader
                 Column = 1,
             }
             : file.Value.At;
-        return new Evidence(EvidenceLayer.Config, position, $"{file.Name}, {leaf.Key}", EvidenceCertainty.Resolved);
+        return new Evidence(EvidenceLayer.Config, position, $"{file.Name}, {leaf.Key}");
     }
 }

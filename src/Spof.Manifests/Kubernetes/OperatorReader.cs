@@ -262,7 +262,7 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
         var type = (queue.Spec!["type"] ?? queue.Spec.Find("arguments", "x-queue-type"))?.Text;
         var isClassic = type is null ? !ReadQueueDefaults(broker).Any() : type == "classic";
         var replicas = isClassic ? 1 : BrokerReplicationDefaults.DefaultQuorumQueueSize;
-        var evidence = type is null ? queue.ToEvidence(EvidenceCertainty.Inferred) : queue.ToEvidence();
+        var evidence = queue.ToEvidence().MarkAsGuess(type is null);
         return new(queue.Spec["name"]?.Text ?? queue.Name, replicas, null, evidence);
     }
 
@@ -290,7 +290,7 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
             WorkloadIds = [resource.Id + component.IdSuffix],
             ServedAccess = serves,
             Ports = component.Port is { } port ? [new PortMapping(null, port, port)] : [],
-            At = resource.ToEvidence(EvidenceCertainty.Resolved),
+            At = resource.ToEvidence(),
         };
     }
 

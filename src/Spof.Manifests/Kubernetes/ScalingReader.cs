@@ -91,7 +91,7 @@ internal sealed class ScalingReader
     /// <summary>Returns the declared count that overwrites the count of the workload's autoscaler; null if there is none.</summary>
     public ReplicaCountReset? FindCountReset(KubernetesObject workload)
     {
-        var isCertain = workload is { Variants.Count: 0, Certainty: EvidenceCertainty.Declared };
+        var isCertain = workload is { Variants.Count: 0, Basis: PremiseBasis.Read };
         if (!isCertain || FindAutoscaler(workload) is not { } scaler || workload.Spec?["replicas"]?.IntegerValue is not { } count)
         {
             return null;
@@ -210,12 +210,12 @@ internal sealed class ScalingReader
         {
             return (
                 Count.FromExact(replicas),
-                new Evidence(EvidenceLayer.Manifest, node.At, $"{field}: {replicas}", workload.Certainty)
+                new Evidence(EvidenceLayer.Manifest, node.At, $"{field}: {replicas}", workload.Basis)
             );
         }
 
         var unknownCount = EvaluatedScalar.GetUnknownInstanceCount(node) ?? Count.CreateUnknown($"'{field}' is not a number");
-        return (unknownCount, new Evidence(EvidenceLayer.Manifest, node.At, field, workload.Certainty));
+        return (unknownCount, new Evidence(EvidenceLayer.Manifest, node.At, field, workload.Basis));
     }
 
     private static (Count Instances, Evidence At) GetAutoscaledInstanceCount(KubernetesObject scaler)
@@ -248,7 +248,7 @@ internal sealed class ScalingReader
         const int KedaDefaultMaxReplicas = 100;
         var max = Math.Max(min, maxNode?.IntegerValue ?? (isKeda ? KedaDefaultMaxReplicas : min));
         var evidence = minNode is { IntegerValue: not null }
-            ? new Evidence(EvidenceLayer.Manifest, minNode.At, $"{scaler.Kind} {scaler.Name}, minimum {min}", scaler.Certainty)
+            ? new Evidence(EvidenceLayer.Manifest, minNode.At, $"{scaler.Kind} {scaler.Name}, minimum {min}", scaler.Basis)
             : scaler.ToEvidence();
         return (
             min == max

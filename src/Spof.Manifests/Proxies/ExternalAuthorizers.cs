@@ -4,10 +4,7 @@ namespace Spof.Manifests.Proxies;
 internal static class ExternalAuthorizers
 {
     public static PlatformDependency Create(EndpointAddress address, string scope, string setting, SourcePosition at) =>
-        new(
-            PlatformMechanism.ExternalAuthorizer,
-            new(EvidenceLayer.Manifest, at, $"{setting}: {address.Host}", EvidenceCertainty.Resolved)
-        )
+        new(PlatformMechanism.ExternalAuthorizer, new(EvidenceLayer.Manifest, at, $"{setting}: {address.Host}"))
         {
             Address = address,
             Scope = scope,

@@ -124,7 +124,7 @@ internal sealed partial class ImageBuildFinder(ManifestScanContext scanContext)
     /// <summary>Reads a Dockerfile whose context is unknown, with the nearest folder in which its projects exist.</summary>
     private ImageBuild? CreateUnnamedBuild(string path)
     {
-        var evidence = new Evidence(EvidenceLayer.Manifest, new(path, 1), path, EvidenceCertainty.Inferred);
+        var evidence = new Evidence(EvidenceLayer.Manifest, new(path, 1), path, PremiseBasis.Guessed);
         ImageBuild? build = null;
         foreach (var context in RepositoryPath.GetAncestorFolders(path).Reverse())
         {

@@ -57,7 +57,7 @@ internal sealed class ReleaseLinker(ManifestScanContext scanContext, List<ImageB
         var isOnlyHost = hasOneCloudHost && target.IsCloud && hosts.Count == 1 && buildsByHost.Count == 0;
         var unnamed = releases
             .Where(release => isOnlyHost && release.Names.Contains("*"))
-            .Select(release => release.Build with { At = release.Build.At with { How = EvidenceCertainty.Inferred } });
+            .Select(release => release.Build with { At = release.Build.At.MarkAsGuess() });
         return target with
         {
             Workloads =

@@ -308,8 +308,11 @@ public sealed record Finding
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public FailingCallPath? CallPath { get; init; }
 
-    /// <summary>The confidence in the evidence for the finding.</summary>
-    public required Confidence Confidence { get; init; }
+    /// <summary>The basis of its least certain premise.</summary>
+    public required PremiseBasis Basis { get; init; }
+
+    /// <summary>For an error or warning, the guessed premise without which it may be wrong, as a clause; otherwise null.</summary>
+    public string? Condition { get; init; }
 
     /// <summary>Whether the outage is certain or depends on an unknown value.</summary>
     public required OutageCertainty Verdict { get; init; }

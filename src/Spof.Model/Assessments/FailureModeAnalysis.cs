@@ -16,7 +16,10 @@ public sealed record FailureModeAnalysis(ImmutableArray<PrimaryService> Services
     /// <summary>True if a restore may add rows, because the primary function calls a package that was not found.</summary>
     public bool HasCallsIntoMissingPackages { get; init; }
 
-    public int QuestionCount => Rows.Count(row => row.IsQuestion);
+    /// <summary>The number of rows that are questions, plus that of the different conditions of the others.</summary>
+    public int QuestionCount =>
+        Rows.Count(row => row.IsQuestion)
+        + Rows.Where(row => !row.IsQuestion).Select(row => row.Condition).OfType<string>().Distinct().Count();
 }
 
 /// <summary>Represents a service of the primary function.</summary>

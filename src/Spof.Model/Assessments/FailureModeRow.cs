@@ -44,6 +44,9 @@ public sealed record FailureModeRow(string TargetId, string Name, FailureModeSta
     /// <summary>The names of the declared servers to which an unresolved address may lead.</summary>
     public ImmutableArray<string> Candidates { get; init; } = [];
 
+    /// <summary>The guessed premise without which the row may be wrong, as a clause; null if there is none.</summary>
+    public string? Condition { get; init; }
+
     /// <summary>True for an undeclared part of the cluster, which its operators usually replicate.</summary>
     public bool IsPlatformService { get; init; }
 

@@ -53,6 +53,10 @@ public sealed record ProgramEntry(
     /// </summary>
     public ImmutableArray<SettingCondition> When { get; init; } = [];
 
+    /// <summary>True if a failed message is delivered again, or a failed job runs again.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsRepeated { get; init; }
+
     /// <summary>Returns the unresolved calls that may hide the work of a request, message or job.</summary>
     public IEnumerable<UnknownFact> GetUnresolvedWork() =>
         Unknowns.Where(call =>

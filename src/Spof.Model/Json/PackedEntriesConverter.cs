@@ -73,6 +73,7 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
             Pack(entry.At);
             Pack(entry.Unknowns, Pack);
             Pack(entry.When, Pack);
+            Write(entry.IsRepeated);
         }
 
         private void Pack(SettingCondition? condition)
@@ -122,7 +123,7 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
                 Write((byte)evidence.Layer);
                 Pack(evidence.At);
                 Write(evidence.Text);
-                Write((byte)evidence.How);
+                Write((byte)evidence.Basis);
             }
         }
 
@@ -196,6 +197,7 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
             )
             {
                 When = ReadArray(() => ReadCondition()!),
+                IsRepeated = ReadBoolean(),
             };
 
         private UnknownFact ReadUnknownFact() => new(What: ReadSharedString()!, Reason: ReadSharedString()!, At: ReadPosition());
@@ -233,7 +235,7 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
 
         private Evidence? ReadEvidence() =>
             ReadSharedValue(() =>
-                new Evidence((EvidenceLayer)ReadByte(), ReadPosition()!, ReadString(), (EvidenceCertainty)ReadByte())
+                new Evidence((EvidenceLayer)ReadByte(), ReadPosition()!, ReadString(), (PremiseBasis)ReadByte())
             );
 
         private SourcePosition? ReadPosition() =>

@@ -44,6 +44,9 @@ public sealed record Choice(string Text, ImmutableArray<SettingEntry> Settings)
 /// <param name="Entry">The item as one line of YAML in flow style.</param>
 public sealed record SettingEntry(string Section, string Entry)
 {
+    /// <summary>Returns the section with this one item, as a line of YAML.</summary>
+    public override string ToString() => $"{Section}: [{Entry}]";
+
     /// <summary>Formats untrusted text as a single-line YAML string.</summary>
     public static string Quote(string text) => $"'{SafeText.MakeSafe(text, 1000).Replace("'", "''", StringComparison.Ordinal)}'";
 }

@@ -201,6 +201,9 @@ public sealed record Component
     /// <summary>The code that works only with a single instance. Each item is reported when several instances run.</summary>
     public ImmutableArray<ScaleOutBlocker> ScaleOutBlockers { get; init; } = [];
 
+    /// <summary>Returns how its redundancy was established, if it is known.</summary>
+    public PremiseBasis GetInstanceBasis() => IsRedundancyStated ? PremiseBasis.Confirmed : Evidence.Take(1).GetBasis();
+
     /// <summary>Returns true if all instances are known to share a zone that the manifests do not name.</summary>
     public bool IsInOneZone() => Placements.Any(p => p.Kind == FailureDomainKind.Zone && p.Together.Min >= Instances.Min);
 
@@ -209,6 +212,9 @@ public sealed record Component
 
     /// <summary>The ids of the projects whose code runs in the component.</summary>
     public ImmutableArray<string> Projects { get; init; } = [];
+
+    /// <summary>The least certain line that links its projects to it; null if no manifest runs a project in it.</summary>
+    public Evidence? ProjectEvidence { get; init; }
 
     /// <summary>The declarations, starting with the line to change first: the replica count, then the object.</summary>
     public ImmutableArray<Evidence> Evidence { get; init; } = [];

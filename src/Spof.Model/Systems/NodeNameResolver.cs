@@ -6,7 +6,11 @@ namespace Spof.Model;
 /// <param name="Aliases">The other ids of the same node.</param>
 public sealed record NamedNode(string Id, string Name, ImmutableArray<string> Aliases)
 {
-    public static NamedNode FromComponent(Component component) => new(component.Id, component.Name, component.Aliases);
+    /// <summary>The product that reports may add to the name; null if there is none.</summary>
+    public string? Product { get; init; }
+
+    public static NamedNode FromComponent(Component component) =>
+        new(component.Id, component.Name, component.Aliases) { Product = component.Technology };
 
     public static NamedNode FromDomain(FailureDomain domain) => new(domain.Id, domain.Name, []);
 
@@ -35,7 +39,7 @@ public static class NodeNameResolver
 {
     /// <summary>
     /// Returns the ids of the nodes that the text refers to. It tries ids and aliases, then names, then id or alias suffixes
-    /// after a slash or colon. More than one result means that the text is ambiguous.
+    /// after a slash or colon, then the forms of a name in reports. More than one result means that the text is ambiguous.
     /// </summary>
     public static ImmutableArray<string> FindMatchingIds(IReadOnlyCollection<NamedNode> nodes, string text)
     {
@@ -48,6 +52,11 @@ public static class NodeNameResolver
         if (found.Length == 0)
         {
             found = [.. nodes.Where(n => n.Ids.Any(id => EndsWithSegments(id, text)))];
+        }
+
+        if (found.Length == 0)
+        {
+            found = [.. nodes.Where(n => IsDisplayName(n, text))];
         }
 
         return [.. found.Select(n => n.Id).Distinct().Order(StringComparer.Ordinal)];
@@ -97,6 +106,21 @@ public static class NodeNameResolver
         name.Contains(searchTerm, StringComparison.Ordinal)
             ? Math.Min(1, name.Length - searchTerm.Length)
             : EditDistance.Compute(name, searchTerm);
+
+    /// <summary>Returns true for a name to which a report has added the product, or of which it has omitted parts.</summary>
+    private static bool IsDisplayName(NamedNode node, string text)
+    {
+        var parts = SplitName(text);
+        var ownParts = SplitName(node.Name);
+        var isProjectSuffix =
+            text.Contains('.') && char.IsUpper(text[0]) && node.Name.EndsWith("." + text, StringComparison.Ordinal);
+        var isShortened = ownParts.Length > 1 && parts.FirstOrDefault() == ownParts[0] && !parts.Except(ownParts).Any();
+        var hasProduct = parts.Length > 1 && parts.Contains(node.Product) && parts.Except([node.Product]).SequenceEqual(ownParts);
+        return isProjectSuffix || isShortened || hasProduct;
+
+        static string[] SplitName(string name) =>
+            name.Split(['(', ')', ':'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+    }
 
     private static bool EndsWithSegments(string id, string text) =>
         id.Length > text.Length && id.EndsWith(text, StringComparison.Ordinal) && (id[^(text.Length + 1)] is '/' or ':');

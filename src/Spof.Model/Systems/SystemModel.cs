@@ -274,8 +274,8 @@ public sealed record Dependency
     [JsonIgnore]
     public bool IsForOwnEndpointsOnly { get; init; }
 
-    /// <inheritdoc cref="CodeDependency.Callers"/>
-    [JsonIgnore]
+    /// <summary>The code that may call the client.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public ClientCallers Callers { get; init; }
 
     /// <summary>True if a variable of an OpenTelemetry exporter names the target. Used only to build the graph.</summary>
@@ -462,7 +462,8 @@ public sealed record Coverage(
 }
 
 /// <summary>A deployment that may be production.</summary>
+/// <param name="TargetId">The ID of the target or variant.</param>
 /// <param name="Name">Its name for <c>targets</c> in <c>spof.yml</c>.</param>
 /// <param name="At">The location of its first workload.</param>
-/// <param name="IsAssumed">True if the scan takes it for production.</param>
-public sealed record ProductionCandidate(string Name, SourcePosition At, bool IsAssumed);
+/// <param name="IsUnlikely">True if it is named after another environment or a sample, or if a tool deploys another one instead.</param>
+public sealed record ProductionCandidate(string TargetId, string Name, SourcePosition At, bool IsUnlikely);

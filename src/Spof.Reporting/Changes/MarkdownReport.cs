@@ -150,7 +150,7 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
         }
 
         static string[] FormatCells(FailureModeCells row) =>
-            [$"{row.Symbol} {Escape(row.Name)}", Escape(row.Loss), Escape(row.Why), Escape(row.Fix)];
+            [$"{row.Symbol} {Escape(row.Name)}", Escape(row.Loss), Escape(row.ConditionalWhy), Escape(row.Fix)];
     }
 
     private IEnumerable<string> FormatFindingRows() =>
@@ -234,7 +234,7 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
     private string FormatEvidence(Evidence evidence)
     {
         var snippet = evidence.Text.Length > 0 ? FormatCode(evidence.Text) : "";
-        var certainty = evidence.How == EvidenceCertainty.Inferred ? " (inferred)" : "";
+        var certainty = evidence.IsGuess ? " (inferred)" : "";
         return $"- {FormatCode($"{evidence.At.ToRepositoryRelative(run.PathPrefix)}")} {snippet}{certainty}\n";
     }
 }

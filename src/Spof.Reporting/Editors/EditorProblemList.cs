@@ -66,7 +66,7 @@ public static class EditorProblemList
 
     private static string Describe(Evidence evidence)
     {
-        var certainty = evidence.How == EvidenceCertainty.Inferred ? " (inferred)" : "";
+        var certainty = evidence.IsGuess ? " (inferred)" : "";
         return $"{DisplayText.Describe(evidence.Layer)}: {SafeText.MakeSafe(evidence.Text)}{certainty}";
     }
 

@@ -81,7 +81,7 @@ public sealed record EntryDependencyRow(
                 Strength = strongest.Use.Level.ToString().ToLowerInvariant(),
                 Reason = strongest.Use.Reason,
                 CallPath = [.. strongest.Use.Chain.Select(evidence => evidence.At)],
-                IsInferred = strongest.Dependency?.Evidence is [{ How: EvidenceCertainty.Inferred }, ..],
+                IsInferred = strongest.Dependency?.Evidence is [{ Basis: PremiseBasis.Guessed }, ..],
             };
         var unresolved = entry.Unknowns.Select(call =>
             rowWithoutDependency with

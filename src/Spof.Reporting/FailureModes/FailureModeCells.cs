@@ -10,6 +10,12 @@ internal sealed record FailureModeCells(FailureModeRow Row, string Name, string 
 {
     public string Loss => Row.DescribeLoss();
 
+    /// <summary>The guess that the row requires, such as "if 'web' runs Shop.Web"; null if there is none.</summary>
+    public string? Condition => Row.Condition is { } premise ? $"if {premise}" : null;
+
+    /// <summary>The causes, followed by the <see cref="Condition"/>.</summary>
+    public string ConditionalWhy => Condition is null ? Why : $"{Why}, {Condition}";
+
     /// <summary>The line to change; null if the row has no error or warning.</summary>
     public SourcePosition? Location => Risks.FirstOrDefault()?.PrimaryEvidence?.At;
 

@@ -83,6 +83,7 @@ internal sealed class FailureModeText(Assessment assessment)
                     failure.Nodes.SelectMany(id => _components[(row.TargetId, id)]).Select(c => c.Name),
                     maxShown: 3
                 ),
+            ({ Instances.Min: > 1 }, _) when row is { IsQuestion: true, Condition: not null } => "1 instance",
             _ when !row.Candidates.IsEmpty => DescribeCandidates(row.Candidates),
             ({ Kind: ComponentKind.Workload, IsExternal: false }, _) when isUnknown => UnknownReplicas,
             ({ Kind: not ComponentKind.ThirdParty }, _) when isUnknown => NotInFiles,

@@ -58,7 +58,7 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
             DisplayText.Describe(step.Layer),
             $"{step.At}",
             step.Text,
-            step.How == EvidenceCertainty.Inferred,
+            step.IsGuess,
             DisplayText.Describe(_ownership.FindByPosition(step.At))
         ));
         return new(
@@ -169,7 +169,7 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
             DisplayText.Describe(row.Status),
             row.Loss,
             Math.Round(row.Row.Loss.Share, 3),
-            row.Why,
+            row.ConditionalWhy,
             row.Fix,
             row.Location?.ToString(),
             row.Risks.FirstOrDefault()?.NodeId

@@ -123,7 +123,7 @@ public sealed class SarifReport
         _json.WriteString("level", severity);
         _json.WriteEndObject();
         _json.WriteStartObject("properties");
-        _json.WriteString("precision", FormatPrecision(rule.Min(r => r.Confidence)));
+        _json.WriteString("precision", FormatPrecision(rule.Max(r => r.Basis)));
         _json.WriteString("problem.severity", severity == "note" ? "recommendation" : severity);
         _json.WriteStartArray("tags");
         _json.WriteStringValue("reliability");

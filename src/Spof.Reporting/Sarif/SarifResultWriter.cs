@@ -44,7 +44,7 @@ internal sealed class SarifResultWriter(Utf8JsonWriter json, SarifLocationWriter
         json.WriteString("spofFinding/v1", finding.Fingerprint);
         json.WriteEndObject();
         json.WriteStartObject("properties");
-        json.WriteString("precision", FormatPrecision(finding.Confidence));
+        json.WriteString("precision", FormatPrecision(finding.Basis));
         json.WriteString("verdict", DisplayText.Describe(finding.Verdict));
         if (finding.Advice is { } advice)
         {
@@ -168,7 +168,7 @@ internal sealed class SarifResultWriter(Utf8JsonWriter json, SarifLocationWriter
     private static string DescribeEvidence(Evidence evidence)
     {
         var text = evidence.Text.Length == 0 ? evidence.At.ToString() : evidence.Text;
-        var certainty = evidence.How == EvidenceCertainty.Inferred ? " (inferred)" : "";
+        var certainty = evidence.IsGuess ? " (inferred)" : "";
         return Escape($"{evidence.Layer}: {text}{certainty}.");
     }
 }

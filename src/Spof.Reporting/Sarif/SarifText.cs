@@ -30,12 +30,11 @@ internal static class SarifText
             _ => "note",
         };
 
-    public static string FormatPrecision(Confidence confidence) =>
-        confidence switch
+    public static string FormatPrecision(PremiseBasis basis) =>
+        basis switch
         {
-            Confidence.VeryHigh => "very-high",
-            Confidence.High => "high",
-            Confidence.Medium => "medium",
-            _ => "low",
+            PremiseBasis.Unknown => "low",
+            PremiseBasis.Guessed => "medium",
+            _ => "high",
         };
 }

@@ -63,10 +63,7 @@ internal sealed class ScanHeadline
         finding is { Class: FailureClass.Host or FailureClass.Zone, Verdict: OutageCertainty.Possible };
 
     private static bool IsPossibleSpof(Finding finding) =>
-        finding is { Class: <= FailureClass.ThirdParty }
-        && finding
-            is { Verdict: OutageCertainty.Possible }
-                or { IsAboutFailure: true, Stops.IsEmpty: false, Confidence: Confidence.Low, Level: FindingLevel.Note };
+        finding is { Class: <= FailureClass.ThirdParty, Basis: PremiseBasis.Unknown };
 
     private static string FormatSeverityCount(IGrouping<FindingLevel, Finding> findings)
     {

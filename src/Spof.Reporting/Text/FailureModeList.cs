@@ -59,6 +59,11 @@ internal sealed class FailureModeList(FailureModeTable table, TerminalStyle scre
             AddLocation(lines, SafeText.MakeSafe(position.ToString(), 2000));
         }
 
+        if (row.Condition is { } condition)
+        {
+            lines.AddRange(WrappedText.Wrap(Indent, condition, screen.Width));
+        }
+
         return lines;
     }
 

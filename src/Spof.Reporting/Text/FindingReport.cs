@@ -1,3 +1,5 @@
+using Spof.Analysis.Findings;
+
 namespace Spof.Reporting;
 
 /// <summary>
@@ -35,9 +37,6 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
             output.WriteWithHangingIndent("Severity    ", $"{SarifText.FormatSeverity(finding.Level)}: {reason}", screen.Width);
         }
 
-        output.WriteLine(
-            $"Confidence  {SarifText.FormatPrecision(finding.Confidence).Replace('-', ' ')}, {DisplayText.Describe(finding.Verdict)}"
-        );
         WriteSection(
             ImpactText.GetVerb(finding),
             finding.Services.Select(service => ImpactText.DescribeRoutes(service, MaxRoutesShown))
@@ -55,6 +54,15 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
             WriteSection(
                 "Call path",
                 path.Steps.Select(step => DescribeEvidence(step, ownership)).Prepend(path.Describe()),
+                wraps: false
+            );
+        }
+
+        if (target is not null)
+        {
+            WriteSection(
+                "Premises",
+                new PremiseFinder(assessment.System, target).FindAll(finding).SelectMany(DescribePremise),
                 wraps: false
             );
         }
@@ -78,9 +86,29 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
 
     private static string DescribeEvidence(Evidence evidence, OwnershipResolver ownership)
     {
-        var certainty = evidence.How == EvidenceCertainty.Declared ? "" : $"  ({DisplayText.Describe(evidence.How)})";
+        var certainty = evidence.IsGuess ? "  (inferred)" : "";
         var owner = DisplayText.FormatOwnerSuffix(ownership.FindByPosition(evidence.At));
         return $"{DisplayText.Describe(evidence.Layer), -8} {evidence.At}  {evidence.Text}{certainty}{owner}";
+    }
+
+    /// <summary>Describes a premise, with the entries of <c>spof.yml</c> that change it. A merged system has no such file.</summary>
+    private IEnumerable<string> DescribePremise(Premise premise)
+    {
+        yield return $"{DisplayText.Describe(premise.Basis), -9}  {premise.Statement}  {premise.At}".TrimEnd();
+        if (!assessment.System.Repositories.IsEmpty || premise.Basis == PremiseBasis.Confirmed)
+        {
+            yield break;
+        }
+
+        if (premise is { Basis: not PremiseBasis.Read, Confirmation: { } confirmation })
+        {
+            yield return $"  confirm  {confirmation}";
+        }
+
+        if (premise.Denial is { } denial)
+        {
+            yield return $"  deny     {denial}";
+        }
     }
 
     private void WriteOtherServices(ServiceMap services)

@@ -54,7 +54,7 @@ internal sealed class FindingTextWriter(TextWriter output, Assessment assessment
         var width = Math.Clamp(locations.Select(p => p.Length).DefaultIfEmpty(0).Max(), 20, 44);
         foreach (var (step, location) in shown.Zip(locations))
         {
-            var how = step.How == EvidenceCertainty.Inferred ? "  (inferred)" : "";
+            var how = step.IsGuess ? "  (inferred)" : "";
             output.WriteLine(
                 $"{WrappedText.Indent}{DisplayText.Describe(step.Layer), -8}  {SafeText.MakeSafe(location).PadRight(width)}  {SafeText.MakeSafe(step.Text, 100)}{how}{DisplayText.FormatOwnerSuffix(_ownership.FindByPosition(step.At))}"
             );

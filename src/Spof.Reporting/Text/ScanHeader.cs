@@ -219,7 +219,7 @@ internal sealed class ScanHeader(
         var release = _system.Gaps.FirstOrDefault(g => g.Subject == GapSubject.Release);
         if (assessment.Basis == AssessmentBasis.CodeAlone && release is not null)
         {
-            yield return $"Production is declared outside this repository. {release.At}: {release.Reason}";
+            yield return $"Production may be declared outside this repository. {release.At}: {release.Reason}";
         }
         else if (assessment.Basis == AssessmentBasis.CodeAlone)
         {

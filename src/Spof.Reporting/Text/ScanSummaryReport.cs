@@ -180,7 +180,10 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
             yield return commands.FormatExplainCommand(topFinding.Fingerprint[..8]);
         }
 
-        if (assessment.System.Repositories.IsEmpty && assessment.FailureModes.Rows.Any(row => !row.UnknownIds.IsEmpty))
+        if (
+            assessment.System.Repositories.IsEmpty
+            && assessment.FailureModes.Rows.Any(row => !row.UnknownIds.IsEmpty || row.Condition is not null)
+        )
         {
             yield return commands.FormatInitCommand();
         }

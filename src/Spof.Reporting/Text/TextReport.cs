@@ -192,7 +192,7 @@ public sealed class TextReport(
                 {
                     output.WriteWrapped(
                         "              ",
-                        $"{DisplayText.Describe(step.Layer)} {step.At} {step.Text} ({DisplayText.Describe(step.How)})"
+                        $"{DisplayText.Describe(step.Layer)} {step.At} {step.Text} ({DisplayText.Describe(step.Basis)})"
                     );
                 }
             }

@@ -81,7 +81,7 @@ internal static class ScanPipeline
         });
 
     private static SystemModel Link(CodeModel code, ManifestModel manifests, LinkOptions options) =>
-        SystemAnalyzer.RefineCodeFindings(Linker.Link(code, manifests, options));
+        SystemAnalyzer.RefineCodeFindings(Linker.Link(code, manifests, options), options.Settings.Rules);
 
     /// <summary>Reads a repository and links it as one part of a larger system, leaving external references unresolved.</summary>
     public static Task<PartialSystem> ReadPartialSystemAsync(

@@ -19,19 +19,22 @@ internal sealed partial class ClientCollector
                 .SelectMany(t => SyntaxNameIndex.Get(t, _cancellationToken).AllCalls)
                 .Select(c => MatchVendorCall(library, vendor, c))
                 .OfType<IOperation>()
+                .Concat(FindVendorMethodGroups(library, vendor))
                 .ToArray();
             if (calls.Length == 0 || IsConfiguredByAspireIntegration(library))
             {
                 continue;
             }
 
-            var adapterCalls = Array.FindAll(calls, call => IsAdapterCall((InvocationExpressionSyntax)call.Syntax));
+            var adapterCalls = Array.FindAll(calls, call =>
+                call.Syntax is InvocationExpressionSyntax syntax && IsAdapterCall(syntax)
+            );
             var defaults = SdkDefaults.Find(library, _context, _cancellationToken);
             var unknownResilience = ResilienceCombination.CreateUnknown(calls[0].GetNameLocation());
             var builder = new ClientFactBuilder(vendor.Name, ClientKind.Library, calls[0].GetNameLocation())
             {
                 IsDevelopmentOnly = Array.TrueForAll(calls, DevelopmentOnlyCode.IsDevelopmentOnly),
-                IsMatchedByName = Array.TrueForAll(calls, c => c is not IInvocationOperation),
+                IsMatchedByName = Array.TrueForAll(calls, c => c is not (IInvocationOperation or IMethodReferenceOperation)),
                 Resilience = unknownResilience,
                 Vendor = new(library, defaults, Array.ConvertAll(adapterCalls, call => call.Syntax.GetLocation())),
             };
@@ -43,7 +46,8 @@ internal sealed partial class ClientCollector
             _builders.Add(builder);
             foreach (var call in calls.Except(adapterCalls))
             {
-                var method = SyntaxNameIndex.GetSimpleName((InvocationExpressionSyntax)call.Syntax)!;
+                var method = (call as IMethodReferenceOperation)?.Method.Name
+                    ?? SyntaxNameIndex.GetSimpleName((InvocationExpressionSyntax)call.Syntax)!;
                 var site = new ClientCallSite(
                     method,
                     Vendor.MayChangeState(method),
@@ -79,6 +83,17 @@ internal sealed partial class ClientCollector
             where FileWordFilter.Get(tree, _cancellationToken).MayMention(name)
             select (SyntaxNameIndex.Get(tree, _cancellationToken), name);
     }
+
+    /// <summary>Returns the remote methods that code converts to delegates. Only a scan follows a delegate to its callers.</summary>
+    private IEnumerable<IOperation> FindVendorMethodGroups(Library library, Vendor vendor) =>
+        from tree in _context.IsScan ? GetTreesImportingLibrary(library) : []
+        from access in tree.GetRoot(_cancellationToken).DescendantNodes().OfType<MemberAccessExpressionSyntax>()
+        where access.Parent is not (InvocationExpressionSyntax or MemberAccessExpressionSyntax)
+        let name = access.Name.Identifier.ValueText
+        where Vendor.MayBeRemoteCall(name) && !vendor.LocalMethods.Contains(name)
+        let reference = _sourceOperations.GetOperation(access, _cancellationToken) as IMethodReferenceOperation
+        where reference is not null && vendor.IsRemoteCall(reference.Method, library)
+        select reference;
 
     private IEnumerable<SyntaxTree> GetTreesImportingLibrary(Library library) =>
         _trees.Where(t => ImportedNamespaces.Get(_context).MayUseNamespaceOrChild(library.Namespaces[0], t, _cancellationToken));

@@ -18,6 +18,19 @@ internal static class ClientTypeReferences
             )
         );
 
+    /// <summary>Returns true if any of the files names a type outside its declaration.</summary>
+    public static bool IsReferencedOrRegistered(
+        string type,
+        IEnumerable<SyntaxTree> trees,
+        CancellationToken cancellationToken
+    ) =>
+        trees
+            .SelectMany(tree => IdentifierSearch.FindIdentifiers(type, tree, cancellationToken))
+            .Any(m => !IsInDeclaration(m, [type]));
+
+    private static bool IsInDeclaration(SimpleNameSyntax mention, IReadOnlyCollection<string> types) =>
+        mention.Ancestors().OfType<BaseTypeDeclarationSyntax>().Any(d => types.Contains(d.Identifier.ValueText));
+
     /// <summary>Returns true if the reference is in the type's own declaration or in a client registration.</summary>
     private static bool IsDeclarationOrRegistration(SimpleNameSyntax mention, IReadOnlyCollection<string> types)
     {
@@ -30,6 +43,6 @@ internal static class ClientTypeReferences
             return true;
         }
 
-        return mention.Ancestors().OfType<BaseTypeDeclarationSyntax>().Any(d => types.Contains(d.Identifier.ValueText));
+        return IsInDeclaration(mention, types);
     }
 }

@@ -1,4 +1,5 @@
 using SpofAnalyzers.Resilience;
+using SpofAnalyzers.State;
 
 namespace SpofAnalyzers.Connections;
 
@@ -80,6 +81,40 @@ internal static class ConnectionOpenings
         where !HasFallback(call, context, cancellationToken)
         where RunsWhileServing(call, context, cancellationToken)
         select opening;
+
+    /// <summary>Returns the call that opens the connection of a long-lived object, if only its constructor does; otherwise null.</summary>
+    public static InvocationExpressionSyntax? FindOnlyOpening(
+        Server server,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var openingsByHolder = FindAll(server, context, cancellationToken)
+            .Where(opening => !opening.IsDataSource)
+            .ToLookup(GetHolder, SymbolEqualityComparer.Default);
+
+        // A helper method may open any connection that it receives.
+        if (openingsByHolder.Any(openings => openings.Key is IParameterSymbol))
+        {
+            return null;
+        }
+
+        var openedOnce =
+            from openings in openingsByHolder
+            where openings.Key is IFieldSymbol or IPropertySymbol && openings.All(IsOpenInConstructor)
+            where
+                openings.Key!.IsStatic || ObjectLifetimes.Get(context).IsLongLived(openings.Key.ContainingType, cancellationToken)
+            select openings.First().Call;
+        return openedOnce.FirstOrDefault();
+
+        ISymbol? GetHolder(ConnectionOpening opening) =>
+            context.GetSemanticModel(opening.Receiver.SyntaxTree).GetSymbolInfo(opening.Receiver, cancellationToken).Symbol;
+
+        static bool IsOpenInConstructor(ConnectionOpening opening) =>
+            IsOpenCall(opening.Call)
+            && opening.Call.Ancestors().First(node => node is MemberDeclarationSyntax or AnonymousFunctionExpressionSyntax)
+                is ConstructorDeclarationSyntax;
+    }
 
     /// <summary>Returns true if every chain of callers continues after a database call has failed.</summary>
     public static bool HasFallback(IOperation call, FactContext context, CancellationToken cancellationToken)

@@ -6,13 +6,26 @@ namespace SpofAnalyzers.Connections;
 /// </summary>
 internal sealed class UnusedClassFinder(FactContext context, IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken)
 {
+    /// <summary>The calls with which a program or a container finds classes that no code mentions.</summary>
+    private static readonly string[] ReflectionCallPatterns = ["*Assembl*", "*Types", "CreateInstance", "Scan"];
+
     private readonly Dictionary<INamedTypeSymbol, bool> _isUnusedByType = new(SymbolEqualityComparer.Default);
+
+    private bool? _usesReflection;
+
+    /// <summary>True to also decide for the classes of libraries, and for those with an interface that no code scans for.</summary>
+    public bool SearchesAllProjects { get; init; }
+
+    private IEnumerable<SyntaxTree> AllTrees =>
+        SearchesAllProjects ? context.Sources.AllCompilations.SelectMany(c => c.SyntaxTrees) : trees;
 
     /// <summary>Returns the name of the class that contains the node if that class is unused; otherwise, null.</summary>
     public string? FindUnusedContainingClass(SyntaxNode node)
     {
         var isLibrary = context.Compilation.Options.OutputKind == OutputKind.DynamicallyLinkedLibrary;
-        if (isLibrary || !context.Sources.IsAnalyzed(node.SyntaxTree))
+        if (
+            (isLibrary && !(SearchesAllProjects && context.Sources.HasAllCallers)) || !context.Sources.IsAnalyzed(node.SyntaxTree)
+        )
         {
             return null;
         }
@@ -27,15 +40,41 @@ internal sealed class UnusedClassFinder(FactContext context, IReadOnlyList<Synta
             return null;
         }
 
-        var isUnused = _isUnusedByType.GetOrAdd(type, _ =>
-            IsUndiscoverableByFrameworks(type) && !ClientTypeReferences.IsAnyReferenced([type.Name], trees, cancellationToken)
-        );
+        var isUnused = _isUnusedByType.GetOrAdd(type, _ => IsUndiscoverableByFrameworks(type) && !IsReferenced(type));
         return isUnused ? type.Name : null;
     }
 
+    /// <summary>A registration is a use if other code can obtain the class through an interface.</summary>
+    private bool IsReferenced(INamedTypeSymbol type) =>
+        type.Interfaces.IsEmpty
+            ? ClientTypeReferences.IsAnyReferenced([type.Name], AllTrees, cancellationToken)
+            : ClientTypeReferences.IsReferencedOrRegistered(type.Name, AllTrees, cancellationToken);
+
     private bool IsUndiscoverableByFrameworks(INamedTypeSymbol type) =>
-        type is { IsStatic: false, BaseType.SpecialType: SpecialType.System_Object, Interfaces.IsEmpty: true }
+        type is { IsStatic: false, BaseType.SpecialType: SpecialType.System_Object }
+        && (
+            type.Interfaces.IsEmpty
+            || (SearchesAllProjects && !type.AllInterfaces.Any(MayBeScannedByPackage) && !UsesReflection())
+        )
         && type.GetAttributes().IsEmpty
         && !LibraryUsage.IsFoundByConvention(type, context)
         && !type.GetMembers().Any(member => member is IMethodSymbol { Name: "Main" or "<Main>$" });
+
+    /// <summary>Returns false for an interface of the program or of .NET. Only Razor and Blazor find classes by an interface.</summary>
+    private static bool MayBeScannedByPackage(INamedTypeSymbol contract)
+    {
+        var isInFramework =
+            contract.IsInNamespace("System")
+            || contract.IsInNamespace("Microsoft.Extensions")
+            || contract.IsInNamespace("Microsoft.AspNetCore");
+        return isInFramework
+            ? contract.IsInNamespace("Microsoft.AspNetCore.Razor") || contract.IsInNamespace("Microsoft.AspNetCore.Components")
+            : contract.DeclaringSyntaxReferences.IsEmpty;
+    }
+
+    private bool UsesReflection() =>
+        _usesReflection ??= AllTrees.Any(tree =>
+            IdentifierSearch.FindIdentifiers("Assembly", tree, cancellationToken).Any()
+            || SyntaxNameIndex.Get(tree, cancellationToken).FindCallNames(ReflectionCallPatterns).Any()
+        );
 }

@@ -3,13 +3,6 @@ namespace SpofAnalyzers.Resilience;
 /// <summary>Recognizes the message handlers that their bus calls again after a failure.</summary>
 internal static class MessageRetries
 {
-    private static readonly string[] MassTransitRetryMethodNames =
-    [
-        "UseMessageRetry",
-        "UseDelayedRedelivery",
-        "UseScheduledRedelivery",
-    ];
-
     private static readonly string[] WolverineRetryMethodNames = ["RetryWithCooldown", "ScheduleRetry"];
 
     /// <remarks>NServiceBus retries by default. MassTransit and Wolverine count only if retries are configured.</remarks>
@@ -17,10 +10,10 @@ internal static class MessageRetries
         call.GetEnclosingMember() switch
         {
             IMethodSymbol { Name: "Handle", Parameters: [_, { Type.Name: "IMessageHandlerContext" }] } => true,
-            IMethodSymbol { Name: "Consume", Parameters: [{ Type.Name: "ConsumeContext" }] } handler =>
-                MassTransitRetryMethodNames
-                    .SelectMany(name => CallSearch.FindCallsInProgram(name, context, cancellationToken))
-                    .Any(setup => AppliesTo(setup, handler.ContainingType)),
+            IMethodSymbol { Name: "Consume", Parameters: [{ Type.Name: "ConsumeContext" }] } handler => context
+                .Options.Models.EntryPoints.SelectMany(model => model.RepeatedWith)
+                .SelectMany(name => CallSearch.FindCallsInProgram(name, context, cancellationToken))
+                .Any(setup => AppliesTo(setup.Syntax, handler.ContainingType)),
             IMethodSymbol { Name: "Handle" or "HandleAsync" or "Consume" or "ConsumeAsync" } handler
                 when LibraryUsage.IsFoundByConvention(handler.ContainingType, context) => WolverineRetryMethodNames.Any(name =>
                 CallSearch.FindCallsInProgram(name, context, cancellationToken).Any()
@@ -29,10 +22,10 @@ internal static class MessageRetries
         };
 
     /// <summary>Returns false if the retry is in the definition, registration or endpoint of other consumers.</summary>
-    private static bool AppliesTo(IOperation setup, INamedTypeSymbol consumer)
+    public static bool AppliesTo(SyntaxNode setup, ITypeSymbol consumer)
     {
         var scope = setup
-            .Syntax.Ancestors()
+            .Ancestors()
             .FirstOrDefault(node =>
                 node
                     is ClassDeclarationSyntax

@@ -15,7 +15,7 @@ public sealed class CallFindingTests
     public void Retries_in_two_layers_are_one_warning_with_the_factor_and_both_locations()
     {
         var finding = Assert.Single(CreateStackedRetries().GetFindings("SPOF7020"));
-        Assert.Equal((FindingLevel.Warning, "orders", Confidence.VeryHigh), (finding.Level, finding.NodeId, finding.Confidence));
+        Assert.Equal((FindingLevel.Warning, "orders", PremiseBasis.Read), (finding.Level, finding.NodeId, finding.Basis));
         Assert.Equal(
             "Retries multiply (4 by 'shop' × 3 by 'orders'). If 'database' fails, one request to 'shop' can cause 12 calls to it. "
                 + "Retry in one layer only.",

@@ -7,13 +7,13 @@ public sealed class LevelReasonTests
 {
     private static Finding GetDatabaseFinding(
         int tier = 0,
-        EvidenceCertainty how = EvidenceCertainty.Declared,
+        PremiseBasis basis = PremiseBasis.Read,
         UsagePhases phase = UsagePhases.Request
     ) =>
         new SystemBuilder()
             .AddComponent("web", 3)
             .AddComponent("db", kind: ComponentKind.Database)
-            .AddDependency("web", "db", phase: phase, how: how)
+            .AddDependency("web", "db", phase: phase, basis: basis)
             .AddEntryPoint("web", tier)
             .Analyze()
             .Findings.Single();
@@ -21,56 +21,56 @@ public sealed class LevelReasonTests
     [Theory]
     [InlineData(
         0,
-        EvidenceCertainty.Declared,
+        PremiseBasis.Read,
         UsagePhases.Request,
         FindingLevel.Error,
         "one failure takes down an entry point; 'web' has tier 0"
     )]
     [InlineData(
         1,
-        EvidenceCertainty.Declared,
+        PremiseBasis.Read,
         UsagePhases.Request,
         FindingLevel.Error,
         "one failure takes down an entry point; 'web' has tier 1"
     )]
     [InlineData(
         2,
-        EvidenceCertainty.Declared,
+        PremiseBasis.Read,
         UsagePhases.Request,
         FindingLevel.Warning,
         "one failure takes down an entry point; 'web' has tier 2"
     )]
-    [InlineData(0, EvidenceCertainty.Declared, UsagePhases.Startup, FindingLevel.Warning, "it blocks startup; 'web' has tier 0")]
+    [InlineData(0, PremiseBasis.Read, UsagePhases.Startup, FindingLevel.Warning, "it blocks startup; 'web' has tier 0")]
     [InlineData(
         0,
-        EvidenceCertainty.Inferred,
+        PremiseBasis.Guessed,
         UsagePhases.Request,
         FindingLevel.Warning,
-        "one failure takes down an entry point; the confidence is medium; 'web' has tier 0"
+        "one failure takes down an entry point; a premise is guessed; 'web' has tier 0"
     )]
     [InlineData(
         2,
-        EvidenceCertainty.Inferred,
+        PremiseBasis.Guessed,
         UsagePhases.Request,
         FindingLevel.Warning,
-        "one failure takes down an entry point; the confidence is medium; 'web' has tier 2"
+        "one failure takes down an entry point; a premise is guessed; 'web' has tier 2"
     )]
     [InlineData(
         3,
-        EvidenceCertainty.Declared,
+        PremiseBasis.Read,
         UsagePhases.Request,
         FindingLevel.Note,
         "one failure takes down an entry point; 'web' has tier 3"
     )]
     public void A_single_point_of_failure_explains_why_it_is_not_an_error(
         int tier,
-        EvidenceCertainty how,
+        PremiseBasis basis,
         UsagePhases phase,
         FindingLevel level,
         string reason
     )
     {
-        var finding = GetDatabaseFinding(tier, how, phase);
+        var finding = GetDatabaseFinding(tier, basis, phase);
         Assert.Equal((level, reason), (finding.Level, string.Join("; ", finding.LevelReasons)));
     }
 

@@ -7,11 +7,11 @@ namespace Spof.Analysis.Tests.Findings;
 public sealed class ResourceCheckTests
 {
     [Theory]
-    [InlineData(EvidenceCertainty.Declared, 1, FindingLevel.Note)]
-    [InlineData(EvidenceCertainty.Inferred, 1, FindingLevel.Note)]
-    [InlineData(EvidenceCertainty.Declared, 2, FindingLevel.Warning)]
+    [InlineData(PremiseBasis.Read, 1, FindingLevel.Note)]
+    [InlineData(PremiseBasis.Guessed, 1, FindingLevel.Note)]
+    [InlineData(PremiseBasis.Read, 2, FindingLevel.Warning)]
     public void Less_evidence_for_an_outage_does_not_turn_its_check_into_a_warning(
-        EvidenceCertainty how,
+        PremiseBasis basis,
         int instances,
         FindingLevel expected
     )
@@ -22,8 +22,8 @@ public sealed class ResourceCheckTests
             .AddComponent(CreateComponent("web"))
             .AddComponent(CreateComponent("api"))
             .AddComponent(store with { Checks = [check], Instances = Count.FromExact(instances) })
-            .AddDependency("web", "api", how: how)
-            .AddDependency("api", "store", how: how)
+            .AddDependency("web", "api", basis: basis)
+            .AddDependency("api", "store", basis: basis)
             .AddEntryPoint("web");
 
         Assert.Equal(expected, system.Analyze().Findings.Single(finding => finding.RuleId == "SPOF6002").Level);

@@ -21,7 +21,7 @@ public sealed class SeverityPolicyTests
         Message = "Losing 'db' stops 'web'.",
         NodeId = "db",
         NodeName = "db",
-        Confidence = Confidence.High,
+        Basis = PremiseBasis.Read,
         Verdict = OutageCertainty.Certain,
         Fingerprint = "0123456789abcdef",
     };
@@ -65,8 +65,8 @@ public sealed class SeverityPolicyTests
     }
 
     [Fact]
-    public void An_outage_with_low_confidence_is_a_note() =>
-        AssertNote("the confidence is low", Outage with { Confidence = Confidence.Low });
+    public void An_outage_with_an_unknown_premise_is_a_note() =>
+        AssertNote("a premise takes several guesses", Outage with { Basis = PremiseBasis.Unknown });
 
     [Fact]
     public void An_outage_without_a_known_entry_point_is_a_note() =>

@@ -56,8 +56,8 @@ public sealed class SinglePointTests
         Assert.Equal(["entry:catalogue"], finding.Survives);
         Assert.Equal([OperationMode.Read, OperationMode.Write], finding.Modes);
         Assert.Equal(
-            (FailureClass.Instance, OutageCertainty.Certain, Confidence.VeryHigh),
-            (finding.Class!.Value, finding.Verdict, finding.Confidence)
+            (FailureClass.Instance, OutageCertainty.Certain, PremiseBasis.Read),
+            (finding.Class!.Value, finding.Verdict, finding.Basis)
         );
         Assert.Equal("k8s", finding.TargetId);
     }
@@ -121,17 +121,17 @@ public sealed class SinglePointTests
         );
 
     [Theory]
-    [InlineData(0, EvidenceCertainty.Declared, FindingLevel.Error)]
-    [InlineData(1, EvidenceCertainty.Resolved, FindingLevel.Error)]
-    [InlineData(1, EvidenceCertainty.Inferred, FindingLevel.Warning)]
-    [InlineData(2, EvidenceCertainty.Declared, FindingLevel.Warning)]
-    [InlineData(3, EvidenceCertainty.Declared, FindingLevel.Note)]
-    public void The_severity_depends_on_the_tier_and_the_least_certain_hop(int tier, EvidenceCertainty how, FindingLevel level)
+    [InlineData(0, PremiseBasis.Read, FindingLevel.Error)]
+    [InlineData(1, PremiseBasis.Read, FindingLevel.Error)]
+    [InlineData(1, PremiseBasis.Guessed, FindingLevel.Warning)]
+    [InlineData(2, PremiseBasis.Read, FindingLevel.Warning)]
+    [InlineData(3, PremiseBasis.Read, FindingLevel.Note)]
+    public void The_severity_depends_on_the_tier_and_the_least_certain_hop(int tier, PremiseBasis basis, FindingLevel level)
     {
         var findings = new SystemBuilder()
             .AddComponent("web", 3)
             .AddComponent("db")
-            .AddDependency("web", "db", how: how)
+            .AddDependency("web", "db", basis: basis)
             .AddEntryPoint("web", tier)
             .Analyze()
             .Findings;
@@ -165,13 +165,13 @@ public sealed class SinglePointTests
                 .AddComponent("web", 3)
                 .AddComponent("api", 3)
                 .AddComponent("db")
-                .AddDependency("web", "api", how: EvidenceCertainty.Inferred)
+                .AddDependency("web", "api", basis: PremiseBasis.Guessed)
                 .AddDependency("api", "db")
                 .AddEntryPoint("web")
                 .Analyze()
                 .Findings
         );
-        Assert.Equal((Confidence.Medium, FindingLevel.Warning), (finding.Confidence, finding.Level));
+        Assert.Equal((PremiseBasis.Guessed, FindingLevel.Warning), (finding.Basis, finding.Level));
     }
 
     [Fact]
@@ -181,7 +181,7 @@ public sealed class SinglePointTests
             .AddComponent("web", 3)
             .AddComponent("admin", 3)
             .AddComponent("db")
-            .AddDependency("web", "db", how: EvidenceCertainty.Inferred)
+            .AddDependency("web", "db", basis: PremiseBasis.Guessed)
             .AddDependency("admin", "db")
             .AddEntryPoint("web", 0)
             .AddEntryPoint("admin")
@@ -408,7 +408,7 @@ public sealed class SinglePointTests
             .AddEntryPoint("small", 1)
             .AddComponent("a", 3)
             .AddComponent("two")
-            .AddDependency("a", "two", how: EvidenceCertainty.Inferred)
+            .AddDependency("a", "two", basis: PremiseBasis.Guessed)
             .AddEntryPoint("a", 0, name: "a1")
             .AddEntryPoint("a", 0, name: "a2")
             .AddEntryPoint("a", 0, name: "a3")

@@ -9,7 +9,7 @@ internal static class FullAssessment
     public static Assessment Create()
     {
         var at = new SourcePosition("deploy/orders-db.yaml", 12, 3);
-        var evidence = new Evidence(EvidenceLayer.Manifest, at, "replicas: 1", EvidenceCertainty.Resolved);
+        var evidence = new Evidence(EvidenceLayer.Manifest, at, "replicas: 1", PremiseBasis.Read);
         var unknown = new UnknownFact("replicas", "variable 'n' has no default", at);
         var component = new Component
         {
@@ -415,7 +415,7 @@ internal static class FullAssessment
                     SurvivesCount = 7,
                     Chain = [evidence],
                     Witness = ["a", "b"],
-                    Confidence = Confidence.VeryHigh,
+                    Basis = PremiseBasis.Read,
                     Verdict = OutageCertainty.Possible,
                     Fix = "Add a standby.",
                     Advice = "standby:orders-db",

@@ -33,7 +33,7 @@ internal static class RandomCallGraphs
         void AddDependency(int _)
         {
             var strength = random.Next(5) == 0 ? DependencyStrength.Unknown : DependencyStrength.Hard;
-            system.AddDependency(Pick(ids), Pick(ids), strength, Pick(Accesses), how: Pick(Enum.GetValues<EvidenceCertainty>()));
+            system.AddDependency(Pick(ids), Pick(ids), strength, Pick(Accesses), basis: Pick(Enum.GetValues<PremiseBasis>()));
         }
     }
 

@@ -130,7 +130,7 @@ public sealed class IndirectClientTests
         );
 
         Assert.Equal(expected, Describe(model, "GET /"));
-        Assert.All(model.Projects[0].Dependencies, d => Assert.Equal(EvidenceCertainty.Inferred, d.Evidence[0].How));
+        Assert.All(model.Projects[0].Dependencies, d => Assert.Equal(PremiseBasis.Guessed, d.Evidence[0].Basis));
     }
 
     [Theory]

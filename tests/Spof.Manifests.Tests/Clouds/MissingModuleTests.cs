@@ -30,7 +30,7 @@ public sealed class MissingModuleTests
         var workloads = tree.Read().Targets.SelectMany(t => t.Workloads).ToList();
 
         Assert.Equal(expected, string.Join(", ", workloads.Select(w => $"{w.Technology} {w.Instances}")));
-        Assert.All(workloads, w => Assert.Equal(EvidenceCertainty.Inferred, w.InstancesAt.How));
+        Assert.All(workloads, w => Assert.Equal(PremiseBasis.Guessed, w.InstancesAt.Basis));
     }
 
     [Fact]

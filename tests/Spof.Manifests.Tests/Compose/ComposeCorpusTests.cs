@@ -55,8 +55,8 @@ public class ComposeCorpusTests
         Assert.All(target.Routes, r =>
             Assert.Equal(["patroni1", "patroni2", "patroni3"], r.Backends.Select(b => b.Address.Host))
         );
-        Assert.All(target.Routes, r => Assert.Equal(EvidenceCertainty.Inferred, r.Backends[0].At.How));
-        Assert.All(target.Routes, r => Assert.Equal(EvidenceCertainty.Declared, r.At.How));
+        Assert.All(target.Routes, r => Assert.Equal(PremiseBasis.Guessed, r.Backends[0].At.Basis));
+        Assert.All(target.Routes, r => Assert.Equal(PremiseBasis.Read, r.At.Basis));
         Assert.Equal([5000, 5001], target.Exposures.Select(e => e.Port!.Value));
         Assert.Equal(target.Routes.Select(r => r.Id), target.Exposures.Select(e => e.TargetId));
         Assert.Empty(target.Unknowns);

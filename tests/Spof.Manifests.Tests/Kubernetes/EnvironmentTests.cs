@@ -73,7 +73,7 @@ public sealed class EnvironmentTests
 
         Assert.Equal("cache", setting.Endpoints[0].Host);
         Assert.Equal(["env REDIS_HOST", "ConfigMap settings, key REDIS_HOST"], setting.Evidence.Select(e => e.Text));
-        Assert.Equal([EvidenceCertainty.Declared, EvidenceCertainty.Resolved], setting.Evidence.Select(e => e.How));
+        Assert.Equal([PremiseBasis.Read, PremiseBasis.Read], setting.Evidence.Select(e => e.Basis));
         Assert.Equal(("1.yaml", 5), (setting.Evidence[1].At.Path, setting.Evidence[1].At.Line));
     }
 

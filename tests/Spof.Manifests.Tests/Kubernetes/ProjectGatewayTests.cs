@@ -32,7 +32,7 @@ public sealed class ProjectGatewayTests
             ("k8s:shop/Deployment/edge", "orders", "shop"),
             (route.ProxyWorkloadId, route.Backends[0].Address.Host, route.Backends[0].Scope)
         );
-        Assert.Equal(EvidenceCertainty.Resolved, route.At.How);
+        Assert.Equal(PremiseBasis.Read, route.At.Basis);
         Assert.Contains(model.Inputs, i => i is { Path: "src/Shop.Gateway/appsettings.json", Format: "yarp" });
         Assert.Empty(model.Gaps);
     }

@@ -43,7 +43,7 @@ public sealed class MissingChartTests
 
         Assert.Equal(workloads, Describe(model));
         Assert.All(model.Targets[0].Workloads, w =>
-            Assert.Equal((EvidenceCertainty.Inferred, failover), (w.InstancesAt.How, w.Replication?.Failover.Kind.ToString()))
+            Assert.Equal((PremiseBasis.Guessed, failover), (w.InstancesAt.Basis, w.Replication?.Failover.Kind.ToString()))
         );
         Assert.Contains("'helm dependency update desk'", Assert.Single(model.Gaps).Reason, StringComparison.Ordinal);
     }

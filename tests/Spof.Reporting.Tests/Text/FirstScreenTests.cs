@@ -56,7 +56,7 @@ public sealed class FirstScreenTests
     [Fact]
     public void An_outage_that_rests_on_several_assumptions_is_possible_and_no_all_clear()
     {
-        var finding = Sample.CreateFinding(level: FindingLevel.Note) with { Confidence = Confidence.Low };
+        var finding = Sample.CreateFinding(level: FindingLevel.Note) with { Basis = PremiseBasis.Unknown };
 
         var screen = Write(WithoutUnknowns(Sample.CreateAssessment(finding)));
 

@@ -63,7 +63,7 @@ public sealed class DiffTests : IDisposable
         Assert.Equal(["new web"], await GetChangesAsync("HEAD"));
         Assert.Equal(["gone web"], await GetChangesAsync(await ExternalPrograms.CommitAsync(_shop.Folder), two));
         var (code, text, error) = await _shop.ScanAsync("--since", two);
-        Assert.Equal((1, "gate: 1 new error (fail-on error)\n"), (code, error));
+        Assert.Equal((1, "gate: 1 new error (fail-on error); 1 open question\n"), (code, error));
         Assert.Contains("new       web  error SPOF7001  deploy/app.yaml:5", text, StringComparison.Ordinal);
         Assert.DoesNotContain("orders-db", text, StringComparison.Ordinal);
 
@@ -278,7 +278,7 @@ public sealed class DiffTests : IDisposable
         await _shop.RunOnFolderAsync("baseline", "create");
         _shop.Write("spof.yml", "gate: { baseline: .spof/baseline.json }");
         var (code, text, error) = await _shop.ScanAsync();
-        Assert.Equal((0, "gate: passed (fail-on error) compared with the baseline\n"), (code, error));
+        Assert.Equal((0, "gate: passed (fail-on error) compared with the baseline; 1 open question\n"), (code, error));
         Assert.Contains("= orders-db", text, StringComparison.Ordinal);
         Assert.Equal(1, (await _shop.ScanAsync("--ignore-baseline")).Code);
 
@@ -286,7 +286,7 @@ public sealed class DiffTests : IDisposable
         Assert.Contains("1 removed", (await _shop.RunOnFolderAsync("baseline", "prune")).Out, StringComparison.Ordinal);
         _shop.Write(App, ShopFixture.Manifest);
 
-        Assert.Equal("gate: 1 new error (fail-on error)\n", (await _shop.ScanAsync()).Error);
+        Assert.Equal("gate: 1 new error (fail-on error); 1 open question\n", (await _shop.ScanAsync()).Error);
     }
 
     [Fact]

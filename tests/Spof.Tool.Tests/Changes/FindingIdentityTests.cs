@@ -44,9 +44,15 @@ public sealed class FindingIdentityTests
     }
 
     [Theory]
-    [InlineData("token: abc", GateOutcome.Inconclusive)]
-    [InlineData("pay: https://api.stripe.com", GateOutcome.Passed)]
-    public async Task Deleting_a_required_value_does_not_resolve_a_finding(string remainingValues, GateOutcome expected)
+    [InlineData("token: abc\nkey: abc", "token: abc\nkey: abc", GateOutcome.Inconclusive)]
+    [InlineData("token: abc\nkey: abc", "pay: https://api.stripe.com\nkey: abc", GateOutcome.Inconclusive)]
+    [InlineData("token: abc", "token: abc", GateOutcome.Inconclusive)]
+    [InlineData("token: abc", "pay: https://api.stripe.com", GateOutcome.Passed)]
+    public async Task Deleting_a_required_value_passes_only_if_a_pipeline_supplies_others_and_no_finding_is_lost(
+        string secrets,
+        string remainingValues,
+        GateOutcome expected
+    )
     {
         const string Template = """
             apiVersion: apps/v1
@@ -62,14 +68,45 @@ public sealed class FindingIdentityTests
                       env:
                         - { name: PAY, value: {{ required "Set pay" .Values.pay }} }
                         - { name: TOKEN, value: {{ required "Set token" .Values.token }} }
+                        - { name: KEY, value: {{ required "Set key" .Values.key }} }
             """;
-        Assert.Equal(expected, await EvaluateAsync(Create("token: abc\npay: https://api.stripe.com"), Create(remainingValues)));
+        Assert.Equal(expected, await EvaluateAsync(Create($"{secrets}\npay: https://api.stripe.com"), Create(remainingValues)));
 
         static SmallSystem Create(string values) =>
             new SmallSystem()
                 .AddFile("chart/Chart.yaml", "{ apiVersion: v2, name: desk, version: 1.0.0 }")
                 .AddFile("chart/values.yaml", values)
                 .AddFile("chart/templates/desk.yaml", Template);
+    }
+
+    [Theory]
+    [InlineData("""await new HttpClient().GetStringAsync("https://api.stripe.com/v1/audit");""", false)]
+    [InlineData("await Task.Yield();", true)]
+    public async Task A_new_third_party_in_a_callback_of_a_library_does_not_pass(string statement, bool passes)
+    {
+        Assert.Equal(passes, await EvaluateAsync(Create(""), Create(statement)) == GateOutcome.Passed);
+
+        static SmallSystem Create(string statement) =>
+            new SmallSystem()
+                .Deploy("desk", 2)
+                .AddUsings("desk", "Microsoft.EntityFrameworkCore", "Microsoft.EntityFrameworkCore.Diagnostics")
+                .AddProgram(
+                    "desk",
+                    """builder.Services.AddDbContext<Store>(o => o.UseNpgsql(builder.Configuration["Db"]).AddInterceptors(new Audit()));""",
+                    """app.MapPost("/", (Store store) => store.SaveChangesAsync());""",
+                    $$"""
+                    class Store(DbContextOptions<Store> options) : DbContext(options);
+                    class Audit : SaveChangesInterceptor
+                    {
+                        public override async ValueTask<int> SavedChangesAsync(SaveChangesCompletedEventData data, int result, CancellationToken token)
+                        {
+                            {{statement}}
+                            return result;
+                        }
+                    }
+                    """,
+                    "Npgsql.EntityFrameworkCore.PostgreSQL"
+                );
     }
 
     private static async Task<GateOutcome> EvaluateAsync(SmallSystem before, SmallSystem after)

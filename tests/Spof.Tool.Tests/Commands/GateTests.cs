@@ -45,7 +45,7 @@ public sealed class GateTests
             NodeId = "k8s:shop/StatefulSet/db",
             NodeName = "db",
             TargetRole = role,
-            Confidence = Confidence.High,
+            Basis = PremiseBasis.Read,
             Verdict = OutageCertainty.Certain,
             Fix = "Add a standby.",
             Fingerprint = "0123456789abcdef",

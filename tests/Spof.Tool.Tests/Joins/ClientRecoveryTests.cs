@@ -5,6 +5,34 @@ public sealed class ClientRecoveryTests
 {
     [Theory]
     [InlineData("", true)]
+    [InlineData("if (connection.State != System.Data.ConnectionState.Open) connection.Open();", false)]
+    public async Task A_connection_that_is_opened_once_stays_closed(string reopening, bool isReported)
+    {
+        var store = $$"""
+            class Store
+            {
+                private readonly NpgsqlConnection connection = new("Host=store;Port=80");
+                public Store() => connection.Open();
+                public object Count() { {{reopening}} return new NpgsqlCommand("select 1", connection).ExecuteScalar(); }
+            }
+            """;
+        var system = new SmallSystem()
+            .Deploy("desk", 2)
+            .Deploy("store", 1, image: "postgres")
+            .AddUsings("desk", "Npgsql")
+            .AddProgram(
+                "desk",
+                "builder.Services.AddSingleton<Store>();",
+                """app.MapGet("/", (Store store) => store.Count());""",
+                store,
+                "Npgsql"
+            );
+
+        Assert.Equal(isReported, await system.GetFindingAsync("SPOF7024") is not null);
+    }
+
+    [Theory]
+    [InlineData("", true)]
     [InlineData("client.DisconnectedAsync += async _ => Console.WriteLine(1);", true)]
     [InlineData("client.DisconnectedAsync += _ => client.ConnectAsync(options);", false)]
     public async Task An_MQTT_client_reconnects_only_in_a_handler(string handler, bool isReported)

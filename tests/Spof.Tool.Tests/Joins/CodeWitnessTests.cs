@@ -40,6 +40,35 @@ public sealed class CodeWitnessTests
     public async Task A_client_that_no_route_requires_is_a_note(string setup, string routes) =>
         Assert.Equal(FindingLevel.Note, (await CreateSystem(setup, routes).GetFindingAsync("SPOF3001"))!.Level);
 
+    [Theory]
+    [InlineData("IJob", "Execute(IJobExecutionContext context)", "", "", FindingLevel.Note)]
+    [InlineData("IJob", "Execute(IJobExecutionContext context)", "_ = context.MergedJobDataMap;", "", FindingLevel.Warning)]
+    [InlineData("IConsumer<Uri>", "Consume(ConsumeContext<Uri> context)", "", "", FindingLevel.Warning)]
+    [InlineData(
+        "IConsumer<Uri>",
+        "Consume(ConsumeContext<Uri> context)",
+        "",
+        "bus.UseMessageRetry(r => r.Interval(5, 2000));",
+        FindingLevel.Note
+    )]
+    public async Task A_client_of_work_that_runs_again_is_a_note(
+        string contract,
+        string method,
+        string input,
+        string retry,
+        FindingLevel expected
+    )
+    {
+        var worker =
+            $"class Worker(Stock stock) : {contract} {{ public async Task {method} {{ {input} await stock.GetAsync(); }} }}";
+        var setup = $"builder.Services.AddMassTransit(x => x.UsingInMemory((_, bus) => {{ {retry} }}));";
+        var system = new SmallSystem()
+            .AddUsings("desk", "Quartz", "MassTransit")
+            .AddProgram("desk", Registration + setup, SmallSystemParts.Plain, Types + worker, "Quartz", "MassTransit");
+
+        Assert.Equal(expected, (await system.GetFindingAsync("SPOF3001"))!.Level);
+    }
+
     [Fact]
     public async Task An_unresolved_call_keeps_the_warning_and_is_its_reason()
     {

@@ -23,9 +23,7 @@ public sealed class CorpusTests
                 g.At.Path
             )
         );
-        Assert.All(assessment.Findings.Where(f => f.Level == FindingLevel.Error), f =>
-            Assert.True(f.Confidence >= Confidence.High)
-        );
+        Assert.All(assessment.Findings.Where(f => f.Level == FindingLevel.Error), f => Assert.True(f.Basis >= PremiseBasis.Read));
     }
 
     [Fact]

@@ -56,7 +56,7 @@ public sealed class RobotShopTests
             d.From == "compose:robot-shop@load/load"
             && d.Targets.SequenceEqual(["compose:robot-shop@load/web"])
             && d.Strength == DependencyStrength.Hard
-            && d.Evidence[^1] is { Text: "HOST", How: EvidenceCertainty.Inferred }
+            && d.Evidence[^1] is { Text: "HOST", Basis: PremiseBasis.Guessed }
         );
     }
 

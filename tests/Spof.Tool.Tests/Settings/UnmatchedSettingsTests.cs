@@ -25,6 +25,20 @@ public sealed class UnmatchedSettingsTests : IDisposable
         Assert.Contains(" 0 inputs not read", text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("nodes: [{ match: orders-db, replicas: 1 }]", true)]
+    [InlineData("nodes: [{ match: orders-db, replicas: 2 }]", false)]
+    [InlineData("links: [{ from: orders-db, to: web, strength: none }]", true)]
+    [InlineData("links: [{ from: web, to: orders-db, strength: none }]", false)]
+    public async Task A_setting_that_changes_nothing_is_listed_with_its_line(string setting, bool isListed)
+    {
+        _shop.Write("spof.yml", setting);
+
+        var (_, text, _) = await _shop.ScanInFullAsync();
+
+        Assert.Equal(isListed, text.Split('\n').Any(line => line.Contains("spof.yml:1 ") && line.Contains("has no effect")));
+    }
+
     [Fact]
     public async Task An_unmatched_setting_does_not_pass_in_strict_mode()
     {

@@ -19,7 +19,11 @@ internal static class AzureFunctionEntryPoints
             let name = GetFunctionName(method, trigger, graph)
             where name is not null
             from entry in GetEntryPointNames(name, trigger.ToCall(graph))
-            select CreateEntryPoint(entry.Category, entry.Name, new(method, type), graph),
+            select CreateEntryPoint(entry.Category, entry.Name, new(method, type), graph) with
+            {
+                IsRepeated =
+                    entry.Category == EntryKind.Job || FindBindingModel(trigger, graph)?.FunctionBindings!.IsRepeated == true,
+            },
         ];
 
     /// <summary>Returns the name of a function; null if the method is none. A WebJob needs only a well-known trigger.</summary>

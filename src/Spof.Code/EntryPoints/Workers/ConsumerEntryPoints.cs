@@ -2,6 +2,7 @@ using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Libraries;
 using SpofAnalyzers.Interpreter;
+using SpofAnalyzers.Resilience;
 
 namespace Spof.Code.EntryPoints;
 
@@ -56,14 +57,34 @@ internal static class ConsumerEntryPoints
             return from type in graph.Types.GetSubclasses(MemberGroup.RemoveQualifier(baseType))
                 where type.Supertypes.Any(supertype => !supertype.IsSource && supertype.HasName(baseType))
                 let methods = model.Methods.SelectMany(name => MemberLookup.FindByName(type, name))
-                select new WorkerDefinition(type.Name, type, [.. methods], category, server);
+                select new WorkerDefinition(type.Name, type, [.. methods], category, server)
+                {
+                    IsRepeated = IsRepeated(type, model, graph),
+                };
         }
 
         var attribute = MemberGroup.RemoveQualifier(model.Attribute!);
         return from type in graph.Types.SourceTypes
             where !type.IsInterface
             from method in FindMarkedMethods(type, attribute, model)
-            select new WorkerDefinition($"{type.Name}.{method.Name}", type, [new(method, type)], category, server);
+            select new WorkerDefinition($"{type.Name}.{method.Name}", type, [new(method, type)], category, server)
+            {
+                IsRepeated = IsRepeated(type, model, graph),
+            };
+    }
+
+    private static bool IsRepeated(ClosedType worker, EntryPointModel model, CallGraph graph)
+    {
+        var inputs =
+            from type in worker.Supertypes.Prepend(worker)
+            from declaration in type.Symbol.DeclaringSyntaxReferences
+            from token in declaration.GetSyntax().DescendantTokens()
+            where model.InputMembers.Contains(token.ValueText)
+            select token;
+        return (model.IsRepeated && !inputs.Any())
+            || model
+                .RepeatedWith.SelectMany(graph.Program.GetInvocations)
+                .Any(setup => MessageRetries.AppliesTo(setup, worker.Symbol));
     }
 
     private static IEnumerable<IMethodSymbol> FindMarkedMethods(ClosedType type, string attribute, EntryPointModel model)
@@ -130,7 +151,7 @@ internal static class ConsumerEntryPoints
 
         var instance = worker.Type.IsConcrete ? HandlerInvoker.CreateInstance(worker.Type, scope, isWorker: true) : Value.Unknown;
         worker.Methods.ForEach(method => HandlerInvoker.CallWithInjection(instance, method, scope));
-        return new(worker.Category, FormatEntryPointName(worker.Category, worker.Name), scope);
+        return new(worker.Category, FormatEntryPointName(worker.Category, worker.Name), scope) { IsRepeated = worker.IsRepeated };
     }
 
     /// <summary>Describes a consumer or job. A consumer without a server may receive from any broker of the program.</summary>
@@ -140,5 +161,8 @@ internal static class ConsumerEntryPoints
         List<ClosedMethod> Methods,
         EntryKind Category,
         Server? Server
-    );
+    )
+    {
+        public bool IsRepeated { get; init; }
+    }
 }

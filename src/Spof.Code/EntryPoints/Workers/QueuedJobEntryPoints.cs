@@ -18,6 +18,7 @@ internal static class QueuedJobEntryPoints
     {
         var entries = new Dictionary<string, ProgramEntryPoint>(StringComparer.Ordinal);
         var seen = new HashSet<EvaluatedCall>();
+        var areRetriesOff = new Lazy<bool>(() => MayTurnOffRetries(graph));
 
         // Evaluating a job can log further calls that queue jobs, so the log is searched until it has no new ones.
         while (FindNewEnqueueCalls() is [_, ..] calls)
@@ -36,7 +37,10 @@ internal static class QueuedJobEntryPoints
                     var scope = graph.CreateScope(call.Syntax);
                     scope.AddRemoteCall(new(store, call.Syntax));
                     EvaluateJob(call, job, scope);
-                    entries[name] = new(EntryKind.Job, ConsumerEntryPoints.FormatEntryPointName(EntryKind.Job, name), scope);
+                    entries[name] = new(EntryKind.Job, ConsumerEntryPoints.FormatEntryPointName(EntryKind.Job, name), scope)
+                    {
+                        IsRepeated = call.Name == "AddOrUpdate" || !areRetriesOff.Value,
+                    };
                 }
             }
         }
@@ -45,6 +49,19 @@ internal static class QueuedJobEntryPoints
 
         List<EvaluatedCall> FindNewEnqueueCalls() =>
             graph.Log.Find(EnqueueMethodNames).Where(seen.Add).Where(ClientIntrinsics.IsJobEnqueueCall).ToList();
+    }
+
+    /// <summary>Hangfire retries a job ten times, unless a filter on the job or on all jobs sets no attempts.</summary>
+    private static bool MayTurnOffRetries(CallGraph graph)
+    {
+        var attributes =
+            from type in graph.Types.SourceTypes
+            from symbol in type.Symbol.GetMembers().Append(type.Symbol)
+            from attribute in symbol.GetAttributes()
+            where attribute.GetName() == "AutomaticRetry"
+            select (attribute.ToCall(graph).FindArgument("Attempts") as Constant)?.Content?.ToString();
+        var filters = graph.Program.GetAssignments("Attempts").Select(assignment => assignment.Right.ToString());
+        return attributes.Concat(filters).Contains("0");
     }
 
     /// <summary>Evaluates a job. An unbound lambda would discard its task, so the method in it is called directly.</summary>

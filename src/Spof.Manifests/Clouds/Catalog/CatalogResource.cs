@@ -60,7 +60,7 @@ internal sealed class CatalogResource(CloudResource resource, CloudResourceIndex
     /// <summary>A template that only passes on a parameter called <c>name</c> does not say what the resource is.</summary>
     private string Label => resource.Label == "name" ? CatalogEntry.Service : Symbols.GetDisplayName(resource.Label);
 
-    public EvidenceCertainty Certainty => resource.InferredFrom is null ? EvidenceCertainty.Declared : EvidenceCertainty.Inferred;
+    public PremiseBasis Basis => resource.InferredFrom is null ? PremiseBasis.Read : PremiseBasis.Guessed;
 
     /// <summary>Gets the zone names or the number of zones. A region without availability zones counts as one zone.</summary>
     public Value Zones => ResourceCatalog.HasZones(this["region"]) ? this["zones"] : new(1L, this["region"].At);

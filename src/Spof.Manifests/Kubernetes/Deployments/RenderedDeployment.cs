@@ -47,6 +47,15 @@ internal sealed class RenderedDeployment
 
     public DeploymentOrigin Origin { get; init; }
 
+    /// <inheritdoc cref="TargetDeclaration.SelectionBasis"/>
+    public PremiseBasis SelectionBasis =>
+        Origin switch
+        {
+            DeploymentOrigin.User => PremiseBasis.Confirmed,
+            DeploymentOrigin.Convention => PremiseBasis.Guessed,
+            _ => PremiseBasis.Read,
+        };
+
     /// <summary>Gets the deployment that rendered the object that selects this one, or null.</summary>
     public RenderedDeployment? Parent { get; init; }
 

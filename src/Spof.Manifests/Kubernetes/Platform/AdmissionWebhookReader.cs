@@ -90,7 +90,7 @@ internal sealed class AdmissionWebhookReader
         var defaultPolicy = isBeta ? "Ignore" : "Fail";
         var policy = node["failurePolicy"]?.Text ?? defaultPolicy;
         var text = Redaction.RedactText($"admission webhook {node["name"]?.Text ?? owner.Name}, failurePolicy: {policy}");
-        var evidence = new Evidence(EvidenceLayer.Manifest, (node["failurePolicy"] ?? node).At, text, EvidenceCertainty.Resolved);
+        var evidence = new Evidence(EvidenceLayer.Manifest, (node["failurePolicy"] ?? node).At, text);
         var dependency = new PlatformDependency(PlatformMechanism.AdmissionWebhook, evidence)
         {
             Address = address,
@@ -148,7 +148,7 @@ internal sealed class AdmissionWebhookReader
             }
             : dependency with
             {
-                At = dependency.At with { How = EvidenceCertainty.Inferred },
+                At = dependency.At.MarkAsGuess(),
             };
     }
 

@@ -28,11 +28,7 @@ internal sealed class ClusterDnsReader(PodIndex pods)
             return null;
         }
 
-        var evidence = server.At with
-        {
-            Text = $"{server.At.Text}, the DNS server of the cluster",
-            How = EvidenceCertainty.Resolved,
-        };
+        var evidence = server.At with { Text = $"{server.At.Text}, the DNS server of the cluster" };
         var isAutoscaled = systemWorkloads
             .SelectMany(workload => workload.Containers)
             .Any(container => container.View.ImageName.StartsWith("cluster-proportional-autoscaler", StringComparison.Ordinal));

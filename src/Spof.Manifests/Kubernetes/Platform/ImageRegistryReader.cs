@@ -34,7 +34,7 @@ internal sealed class ImageRegistryReader(KubernetesObjectSet objects, IEnumerab
             return null;
         }
 
-        return new PlatformDependency(PlatformMechanism.ImageRegistry, imageAt with { How = EvidenceCertainty.Resolved })
+        return new PlatformDependency(PlatformMechanism.ImageRegistry, imageAt)
         {
             ServerId = id,
             UnknownReason = policy == "Always" ? null : "only a node that has not cached the image needs the registry",

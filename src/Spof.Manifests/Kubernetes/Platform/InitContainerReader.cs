@@ -19,7 +19,7 @@ internal sealed partial class InitContainerReader(KubernetesObjectSet objects)
     {
         var (server, scope) = (wait.Server, container.View.Scope);
         var text = $"init container {container.Declaration.Name} waits for {server.Address.Host}";
-        var evidence = new Evidence(EvidenceLayer.Manifest, container.View.Arguments[^1].At, text, EvidenceCertainty.Resolved);
+        var evidence = new Evidence(EvidenceLayer.Manifest, container.View.Arguments[^1].At, text);
         var dependency = new PlatformDependency(PlatformMechanism.InitContainer, evidence) { FailsOpen = wait.GivesUp };
         return server.WorkloadKind is { } kind
             ? dependency with

@@ -97,10 +97,7 @@ internal sealed class IstioAuthorizerReader
             return;
         }
 
-        var dependency = new PlatformDependency(
-            PlatformMechanism.ExternalAuthorizer,
-            policy.ToEvidence(EvidenceCertainty.Resolved)
-        )
+        var dependency = new PlatformDependency(PlatformMechanism.ExternalAuthorizer, policy.ToEvidence())
         {
             Address = address,
             Scope = policy.Namespace,

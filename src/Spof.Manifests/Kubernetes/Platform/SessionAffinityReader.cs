@@ -84,7 +84,7 @@ internal sealed class SessionAffinityReader
 
     /// <summary>The annotations of an object that is inferred from a missing chart are unknown.</summary>
     private static bool MayHaveAffinityAnnotation(KubernetesObject owner) =>
-        owner.Certainty == EvidenceCertainty.Inferred
+        owner.Basis == PremiseBasis.Guessed
         || (owner.Node.Find("metadata", "annotations")?.Entries ?? [])
             .Select(annotation => $"{annotation.Key}: {annotation.Value.Text}")
             .Any(text => AffinityWords.Any(word => text.Contains(word, StringComparison.OrdinalIgnoreCase)));

@@ -57,11 +57,7 @@ internal sealed class YarpGatewayFinder
         return routes is null ? null : routes with { Routes = [.. routes.Routes.Select(WithResolvedCertainty)] };
     }
 
-    private static RouteDeclaration WithResolvedCertainty(RouteDeclaration route) =>
-        route with
-        {
-            At = route.At with { How = EvidenceCertainty.Resolved },
-        };
+    private static RouteDeclaration WithResolvedCertainty(RouteDeclaration route) => route with { At = route.At };
 
     private static string NormalizeName(string name) => string.Concat(name.Where(char.IsLetterOrDigit)).ToLowerInvariant();
 }

@@ -242,7 +242,8 @@ internal sealed record SharedConnection(string[] Methods, string[] Types, string
 /// <summary>The triggers, inputs and outputs through which the Azure Functions host connects to a server.</summary>
 /// <param name="Attributes">Simple names of the attributes, without their suffix.</param>
 /// <param name="DefaultSetting">The setting that holds the address if an attribute names none. Null if there is none.</param>
-internal sealed record FunctionBindings(string[] Attributes, string? DefaultSetting);
+/// <param name="IsRepeated">True if the host triggers a failed function again.</param>
+internal sealed record FunctionBindings(string[] Attributes, string? DefaultSetting, bool IsRepeated);
 
 /// <summary>A health check that a library adds without a call to <c>AddHealthChecks</c>.</summary>
 /// <param name="Methods">Names of the registration methods that add it.</param>
@@ -289,4 +290,13 @@ internal sealed record EntryPointModel(string? BaseType, string? Attribute, stri
     /// The library that declares the entry point. A consumer requires its server, or any broker if it has none.
     /// </summary>
     public required Library Library { get; init; }
+
+    /// <summary>True if the library runs failed work again by default.</summary>
+    public bool IsRepeated { get; init; }
+
+    /// <summary>Names of the setup methods that make the library run failed work again.</summary>
+    public string[] RepeatedWith { get; init; } = [];
+
+    /// <summary>Names of the members through which a job receives input. A later run does not repeat the work of such a job.</summary>
+    public string[] InputMembers { get; init; } = [];
 }

@@ -380,6 +380,7 @@ internal static class LibraryReader
         {
             Seconds = fields.GetNonNegativeInteger("seconds"),
             ConnectionOption = fields.GetString("connectionOption"),
+            RequiresSingleOpening = fields.GetBoolean("whenOpenedOnce"),
             UnlessErrorCode = fields.GetString("unlessErrorCode"),
             Until = fields.GetString("until"),
             UnlessOptions = fields.GetStrings("unlessOptions"),
@@ -391,7 +392,7 @@ internal static class LibraryReader
         new(ReadRequiredNames(fields, "methods"), ReadRequiredNames(fields, "types"), fields.GetString("service"));
 
     private static FunctionBindings ReadFunctionBindings(JsonFields fields) =>
-        new(ReadRequiredNames(fields, "attributes"), fields.GetString("defaultSetting"));
+        new(ReadRequiredNames(fields, "attributes"), fields.GetString("defaultSetting"), fields.GetBoolean("repeated"));
 
     private static ImplicitHealthCheck ReadImplicitHealthCheck(JsonFields fields) =>
         new(ReadRequiredNames(fields, "methods"), fields.GetStrings("tags"));
@@ -420,6 +421,9 @@ internal static class LibraryReader
         return new(baseTypes.FirstOrDefault(), attributes.FirstOrDefault(), methods, (EntryPointKind)(kind ?? 0))
         {
             Library = library,
+            IsRepeated = fields.GetBoolean("repeated"),
+            RepeatedWith = ReadNames(fields, "repeatedWith"),
+            InputMembers = ReadNames(fields, "inputMembers"),
         };
     }
 }

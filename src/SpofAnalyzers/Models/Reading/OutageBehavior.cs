@@ -30,6 +30,9 @@ internal sealed record RecoveryModel(UsageCondition Condition, string After, str
     /// <summary>The connection string options, of which any one changes the behavior.</summary>
     public string[] UnlessOptions { get; init; } = [];
 
+    /// <summary>True if the behavior applies only to an ADO.NET connection that a program opens once and keeps.</summary>
+    public bool RequiresSingleOpening { get; init; }
+
     /// <summary>The error code that a program changes the behavior by naming; null if there is none.</summary>
     public string? UnlessErrorCode { get; init; }
 
