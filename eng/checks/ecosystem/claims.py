@@ -19,7 +19,7 @@ class Claims:
 
 @dataclasses.dataclass(frozen=True, order=True)
 class Violation:
-    """A claim that only the scan with less input makes."""
+    """A claim that breaks a law."""
 
     kind: str
     subject: str
@@ -30,11 +30,11 @@ def find_violations(full, reduced):
     """Returns the new warnings, requirements and all-clears of the reduced scan."""
     warnings = [Violation("new warning", name) for name in _find_new_warnings(full, reduced)]
     outages = [Violation("new outage", name) for name in _get_complete_outages(reduced) - _get_complete_outages(full)]
-    marks = [Violation("new ✓", name, is_all_clear=True) for name in _get_safe_rows(reduced) - _get_safe_rows(full)]
+    marks = [Violation("new ✓", name, is_all_clear=True) for name in get_safe_rows(reduced) - get_safe_rows(full)]
     return sorted([*warnings, *outages, *marks, *_compare_routes(_read_routes(full), _read_routes(reduced))])
 
 
-def _get_warnings(claims):
+def get_warnings(claims):
     return [item for item in claims.document["findings"] if item["level"] in ("warning", "error") and item["targetRole"] != "development"]
 
 
@@ -45,8 +45,8 @@ def _find_new_warnings(full, reduced):
         lines = {(step["at"]["path"], step["at"]["line"]) for step in item["chain"] if step["layer"] == "code"}
         return {(item["ruleId"], item["nodeName"]), *lines}
 
-    known = {subject for item in _get_warnings(full) for subject in get_subjects(item)}
-    for item in _get_warnings(reduced):
+    known = {subject for item in get_warnings(full) for subject in get_subjects(item)}
+    for item in get_warnings(reduced):
         is_explained = "targetId" not in item and any(UNREAD_PROTECTION in unknown["reason"] for unknown in item["unknowns"])
         if not get_subjects(item) & known and not is_explained:
             yield f"{item['ruleId']} {item['nodeName']}"
@@ -62,7 +62,7 @@ def _get_complete_outages(claims):
     }
 
 
-def _get_safe_rows(claims):
+def get_safe_rows(claims):
     return set(re.findall(r"(?m)^✓ (\S+)", claims.screen))
 
 

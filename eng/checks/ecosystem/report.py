@@ -87,20 +87,20 @@ def print_screens(results):
         _print_block("text", (result.screen or result.failure).splitlines())
 
 
-def print_trials(trials):
-    """Prints how many scans with a hidden input make no new claim, and the first new claim of each kind for the others."""
+def print_trials(title, trials):
+    """Prints how many trials follow a law, and the first violation of each kind for the others."""
     failed = [trial for trial in trials if trial.violations]
     all_clears = sum(any(violation.is_all_clear for violation in trial.violations) for trial in failed)
-    print("# Hidden inputs\n")
-    print(f"{len(trials) - len(failed)} of {len(trials)} trials make no new claim. Trials with a false all-clear: {all_clears}.\n")
-    counts, failures = (collections.Counter(trial.omission.kind for trial in group) for group in (trials, failed))
-    _print_table(["Hidden", "Trials", "Failed"], [[kind, count, failures[kind]] for kind, count in sorted(counts.items())])
+    print(f"# {title}\n")
+    print(f"{len(trials) - len(failed)} of {len(trials)} trials follow the law. Trials with a false all-clear: {all_clears}.\n")
+    counts, failures = (collections.Counter(trial.change.kind for trial in group) for group in (trials, failed))
+    _print_table(["Change", "Trials", "Failed"], [[kind, count, failures[kind]] for kind, count in sorted(counts.items())])
     rows = []
     for trial in failed:
         for kind, violations in itertools.groupby(trial.violations, lambda violation: violation.kind):
             subjects = [violation.subject for violation in violations]
-            rows.append([trial.root.name, f"{trial.omission.kind} {trial.omission.name}", kind, len(subjects), subjects[0]])
-    _print_table(["System", "Hidden", "Claim", "Count", "Example"], sorted(rows))
+            rows.append([trial.system, f"{trial.change.kind} {trial.change.name}", kind, len(subjects), subjects[0]])
+    _print_table(["System", "Change", "Claim", "Count", "Example"], sorted(rows))
 
 
 def _print_comparison(title, all_pairs, ratings):

@@ -19,7 +19,7 @@ def find_losses(services, assembly, work):
     for service in services:
         for folder in (shared, crashed):
             (folder / service.name / "done").mkdir(parents=True)
-    with _run_server(assembly, shared) as first, _run_server(assembly, shared) as second:
+    with run_server(assembly, shared) as first, run_server(assembly, shared) as second:
         _write_all(first, services)
         if broken := _find_failures(services, lambda service: _send(first, service)[0] == 200):
             raise CheckError(f"no answer from the process that took the write: {', '.join(broken)}")
@@ -28,17 +28,17 @@ def find_losses(services, assembly, work):
 
     # Repeats the write in an empty store. Workers wait while this file exists, so the kill always finds their work unfinished.
     (crashed / "maintenance").touch()
-    with _run_server(assembly, crashed) as port:
+    with run_server(assembly, crashed) as port:
         _write_all(port, services)
     (crashed / "maintenance").unlink()
-    with _run_server(assembly, crashed) as port:
+    with run_server(assembly, crashed) as port:
         forgotten = _find_failures(services, lambda service: _send(port, service) == expected[service.name])
     trials = {"in a second process": unshared, "after a restart": forgotten}
     return {name: " and ".join(trial for trial, names in trials.items() if name in names) for name in unshared + forgotten}
 
 
 @contextlib.contextmanager
-def _run_server(assembly, folder):
+def run_server(assembly, folder):
     """Yields the port of a new process that keeps its files in `folder`, and then kills the process."""
     command = ["dotnet", assembly, "--urls=http://127.0.0.1:0", "--environment=Production", f"--contentRoot={assembly.parent}"]
     with tempfile.NamedTemporaryFile() as log, subprocess.Popen(command, cwd=folder, stdin=subprocess.PIPE, stdout=log) as process:

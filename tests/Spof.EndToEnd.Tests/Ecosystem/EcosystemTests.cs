@@ -36,8 +36,8 @@ public sealed class EcosystemTests : IDisposable
     }
 
     [Theory]
-    [InlineData("unknown", 0, "1 of 1 trials make no new claim. Trials with a false all-clear: 0.")]
-    [InlineData("none", 1, "0 of 1 trials make no new claim. Trials with a false all-clear: 1.")]
+    [InlineData("unknown", 0, "1 of 1 trials follow the law. Trials with a false all-clear: 0.")]
+    [InlineData("none", 1, "0 of 1 trials follow the law. Trials with a false all-clear: 1.")]
     public async Task A_hidden_setting_may_make_a_dependency_unknown_but_not_absent(string answer, int exitCode, string summary)
     {
         const string Settings = """{ "Url": "https://stock" }""";
@@ -47,13 +47,13 @@ public sealed class EcosystemTests : IDisposable
             "new",
             $$"""
             project='{ "kind": "test", "entries": [{ "kind": "route" }] }'
-            if [ "$1" = scan ]; then echo "{ \"findings\": [], \"projects\": [$project] }" > "$7"; fi
+            if [ "$1" = scan ]; then echo "{ \"findings\": [], \"projects\": [$project] }" > "$9"; fi
             echo program,entry,dependency,answer,way
             if grep -q stock appsettings.json; then echo web,/,Http:Url,hard,a.cs:1; else echo web,/,-,{{answer}},; fi
             """
         );
 
-        var (code, report, error) = await _folder.RunAsync("new", "--hide", "5", "--folders", system.Root);
+        var (code, report, error) = await _folder.RunAsync("new", "--law", "hiding", "--folders", system.Root);
 
         Assert.Contains(summary, report + error);
         Assert.Equal((exitCode, Settings), (code, File.ReadAllText(system["appsettings.json"])));
