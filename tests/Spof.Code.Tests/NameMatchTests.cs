@@ -40,85 +40,81 @@ public sealed class NameMatchTests
     [InlineData(
         "builder.AddRabbitMQClient(\"bus\");",
         "Aspire.RabbitMQ.Client.Next",
-        "RabbitMq bus ConnectionStrings:bus Inferred"
+        "RabbitMq bus ConnectionStrings:bus Guessed"
     )]
-    [InlineData("builder.Services.AddAWSService<IAmazonSQS>();", "AWSSDK.SQS.Next", "Sqs Sqs AWS:ServiceURL Inferred")]
+    [InlineData("builder.Services.AddAWSService<IAmazonSQS>();", "AWSSDK.SQS.Next", "Sqs Sqs AWS:ServiceURL Guessed")]
     [InlineData(
         "builder.AddMongoDBClient(\"catalog\");",
         "Aspire.MongoDB.Driver",
-        "MongoDb catalog ConnectionStrings:catalog Inferred"
+        "MongoDb catalog ConnectionStrings:catalog Guessed"
     )]
     [InlineData(
         "builder.AddKafkaProducer<string, string>(\"events\");",
         "Aspire.Confluent.Kafka",
-        "Kafka events ConnectionStrings:events Inferred"
+        "Kafka events ConnectionStrings:events Guessed"
     )]
     [InlineData(
         "builder.Services.AddDbContext<Db>(o => o.UseMongoDB(builder.Configuration[\"Mongo:Url\"], \"shop\"));",
         "MongoDB.EntityFrameworkCore",
-        "MongoDb Db Mongo:Url Inferred"
+        "MongoDb Db Mongo:Url Guessed"
     )]
     [InlineData(
         "builder.Services.AddAzureClients(c => c.AddBlobServiceClient(builder.Configuration.GetSection(\"Files\")));",
         "Microsoft.Extensions.Azure.Storage",
-        "AzureStorage Files Files Inferred"
+        "AzureStorage Files Files Guessed"
     )]
-    [InlineData("builder.AddMySqlDataSource(\"db\");", "Acme.MySql", "MySql db ConnectionStrings:db Inferred")]
-    [InlineData("builder.AddKeyedNpgsqlDataSource(\"db\");", "Acme.Npgsql", "PostgreSql db ConnectionStrings:db Inferred")]
+    [InlineData("builder.AddMySqlDataSource(\"db\");", "Acme.MySql", "MySql db ConnectionStrings:db Guessed")]
+    [InlineData("builder.AddKeyedNpgsqlDataSource(\"db\");", "Acme.Npgsql", "PostgreSql db ConnectionStrings:db Guessed")]
     [InlineData(
         "builder.Services.AddDbContext<Db>(o => o.UseMySQL(builder.Configuration.GetConnectionString(\"Shop\")));",
         "Acme.MySql",
-        "MySql Db ConnectionStrings:Shop Inferred"
+        "MySql Db ConnectionStrings:Shop Guessed"
     )]
     [InlineData(
         "builder.Services.AddStackExchangeRedisCache(o => o.Configuration = builder.Configuration[\"Redis:Host\"]);",
         "Acme.Redis",
-        "Redis Redis Redis:Host Inferred"
+        "Redis Redis Redis:Host Guessed"
     )]
     [InlineData(
         "builder.Services.AddSignalR().AddStackExchangeRedis(\"redis:6379\");",
         "Acme.Redis",
-        "Redis Redis redis:6379 Inferred"
+        "Redis Redis redis:6379 Guessed"
     )]
     [InlineData(
         "builder.Services.AddSignalR().AddRedis(\"redis:6379\");",
         "Microsoft.AspNetCore.SignalR.Redis",
-        "Redis Redis redis:6379 Inferred"
+        "Redis Redis redis:6379 Guessed"
     )]
-    [InlineData(
-        "Cluster.Builder().AddContactPoints(\"c1\", \"c2\");",
-        "CassandraCSharpDriver",
-        "Cassandra Cassandra c1 Inferred"
-    )]
+    [InlineData("Cluster.Builder().AddContactPoints(\"c1\", \"c2\");", "CassandraCSharpDriver", "Cassandra Cassandra c1 Guessed")]
     [InlineData(
         "GlobalConfiguration.Configuration.UsePostgreSqlStorage(builder.Configuration.GetConnectionString(\"Jobs\"));",
         "Hangfire.PostgreSql.Next",
-        "PostgreSql Jobs ConnectionStrings:Jobs Inferred"
+        "PostgreSql Jobs ConnectionStrings:Jobs Guessed"
     )]
     [InlineData(
         "builder.Services.AddGrpcClient<Basket.BasketClient>(o => { o.Address = new Uri(builder.Configuration[\"Urls:Basket\"]); });",
         "Acme.Grpc",
-        "Grpc BasketClient Urls:Basket Inferred"
+        "Grpc BasketClient Urls:Basket Guessed"
     )]
     [InlineData(
         "builder.Services.AddRefitClient<IStock>().ConfigureHttpClient(c => c.BaseAddress = new Uri(\"https://stock.example.org\"));",
         "Acme.Refit",
-        "Http IStock https://stock.example.org Inferred"
+        "Http IStock https://stock.example.org Guessed"
     )]
     [InlineData(
         "builder.Services.AddHttpClient(\"pay\", c => { c.BaseAddress = new Uri(\"https://pay.example.org\"); c.Nowhere(); });",
         "Acme.Other",
-        "Http pay https://pay.example.org Inferred"
+        "Http pay https://pay.example.org Guessed"
     )]
     [InlineData(
         "builder.AddModule().AddHttpClient<IStock, Stock>(c => c.BaseAddress = new Uri(\"https://stock.example.org\"));",
         "Acme.Other",
-        "Http IStock https://stock.example.org Inferred"
+        "Http IStock https://stock.example.org Guessed"
     )]
     [InlineData(
         "await Missing.HttpClients.Rates.GetAsync(\"https://rates.example.org/today\");",
         "Acme.Other",
-        "Http Program https://rates.example.org/today Inferred"
+        "Http Program https://rates.example.org/today Guessed"
     )]
     public async Task A_call_that_does_not_bind_is_matched_by_name_as_a_guess(string statement, string package, string expected)
     {
@@ -170,62 +166,62 @@ public sealed class NameMatchTests
     [InlineData(
         "using StackExchange.Redis;",
         "ConnectionMultiplexer.Connect(builder.Configuration[\"Redis:Host\"])",
-        "Redis Redis Redis:Host Inferred"
+        "Redis Redis Redis:Host Guessed"
     )]
-    [InlineData("", "StackExchange.Redis.ConnectionMultiplexer.Connect(\"redis:6379\")", "Redis Redis redis:6379 Inferred")]
+    [InlineData("", "StackExchange.Redis.ConnectionMultiplexer.Connect(\"redis:6379\")", "Redis Redis redis:6379 Guessed")]
     [InlineData(
         "using MongoDB.Driver;",
         "new MongoClient(builder.Configuration.GetConnectionString(\"Catalog\"))",
-        "MongoDb Catalog ConnectionStrings:Catalog Inferred"
+        "MongoDb Catalog ConnectionStrings:Catalog Guessed"
     )]
     [InlineData(
         "using Confluent.Kafka;",
         "new ProducerBuilder<string, string>(new ProducerConfig { BootstrapServers = \"kafka:9092\" }).Build()",
-        "Kafka Kafka kafka:9092 Inferred"
+        "Kafka Kafka kafka:9092 Guessed"
     )]
     [InlineData(
         "using Elastic.Clients.Elasticsearch;",
         "new ElasticsearchClient(new ElasticsearchClientSettings(new Uri(\"http://search:9200\")))",
-        "Elasticsearch Elasticsearch http://search:9200 Inferred"
+        "Elasticsearch Elasticsearch http://search:9200 Guessed"
     )]
     [InlineData(
         "using Azure.Messaging.ServiceBus;",
         "new ServiceBusClient(\"Endpoint=sb://acme.servicebus.windows.net/;SharedAccessKeyName=n;SharedAccessKey=S3cr3t\")",
-        "ServiceBus ServiceBus sb://acme.servicebus.windows.net Inferred"
+        "ServiceBus ServiceBus sb://acme.servicebus.windows.net Guessed"
     )]
-    [InlineData("using Amazon.SQS;", "new AmazonSQSClient()", "Sqs Sqs AWS_ENDPOINT_URL Inferred")]
+    [InlineData("using Amazon.SQS;", "new AmazonSQSClient()", "Sqs Sqs AWS_ENDPOINT_URL Guessed")]
     [InlineData(
         "using Amazon.SQS;",
         "new AmazonSQSClient(\"AKIAIOSFODNN7EXAMPLE\", \"S3cr3t\", RegionEndpoint.EUWest1)",
-        "Sqs Sqs sqs.eu-west-1.amazonaws.com Inferred"
+        "Sqs Sqs sqs.eu-west-1.amazonaws.com Guessed"
     )]
     [InlineData(
         "using Amazon.SQS;",
         "new AmazonSQSClient(new AmazonSQSConfig { ServiceURL = \"http://localstack:4566\" })",
-        "Sqs Sqs http://localstack:4566 Inferred"
+        "Sqs Sqs http://localstack:4566 Guessed"
     )]
-    [InlineData("using Amazon.SQS;", "new AmazonSQSClient(sqsConfig)", "Sqs Sqs  Inferred")]
+    [InlineData("using Amazon.SQS;", "new AmazonSQSClient(sqsConfig)", "Sqs Sqs  Guessed")]
     [InlineData(
         "using NATS.Client.Core;",
         "new NatsConnection(new NatsOpts { Url = builder.Configuration[\"Nats:Url\"] })",
-        "Nats Nats Nats:Url Inferred"
+        "Nats Nats Nats:Url Guessed"
     )]
-    [InlineData("using RabbitMQ.Client;", "new ConnectionFactory { HostName = \"rabbit\" }", "RabbitMq RabbitMq rabbit Inferred")]
+    [InlineData("using RabbitMQ.Client;", "new ConnectionFactory { HostName = \"rabbit\" }", "RabbitMq RabbitMq rabbit Guessed")]
     [InlineData(
         "using MySql.Data.MySqlClient;",
         "new MySqlConnection(\"Server=db;Database=shop\")",
-        "MySql MySql db (database shop) Inferred"
+        "MySql MySql db (database shop) Guessed"
     )]
-    [InlineData("using Npgsql;", "NpgsqlDataSource.Create(\"Host=db\")", "PostgreSql PostgreSql db Inferred")]
+    [InlineData("using Npgsql;", "NpgsqlDataSource.Create(\"Host=db\")", "PostgreSql PostgreSql db Guessed")]
     [InlineData(
         "using Grpc.Net.Client;",
         "GrpcChannel.ForAddress(\"https://prices.example.org\")",
-        "Grpc Program https://prices.example.org Inferred"
+        "Grpc Program https://prices.example.org Guessed"
     )]
     [InlineData(
         "using Refit;",
         "RestService.For<IStock>(\"https://stock.example.org\")",
-        "Http IStock https://stock.example.org Inferred"
+        "Http IStock https://stock.example.org Guessed"
     )]
     public async Task A_type_of_a_library_is_known_by_its_import_or_its_full_name(
         string import,
@@ -386,7 +382,7 @@ public sealed class NameMatchTests
             Start + "new MailKit.Net.Smtp.SmtpClient().Connect(builder.Configuration[\"Mail:Host\"], 25);",
             "Acme.MailKit"
         );
-        Assert.Equal("Smtp Mail Mail:Host Inferred", FormatDependency(Assert.Single(model.Projects[0].Dependencies)));
+        Assert.Equal("Smtp Mail Mail:Host Guessed", FormatDependency(Assert.Single(model.Projects[0].Dependencies)));
         Assert.Equal((2, 0, 2), GetCallCounts(model));
     }
 
@@ -425,10 +421,10 @@ public sealed class NameMatchTests
     }
 
     [Theory]
-    [InlineData("configuration[\"Redis:Host\"]", "Redis Carts Redis:Host Inferred")]
-    [InlineData("configuration.GetConnectionString(\"Cache\")!", "Redis Carts ConnectionStrings:Cache Inferred")]
-    [InlineData("context.Services.GetConfiguration()[\"Redis:Host\"]", "Redis Carts Redis:Host Inferred")]
-    [InlineData("context.Items[\"Redis:Host\"]", "Redis Carts  Inferred")]
+    [InlineData("configuration[\"Redis:Host\"]", "Redis Carts Redis:Host Guessed")]
+    [InlineData("configuration.GetConnectionString(\"Cache\")!", "Redis Carts ConnectionStrings:Cache Guessed")]
+    [InlineData("context.Services.GetConfiguration()[\"Redis:Host\"]", "Redis Carts Redis:Host Guessed")]
+    [InlineData("context.Items[\"Redis:Host\"]", "Redis Carts  Guessed")]
     public async Task A_key_is_read_even_if_the_configuration_object_does_not_bind(string value, string expected)
     {
         var model = await Read(Start, "Acme.Redis");
@@ -493,7 +489,7 @@ public sealed class NameMatchTests
         );
         var dependency = Assert.Single(model.Projects[0].Dependencies);
         Assert.Equal(
-            ("Http Program https://a.example.org Inferred", DependencyStrength.Hard, AccessModes.Read),
+            ("Http Program https://a.example.org Guessed", DependencyStrength.Hard, AccessModes.Read),
             (FormatDependency(dependency), dependency.Strength, dependency.Access)
         );
     }
@@ -514,7 +510,7 @@ public sealed class NameMatchTests
                 """
             );
         Assert.Equal(
-            "SqlServer Orders db (database shop) Declared",
+            "SqlServer Orders db (database shop) Read",
             FormatDependency(Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies))
         );
     }

@@ -54,7 +54,7 @@ public sealed class VendorTests
     {
         var dependency = Assert.Single((await Read($"{import}\n{statements}")).Projects[0].Dependencies);
         Assert.Equal(expected, $"{dependency.Name} {Assert.Single(dependency.Address.Endpoints).Host} {dependency.Access}");
-        Assert.Equal(("Inferred", DependencyStrength.Hard), (dependency.Evidence[0].Basis.ToString(), dependency.Strength));
+        Assert.Equal((PremiseBasis.Guessed, DependencyStrength.Hard), (dependency.Evidence[0].Basis, dependency.Strength));
     }
 
     [Theory]

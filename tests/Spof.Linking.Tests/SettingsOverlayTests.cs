@@ -381,7 +381,7 @@ public sealed class SettingsOverlayTests
                         new NodeSetting
                         {
                             NodePattern = match,
-                            Replicas = 2,
+                            Fallback = FallbackKind.None,
                             At = At,
                         },
                     ],

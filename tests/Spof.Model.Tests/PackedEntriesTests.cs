@@ -18,7 +18,7 @@ public sealed class PackedEntriesTests
         EvidenceLayer.Config,
         new("src/Sizes.cs", 7, 200) { InPackage = new("Contoso.Sizes", "Contoso.Sizes/Setup", 12, 3) },
         "await store.ReadAsync();",
-        PremiseBasis.Read
+        PremiseBasis.Confirmed
     );
 
     private static readonly ProgramEntryDependency Need = new(

@@ -229,8 +229,13 @@ internal sealed class SettingsOverlay(SpofSettings settings)
         }
     }
 
-    private ImmutableArray<string> ResolveComponentIds(TargetGraph graph, SourcePosition at, string text) =>
-        _matches.ResolveNodeIds(graph.Declaration.Id, [.. graph.Components.Select(NamedNode.FromComponent)], at, text);
+    /// <summary>Resolves a name or pattern. A name that a workload shares with a route to it means the workload.</summary>
+    private ImmutableArray<string> ResolveComponentIds(TargetGraph graph, SourcePosition at, string text)
+    {
+        var isWorkloadName = graph.Components.Any(c => c.Name == text && c.Kind != ComponentKind.Route);
+        var candidates = graph.Components.Where(c => !isWorkloadName || c.Kind != ComponentKind.Route);
+        return _matches.ResolveNodeIds(graph.Declaration.Id, [.. candidates.Select(NamedNode.FromComponent)], at, text);
+    }
 
     /// <summary>Returns true if a setting states nothing, or only the replica count that a manifest has.</summary>
     private static bool RepeatsFiles(Component component, NodeSetting node)

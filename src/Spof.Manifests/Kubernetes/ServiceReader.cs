@@ -98,7 +98,11 @@ internal sealed class ServiceReader(KubernetesObjectSet objects, PodIndex pods)
     {
         if (podName is null)
         {
-            return FilterByNamedTargetPorts(service, pods.FindByLabels(service.Namespace, selector));
+            var selected = FilterByNamedTargetPorts(service, pods.FindByLabels(service.Namespace, selector));
+
+            // The pods of a job end, so they are no redundancy for a workload that has the same labels.
+            var permanent = selected.RemoveAll(workload => workload.Declaration.Role != WorkloadRole.Service);
+            return permanent.IsEmpty ? selected : permanent;
         }
 
         // The pods of a StatefulSet are named <StatefulSet name>-<ordinal>.

@@ -308,7 +308,7 @@ public sealed partial class PipelineTests : IAsyncLifetime
         var job = Read("templates/gitlab/spof.yml")["spof"]!;
         var (code, _, error) = await RunGitLabJobAsync();
 
-        Assert.Equal((1, "gate: 1 new error (fail-on error)\n"), (code, error));
+        Assert.Equal((1, "gate: 1 new error (fail-on error); 1 open question\n"), (code, error));
         Assert.All(
             job["artifacts"]!["reports"]!.Entries.Select(report => report.Value).Concat(job["artifacts"]!["paths"]!.Items),
             file => Assert.True(File.Exists(_shop.GetPath(file.Text!)))

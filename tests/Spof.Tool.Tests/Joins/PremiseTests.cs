@@ -8,6 +8,9 @@ namespace Spof.Tool.Tests.Joins;
 /// <summary>A claim is certain if all alternatives agree. Otherwise, it names its condition.</summary>
 public sealed class PremiseTests
 {
+    private const string PodsOfDesk =
+        "spec: { template: { metadata: { labels: { app: desk } }, spec: { containers: [{ name: main, image: acme/other }] } } }";
+
     private const string Template = """
         apiVersion: apps/v1
         kind: Deployment
@@ -174,17 +177,37 @@ public sealed class PremiseTests
             .Deploy("desk", 2)
             .Deploy("stock", 1)
             .AddProgram("desk", "", SmallSystemParts.Plain, Job, "Quartz");
-        var setting = new EntryPointSetting
-        {
-            Name = "desk",
-            Node = "desk",
-            Tier = tier,
-            At = new("spof.yml", 1),
-        };
+        var setting = new EntryPointSetting("desk", "desk", null, tier, null, null, new("spof.yml", 1));
 
         var target = (await system.ScanAsync(new() { EntryPoints = [setting] })).System.AnalyzedTargets.Single();
 
         Assert.Equal(expectedJobTier, target.EntryPoints.Single(entryPoint => entryPoint.IsBackground).Tier);
+    }
+
+    [Theory]
+    [InlineData("batch/v1", "Job", true)]
+    [InlineData("apps/v1", "Deployment", false)]
+    public async Task A_job_with_the_labels_of_a_service_is_no_second_instance(string version, string kind, bool isReported)
+    {
+        var system = new SmallSystem().Deploy("desk", 1).AddObject(version, kind, "other", PodsOfDesk);
+
+        Assert.Equal(isReported, await system.GetSinglePointsAsync() is [{ NodeName: "desk" }]);
+    }
+
+    [Fact]
+    public async Task The_name_of_a_workload_selects_it_although_its_Service_has_that_name()
+    {
+        var system = new SmallSystem().Deploy("desk", 1).AddObject("apps/v1", "Deployment", "other", PodsOfDesk);
+        var setting = new NodeSetting
+        {
+            NodePattern = "desk",
+            Replicas = 3,
+            At = new("spof.yml", 1),
+        };
+
+        var target = (await system.ScanAsync(new() { Nodes = [setting] })).System.AnalyzedTargets.Single();
+
+        Assert.Equal(3, target.Components.Single(c => c is { Name: "desk", Kind: ComponentKind.Workload }).Instances.Min);
     }
 
     private static SmallSystem CreateChart(int defaultReplicas, int otherReplicas) =>
