@@ -51,7 +51,7 @@ internal sealed class Callees
             var type = _implementations.GetOrAdd(contract.OriginalDefinition, _ =>
                 FindImplementations(contract, cancellationToken) is [var only] ? only : null
             );
-            target = type?.FindImplementationForInterfaceMember(method.ConstructedFrom) as IMethodSymbol;
+            target = type is null ? null : FindImplementation(type, method.ConstructedFrom);
         }
 
         return target is null ? null : SourceOperations.Get(_context).GetMethodBody(target, cancellationToken);
@@ -104,6 +104,15 @@ internal sealed class Callees
             .Select(d => _context.GetSemanticModel(d.SyntaxTree).GetDeclaredSymbol(d, cancellationToken))
             .OfType<INamedTypeSymbol>()
             .ToList();
+    }
+
+    /// <summary>The caller's project may have another symbol for the interface method than the project of the class.</summary>
+    private static IMethodSymbol? FindImplementation(INamedTypeSymbol type, IMethodSymbol method)
+    {
+        var member = type
+            .AllInterfaces.SelectMany(contract => contract.GetMembers(method.Name))
+            .FirstOrDefault(candidate => CrossCompilationSymbolComparer.Instance.Equals(candidate, method));
+        return type.FindImplementationForInterfaceMember(member ?? method) as IMethodSymbol;
     }
 
     private static IMethodSymbol?[] GetAccessors(IPropertyReferenceOperation use) =>
