@@ -80,8 +80,8 @@ internal sealed record ParameterSet(string? Variant, params IReadOnlyList<string
     /// <summary>Gets the names of the pipelines and scripts that deploy with this set, and do not only preview it.</summary>
     public IReadOnlyList<string> Pipelines { get; init; } = [];
 
-    /// <summary>Gets whether a pipeline takes the only parameter file from a secret, which can override any default.</summary>
-    public bool HasSecretFile { get; init; }
+    /// <summary>Gets whether a pipeline generates the only parameter file, or takes it from a secret. It can override any default.</summary>
+    public bool HasGeneratedFile { get; init; }
 
     /// <summary>Gets the Terraform workspace that a pipeline selects, or null.</summary>
     public string? Workspace { get; init; }
@@ -301,13 +301,21 @@ internal sealed partial class CloudDeployment(
     /// </summary>
     public Value ResolveDefaultValue(string name, Value defaultValue)
     {
-        if (parameters.HasSecretFile && !defaultValue.IsNull && !GetEnvironmentParameterRegex().IsMatch(name))
+        if (parameters.HasGeneratedFile && !defaultValue.IsNull)
         {
-            return evaluation.Symbols.GetOrCreateUnknown(
-                $"secret file {name}",
-                $"a secret of the pipeline may set '{name}'",
-                name
-            );
+            if (!GetEnvironmentParameterRegex().IsMatch(name))
+            {
+                return evaluation.Symbols.GetOrCreateUnknown(
+                    $"generated file {name}",
+                    $"a file that the pipeline generates may set '{name}'",
+                    name
+                );
+            }
+
+            if (NamesAnalyzedEnvironment && NamesOtherEnvironment(defaultValue))
+            {
+                return defaultValue with { Data = ChooseEnvironmentSpelling(name, defaultValue.At) ?? NamedEnvironment };
+            }
         }
 
         var isEnvironmentChosen =

@@ -146,7 +146,7 @@ internal sealed class ParameterSetSelector(IReadOnlyList<CloudRootModule> roots,
         return new(variant, [.. baseFiles.SelectMany(set => set.Paths).Concat(ownFiles).Reverse().Distinct().Reverse()])
         {
             Assignments = [.. parts.SelectMany(set => set.Assignments)],
-            HasSecretFile = commands.Exists(set => set.HasSecretFile),
+            HasGeneratedFile = commands.Exists(set => set.HasGeneratedFile),
             Steps = [.. commands.SelectMany(set => set.Steps)],
             Pipelines = [.. commands.SelectMany(set => set.Pipelines).Distinct()],
             Workspace = commands.LastOrDefault(set => set is { Variant: not null, Workspace: not null })?.Workspace,

@@ -13,8 +13,8 @@ internal sealed partial class PipelineParameterReader(IReadOnlyList<CloudRootMod
 {
     private readonly Dictionary<PipelineJob, string> _selectedWorkspaces = [];
     private readonly Dictionary<CloudRootModule, HashSet<string>> _declaredNames = [];
-    private readonly List<(PipelineJob Job, string Name)> _secretFiles = [];
-    private bool _isSecretPiped;
+    private readonly List<(PipelineJob Job, string Name)> _generatedFiles = [];
+    private bool _isUnknownTextPiped;
 
     /// <summary>Returns one set for each deploy command, in the order in which the commands run.</summary>
     public ILookup<CloudRootModule, ParameterSet> ReadParameterSets() =>
@@ -33,7 +33,7 @@ internal sealed partial class PipelineParameterReader(IReadOnlyList<CloudRootMod
             _selectedWorkspaces[step.Job] = workspace;
         }
 
-        RecordSecretFile(step);
+        RecordGeneratedFile(step);
         if (DeployCommand.Parse(step) is not { } command)
         {
             return [];
@@ -43,14 +43,20 @@ internal sealed partial class PipelineParameterReader(IReadOnlyList<CloudRootMod
         return FindRoot(step, command, set) is { } root ? [(root, set)] : [];
     }
 
-    /// <summary>Records the file to which a command writes a secret, directly or through a decoder.</summary>
-    private void RecordSecretFile(PipelineStep step)
+    /// <summary>Records the file to which a command writes a secret or the output of a program, directly or through a pipe.</summary>
+    private void RecordGeneratedFile(PipelineStep step)
     {
-        var writesSecret = _isSecretPiped || (step.Words is ["echo" or "printf", .., var text] && PipelineTokens.IsSecret(text));
-        _isSecretPiped = writesSecret && step.Streams.Output == CommandStreams.Pipe;
-        if (writesSecret && step.Streams.Output is { } path and not CommandStreams.Pipe)
+        var writesUnknownText =
+            _isUnknownTextPiped
+            || step.Words switch
+            {
+                ["echo" or "printf", .., var text] => PipelineTokens.IsSecret(text),
+                _ => step.Streams.InputText is null && step.Streams.Output?.Contains(".tfvars", StringComparison.Ordinal) == true,
+            };
+        _isUnknownTextPiped = writesUnknownText && step.Streams.Output == CommandStreams.Pipe;
+        if (writesUnknownText && step.Streams.Output is { } path and not CommandStreams.Pipe)
         {
-            _secretFiles.Add((step.Job, RepositoryPath.GetFileName(path)));
+            _generatedFiles.Add((step.Job, RepositoryPath.GetFileName(path)));
         }
     }
 
@@ -81,16 +87,16 @@ internal sealed partial class PipelineParameterReader(IReadOnlyList<CloudRootMod
         {
             Assignments = [.. assignments.Select(text => new Value(text, step.At))],
             Workspace = workspace is not null && PipelineTokens.IsKnown(workspace) ? workspace : null,
-            HasSecretFile = !paths.Any() && (files.Any(PipelineTokens.IsSecret) || _secretFiles.Exists(IsPassed)),
+            HasGeneratedFile = !paths.Any() && (files.Any(PipelineTokens.IsSecret) || _generatedFiles.Exists(IsPassed)),
             Steps = [step],
             Pipelines = command.IsPreview ? [] : [step.Job.IsManual ? $"{step.Job.Pipeline} {step.Job.Name}" : step.Job.Pipeline],
         };
 
-        bool IsPassed((PipelineJob Job, string Name) secret) =>
-            secret.Job == step.Job
+        bool IsPassed((PipelineJob Job, string Name) generated) =>
+            generated.Job == step.Job
             && (
-                files.Any(file => RepositoryPath.GetFileName(file.TrimStart('@')) == secret.Name)
-                || secret.Name.Contains(".tfvars", StringComparison.Ordinal)
+                files.Any(file => RepositoryPath.GetFileName(file.TrimStart('@')) == generated.Name)
+                || generated.Name.Contains(".tfvars", StringComparison.Ordinal)
             );
     }
 

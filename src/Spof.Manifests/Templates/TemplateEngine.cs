@@ -489,9 +489,10 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
 
     private Value RecordMissingRequiredValue(TemplateExpression message)
     {
+        var reason = _isRenderingSecret ? "a Secret requires a value that is not set" : GetRedactedMessage(message);
         MissingRequiredValues[CurrentPosition] = _isInTemplateFromValue
             ? "error calling tpl: its text requires a value that is not set"
-            : "execution error: " + GetRedactedMessage(message);
+            : "execution error: " + reason;
         return new((object)UnknownValueInfo.PlaceholderText) { Unknown = new("a value that the chart requires is not set") };
     }
 

@@ -490,8 +490,22 @@ public sealed class DeploymentTests
         );
 
     [Theory]
+    [InlineData("desk", true)]
+    [InlineData("other", false)]
+    public void A_chart_in_a_pipeline_artifact_is_the_one_that_is_named_like_the_release(string release, bool isApplied)
+    {
+        var inputs =
+            $"releaseName: {release}, chartPath: $(Pipeline.Workspace)/drop/copy, namespace: prod, overrideValues: count=2";
+
+        var model = Read([.. Chart, ("azure-pipelines.yml", $"steps: [{{ task: HelmDeploy@0, inputs: {{ {inputs} }} }}]")]);
+
+        Assert.Equal(isApplied ? "desk 2" : "desk 1", DescribeAnalyzedWorkloads(model));
+    }
+
+    [Theory]
     [InlineData("command: upgrade, valueFile: more/four.yaml, overrideValues: 'tag=$(tag)'", "a 4")]
     [InlineData("command: install, namespace: prod, arguments: --set count=2", "a 2")]
+    [InlineData("command: install, namespace: prod, overrideValues: 'count=\"2\"'", "a 2")]
     [InlineData("command: package, valueFile: more/four.yaml", "desk 1")]
     public void An_Azure_Pipelines_task_is_read_as_a_command(string inputs, string judged) =>
         Assert.Equal(

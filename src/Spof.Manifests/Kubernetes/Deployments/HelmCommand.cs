@@ -117,13 +117,17 @@ internal sealed class HelmCommand
             chart,
             .. GetLines("namespace").Select(name => "-n=" + name),
             .. valuesFiles.Select(path => "-f=" + path),
-            .. GetLines("overrideValues").Concat(overrides).Select(assignments => "--set=" + assignments),
+            .. GetLines("overrideValues").Select(RemoveQuotes).Concat(overrides).Select(assignments => "--set=" + assignments),
             .. CommandLineTokenizer.Split((step.FindInput("arguments") ?? "").ReplaceLineEndings(" ")),
         ];
 
         string[] GetLines(params string[] inputs) =>
             (step.FindInput(inputs) ?? "").Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
     }
+
+    /// <summary>The HelmDeploy task parses its values as a command line, which removes double quotes that are not escaped.</summary>
+    private static string RemoveQuotes(string assignments) =>
+        string.Join("\\\"", assignments.Split("\\\"").Select(part => part.Replace("\"", "", StringComparison.Ordinal)));
 
     private static string ResolveStandardInput(string word, PipelineStep step) =>
         word is CommandStreams.Pipe or "/dev/stdin" ? step.Streams.InputFile ?? CommandStreams.Pipe : word;

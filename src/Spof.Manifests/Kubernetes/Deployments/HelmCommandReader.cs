@@ -257,9 +257,15 @@ internal sealed class HelmCommandReader(HelmCommand command, PipelineStep step, 
             return [];
         }
 
-        var scanned = PublishedCharts.Find(ChartName, _files);
+        var scanned = PublishedCharts.Find(ChartName, _files) ?? FindChartOfArtifact();
         return [scanned is null ? StepPathResolution.Empty : StepPathResolution.Empty.SetPath(command.Chart, scanned)];
     }
+
+    /// <summary>Returns the chart that is named like the release, if the command installs a copy from a folder of the pipeline.</summary>
+    private string? FindChartOfArtifact() =>
+        command.Chart.StartsWith('$') && PipelineTokens.IsKnown(command.Release)
+            ? PublishedCharts.Find(command.Release, _files)
+            : null;
 
     private IEnumerable<StepPathResolution> InferChart(StepPathResolution resolution, string[] charts)
     {

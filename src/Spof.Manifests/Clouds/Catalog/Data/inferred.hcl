@@ -67,9 +67,13 @@ service "Application" {
     job       = true
   }
   type "module:web-app" {
-    technology = "App Service"
-    hosts      = "${this.name ?? ""}.azurewebsites.net"
-    public     = !this.worker
+    technology  = "App Service"
+    hosts       = "${this.name ?? ""}.azurewebsites.net"
+    public      = !this.worker
+    shares_keys = true
+    # A module without a plan that gets the name of an app from another module configures that app.
+    stands_for  = given(inputs(".*(plan|server_farm|asp)(_\\w+)?")) == true ? null : [for app in mentioned(input("(app|app_service|web_?app|site)_name")) : app if app != this && is(app.technology, "App Service")]
+    kind        = given(this.stands_for) == true ? null : "Workload"
   }
   type "module:function-app" {
     technology = "App Service"
@@ -81,6 +85,7 @@ service "Application" {
   parts     = [for p in mentioned(inputs(".*")) : p if p.is_part]
   stores    = [for s in mentioned(inputs(".*(connection_string|url|uri|host|hostname|endpoint|address|fqdn)")) : { name = "an input of its module", value = s } if is(s.kind, "Database", "Cache", "Broker")]
   plan      = first(known(find(input("(\\w+_)?(plan|server_farm)(_resource)?_(id|name)"), "App Service plan")))
+  own_env   = variables("<settings>")
   groups    = known(find(inputs(".*target_group.*"), "target group"))
   least     = input("(enable_)?auto_?scal(ing|e)(_enabled)?") == false ? null : input("<least>")
   count     = this.least != null ? max(this.least, 1) : input("<count>")
@@ -91,7 +96,7 @@ service "Application" {
   containers = {
     image   = input("<image>") ?? first(this.parts.image)
     command = all(input("(container_)?entry_?point"), input("(container_|startup_|app_)?commands?(_line)?"), input("(container_)?(args|arguments)"), this.parts.command)
-    env     = all(this.stores, this.parts.env, variables("<settings>"))
+    env     = all(this.stores, this.parts.env, this.own_env, users("Application", "stands_for").own_env)
   }
   serves        = input("is_web|web|is_public|public|(enable_)?ingress(_enabled)?|expose")
   worker        = this.serves == false || (this.serves == null && has(label(), "worker"))
